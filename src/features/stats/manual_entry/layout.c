@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/stats/manual_entry/own_report.h"
 
 enum { HEADER_WITHIN = 20, HEADER_ROWS_MAX = 4, ROWS_ASKED = 60, OCTOBER = 10 };
 
@@ -77,6 +78,7 @@ void layout_read_title(struct import *import, const struct sheet *sheet, size_t 
     for (size_t i = 0; i < sheet->columns; i++) {
         struct cell cell = sheet_cell(sheet, row, i);
         if (cell.text[0] != '\0' && !cell.is_merged &&
+            !own_report_is_subtitle(import->catalogue, cell.text) &&
             !spot_is_stamp((struct spot){sheet, row, i}, arena)) {
             label_read_title(import, cell, arena, out);
         }

@@ -65,3 +65,10 @@ int64_t change_adds(const struct catalogue *catalogue, const struct event_change
            : figure->measure == MEASURE_ATTENDANCE ? change->came
                                                    : 0;
 }
+
+bool amounts_agree(const struct figure *figure, int64_t a, int64_t b, size_t rounded)
+{
+    int64_t leeway =
+        figure_unit(figure) == UNIT_MINUTES ? (int64_t)rounded * (HOUR_S / MINUTE_S) / 10 / 2 : 0;
+    return a <= b + leeway && b <= a + leeway;
+}

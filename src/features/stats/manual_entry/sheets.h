@@ -96,12 +96,12 @@ struct gathered *gathered_of(struct import *import);
 /* How much the change adds to that figure in that grid, "" being the whole station. */
 int64_t change_adds(const struct catalogue *catalogue, const struct event_change *change,
                     const struct figure *figure, const char *grid);
+/* Whether they are the same, but for hours that were rounded, each of so many to a tenth. */
+bool amounts_agree(const struct figure *figure, int64_t a, int64_t b, size_t rounded);
 
 /* ---- table.c ---- */
 
 /* Gathers its amounts. False: it is no table of figures. */
 bool table_read(struct import *import, const struct sheet *sheet);
-/* Whether they are the same, but for hours that were rounded, each of so many to a tenth. */
-bool amounts_agree(const struct figure *figure, int64_t a, int64_t b, size_t rounded);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "features/stats/manual_entry/layout.h"
+#include "features/stats/manual_entry/own_report.h"
 
 enum { HOUR_MINUTES = 60, TOLD_MOST = 30, HEADERS_MAX = 200, ROLES = LAYOUT_SHARES + 1 };
 
@@ -25,6 +26,7 @@ struct table {
     struct gathered *gathered;
     struct arena lasting, scratch; /* of a layout; of a row */
     struct layout layout;
+    struct own_report report;
     size_t first, mistakes; /* how many amounts and mistakes there were before it */
     struct buf sums;        /* struct sum */
     struct told passed[ROLES], unknown_rows, units;
@@ -70,13 +72,6 @@ static bool says_nothing(struct table *t, struct cell cell)
 }
 
 /* ---- numbers ---- */
-
-bool amounts_agree(const struct figure *figure, int64_t a, int64_t b, size_t rounded)
-{
-    int64_t leeway =
-        figure_unit(figure) == UNIT_MINUTES ? (int64_t)rounded * HOUR_MINUTES / 10 / 2 : 0;
-    return a <= b + leeway && b <= a + leeway;
-}
 
 static void tell_unit(struct table *t, struct spot spot, const struct figure *figure,
                       const char *unit)
@@ -372,7 +367,8 @@ static bool add_label(struct table *t, struct row *row, size_t column, struct ab
         unit_read_declared(cell_word(&t->scratch, cell_at(spot)), &declared.unit);
         about_add(about, &declared);
     }
-    if (axis == AXIS_UNIT || (row->is_sum && label->kind == LABEL_BLANK)) {
+    if (axis == AXIS_UNIT ||
+        ((row->is_sum || (t->report.is_own && axis == AXIS_GRID)) && label->kind == LABEL_BLANK)) {
         return true;
     }
     row->is_told[column] = true;
@@ -390,6 +386,31 @@ static bool add_label(struct table *t, struct row *row, size_t column, struct ab
 
 /* ---- rows ---- */
 
+/* 起始日 beside 截止日 gives all months between them. False means that a mistake was told. */
+static bool add_first_month(struct table *t, struct row *row, size_t column, struct about *about)
+{
+    int at = labels_for(&t->layout, column, AXIS_MONTH) - 1;
+    struct about first = {0};
+    if (at < 0 || t->layout.columns[at].axis != AXIS_MONTH ||
+        sheet_begins(sheet_word(&t->scratch, t->layout.columns[at].heading),
+                     MSG_COLUMN_FIRST_MONTH) == 0) {
+        return true;
+    }
+    if (!add_label(t, row, (size_t)at, &first)) {
+        return false;
+    }
+    if (first.when.first > about->when.last ||
+        (first.when.year != 0 && about->when.year != 0 && first.when.year != about->when.year)) {
+        spot_mistake(t->import, (struct spot){t->layout.sheet, row->at, (size_t)at},
+                     IT(t->import, MSG_CELL_FIRST_MONTH));
+        row->is_told[at] = true;
+        return false;
+    }
+    about->when.year = first.when.year != 0 ? first.when.year : about->when.year;
+    about->when.first = first.when.first;
+    return true;
+}
+
 static void read_cell(struct table *t, struct row *row, struct spot spot)
 {
     struct import *import = t->import;
@@ -402,6 +423,9 @@ static void read_cell(struct table *t, struct row *row, struct spot spot)
         if (labels >= 0 && !add_label(t, row, (size_t)labels, &about)) {
             return;
         }
+    }
+    if (!add_first_month(t, row, spot.column, &about)) {
+        return;
     }
     bool is_sum = row->is_sum || column->role == LAYOUT_SUMS;
     if (about.figure == NULL && !t->layout.names_figures) {
@@ -421,7 +445,7 @@ static void read_cell(struct table *t, struct row *row, struct spot spot)
         (void)tell_once(&t->passed[LAYOUT_RUNNING], column->heading);
     } else if (cell_at(spot).is_merged) { /* one number for two months is of neither */
         spot_mistake(import, spot, IT(import, MSG_CELL_AMOUNT_MERGED));
-    } else if (!is_sum) {
+    } else if (!is_sum || t->report.is_own) {
         read_amount(t, spot, about);
     } else if (t->sums.len < IMPORT_ROWS_MAX * sizeof(struct sum)) {
         struct sum sum = {spot, about, row->is_sum, column->role == LAYOUT_SUMS};
@@ -482,6 +506,11 @@ static size_t read_row(struct table *t, size_t at)
     if (row->own == 0 || is_foot(t, at)) {
         return at + 1;
     }
+    if (t->report.headings >= 0 && row->labels[t->report.headings].kind == LABEL_RUNNING) {
+        (void)tell_once(&t->passed[LAYOUT_RUNNING],
+                        sheet_cell(sheet, at, (size_t)t->report.headings).text);
+        return at + 1;
+    }
     if (row->is_header) { /* another table begins, or another page */
         check_sums(t);
         t->gathered->is_too_large =
@@ -539,7 +568,8 @@ bool table_read(struct import *import, const struct sheet *sheet)
     label_read_title(import, (struct cell){.text = sheet->name}, &t->lasting, &title);
     bool is_table = layout_find(import, sheet, 0, title, &t->lasting, &t->layout);
     if (is_table) {
-        t->first = t->gathered->amounts_len;
+        size_t first = t->first = t->gathered->amounts_len;
+        t->report = own_report_find(sheet);
         note_passed(t);
         for (size_t at = t->layout.body;
              at < sheet->rows && !t->gathered->is_too_large && !import_gives_up(import);) {
@@ -547,6 +577,9 @@ bool table_read(struct import *import, const struct sheet *sheet)
             arena_reset(&t->scratch);
         }
         check_sums(t);
+        if (t->report.is_own) {
+            own_report_settle(import, first);
+        }
         remark(t, &t->passed[LAYOUT_UNKNOWN], MSG_IMPORT_UNREAD);
         remark(t, &t->unknown_rows, MSG_IMPORT_UNKNOWN_ROWS);
         remark(t, &t->passed[LAYOUT_SHARES], MSG_IMPORT_SHARES);

@@ -100,7 +100,9 @@ static bool take_months(const char **word, bool is_due, struct when *out)
         is_good = (*at < 'a' || *at > 'z') && set_months(out, n + 1, n + 1);
     } else {
         bool is_q = *at == 'q', is_nth = takes(&at, MSG_SHEET_NTH);
-        if (take_number(&at, &n) == 0 || n > MONTHS) {
+        if (is_q && strspn(at, DIGITS) == strlen("22024")) { /* Q2 2024 without its blank */
+            n = *at++ - '0';
+        } else if (take_number(&at, &n) == 0 || n > MONTHS) {
             return false;
         }
         if (takes(&at, MSG_SHEET_QUARTER) || is_q) {
