@@ -185,6 +185,11 @@ static void share_columns(struct finding *f, struct people_table *table, struct 
         const struct heading *heading = &f->headings[i];
         last = was_grouped && !heading->is_grouped ? main : last;
         was_grouped = heading->is_grouped;
+        /* 上次探访 is about the resident, so it ends the columns of the visitor before it. */
+        if (last->role == PARTY_OTHER && (int)i > main->at[FIELD_NAME] &&
+            sheet_is_among(heading->word, MSG_COLUMN_LAST_VISIT)) {
+            last = main;
+        }
         table->columns[i] = (struct table_column){
             FIELD_NONE, heading->class_id, f->tells ? heading_form(f, heading) : FORM_UNKNOWN};
         if (table->registered < 0 && heading_is_registered_address(heading)) {

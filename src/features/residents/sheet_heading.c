@@ -84,6 +84,8 @@ static void read_other_heading(struct finding *f, const char *word, struct headi
     if (hardship != NULL) {
         out->field = FIELD_TICK;
         out->class_id = hardship->id;
+    } else if (sheet_is_among(word, MSG_COLUMN_BARE_NOTE)) { /* 情况, but not 就业情况 */
+        out->field = FIELD_NOTE;
     } else if (sheet_is_among(word, MSG_COLUMN_SERVED)) {
         out->field = FIELD_NAME;
         out->is_role_only = true;
@@ -276,6 +278,9 @@ bool heading_is_registered_address(const struct heading *heading)
 enum column_form heading_form(struct finding *f, const struct heading *heading)
 {
     const char *word = heading->word;
+    if (sheet_is_among(word, MSG_COLUMN_LAST_VISIT)) {
+        return FORM_DAY;
+    }
     if (heading->field == FIELD_NAME) {
         return FORM_NAME;
     }

@@ -533,6 +533,16 @@ static void close_sheet(struct import *import, const struct sheet *sheet, size_t
     }
 }
 
+/* Our own export repeats the sheet's name, and lists its filters below that. They must not count as
+ * titles, because 80 岁及以上 is no class. A list of people who have left is still skipped. */
+static bool is_export_title(const struct sheet *sheet, size_t row, size_t header)
+{
+    struct cell_text word;
+    const char *text = sheet_cell(sheet, row, 0).text;
+    return (str_equal(text, sheet->name) || (row == 1 && header == 2)) &&
+           sheet_find(sheet_word_in(&word, text), MSG_CELL_DEPARTED) == NULL;
+}
+
 static bool take(struct import *import, const struct sheet *sheet)
 {
     struct walk walk = {.import = import, .sheet = sheet};
@@ -556,11 +566,18 @@ static bool take(struct import *import, const struct sheet *sheet)
     walk.of_name.class_id = walk.pending.hardship != NULL && !walk.pending.is_class_unclear
                                 ? walk.pending.hardship->id
                                 : NULL;
+    size_t stamp = people_find_export_stamp(sheet);
     for (size_t i = 0; i < row && !is_too_large(import); i++) {
-        read_title_row(&walk, i);
+        if (stamp > 0 && is_export_title(sheet, i, row)) {
+            account_mark(import, i, 0, MARK_UNDERSTOOD);
+        } else {
+            read_title_row(&walk, i);
+        }
     }
     for (; row < sheet->rows && !is_too_large(import) && !people->has_given_up; row++) {
-        if (is_header(&walk, row)) {
+        if (stamp > 0 && row == stamp) {
+            account_mark(import, row, 0, MARK_UNDERSTOOD);
+        } else if (is_header(&walk, row)) {
             row = take_header(&walk, row);
         } else {
             has_entries = read_line(&walk, row) || has_entries;

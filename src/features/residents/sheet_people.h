@@ -53,6 +53,7 @@ enum column_form {
     FORM_READ,    /* only what a reader has taken */
     FORM_NOTE,
     FORM_FACT, /* an age, an amount, 汉族 */
+    FORM_DAY,
     FORM_KIN,
     FORM_NAME,
     FORM_PLACE,
@@ -105,6 +106,8 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
 
 /* ---- sheet_rest.c ---- */
 
+/* The row in which our own export says who made it, or 0 if the sheet is no such export. */
+size_t people_find_export_stamp(const struct sheet *sheet);
 /* Records a cell of the row as understood if it has this form. `column` is the sheet's. */
 void people_cell_settle(const struct sheet_row *row, int column, enum column_form form);
 /* Does so for each column. If the clerk was told that the row is left out, its cells need no more.

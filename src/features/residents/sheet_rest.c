@@ -14,6 +14,32 @@ static bool is_fact(struct import *import, const char *word)
                            MSG_CELL_PLAIN_NOTES);
 }
 
+/* Where a text that our own exports write begins, if the word ends with it; otherwise NULL. */
+static const char *find_own_text(const char *word, enum msg text)
+{
+    struct cell_text own;
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        const char *at = strstr(word, sheet_word_in(&own, text_get((enum lang)lang, text)));
+        if (at != NULL && strlen(at) == strlen(own.word)) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+size_t people_find_export_stamp(const struct sheet *sheet)
+{
+    struct cell_text word;
+    for (size_t row = sheet->rows; row-- > 0;) {
+        const char *text = sheet_cell(sheet, row, 0).text;
+        if (strchr(text, ':') != NULL &&
+            find_own_text(sheet_word_in(&word, text), MSG_RESPONSE_DESTROY) != NULL) {
+            return row;
+        }
+    }
+    return 0;
+}
+
 static bool has_form(struct import *import, enum column_form form, const char *word)
 {
     switch (form) {
@@ -22,7 +48,11 @@ static bool has_form(struct import *import, enum column_form form, const char *w
     case FORM_KIN:
         return WORD_IS_MADE_OF(import, word, GRAMMAR_NUMBERS, MSG_CELL_PLAIN_KIN);
     case FORM_NAME:
-        return grammar_is_contact(import, word);
+        return grammar_is_contact(import, word) ||
+               find_own_text(word, MSG_REGISTER_NO_STEWARD) == word;
+    case FORM_DAY:
+        return is_fact(import, word) ||
+               WORD_IS_MADE_OF(import, word, GRAMMAR_NUMBERS, MSG_SHEET_MONTH_NAMES);
     case FORM_PLACE:
         return grammar_is_employer(word) || grammar_is_place(import, word) || is_fact(import, word);
     case FORM_FACT:
@@ -194,7 +224,9 @@ static void tell_cell(struct import *import, const struct sheet *sheet, size_t r
         return;
     }
     const char *word = sheet_word_in(&text, cell.text);
-    if (has_people) {
+    if (has_people && find_own_text(word, MSG_PEOPLE_IN_HOSPITAL) == word) {
+        account_remark(import, row, column, MSG_CELL_IN_HOSPITAL);
+    } else if (has_people) {
         bool has_left =
             sheet_find(word, MSG_CELL_DEPARTED) != NULL || sheet_find(word, MSG_CELL_AWAY) != NULL;
         account_remark(import, row, column, has_left ? MSG_CELL_NOTE_DOUBT : MSG_CELL_UNKNOWN);
@@ -208,7 +240,8 @@ void people_rest_tell(struct import *import, const struct sheet *sheet)
 {
     struct cell_text word;
     bool *is_told = arena_array(import->arena, sheet->rows, sizeof *is_told);
-    if (!grammar_is_title(import, sheet_word_in(&word, sheet->name))) {
+    if (!grammar_is_title(import, sheet_word_in(&word, sheet->name)) &&
+        find_own_text(word.word, MSG_REGISTER_TICKED) != word.word) {
         import_tell(import, IMPORT_REMARK, sheet->name,
                     IF(import, MSG_CELL_UNKNOWN_LINE, sheet->name));
     }
