@@ -242,9 +242,9 @@ static bool is_cut_off(const char *text)
     bool is_open = false;
     for (const char *at = text; *at != '\0'; at++) {
         if (*at == '<') {
-            is_open = (is_open || strncasecmp(at, "<td", strlen("<td")) == 0) &&
-                      strncasecmp(at, "</table", strlen("</table")) != 0 &&
-                      strncasecmp(at, "</html", strlen("</html")) != 0;
+            is_open = (is_open || strncasecmp(at + 1, "td", strlen("td")) == 0) &&
+                      strncasecmp(at + 1, "/table", strlen("/table")) != 0 &&
+                      strncasecmp(at + 1, "/html", strlen("/html")) != 0;
         }
     }
     return is_open;

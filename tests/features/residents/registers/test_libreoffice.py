@@ -32,14 +32,16 @@ class LibreOfficeTest(Importing):
 
     def test_both_formats_agree(self):
         # The stray cells of number 27 lie outside the rows and columns that Excel 97 has.
-        files = [self.make("formulas.xlsx", IDENTITY), self.make("rounded.xlsx", float(IDENTITY[:17]) * 10),
+        files = [self.make("formulas.xlsx", IDENTITY),
+                 self.make("rounded.xlsx", float(IDENTITY[:17]) * 10),
                  *(file for file in sorted(HERE.parent.glob("*/*.xlsx")) if file.name[:2] != "27")]
         old, new = self.save_as("xls", files), self.save_as("xlsx", files)
         people = ["孙立秋|xuefu 2 1 101|02885550101|1950-01-02",
                   "赵松柏|fangji 3 2 301|13900000101|1941-03-08|m",
                   "钱桂香|fangji 3 2 301|13900000102|1944-10-01"]
         for lines in (old[0], *self.save_as("html", files[:1])):
-            self.assertEqual(read_result(lines), {"mistakes": [], "remarks": [], "stored": people}, lines)
+            self.assertEqual(read_result(lines),
+                             {"mistakes": [], "remarks": [], "stored": people}, lines)
         self.assertEqual(read_result(old[1])["mistakes"], ["E2"])
         for file, one, other in zip(files, old, new):
             with self.subTest(file.name):

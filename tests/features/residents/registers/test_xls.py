@@ -75,7 +75,8 @@ class XlsTest(Importing):
         sheet.row(5).hidden = True
         workbook(HEADER, ["周晓风", ZHAO[1]], book=book, name="旧表").get_sheet(1).visibility = 1
         said, = self.take(saved(book))
-        self.check(said, [STORED + "|1941-03-08", "钱桂香|fangji 3 2 301", "王\U00020bb7|xuefu 2 1 101"],
+        self.check(said, [STORED + "|1941-03-08", "钱桂香|fangji 3 2 301",
+                          "王\U00020bb7|xuefu 2 1 101"],
                    ["A4", "A5", "A6"])
         self.assertIn("旧表\t这张表是隐藏的", said)
 
@@ -108,7 +109,8 @@ class XlsTest(Importing):
             self.assertIn("值班\t这张表超过了 128 列", said)
 
     def test_web_pages(self):
-        whole = f'\r\n<html><meta charset="gb2312"><title>导出</title><script>a<b</script>{PAGE}</table>'
+        whole = ('\r\n<html><meta charset="gb2312"><title>导出</title><script>a<b</script>'
+                 + PAGE + "</table>")
         *plain, spans, titled, styled = self.take(
             *(whole.encode(code) for code in ("gbk", "utf-8", "utf-8-sig", "utf-16")),
             f"<table><tr><td>{PAGE}</table></td></tr></table>", whole.replace(">139", ">'139"),
@@ -139,11 +141,13 @@ class XlsTest(Importing):
             spoilt = bytearray(stream)
             for at in dice.sample(range(len(stream)), 6):
                 spoilt[at] = dice.choice((0, 255, dice.randrange(256)))
-            done = subprocess.run([BIN / "yizhan-xls"], input=packed(bytes(spoilt)), capture_output=True)
+            done = subprocess.run([BIN / "yizhan-xls"], input=packed(bytes(spoilt)),
+                                  capture_output=True)
             self.assertEqual(done.returncode, 0, done.stderr)
 
     def test_a_failing_helper_only_refuses_the_file(self):
-        program, helper = shutil.copy(BIN / "import_registers", self.folder), self.folder / "yizhan-xls"
+        program = shutil.copy(BIN / "import_registers", self.folder)
+        helper = self.folder / "yizhan-xls"
         files = self.write([PAGE + "</table>", "姓名,住址,电话\n" + ",".join(map(str, ZHAO))])
         for mode, words in ((0o700, "已损坏"), (0o600, "yizhan-xls 没能运行")):
             helper.write_text("#!/bin/sh\nkill -KILL $$\n")

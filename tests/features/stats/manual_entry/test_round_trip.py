@@ -37,7 +37,8 @@ FORMS = (("zh", "xlsx", "2024", "2024"), ("zh", "csv", "2024-q2", "2024-04..06")
 
 def import_each(db, files):
     words = [word for file in files for word in ("-", file)]
-    return subprocess.check_output([BIN / "import_tables", db, *words], encoding="utf-8").split("file\t")[1:]
+    said = subprocess.check_output([BIN / "import_tables", db, *words], encoding="utf-8")
+    return said.split("file\t")[1:]
 
 
 def rows_of(said):
@@ -60,7 +61,8 @@ class RoundTrip(StageTest):
         for paper, rows in EXPECTED.items():
             for lang, kind, months, span in FORMS:
                 file = folder / f"{paper.replace('/', '-')}-{lang}.{kind}"
-                hub.ctl("report", paper, str(file), "--station", "demo", "--months", months, "--lang", lang)
+                hub.ctl("report", paper, str(file), "--station", "demo", "--months", months,
+                        "--lang", lang)
                 wanted[file] = sorted(row.replace("%", span) for row in rows)
         before, *own = import_each(hub.db, [source, *wanted])
         self.assertEqual(len(rows_of(before)), 7)
