@@ -1,6 +1,7 @@
 /* Wishes, small works and topics on the walls. The latest of each are still under way. */
 #include "base/str.h"
 #include "features/wall/content.h"
+#include "features/wall/posting.h"
 #include "system/demo/history/history.h"
 
 struct posting_case {
@@ -72,7 +73,8 @@ static void post(struct history *history, struct event *event)
         return;
     }
     str_copy(event->id, sizeof event->id, outcome.id);
-    for (int n = wall->manner != WALL_CLAIM ? chance_between(history, 6, 24) : 0; n > 0; n--) {
+    for (int n = wall->manner != WALL_CLAIM ? chance_between(history, 6, POSTING_TOUCHES_MAX) : 0;
+         n > 0; n--) {
         history_schedule(history, event, back,
                          chance_at_work(history, history->now, history->now + 5 * (instant)DAY_S));
     }
