@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/store/internal.h"
 
 const char *reference_find_station(const struct reference_target *target)
@@ -35,14 +36,9 @@ const char *reference_find_building(const struct reference_target *target)
     char *estate_id = NULL;
     long number = strtol(target->id, &estate_id, 10);
     const struct estate *estate = catalogue_find_estate(target->catalogue, estate_id + 1);
-    for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {
-        if (estate->buildings[i].first <= number && number <= estate->buildings[i].last) {
-            return text_fmt(target->arena, target->lang, MSG_PEOPLE_ESTATE_BUILDING,
-                            text_in(estate->name, target->lang),
-                            text_number(target->arena, number));
-        }
-    }
-    return NULL;
+    return building_find_run(estate, number) != NULL
+               ? building_address(estate, number, BUILDING_REGISTER, target->lang, target->arena)
+               : NULL;
 }
 
 const char *reference_find_working_day(const struct reference_target *target)

@@ -9,6 +9,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
@@ -449,11 +450,12 @@ static struct text spot_of(struct ledger_call *call, const struct estate *estate
         for (int32_t n = estate->buildings[i].first; n <= estate->buildings[i].last; n++) {
             const char *number = LN(call, n);
             if (spot[0] == '\0') {
-                put_choice(call, number, LF(call, MSG_ALARM_BUILDING, number));
+                put_choice(call, number,
+                           building_name(estate, n, BUILDING_ALARM, call->lang, call->arena));
             } else if (str_equal(spot, number)) {
-                found =
-                    joined(call, area, text_fmt(call->arena, LANG_ZH, MSG_ALARM_BUILDING, number),
-                           text_fmt(call->arena, LANG_EN, MSG_ALARM_BUILDING, number));
+                found = joined(call, area,
+                               building_name(estate, n, BUILDING_ALARM, LANG_ZH, call->arena),
+                               building_name(estate, n, BUILDING_ALARM, LANG_EN, call->arena));
             }
         }
     }

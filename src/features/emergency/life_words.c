@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
@@ -53,10 +54,9 @@ static struct text say_what(const struct request_kind *kind, const struct urgenc
 
 static struct text say_building(const struct estate *estate, int64_t building, struct arena *arena)
 {
-    const char *number = text_number(arena, building);
     return join(arena, estate->name,
-                (struct text){text_fmt(arena, LANG_ZH, MSG_ALARM_BUILDING, number),
-                              text_fmt(arena, LANG_EN, MSG_ALARM_BUILDING, number)});
+                (struct text){building_name(estate, building, BUILDING_ALARM, LANG_ZH, arena),
+                              building_name(estate, building, BUILDING_ALARM, LANG_EN, arena)});
 }
 
 /* It is empty unless a building head reports from her own building. */

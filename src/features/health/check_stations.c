@@ -1,5 +1,6 @@
 /* The checks of channels, alarms and kiosks. */
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/known_keys.h"
 #include "core/fleet/trouble.h"
@@ -188,6 +189,20 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     add_kiosk(check, finding);
 }
 
+/* At such a kiosk, visitors choose among numbers that are on no building. */
+static void check_building_labels(const struct kiosk_check *check,
+                                  const struct catalogue *catalogue)
+{
+    const struct kiosk_row *kiosk = &check->status->kiosk;
+    if (building_has_labels(catalogue, kiosk->station) &&
+        known_keys_lack(check->health->store, kiosk->id, "labels")) {
+        add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,
+                                                 .trouble = "old_buildings",
+                                                 .what = health_say(MSG_BUILDING_OLDER_KIOSK),
+                                                 .remedy = health_say(MSG_HOURS_OLDER_KIOSK_DO)});
+    }
+}
+
 /* Such a kiosk asks visitors to wait for staff who are not there. */
 static void check_week(const struct kiosk_check *check, const struct catalogue *catalogue)
 {
@@ -242,6 +257,7 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
     }
     if (has_vitals && catalogue != NULL) {
         check_week(&check, catalogue);
+        check_building_labels(&check, catalogue);
     }
     if (health->n == before) {
         add_kiosk(&check, (struct health_finding){.what = health_say(MSG_WEB_KIOSKS_WELL)});

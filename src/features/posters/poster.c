@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 
@@ -62,16 +63,6 @@ size_t poster_list(struct store *store, const char *station, struct arena *arena
 
 /* ---- content ---- */
 
-static bool has_building(const struct estate *estate, int64_t building)
-{
-    for (size_t i = 0; i < estate->buildings_len; i++) {
-        if (estate->buildings[i].first <= building && building <= estate->buildings[i].last) {
-            return true;
-        }
-    }
-    return false;
-}
-
 const char *poster_name_place(const struct catalogue *catalogue, const char *station,
                               const char *spot, enum lang lang, struct arena *arena)
 {
@@ -91,9 +82,9 @@ const char *poster_name_place(const struct catalogue *catalogue, const char *sta
         str_starts(spot, "estate/") ? catalogue_find_estate(catalogue, id) : NULL;
     int64_t building = 0;
     if (estate != NULL && catalogue_is_for(estate->station, station) &&
-        str_to_int(last + 1, 1, INT16_MAX, &building) && has_building(estate, building)) {
-        return text_fmt(arena, lang, MSG_POSTER_BUILDING, text_in(estate->name, lang),
-                        text_number(arena, building));
+        str_to_int(last + 1, 1, INT16_MAX, &building) &&
+        building_find_run(estate, building) != NULL) {
+        return building_address(estate, building, BUILDING_USUAL, lang, arena);
     }
     return NULL;
 }

@@ -7,6 +7,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/crypto/personal.h"
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
@@ -59,12 +60,28 @@ static bool find_name(struct store *store, enum record_kind kind, const char *id
     return true;
 }
 
+static uint64_t hash_labels(uint64_t hash, const struct catalogue *catalogue)
+{
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        const struct estate *estate = &catalogue->estates[i];
+        for (size_t k = 0; k < estate->labels_len; k++) {
+            const struct building_label *label = &estate->labels[k];
+            hash = hash_word(hash_part(hash, estate->name.zh), (uint64_t)label->number);
+            hash = hash_part(hash_part(hash, label->name.zh), label->name.en);
+        }
+    }
+    return hash;
+}
+
 int64_t block_digest_subject(struct store *store, const char *key)
 {
     struct arena arena = {0};
     struct text name;
     bool is_found = find_name(store, (enum record_kind)(key[0] - '0'), key + 1, &arena, &name);
     uint64_t hash = hash_part(hash_part(HASH_BEGIN, name.zh), text_in(name, LANG_EN));
+    if (key[0] - '0' == RECORD_RESIDENT || key[0] - '0' == RECORD_REQUEST) {
+        hash = hash_labels(hash, store_catalogue_locked(store));
+    }
     arena_fini(&arena);
     return is_found ? (int64_t)(hash >> 1 | 1) : 0;
 }
@@ -99,12 +116,35 @@ static void put_name(struct text name, struct buf *out)
     terms_fold_text(name.zh, out);
 }
 
+/* People type the estate and the label without a space. False: the building has no label. */
+static bool put_label(struct builder *builder, const json_t *place)
+{
+    const struct estate *estate = catalogue_find_estate(
+        store_catalogue_locked(builder->reader->store), row_text(place, "estate"));
+    int64_t number = row_int(place, "building");
+    const char *label = building_find_label(estate, number, LANG_ZH);
+    if (label != NULL) {
+        put_name((struct text){arena_printf(&builder->arena, "%s%s", estate->name.zh, label),
+                               building_find_label(estate, number, LANG_EN)},
+                 &builder->block->text);
+    }
+    return label != NULL;
+}
+
 /* ---- tickets ---- */
 
 static void put_answers(struct builder *builder, const char *ticket, const json_t *said)
 {
     if (json_object_size(json_object_get(said, "fields")) == 0) {
         return;
+    }
+    const char *id = NULL;
+    json_t *value = NULL;
+    json_object_foreach(json_object_get(said, "fields"), id, value)
+    {
+        if (json_is_object(value)) {
+            (void)put_label(builder, value);
+        }
     }
     struct buf text = {0};
     buf_reserve(&text, 4096);
@@ -281,7 +321,9 @@ static void put_resident(struct builder *builder, int64_t op, const json_t *body
     buf_putc(out, '\t');
     terms_fold_text(details.name, out);
     put_name(estate, out);
-    buf_printf(out, "<%" PRId64 ">#", row_int(body, "building"));
+    if (!put_label(builder, body)) {
+        buf_printf(out, "<%" PRId64 ">#", row_int(body, "building"));
+    }
     terms_fold_text(people_door_words(&details, LANG_ZH, arena), out);
     terms_fold_text(details.contact, out);
     buf_putc(out, '\n');

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/domain/request.h"
@@ -289,8 +290,23 @@ static void put_plain(const struct request_kind *kind, const json_t *fields, str
     }
 }
 
+static void put_shown_value(const struct catalogue *catalogue, const json_t *answer,
+                            const json_t *value, struct buf *out)
+{
+    if (!json_is_string(answer)) {
+        put_value(NULL, answer, out);
+        return;
+    }
+    struct arena arena = {0};
+    buf_put_json(
+        out, building_update_shown(catalogue, value, json_string_value(answer), LANG_ZH, &arena));
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
 /* As the visitor read them; their own words stand in `fields` alone. */
-static void put_shown(const json_t *shown, const json_t *fields, struct buf *out)
+static void put_shown(const struct catalogue *catalogue, const json_t *shown, const json_t *fields,
+                      struct buf *out)
 {
     const char *id;
     json_t *pair;
@@ -301,7 +317,7 @@ static void put_shown(const json_t *shown, const json_t *fields, struct buf *out
         answer = answer != NULL ? answer : json_object_get(fields, id);
         if (question != NULL && answer != NULL) {
             put_question(question, out);
-            put_value(NULL, answer, out);
+            put_shown_value(catalogue, answer, json_object_get(fields, id), out);
             buf_putc(out, ']');
         }
     }
@@ -321,7 +337,7 @@ void matter_put_answers(struct store *store, const char *ticket, const json_t *s
     }
     buf_puts(out, ",\"answers\":[");
     if (shown != NULL) {
-        put_shown(shown, fields, out);
+        put_shown(store_catalogue_locked(store), shown, fields, out);
     } else {
         struct arena arena = {0};
         put_plain(retired_find_request(store, kind, &arena), fields, out);

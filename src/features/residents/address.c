@@ -8,12 +8,15 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
+#include "core/parse/numerals.h"
 #include "features/residents/account.h"
 #include "features/residents/grammar.h"
 #include "features/residents/people.h"
 #include "features/residents/sheet.h"
 
 #define DIGITS "0123456789"
+#define SEPARATORS "-/,._~)"
 enum { PART_SIZE = 24, NUMBER_DIGITS = 4, ROOMS_A_FLOOR = 100 };
 
 /* The first four are the parts of a door. 号 can follow a building or a room. */
@@ -53,7 +56,7 @@ static bool take_number(const char **at, char text[PART_SIZE])
     const char *from = *at;
     size_t digits = strspn(from, DIGITS);
     if (digits == 0) {
-        int value = sheet_take_numerals(at);
+        int value = numerals_take(at);
         return value >= 0 && snprintf(text, PART_SIZE, "%d", value) > 0;
     }
     bool has_letter =
@@ -90,9 +93,11 @@ static bool take_token(const char **at, struct token *out)
         return out->part != BUILDING && out->part != FLOOR;
     }
     out->part = islower((unsigned char)**at) ? take_part_word(at) : BARE;
+    bool is_flat = out->part == ROOM;
     if (!take_number(at, out->text)) {
         return false;
     }
+    out->part = is_flat && **at == '-' ? UNIT : out->part; /* flat 2-501 */
     out->part = out->part == BARE ? take_part_word(at) : out->part;
     return true;
 }
@@ -100,7 +105,7 @@ static bool take_token(const char **at, struct token *out)
 static bool read_tokens(const char *at, struct tokens *out)
 {
     *out = (struct tokens){0};
-    while (*(at += strspn(at, "-/,._~)")) != '\0') {
+    while (*(at += strspn(at, SEPARATORS)) != '\0') {
         struct token token;
         size_t filler = isdigit((unsigned char)*at) ? 0 : sheet_begins(at, MSG_ADDRESS_FILLER);
         if (*at == '(') {
@@ -121,7 +126,36 @@ static bool read_tokens(const char *at, struct tokens *out)
     return true;
 }
 
-/* As sheet_word has it, but a blank between two numbers parts them. */
+/* Reads a door that begins with a label, whose token is the building's number. Returns the end of
+ * the label, or NULL if it is no such door. */
+static const char *read_labelled(const struct estate *estate, const char *at, struct tokens *out)
+{
+    if (estate == NULL || estate->labels_len == 0) {
+        return NULL;
+    }
+    at += strspn(at, SEPARATORS);
+    struct building_match match = building_read_start(estate, at);
+    if (!match.is_label) {
+        at += sheet_begins(at, MSG_ADDRESS_FILLER);
+        match = building_read_start(estate, at);
+    }
+    if (!match.is_label || match.number == 0 || !read_tokens(at + match.len, out) ||
+        out->n == PARTS) {
+        return NULL;
+    }
+    memmove(out->all + 1, out->all, out->n++ * sizeof out->all[0]);
+    out->all[0].part = BUILDING;
+    (void)snprintf(out->all[0].text, PART_SIZE, "%d", (int)match.number);
+    return at + match.len;
+}
+
+static bool read_any_door(const struct estate *estate, const char *word, struct tokens *out)
+{
+    return read_labelled(estate, word, out) != NULL || read_tokens(word, out);
+}
+
+/* As sheet_word has it, but a blank after a number parts it from the next one. So does a blank
+ * after a single letter, because "A 1" is not the building A1. */
 static const char *word_in(const struct sheet_row *row, int column, struct cell_text *to)
 {
     struct cell_text text;
@@ -135,7 +169,11 @@ static const char *word_in(const struct sheet_row *row, int column, struct cell_
         size_t len = 0;
         *at = '\0';
         len = strlen(sheet_word_in(to, text.word));
-        *at = len > 0 && isdigit((unsigned char)to->word[len - 1]) && isalnum((unsigned char)after)
+        bool is_letter = at > text.word && isalpha((unsigned char)at[-1]) &&
+                         (at == text.word + 1 || !isalnum((unsigned char)at[-2])) &&
+                         isdigit((unsigned char)after);
+        *at = is_letter || (len > 0 && isdigit((unsigned char)to->word[len - 1]) &&
+                            isalnum((unsigned char)after))
                   ? '-'
                   : ' ';
     }
@@ -149,7 +187,7 @@ static const char *with_digits(struct arena *arena, const char *word)
 {
     for (const char *at = word; *at != '\0'; at++) {
         const char *rest = at;
-        int value = sheet_take_numerals(&rest);
+        int value = numerals_take(&rest);
         if (value > 0 && sheet_begins(rest, MSG_ADDRESS_PHASE) > 0) {
             return arena_printf(arena, "%.*s%d%s", (int)(at - word), word, value, rest);
         }
@@ -246,10 +284,10 @@ static bool take_estate(struct door *door, int main_column)
         door->estate = estate != NULL ? estate : door->estate;
     }
     if (door->estate == NULL && column != COLUMN_ESTATE &&
-        read_tokens(word_in(door->row, column, &word), &tokens) &&
-        (tokens.n > 0 || door->titles.building > 0) &&
+        read_any_door(door->titles.estate, word_in(door->row, column, &word), &tokens) &&
+        (tokens.n > 0 || door->titles.building > 0 || door->titles.building_name != NULL) &&
         (row_cell(door->row, COLUMN_ADDRESS)[0] == '\0' ||
-         read_tokens(word_in(door->row, COLUMN_ADDRESS, &word), &tokens))) {
+         read_any_door(door->titles.estate, word_in(door->row, COLUMN_ADDRESS, &word), &tokens))) {
         door->estate = door->titles.estate;
     }
     if (door->estate == NULL || !import_may(import, door->estate->grid)) {
@@ -260,6 +298,10 @@ static bool take_estate(struct door *door, int main_column)
     }
     if (door->titles.estate != NULL && door->titles.estate != door->estate) {
         door->titles = (struct whereabouts){0};
+    }
+    if (door->estate->labels_len > 0 && door->titles.building_name != NULL) {
+        int32_t number = building_read(door->estate, door->titles.building_name);
+        door->titles.building = number > 0 ? number : -1;
     }
     return true;
 }
@@ -279,14 +321,15 @@ static bool is_preceded_by(const char *word, const char *at, enum msg words)
 }
 
 /* 阳光花园 is the name of an estate. 本小区, 全村 and a 小区 that begins a phrase are not. */
-static bool names_an_estate(const char *word)
+static bool names_an_estate(const struct import *import, const char *word)
 {
     if (sheet_find(word, MSG_TITLE_AREA) != NULL || sheet_find(word, MSG_TITLE_ESTATE) == word) {
         return false;
     }
     for (const char *at = word; *at != '\0';) {
-        size_t len = sheet_begins(at, MSG_TITLE_ESTATE);
-        if (len > 0 && at > word && strchr(",.;(", at[-1]) == NULL &&
+        size_t label = address_label_begins(import, at);
+        size_t len = label > 0 ? label : sheet_begins(at, MSG_TITLE_ESTATE);
+        if (label == 0 && len > 0 && at > word && strchr(",.;(", at[-1]) == NULL &&
             !is_preceded_by(word, at, MSG_TITLE_THIS_ESTATE)) {
             return true;
         }
@@ -295,12 +338,92 @@ static bool names_an_estate(const char *word)
     return false;
 }
 
+size_t address_label_begins(const struct import *import, const char *word)
+{
+    size_t longest = 0;
+    for (size_t i = 0; i < import->catalogue->estates_len; i++) {
+        const struct estate *estate = &import->catalogue->estates[i];
+        if (estate->labels_len > 0 && str_equal(estate->station, import->request->station)) {
+            struct building_match match = building_read_start(estate, word);
+            longest =
+                match.is_label && !match.is_short && match.len > longest ? match.len : longest;
+        }
+    }
+    return longest;
+}
+
+/* Passes letters, numbers and marks such as 甲, and the signs of a range or a list between them. */
+static const char *skip_code(const char *from)
+{
+    for (const char *at = from, *end = from;; end = at) {
+        at += end == from ? 0 : *at == ',' ? 1 : sheet_begins(at, MSG_SHEET_UNTIL);
+        size_t len = isalnum((unsigned char)*at) ? 1 : sheet_begins(at, MSG_BUILDING_MARKS);
+        at += len;
+        if (len == 0 && numerals_take(&at) < 0) {
+            return end;
+        }
+    }
+}
+
+/* Returns the length of the building's name with which the word begins, or 0. A name that no
+ * building has counts too, so that the rows below C栋 do not go to the B栋 above them. */
+static size_t measure_building(const struct import *import, const char *word)
+{
+    size_t side = sheet_begins(word, MSG_ADDRESS_SIDE);
+    const char *code = skip_code(word + side), *at = code;
+    enum part part = code > word ? take_part_word(&at) : BARE;
+    part = part == FLOOR && code == word + side ? BUILDING : part; /* 西楼 */
+    size_t label = address_label_begins(import, word);
+    size_t group = code > word ? sheet_begins(code, MSG_BUILDING_GROUP) : 0;
+    if (part == BUILDING || group > 0 ||
+        (part == NUMBERED && sheet_begins(at, MSG_BUILDING_MARKS) > 0)) {
+        at = group > 0                                                        ? code + group
+             : sheet_begins(at, MSG_BUILDING_MARKS) > 0 && word + label <= at ? skip_code(at)
+                                                                              : at;
+        return word + label > at ? label : (size_t)(at - word);
+    }
+    /* Neither 3楼 nor the 3 of a date is the building with the label 3栋. */
+    bool is_number = building_read_start(NULL, word).len >= label;
+    return word + label < at || (is_number && part != NUMBERED) ? 0 : label;
+}
+
+static bool is_same_building(const struct import *import, const char *a, const char *b)
+{
+    bool is_same = true;
+    for (size_t i = 0; is_same && i < import->catalogue->estates_len; i++) {
+        const struct estate *estate = &import->catalogue->estates[i];
+        is_same = building_read(estate, a) == building_read(estate, b);
+    }
+    return is_same;
+}
+
+/* Notes the building that a title names, in words, because its estate may be unknown so far. */
+static bool read_title_building(struct import *import, const char *word, struct whereabouts *out)
+{
+    bool is_named = false;
+    for (const char *at = word; *at != '\0';) {
+        size_t estate = address_estate_begins(import, at);
+        size_t len = estate == 0 ? measure_building(import, at) : 0;
+        if (len > 0 && !is_preceded_by(word, at, MSG_TITLE_IN_ALL)) {
+            const char *name = arena_strndup(import->arena, at, len);
+            out->building_name =
+                out->building_name == NULL || is_same_building(import, out->building_name, name)
+                    ? name
+                    : "";
+            is_named = true;
+        }
+        len = estate + len > 0 ? estate + len : (size_t)(skip_code(at) - at);
+        at += len > 0 ? len : 1;
+    }
+    return is_named;
+}
+
 bool whereabouts_read(struct import *import, const char *word, struct whereabouts *out)
 {
     const char *rest = NULL;
     bool is_alone = true, is_range = false;
     const struct estate *estate = only_estate_in(import, word, &rest, &is_alone);
-    bool is_unknown = estate == NULL && names_an_estate(word);
+    bool is_unknown = estate == NULL && names_an_estate(import, word);
     bool says_place = estate != NULL || is_unknown;
     out->is_estate_unclear = out->is_estate_unclear || !is_alone || is_unknown ||
                              (estate != NULL && out->estate != NULL && estate != out->estate);
@@ -324,11 +447,19 @@ bool whereabouts_read(struct import *import, const char *word, struct whereabout
         is_range = part == BARE && until > 0 && isdigit((unsigned char)*from);
         at += until;
     }
-    return says_place;
+    bool may_have_labels = out->estate != NULL
+                               ? out->estate->labels_len > 0
+                               : building_has_labels(import->catalogue, import->request->station);
+    return (may_have_labels && read_title_building(import, word, out)) || says_place;
 }
 
 void whereabouts_follow(struct whereabouts *now, const struct whereabouts *later)
 {
+    if (later->building_name != NULL &&
+        (now->building_name == NULL || !str_equal(now->building_name, later->building_name))) {
+        now->building_name = later->building_name;
+        now->unit = later->unit;
+    }
     if (later->is_estate_unclear || (later->estate != NULL && later->estate != now->estate)) {
         *now = *later;
     } else if (later->building != 0 && later->building != now->building) {
@@ -343,16 +474,11 @@ void whereabouts_follow(struct whereabouts *now, const struct whereabouts *later
 
 static struct building_run run_of(const struct door *door, int32_t building)
 {
-    for (size_t i = 0; i < door->estate->buildings_len; i++) {
-        const struct building_run *run = &door->estate->buildings[i];
-        if (building >= run->first && building <= run->last) {
-            /* The content counts a building without units as having one. */
-            struct building_run found = *run;
-            found.units = found.units > 1 ? found.units : 0;
-            return found;
-        }
-    }
-    return (struct building_run){0};
+    const struct building_run *run = building_find_run(door->estate, building);
+    struct building_run found = run != NULL ? *run : (struct building_run){0};
+    /* The content counts a building without units as having one. */
+    found.units = found.units > 1 ? found.units : 0;
+    return found;
 }
 
 static bool is_short(const char *room)
@@ -423,9 +549,11 @@ static void tell_expected(const struct door *door, int column)
     const struct estate *of = door->estate;
     bool has_building = door->parts[BUILDING][0] != '\0' || door->titles.building > 0;
     row_mistake(door->row, column,
-                column == COLUMN_UNIT ? IT(import, MSG_CELL_UNIT)
-                : column >= COLUMN_FLOOR && has_building
-                    ? IT(import, MSG_CELL_ROOM)
+                column == COLUMN_UNIT                    ? IT(import, MSG_CELL_UNIT)
+                : column >= COLUMN_FLOOR && has_building ? IT(import, MSG_CELL_ROOM)
+                : of->labels_len > 0
+                    ? IF(import, MSG_BUILDING_EXPECTED, text_in(of->name, import->lang),
+                         building_list_names(of, import->lang, import->arena))
                     : IF(import, MSG_CELL_BUILDING, text_in(of->name, import->lang),
                          text_number(import->arena, of->buildings[0].first),
                          text_number(import->arena, of->buildings[of->buildings_len - 1].last)));
@@ -449,6 +577,36 @@ static bool is_plain_before(struct import *import, const char *word, const char 
     return is_plain;
 }
 
+/* Corrects the tokens of a cell in an estate with labels. `is_read` says whether the cell could be
+ * read by its numbers alone, and the result whether it can be read now. */
+static bool apply_labels(const struct door *door, int column, const char *text, int32_t building,
+                         bool is_read, struct tokens *tokens)
+{
+    struct tokens labelled = {0};
+    bool has_building = is_read && tokens->n > 0 && tokens->all[0].part == BUILDING;
+    if (is_read && !has_building && building > 0 && column >= COLUMN_UNIT) {
+        return true;
+    }
+    int64_t number = 0;
+    bool is_numbered = has_building && str_to_int(tokens->all[0].text, 1, INT32_MAX, &number) &&
+                       building_find_run(door->estate, number) != NULL &&
+                       building_find_label(door->estate, number, LANG_ZH) == NULL;
+    const char *end = read_labelled(door->estate, text, &labelled);
+    if (end == NULL || !name_parts(door, &labelled, 0)) {
+        return is_read && (!has_building || is_numbered);
+    }
+    bool is_short_form =
+        isalnum((unsigned char)end[-1]) || building_read_start(door->estate, text).is_short;
+    if (is_short_form && building != 0 && is_read && !has_building) {
+        return true; /* Below a building's title, 2-301 is a unit and a room. */
+    }
+    *tokens = labelled;
+    /* A301 in a column of rooms need not be in A栋, and 3-1-301 can be in 3栋 or in 3-1栋. */
+    return !is_short_form || (building > 0 && column >= COLUMN_UNIT
+                                  ? labelled.n > 1 && value_of(labelled.all[0].text) == building
+                                  : !is_numbered || (labelled.n == 1 && column == COLUMN_BUILDING));
+}
+
 /* Adds one cell to the door. A single number is the part that the column's heading names. */
 static bool take_cell(struct door *door, int column)
 {
@@ -467,7 +625,11 @@ static bool take_cell(struct door *door, int column)
          (column == COLUMN_BUILDING && tokens.all[0].part == FLOOR))) {
         tokens.all[0].part = (enum part)(column - COLUMN_BUILDING);
     }
-    if (!is_read || (tokens.n > 0 && !name_parts(door, &tokens, building))) {
+    is_read = is_read && (tokens.n == 0 || name_parts(door, &tokens, building));
+    if (door->estate->labels_len > 0) {
+        is_read = apply_labels(door, column, rest, building, is_read, &tokens);
+    }
+    if (!is_read) {
         /* Beside a column of buildings, the address is often that of the street. */
         if (column == COLUMN_ADDRESS && door->parts[BUILDING][0] != '\0') {
             row_remark(door->row, column, MSG_CELL_ADDRESS_WORDS);
@@ -516,9 +678,10 @@ static void check_door(const struct door *door, const struct building *building,
 {
     struct building_run run = run_of(door, address->building);
     int32_t room = value_of(address->room);
+    bool has_houses = building_is_group(door->estate, address->building);
     if (value_of(door->parts[UNIT]) > (run.units > 0 ? run.units : 1)) {
         row_remark(door->row, door->columns[UNIT], MSG_CELL_ODD_DOOR);
-    } else if (isdigit((unsigned char)door->parts[ROOM][0]) &&
+    } else if (!has_houses && isdigit((unsigned char)door->parts[ROOM][0]) &&
                (room < ROOMS_A_FLOOR ||
                 room / ROOMS_A_FLOOR > (building->floors > 0 ? building->floors : run.floors) ||
                 room % ROOMS_A_FLOOR >

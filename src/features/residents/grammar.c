@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/parse/numerals.h"
 #include "features/residents/sheet_people.h"
 
 /* A longer text is never harmless, which also bounds the work for one cell. */
@@ -55,6 +56,7 @@ static void reach_places(struct import *import, const char *at, bool *ends)
     char proper[PROPER_MOST * 4 + 1];
     size_t len = 0;
     ends[address_estate_begins(import, at)] = true;
+    ends[address_label_begins(import, at)] = true;
     for (int i = 0; i < PROPER_MOST && chinese_length(at + len) > 0; i++) {
         len += chinese_length(at + len);
         size_t end = sheet_begins(at + len, MSG_CELL_PLACE_ENDS);
@@ -83,7 +85,7 @@ bool grammar_covers(struct import *import, const char *word, unsigned parts, con
         ends[i + strspn(at, "()[],.;:/-~'")] = true;
         if ((parts & GRAMMAR_NUMBERS) != 0) {
             ends[i + strspn(at, "0123456789")] = true;
-            ends[sheet_take_numerals(&rest) >= 0 ? (size_t)(rest - word) : i] = true;
+            ends[numerals_take(&rest) >= 0 ? (size_t)(rest - word) : i] = true;
         }
         for (size_t list = 0; list < n && !ends[len]; list++) {
             reach_words(at, lists[list], ends + i);

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/listing.h"
@@ -279,7 +280,8 @@ void pick_buildings(struct ledger_call *call, const struct estate *estate, const
             ledger_add(call,
                        (struct outline_part){.kind = OUTLINE_ROW,
                                              .id = LP(call, "building.%d", (int)n),
-                                             .label = LF(call, MSG_PEOPLE_BUILDING, LN(call, n)),
+                                             .label = building_name(estate, n, BUILDING_REGISTER,
+                                                                    call->lang, call->arena),
                                              .tag = count_words(call, estate->id, n),
                                              .go = LP(call, "%s/%s/%d", base, estate->id, (int)n)});
         }
@@ -316,8 +318,9 @@ const struct ledger_option *pick_building_options(struct ledger_call *call,
     for (size_t i = 0; i < runs; i++) {
         for (int32_t k = estate->buildings[i].first; k <= estate->buildings[i].last; k++) {
             const char *id = LP(call, "%d", (int)k);
-            options[(*n)++] =
-                (struct ledger_option){.id = id, .label = LF(call, MSG_PEOPLE_BUILDING, id)};
+            options[(*n)++] = (struct ledger_option){
+                .id = id,
+                .label = building_name(estate, k, BUILDING_REGISTER, call->lang, call->arena)};
         }
     }
     return options;

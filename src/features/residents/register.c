@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
@@ -195,12 +196,7 @@ json_t *person_details_json(const struct person_details *details)
 bool people_building(struct store *store, const char *estate, int32_t number, struct building *out)
 {
     const struct estate *of = catalogue_find_estate(store_catalogue_locked(store), estate);
-    const struct building_run *run = NULL;
-    for (size_t i = 0; of != NULL && i < of->buildings_len; i++) {
-        if (of->buildings[i].first <= number && number <= of->buildings[i].last) {
-            run = &of->buildings[i];
-        }
-    }
+    const struct building_run *run = building_find_run(of, number);
     if (run == NULL) {
         return false;
     }
@@ -224,8 +220,8 @@ const char *people_building_words(const struct catalogue *catalogue, enum lang l
                                   const char *estate, int32_t building, struct arena *arena)
 {
     const struct estate *of = catalogue_find_estate(catalogue, estate);
-    return text_fmt(arena, lang, MSG_PEOPLE_ESTATE_BUILDING,
-                    of != NULL ? text_in(of->name, lang) : estate, text_number(arena, building));
+    const struct estate removed = {.name = {estate, ""}};
+    return building_address(of != NULL ? of : &removed, building, BUILDING_REGISTER, lang, arena);
 }
 
 const char *people_number_words(const struct person *person, enum lang lang, struct arena *arena)

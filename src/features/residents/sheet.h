@@ -83,8 +83,6 @@ size_t sheet_begins(const char *word, enum msg words);
 size_t sheet_ends(const char *word, enum msg words);
 /* Where the first of those words occurs in `word`, or NULL. */
 const char *sheet_find(const char *word, enum msg words);
-/* Passes 十二 or 三〇一 and returns its value, or -1 if the text begins otherwise. */
-int sheet_take_numerals(const char **at);
 /* The length of the longest run of digits in the text. */
 size_t sheet_longest_number(const char *text);
 
@@ -138,6 +136,9 @@ struct whereabouts {
     const struct estate *estate;
     int32_t building, unit; /* 0 if the titles name none, and -1 if they name several */
     bool is_estate_unclear; /* the titles name several estates, or an unknown one */
+    /* For an estate with labels, the building in words. It is NULL if the titles name none, and ""
+     * if they name several. */
+    const char *building_name;
 };
 /* Adds what a title says, and returns whether it says anything about a place. */
 bool whereabouts_read(struct import *import, const char *word, struct whereabouts *out);
@@ -145,6 +146,8 @@ bool whereabouts_read(struct import *import, const char *word, struct whereabout
 void whereabouts_follow(struct whereabouts *now, const struct whereabouts *later);
 /* The length of the name of one of the station's estates with which the word begins, or 0. */
 size_t address_estate_begins(struct import *import, const char *word);
+/* The same for the label of one of their buildings. */
+size_t address_label_begins(const struct import *import, const char *word);
 /* A building of the station, in a grid of who imports. */
 bool row_address(const struct sheet_row *row, const struct whereabouts *titles,
                  struct address *out);

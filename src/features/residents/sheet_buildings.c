@@ -76,6 +76,7 @@ static void follow_titles(const struct sheet_row *row, const struct sheet_row *b
     }
     whereabouts_follow(titles, &later);
     titles->building = titles->unit = 0;
+    titles->building_name = NULL;
 }
 
 static void plan(struct import *import, const struct sheet_row *rows, size_t n)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/parse/numerals.h"
 #include "features/residents/content.h"
 #include "features/residents/grammar.h"
 
@@ -46,7 +47,7 @@ static bool read_role(const char *word, struct arena *arena, struct party *out)
     }
     if (end != NULL) {
         const char *number = end;
-        out->number = sheet_take_numerals(&number);
+        out->number = numerals_take(&number);
         out->number = out->number > 0 ? out->number : (int)(strtol(end, NULL, 10) % 100);
     }
     return end != NULL;
@@ -61,7 +62,7 @@ static const char *without_number(const char *word, struct arena *arena)
     }
     for (size_t at = 1; at < len; at++) {
         const char *rest = word + at;
-        len = sheet_take_numerals(&rest) > 0 && *rest == '\0' ? at : len;
+        len = numerals_take(&rest) > 0 && *rest == '\0' ? at : len;
     }
     return arena_strndup(arena, word, len);
 }

@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/parse/numerals.h"
 #include "features/residents/account.h"
 #include "features/residents/content.h"
 #include "features/residents/grammar.h"
@@ -219,7 +220,7 @@ static bool has_number(const char *word)
 {
     for (const char *at = word; *at != '\0'; at++) {
         const char *rest = at;
-        if ((*at >= '0' && *at <= '9') || sheet_take_numerals(&rest) >= 0) {
+        if ((*at >= '0' && *at <= '9') || numerals_take(&rest) >= 0) {
             return true;
         }
     }

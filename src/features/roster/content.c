@@ -81,16 +81,6 @@ const struct grid *roster_find_grid(const struct catalogue *catalogue, const cha
     return NULL;
 }
 
-const struct building_run *roster_find_run(const struct estate *estate, int64_t building)
-{
-    for (size_t i = 0; i < estate->buildings_len; i++) {
-        if (building >= estate->buildings[i].first && building <= estate->buildings[i].last) {
-            return &estate->buildings[i];
-        }
-    }
-    return NULL;
-}
-
 static const struct catalogue_kind kinds[] = {
     {CONTENT_ROSTER, sizeof(struct roster), read_roster},
     {0},

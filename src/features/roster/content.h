@@ -20,8 +20,6 @@
 #define ROUTINE_EVERY_LIST(X)                                                                      \
     X(DAY, "day") X(WEEK, "week") X(MONTH, "month") X(QUARTER, "quarter") X(YEAR, "year")
 
-struct building_run;
-struct estate;
 struct grid;
 
 #define X(name, word) POST_OF_##name,
@@ -67,7 +65,6 @@ const struct roster *catalogue_find_roster(const struct catalogue *catalogue, co
 const struct roster_term *roster_find_term(struct roster_terms terms, const char *id);
 const struct grid *roster_find_grid(const struct catalogue *catalogue, const char *station,
                                     const char *id);
-const struct building_run *roster_find_run(const struct estate *estate, int64_t building);
 
 CATALOGUE_LIST(catalogue_rosters, struct roster, CONTENT_ROSTER)
 

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
@@ -59,8 +60,10 @@ static void set(const struct entry *entry, const char *name, const char *value)
 
 /* ---- the place ---- */
 
+/* Asks for one of the estate's buildings, or without an estate for a unit. */
 static int64_t ask_number(const struct entry *entry, const char *name, enum msg label,
-                          enum msg option, const struct building_run *runs, size_t runs_len)
+                          const struct estate *estate, const struct building_run *runs,
+                          size_t runs_len)
 {
     struct ledger_call *call = entry->view->call;
     size_t n = 0;
@@ -71,8 +74,10 @@ static int64_t ask_number(const struct entry *entry, const char *name, enum msg 
     n = 0;
     for (size_t r = 0; r < runs_len; r++) {
         for (int32_t at = runs[r].first; at <= runs[r].last; at++) {
-            options[n++] =
-                (struct ledger_option){.id = LN(call, at), .label = LF(call, option, LN(call, at))};
+            const char *words =
+                estate != NULL ? building_name(estate, at, BUILDING_USUAL, call->lang, call->arena)
+                               : LF(call, MSG_PLACE_UNIT_NAME, LN(call, at));
+            options[n++] = (struct ledger_option){.id = LN(call, at), .label = words};
         }
     }
     int64_t number = 0;
@@ -108,11 +113,11 @@ static void ask_place(const struct entry *entry, enum post_level level)
     }
     set(entry, "grid", estate->grid);
     set(entry, "estate", estate->id);
-    const struct building_run *run = roster_find_run(
-        estate, ask_number(entry, "building", MSG_ROSTER_BUILDING, MSG_PLACE_BUILDING_NAME,
-                           estate->buildings, estate->buildings_len));
+    const struct building_run *run =
+        building_find_run(estate, ask_number(entry, "building", MSG_ROSTER_BUILDING, estate,
+                                             estate->buildings, estate->buildings_len));
     if (run != NULL && level == POST_OF_UNIT && run->units > 0) {
-        (void)ask_number(entry, "unit", MSG_ROSTER_UNIT, MSG_PLACE_UNIT_NAME,
+        (void)ask_number(entry, "unit", MSG_ROSTER_UNIT, NULL,
                          &(struct building_run){.first = 1, .last = run->units}, 1);
     }
 }

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "features/roster/pages.h"
@@ -186,7 +187,7 @@ static int put_vacant(const struct roster_view *view, const struct estate *estat
             n += is_vacant;
             if (is_vacant && is_shown) {
                 roster_link(view, OUTLINE_TOOL, LP(call, "place.%d", at),
-                            LF(call, MSG_PLACE_BUILDING_NAME, LN(call, at)),
+                            building_name(estate, at, BUILDING_USUAL, call->lang, call->arena),
                             LP(call, "roster/enter/new/%s/%s.%d", head_post(view->roster)->id,
                                estate->id, at),
                             false);

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -68,7 +69,7 @@ static bool is_place(struct application *a, enum post_level level)
     const struct estate *estate =
         catalogue_find_estate(store_catalogue_locked(a->store), word(a, "estate"));
     const struct building_run *run =
-        estate != NULL ? roster_find_run(estate, row_int(a->body.json, "building")) : NULL;
+        estate != NULL ? building_find_run(estate, row_int(a->body.json, "building")) : NULL;
     int64_t unit = row_int(a->body.json, "unit");
     return run != NULL && is_grid(a, true) && str_equal(estate->grid, a->body.grid) &&
            (level == POST_OF_UNIT && run->units > 0 ? unit >= 1 && unit <= run->units

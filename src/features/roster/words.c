@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/store/body.h"
 #include "features/roster/pages.h"
 #include "lib/db/rehearsal.h"
@@ -27,9 +28,9 @@ const char *roster_place_name(const struct roster_view *view, const json_t *note
     if (estate == NULL) {
         return grid != NULL ? roster_text(view, grid->name) : LT(call, MSG_ROSTER_COMMUNITY);
     }
-    const char *building =
-        LP(call, "%s %s", roster_text(view, estate->name),
-           LF(call, MSG_PLACE_BUILDING_NAME, LN(call, row_int(notes, "building"))));
+    const char *building = LP(
+        call, "%s %s", roster_text(view, estate->name),
+        building_name(estate, row_int(notes, "building"), BUILDING_USUAL, call->lang, call->arena));
     int64_t unit = row_int(notes, "unit");
     return unit == 0 ? building
                      : LP(call, "%s %s", building, LF(call, MSG_PLACE_UNIT_NAME, LN(call, unit)));

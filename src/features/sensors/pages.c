@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "features/care/file.h"
@@ -381,7 +382,7 @@ static void show_buildings(struct ledger_call *call, const struct estate *estate
     for (size_t i = 0; i < estate->buildings_len; i++) {
         for (int32_t n = estate->buildings[i].first; n <= estate->buildings[i].last; n++) {
             add_link(call, OUTLINE_TOOL, LP(call, "building.%d", (int)n),
-                     LF(call, MSG_ALARM_BUILDING, LN(call, n)),
+                     building_name(estate, n, BUILDING_ALARM, call->lang, call->arena),
                      LP(call, "%s/in/%s/%d", base, estate->id, (int)n));
         }
     }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/services.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/content/catalogue/unkept.h"
@@ -350,6 +351,39 @@ static bool hides_shared_form(const struct survey *survey)
     return false;
 }
 
+static void note_renamed_buildings(struct survey *survey, const struct estate *now)
+{
+    enum { LISTED_MAX = 6 };
+    const struct estate *was = catalogue_find_estate(survey->before, now->id);
+    const char *list = NULL;
+    size_t n = 0;
+    for (size_t i = 0; i < now->buildings_len; i++) {
+        for (int32_t at = now->buildings[i].first; at <= now->buildings[i].last; at++) {
+            const char *from = building_name(was, at, BUILDING_USUAL, LANG_ZH, survey->arena);
+            const char *to = building_name(now, at, BUILDING_USUAL, LANG_ZH, survey->arena);
+            if (building_find_run(was, at) != NULL && !str_equal(from, to) && n++ <= LISTED_MAX) {
+                list =
+                    join(survey, list,
+                         n > LISTED_MAX ? "…" : arena_printf(survey->arena, "%s → %s", from, to));
+            }
+        }
+    }
+    if (list != NULL) {
+        add_note(survey, SAY(survey, MSG_BUILDING_RENAMED, text_in(now->name, survey->lang), list),
+                 text_get(survey->lang, MSG_BUILDING_RENAMED_LINE));
+    }
+}
+
+static void note_buildings(struct survey *survey)
+{
+    for (size_t i = 0; i < survey->after->estates_len; i++) {
+        note_renamed_buildings(survey, &survey->after->estates[i]);
+    }
+    if (building_has_labels(survey->after, survey->studio->station)) {
+        note_kiosks(survey, "labels", MSG_BUILDING_OLDER_LINE);
+    }
+}
+
 static void note_rules(struct survey *survey)
 {
     for (size_t i = 0; i < survey->before->requests_len; i++) {
@@ -395,6 +429,9 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         if ((kinds & (KIND(STATION) | KIND(SERIES) | KIND(ROOM))) != 0 &&
             studio->problems[survey.lang].errors == 0) {
             note_shut_sessions(&survey);
+        }
+        if ((kinds & KIND(ESTATE)) != 0 && studio->problems[survey.lang].errors == 0) {
+            note_buildings(&survey);
         }
     }
     return impact;

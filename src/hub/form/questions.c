@@ -1,5 +1,6 @@
 /* The questions of a kind of request, as the content has them. */
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "hub/form/fields.h"
 #include "service/intent/draft.h"
 #include "service/intent/field_limits.h"
@@ -204,6 +205,25 @@ static void put_sides(struct intake *intake, const struct field *field, const ch
     intake_end_select(intake, name);
 }
 
+/* Writes the labels as suggestions, and returns the attributes of the input that offers them. */
+static struct attributes put_labels(struct intake *intake, const struct field *field)
+{
+    struct html *html = &intake->html;
+    html_write(html, "<datalist id=\"labels-%s\">", field->id);
+    for (size_t i = 0; i < intake->catalogue->estates_len; i++) {
+        const struct estate *estate = &intake->catalogue->estates[i];
+        for (size_t k = 0;
+             k < estate->labels_len && catalogue_is_for(estate->station, intake->call.station);
+             k++) {
+            html_write(html, "<option value=\"%s\">%s</option>", estate->labels[k].name,
+                       building_address(estate, estate->labels[k].number, BUILDING_USUAL,
+                                        html->lang, html->arena));
+        }
+    }
+    html_write(html, "</datalist>");
+    return html_attributes(html, " list=\"labels-%s\" maxlength=\"40\"", field->id);
+}
+
 static void put_place(struct intake *intake, const struct field *field, struct intake_field as)
 {
     static const struct {
@@ -223,12 +243,14 @@ static void put_place(struct intake *intake, const struct field *field, struct i
     as.classes = "place";
     intake_begin_group(intake, as);
     put_place_list(intake, field, at);
+    struct attributes building =
+        building_has_labels(intake->catalogue, call->station) ? put_labels(intake, field) : DIGITS;
     for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U); i++) {
         intake_put_input(
             intake, (struct intake_field){
                         .name = phone_in_name(call, field, numbers[i].part),
                         .label = text_get(call->lang, numbers[i].label),
-                        .more = DIGITS,
+                        .more = i == 0 ? building : DIGITS,
                         .shown_if = is_spot ? arena_printf(call->arena, "%s=estate/", at) : NULL});
     }
     if (is_spot) {

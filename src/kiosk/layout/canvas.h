@@ -35,6 +35,10 @@ const char *programme_words(const struct canvas *canvas, struct text title);
 const char *button_words(const struct canvas *canvas, const char *full, const char *brief);
 /* "12 号楼", or what content calls it. */
 const char *plan_name(const struct canvas *canvas, const struct plan_point *point);
+/* The number by which visitors know a building, or 0 if they know the point by a name. */
+int32_t plan_number(const struct app *app, const struct plan_point *point);
+/* That number, or else the name. */
+const char *plan_tag(const struct canvas *canvas, const struct plan_point *point);
 /* A session's places as a tag, and as a sentence. */
 struct tag session_tag(const struct canvas *canvas, const struct session_info *info);
 const char *session_words(const struct canvas *canvas, const struct session_info *info);

@@ -2,8 +2,10 @@
 #include "kiosk/layout/canvas.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/notices.h"
 #include "kiosk/app/promise.h"
+#include "service/intent/answer_text.h"
 
 const char *canvas_text(const struct canvas *canvas, struct text text)
 {
@@ -270,9 +272,23 @@ struct button print_page_button(const struct canvas *canvas, const char *id, enu
 
 const char *plan_name(const struct canvas *canvas, const struct plan_point *point)
 {
-    return text_is_empty(point->name) && point->number > 0
-               ? TF(canvas, MSG_PLACE_BUILDING_NAME, TN(canvas, point->number))
-               : canvas_text(canvas, point->name);
+    const struct phrasing as = {
+        .catalogue = canvas->app->setup.catalogue, .lang = canvas->lang, .arena = canvas->arena};
+    return place_point_text(&as, canvas->app->setup.station, point);
+}
+
+int32_t plan_number(const struct app *app, const struct plan_point *point)
+{
+    return building_find_plan_label(app->setup.catalogue, app->setup.station, point, LANG_ZH) ==
+                   NULL
+               ? point->number
+               : 0;
+}
+
+const char *plan_tag(const struct canvas *canvas, const struct plan_point *point)
+{
+    return plan_number(canvas->app, point) > 0 ? TN(canvas, point->number)
+                                               : plan_name(canvas, point);
 }
 
 const char *slip_place_words(struct arena *arena, enum lang lang, struct text place)

@@ -268,6 +268,7 @@ static void put_latin(struct writer *self)
     size_t bytes;
     uint32_t point = peek(self, &bytes);
     bool is_digits = point >= '0' && point <= '9';
+    size_t from = self->at;
     while (is_alphanumeric(point) || point == '\'' || point == 0x2019 ||
            (is_digits && (point == ':' || point == '.' || point == ',' || point == '%'))) {
         /* A full stop or comma at the end of a number ends the phrase. */
@@ -281,7 +282,9 @@ static void put_latin(struct writer *self)
         self->at += bytes;
         point = peek(self, &bytes);
     }
-    buf_putc(self->out, ' ');
+    /* The A of A栋 would be read as the article. */
+    bool is_lone_a = self->at == from + 1 && self->before == 'A' && utf8_is_chinese(point);
+    buf_puts(self->out, is_lone_a ? "y " : " ");
     self->after_number = is_digits;
 }
 

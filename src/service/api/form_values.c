@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/store/body.h"
 #include "service/api/values.h"
 
@@ -139,6 +140,30 @@ static void add_each(const struct answer *answer, const json_t *list,
     }
 }
 
+/* The form takes a building as people name it, but the API's `building` is the stored number. */
+static void add_building(const struct answer *part, const json_t *place, const char *name,
+                         const json_t *value)
+{
+    struct form_values *values = part->values;
+    const struct estate *estate =
+        catalogue_find_estate(store_catalogue(values->form.store), row_text(place, "estate"));
+    int64_t number = row_int(place, "building");
+    if (str_equal(name, "building")) {
+        if (take_integer(values, part->field, value)[0] != '\0') {
+            number = building_find_run(estate, number) != NULL ? number : -1;
+            add_part(part, "building",
+                     building_name(estate, number, BUILDING_TYPED, LANG_ZH, values->form.arena));
+        }
+        return;
+    }
+    const char *label = take_string(values, part->field, value);
+    if (api_is_blank(json_object_get(place, "building"))) {
+        add_part(part, "building", label);
+    } else if (building_read(estate, label) != number) {
+        complain(values, part->field, "This is not the label of that building.");
+    }
+}
+
 static void add_place_part(const struct answer *answer, const json_t *place, const char *name,
                            const json_t *value)
 {
@@ -146,7 +171,11 @@ static void add_place_part(const struct answer *answer, const json_t *place, con
     struct arena *arena = values->form.arena;
     struct answer part = {values, answer->question,
                           arena_printf(arena, "%s.%s", answer->field, name)};
-    if (str_equal(name, "building") || str_equal(name, "unit") || str_equal(name, "room")) {
+    if (str_equal(name, "building") || str_equal(name, "building_label")) {
+        add_building(&part, place, name, value);
+        return;
+    }
+    if (str_equal(name, "unit") || str_equal(name, "room")) {
         add_part(&part, name, take_integer(values, part.field, value));
         return;
     }
@@ -162,7 +191,7 @@ static void add_place_part(const struct answer *answer, const json_t *place, con
     } else if (!str_equal(name, "landmark") || json_object_get(place, "road") == NULL) {
         complain(
             values, part.field,
-            "Expected estate, building, unit, room, road with landmark, side, point or words.");
+            "Expected estate, building, building_label, unit, room, road with landmark, side, point or words.");
     }
 }
 

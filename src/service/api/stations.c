@@ -1,6 +1,7 @@
 /* GET /stations */
 #include <jansson.h>
 
+#include "core/content/catalogue/building.h"
 #include "service/api/station.h"
 #include "service/api/values.h"
 
@@ -20,6 +21,11 @@ static json_t *make_estate(const struct estate *estate)
         json_array_append_new(runs, json_pack("{si si si si si}", "first", run->first, "last",
                                               run->last, "units", run->units, "floors", run->floors,
                                               "rooms", run->rooms));
+    }
+    json_t *labels = add_list(object, "labels");
+    for (size_t i = 0; i < estate->labels_len; i++) {
+        json_array_append_new(labels, json_pack("{si ss}", "building", estate->labels[i].number,
+                                                "building_label", estate->labels[i].name.zh));
     }
     return object;
 }
@@ -58,6 +64,9 @@ static json_t *make_station(const struct catalogue *catalogue, const struct stat
     for (size_t i = 0; plan != NULL && i < plan->points_len; i++) {
         json_t *point = api_name(plan->points[i].id, plan->points[i].name);
         api_set_count(point, "building", plan->points[i].number);
+        const char *label =
+            building_find_plan_label(catalogue, station->id, &plan->points[i], LANG_ZH);
+        api_set_string(point, "building_label", label != NULL ? label : "");
         json_array_append_new(points, point);
     }
     return object;

@@ -1,6 +1,7 @@
 #include "service/intent/answer_text.h"
 
 #include "base/buf.h"
+#include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
 #include "service/intent/compose.h"
 
@@ -9,12 +10,15 @@ static const char *own(const struct phrasing *as, struct text text)
     return text_in(text, as->lang);
 }
 
-static const char *point_name(const struct phrasing *as, const struct plan_point *point)
+const char *place_point_text(const struct phrasing *as, const char *station,
+                             const struct plan_point *point)
 {
-    return text_is_empty(point->name) && point->number > 0
-               ? text_fmt(as->arena, as->lang, MSG_PLACE_BUILDING_NAME,
-                          text_number(as->arena, point->number))
-               : own(as, point->name);
+    if (!text_is_empty(point->name) || point->number == 0) {
+        return own(as, point->name);
+    }
+    const char *label = building_find_plan_label(as->catalogue, station, point, as->lang);
+    return label != NULL ? label
+                         : building_name(NULL, point->number, BUILDING_USUAL, as->lang, as->arena);
 }
 
 /* With its road; a crossing by both roads. */
@@ -43,7 +47,7 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
     if (point) {
         return text_fmt(as->arena, as->lang, MSG_PLACE_NEAR,
                         own(as, catalogue_find_plan(catalogue, place->station)->name),
-                        point_name(as, point));
+                        place_point_text(as, place->station, point));
     }
     const struct estate *estate = catalogue_find_estate(catalogue, place->estate);
     const char *parts[4];
@@ -52,8 +56,7 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
         parts[n++] = own(as, estate->name);
     }
     if (place->building) {
-        parts[n++] = text_fmt(as->arena, as->lang, MSG_PLACE_BUILDING_NAME,
-                              text_number(as->arena, place->building));
+        parts[n++] = building_name(estate, place->building, BUILDING_USUAL, as->lang, as->arena);
     }
     if (place->unit) {
         parts[n++] =

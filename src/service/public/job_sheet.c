@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/text.h"
@@ -105,10 +106,7 @@ static const char *name_place(const struct job_reader *reader, const json_t *pla
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     int64_t building = is_open ? row_int(place, "building") : 0;
     if (estate != NULL) {
-        const char *name = text_in(estate->name, reader->lang);
-        return building == 0 ? name
-                             : text_fmt(reader->arena, reader->lang, MSG_REQUESTS_BUILDING, name,
-                                        text_number(reader->arena, building));
+        return building_address(estate, building, BUILDING_USUAL, reader->lang, reader->arena);
     }
     const struct landmark *landmark =
         road != NULL && is_open ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
@@ -206,6 +204,9 @@ static void add_doors(const struct job_reader *reader, const struct request_kind
                 arena_printf(reader->arena, "%s %s%s%s %s", name_place(reader, place, true),
                              unit > 0 ? text_number(reader->arena, unit) : "", unit > 0 ? "-" : "",
                              row_text(place, "room"), row_text(place, "words"));
+        } else {
+            shown = building_update_shown(store_catalogue(reader->store), place, shown,
+                                          reader->lang, reader->arena);
         }
         out->doors[out->doors_len++] = (struct job_answer){text_in(field->label, reader->lang),
                                                            arena_strdup(reader->arena, shown)};

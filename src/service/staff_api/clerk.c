@@ -465,6 +465,11 @@ static void take_answer(struct clerk *clerk, json_t *answer)
         break;
     case CLERK_ASKED_OPEN:
         take_person(clerk, json_object_get(answer, "person"));
+        /* The hub's wording says when a building has been renamed. */
+        if (clerk->person.answers_n > 0 && json_object_get(answer, "answers") != NULL) {
+            clerk->person.answers_n =
+                take_pairs(json_object_get(answer, "answers"), clerk->person.answers);
+        }
         break;
     case CLERK_ASKED_COPY:
         take_copy(clerk, json_object_get(answer, "copy"));

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/building.h"
 #include "service/intent/field_limits.h"
 
 /* ---- single values ---- */
@@ -55,16 +56,6 @@ static bool is_given(const struct phone_in *call, const char *name)
 
 /* ---- places ---- */
 
-static const struct building_run *find_run(const struct estate *estate, int64_t building)
-{
-    for (size_t i = 0; i < estate->buildings_len; i++) {
-        if (estate->buildings[i].first <= building && building <= estate->buildings[i].last) {
-            return &estate->buildings[i];
-        }
-    }
-    return NULL;
-}
-
 static void read_door(struct phone_in *call, const struct field *field,
                       const struct building_run *run, struct draft_place *place)
 {
@@ -86,26 +77,52 @@ static void read_door(struct phone_in *call, const struct field *field,
     }
 }
 
+/* As at a kiosk, a house in a village's group is kept in the words. */
+static void read_house(struct phone_in *call, const struct field *field, struct draft_place *place)
+{
+    enum { HOUSE_MAX = 9999 };
+    const char *room = phone_in_name(call, field, "room");
+    int32_t number = 0;
+    if (!is_given(call, room) || !read_number(call, room, 1, HOUSE_MAX, &number)) {
+        return;
+    }
+    const char *parts[] = {
+        text_fmt(call->arena, call->lang, MSG_BUILDING_HOUSE, text_number(call->arena, number)),
+        place->words};
+    if (!str_copy(place->words, sizeof place->words,
+                  text_join(call->arena, call->lang, parts, place->is_in_words ? 2 : 1))) {
+        complain(call, phone_in_name(call, field, "words"), MSG_INTAKE_TOO_MUCH);
+    }
+    place->is_in_words = true;
+}
+
 static void read_home(struct phone_in *call, const struct field *field, const struct estate *estate,
                       struct draft_place *place)
 {
     const char *name = phone_in_name(call, field, "building");
-    int64_t building = 0;
     place->way = PLACE_WAY_HOME;
     (void)str_copy(place->estate, sizeof place->estate, estate->id);
     if (place->is_in_words && !is_given(call, name)) {
         return;
     }
-    const struct building_run *run = str_to_int(get_tidy(call, name), 1, INT32_MAX, &building)
-                                         ? find_run(estate, building)
-                                         : NULL;
+    int32_t building = building_read(estate, get_tidy(call, name));
+    const struct building_run *run = building_find_run(estate, building);
+    if (run == NULL && estate->labels_len > 0) {
+        phone_in_complain(call, name,
+                          text_fmt(call->arena, call->lang, MSG_BUILDING_CHOOSE,
+                                   building_list_names(estate, call->lang, call->arena)));
+        return;
+    }
     if (run == NULL) {
         complain(call, name, is_given(call, name) ? MSG_INTAKE_NO_BUILDING : MSG_INTAKE_MISSING);
         return;
     }
-    place->building = (int32_t)building;
+    place->building = building;
     if (field->place == PLACE_DOOR) {
         read_door(call, field, run, place);
+        if (building_is_group(estate, building)) {
+            read_house(call, field, place);
+        }
     }
 }
 

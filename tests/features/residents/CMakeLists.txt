@@ -8,3 +8,7 @@ yizhan_long_tests(people_import)
 yizhan_test_seconds(90 people_import)
 # One of its imports needs much of a processor to end within the time that a command may take.
 set_tests_properties(people_import PROPERTIES PROCESSORS 3)
+
+add_test(NAME building_labels COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_labels.py)
+set_tests_properties(building_labels PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+yizhan_long_tests(building_labels)

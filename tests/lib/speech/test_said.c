@@ -81,6 +81,7 @@ static void test_chinese(void)
         {"还有 2 位", "hai2 you2 liang3 wei4"},
         {"第 2 位", "di4 er4 wei4"},
         {"2 号楼", "er4 hao4 lou2"},
+        {"A楼", "[Ay ]lou2"},
         {"12 位", "shi2 er4 wei4"},
         {"还有 3 位", "hai2 you3 san1 wei4"},
         {"24 小时", "er4 shi2 si4 xiao3 shi2"},

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "features/care/standing.h"
 #include "features/residents/content.h"
 #include "features/roster/content.h"
@@ -246,7 +247,7 @@ static void put_post(struct life *life, const struct story *story, struct buf *o
     if (post->post_level >= POST_OF_BUILDING) {
         buf_printf(out, ",'estate':'%s','building':%d", estate->id, building);
     }
-    if (post->post_level == POST_OF_UNIT && roster_find_run(estate, building)->units > 0) {
+    if (post->post_level == POST_OF_UNIT && building_find_run(estate, building)->units > 0) {
         buf_puts(out, ",'unit':1");
     }
 }

@@ -322,6 +322,14 @@ void read_estate(struct reader *reader, const json_t *row, void *out)
         };
     }
     estate->buildings = runs;
+    array = read_array(reader, row, "labels", &estate->labels_len);
+    struct building_label *labels = arena_array(reader->arena, estate->labels_len, sizeof *labels);
+    for (size_t i = 0; i < estate->labels_len; i++) {
+        const json_t *label = json_array_get(array, i);
+        labels[i].number = read_int(reader, label, "number", 1, 1, BUILDING_MAX);
+        labels[i].name = read_text(reader, label, "name");
+    }
+    estate->labels = labels;
 }
 
 void read_road(struct reader *reader, const json_t *row, void *out)

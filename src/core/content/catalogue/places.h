@@ -18,11 +18,19 @@ struct building_run {
     int32_t first, last, units, floors, rooms; /* rooms per floor and unit */
 };
 
+/* The name of a building that people do not call by its number (building.h). */
+struct building_label {
+    int32_t number;
+    struct text name;
+};
+
 struct estate {
     const char *id, *station, *grid;
     struct text name;
     const struct building_run *buildings;
     size_t buildings_len;
+    const struct building_label *labels;
+    size_t labels_len;
 };
 
 struct landmark {

@@ -28,6 +28,8 @@ static const struct later_key keys[] = {
     {"station", "declines"},
     {"notice", "photo"},
     {"notice", "series"},
+    /* No kiosk edits an estate, but the hub must know which kiosks lack the labels. */
+    {"estate", "labels"},
 };
 
 size_t later_keys_count(void)

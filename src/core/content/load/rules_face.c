@@ -3,6 +3,7 @@
 
 #include "base/printer_uri.h"
 #include "core/content/load/check.h"
+#include "core/content/load/rules_labels.h"
 
 void check_unique(struct checker *checker, const struct node *map, const char *key)
 {
@@ -243,6 +244,7 @@ void check_estate(struct checker *checker, const struct node *node)
         after = first > after ? first : after;
         after = last > after ? last : after;
     }
+    check_labels(checker, node);
 }
 
 void check_road(struct checker *checker, const struct node *node)

@@ -5,6 +5,7 @@
  * (core/content/load/keys.h). */
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/look.h"
+#include "core/content/load/rules_labels.h"
 #include "core/content/load/schema_rules.h"
 #include "core/content/load/week.h"
 
@@ -356,11 +357,19 @@ static const struct rule building_rules[] = {
 SHAPE(building, "a run of buildings", check_run);
 static const struct rule building_item = {.type = VALUE_OBJECT, .shape = &building_shape};
 
+static const struct rule building_label_rules[] = {
+    INT("number", REQUIRED, 1, 999),
+    TEXT("name", REQUIRED, 10),
+};
+SHAPE(building_label, "a building's label", NULL);
+static const struct rule label_item = {.type = VALUE_OBJECT, .shape = &building_label_shape};
+
 static const struct rule estate_rules[] = {
     ID,
     REF("grid", REQUIRED, KIND(GRID)),
     TEXT("name", REQUIRED, NAME),
-    LIST_OF("buildings", REQUIRED, &building_item, 1, 50),
+    LIST_OF("buildings", REQUIRED, &building_item, 1, ESTATE_RUNS_MAX),
+    LIST_OF("labels", OPTIONAL, &label_item, 1, ESTATE_LABELS_MAX),
 };
 SHAPE(estate, "an estate", check_estate);
 

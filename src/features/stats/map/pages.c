@@ -1,6 +1,7 @@
 #include "features/stats/map/pages.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "features/stats/indicators/content.h"
 
 /* ---- what its pages share ---- */
@@ -14,7 +15,8 @@ static const char *part_name(const struct map_view *view, struct map_thing thing
 {
     struct ledger_call *call = view->call;
     return thing.gate != NULL ? text_word(call->lang, "map.gate", thing.gate)
-                              : LF(call, MSG_PLACE_BUILDING_NAME, LN(call, thing.building));
+                              : building_name(thing.estate, thing.building, BUILDING_USUAL,
+                                              call->lang, call->arena);
 }
 
 const char *map_thing_name(const struct map_view *view, struct map_thing thing)

@@ -5,21 +5,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/stats/map/pages.h"
 
 /* ---- things ---- */
-
-static bool has_building(const struct estate *estate, int64_t number)
-{
-    for (size_t i = 0; i < estate->buildings_len; i++) {
-        if (number >= estate->buildings[i].first && number <= estate->buildings[i].last) {
-            return true;
-        }
-    }
-    return false;
-}
 
 bool map_thing_parse(const struct catalogue *catalogue, const struct map *map, const char *key,
                      struct map_thing *out)
@@ -46,7 +37,7 @@ bool map_thing_parse(const struct catalogue *catalogue, const struct map *map, c
     }
     /* One thing has one key: 3, not 03. */
     if (part[0] >= '1' && part[0] <= '9' && str_to_int(part, 1, INT32_MAX, &number) &&
-        has_building(out->estate, number)) {
+        building_find_run(out->estate, number) != NULL) {
         out->building = (int32_t)number;
     }
     return out->gate != NULL || out->building > 0;
@@ -121,10 +112,12 @@ struct map_pins map_pins_of(struct store *store, const struct catalogue *catalog
     struct map_thing thing;
     for (size_t i = 0; i < planned; i++) {
         const struct plan_point *point = &plan->points[i];
+        const struct estate *estate = catalogue_find_estate(catalogue, map->estates.ids[0]);
+        int32_t number = point->number > 0 ? point->number
+                                           : building_read(estate, text_in(point->name, LANG_ZH));
         if (point->kind == POINT_BUILDING &&
             map_thing_parse(catalogue, map,
-                            arena_printf(arena, "%s.%d", map->estates.ids[0], point->number),
-                            &thing)) {
+                            arena_printf(arena, "%s.%d", map->estates.ids[0], number), &thing)) {
             *pin_of(&pins, map, thing) =
                 (struct map_pin){.thing = thing, .at = point->at, .is_planned = true};
         }

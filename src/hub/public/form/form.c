@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/store/body.h"
 #include "service/intent/answer_text.h"
 #include "service/intent/outside.h"
@@ -36,7 +37,8 @@ static const char *get_filled(const struct phone_form *form, const char *name)
                        : arena_printf(call->arena, "road/%s/%s", place->road, place->landmark);
     }
     return is_home && str_equal(name, phone_in_name(call, field, "building"))
-               ? text_number(call->arena, place->building)
+               ? building_name(catalogue_find_estate(form->intake.catalogue, place->estate),
+                               place->building, BUILDING_TYPED, call->lang, call->arena)
                : "";
 }
 

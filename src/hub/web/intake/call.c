@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "base/url.h"
+#include "core/content/catalogue/building.h"
 #include "core/staff/stead.h"
 #include "features/emergency/life.h"
 #include "hub/form/form.h"
@@ -97,8 +98,11 @@ static void suggest_home(struct phone_in *call, const struct care_case *caller)
         }
         suggest(call, phone_in_name(call, field, "at"),
                 arena_printf(call->arena, "estate/%s", caller->file.person.estate));
+        const struct estate *estate =
+            catalogue_find_estate(store_catalogue(call->store), caller->file.person.estate);
         suggest(call, phone_in_name(call, field, "building"),
-                text_number(call->arena, caller->file.person.building));
+                building_name(estate, caller->file.person.building, BUILDING_TYPED, call->lang,
+                              call->arena));
         if (field->place == PLACE_DOOR) {
             suggest(call, phone_in_name(call, field, "unit"), caller->details->unit);
             suggest(call, phone_in_name(call, field, "room"), caller->details->room);

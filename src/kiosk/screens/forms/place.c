@@ -9,6 +9,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/building.h"
 
 /* A place by taps, from the large to the small: estate, building, unit, room; or road and landmark.
  * What is chosen so far stands above, with a way to choose again. Every list ends with the way to
@@ -83,16 +84,6 @@ static void put_keys(const struct canvas *canvas, struct column *column, enum ms
     put_headed(column, heading, made->words, n, columns);
 }
 
-static const struct building_run *run_of(const struct estate *estate, int32_t building)
-{
-    for (size_t i = 0; i < estate->buildings_len; i++) {
-        if (building >= estate->buildings[i].first && building <= estate->buildings[i].last) {
-            return &estate->buildings[i];
-        }
-    }
-    return NULL;
-}
-
 static void put_estates(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -126,10 +117,15 @@ static void put_buildings(const struct canvas *canvas, struct column *column,
         for (int32_t i = estate->buildings[r].first; i <= estate->buildings[r].last; i++) {
             add_key(canvas, made, part_action(PART_BUILDING, i, NULL),
                     arena_printf(canvas->arena, "%" PRId32, i),
-                    TF(canvas, MSG_PLACE_BUILDING_NAME, TN(canvas, i)));
+                    building_name(estate, i, BUILDING_USUAL, canvas->lang, canvas->arena));
         }
     }
-    put_keys(canvas, column, MSG_PLACE_BUILDING, made, 4);
+    enum { NARROW_BYTES = 12 }; /* four Chinese characters, or "Building 123" */
+    bool are_narrow = true;
+    for (size_t i = 0; i < made->n; i++) {
+        are_narrow = are_narrow && strlen(made->words[i].label) <= NARROW_BYTES;
+    }
+    put_keys(canvas, column, MSG_PLACE_BUILDING, made, are_narrow ? 4 : 2);
 }
 
 static void put_rooms(const struct canvas *canvas, struct column *column,
@@ -298,7 +294,7 @@ static void put_home(const struct canvas *canvas, struct column *column, const s
         put_estates(canvas, column);
         return;
     }
-    const struct building_run *run = run_of(estate, place->building);
+    const struct building_run *run = building_find_run(estate, place->building);
     if (!run) {
         put_buildings(canvas, column, estate);
         return;
@@ -366,13 +362,18 @@ void place_key(struct draft_place *place, uint32_t code)
     text_type(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
 }
 
-/* A building with one door, or a unit with one, is not asked for its rooms. */
-static void settle_house(const struct app *app, struct draft_place *place)
+/* A building with one door, or a unit with one, is not asked for its rooms. A house in a village's
+ * group is given in words. */
+static void settle_house(const struct app *app, const struct field *field,
+                         struct draft_place *place)
 {
     const struct estate *estate = catalogue_find_estate(app->setup.catalogue, place->estate);
-    const struct building_run *run = estate ? run_of(estate, place->building) : NULL;
+    const struct building_run *run = building_find_run(estate, place->building);
     place->is_house =
         run && run->floors == 1 && run->rooms == 1 && (run->units == 1 || place->unit != 0);
+    if (field->place == PLACE_DOOR && building_is_group(estate, place->building)) {
+        place->is_in_words = true;
+    }
 }
 
 static void choose_landmark(const struct app *app, struct draft_place *place, const char *id,
@@ -436,7 +437,7 @@ bool place_act(struct app *app, const struct field *field, struct draft_place *p
     } else if (action->kind == ACT_PLACE) {
         place->way = field->place == PLACE_SPOT ? place->way : PLACE_WAY_HOME;
         choose_part(app, place, action);
-        settle_house(app, place);
+        settle_house(app, field, place);
     } else {
         return false;
     }

@@ -77,18 +77,12 @@ struct layout {
     struct mark *marks; /* one for each point of the plan */
 };
 
-static const char *label_of(const struct canvas *canvas, const struct plan_point *point)
-{
-    return point->kind == POINT_BUILDING && point->number > 0 ? TN(canvas, point->number)
-                                                              : plan_name(canvas, point);
-}
-
 static struct button button_of(const struct layout *layout, const struct plan_point *point)
 {
     return (struct button){
         .tap = {.id = arena_printf(layout->canvas->arena, "point.%s", point->id),
                 .action = {ACT_CHOOSE, 0, point->id}},
-        .label = label_of(layout->canvas, point),
+        .label = plan_tag(layout->canvas, point),
         .icon = point->kind == POINT_BUILDING ? NULL : plan_kind_icon(point->kind),
         .size = BUTTON_INLINE,
         .kind = layout->look->point == point ? BUTTON_FILLED : BUTTON_OUTLINE,
@@ -98,7 +92,7 @@ static struct button button_of(const struct layout *layout, const struct plan_po
 static struct text_block tag_text(const struct layout *layout, const struct plan_point *point)
 {
     const struct style *style = &layout->canvas->app->style;
-    return (struct text_block){.utf8 = label_of(layout->canvas, point),
+    return (struct text_block){.utf8 = plan_tag(layout->canvas, point),
                                .type = TYPE_TAG,
                                .face = FACE_BOLD,
                                .line_height = LINES_TITLE,

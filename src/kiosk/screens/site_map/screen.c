@@ -159,16 +159,15 @@ static void put_buildings(const struct canvas *canvas, struct column *column,
     for (size_t i = 0; i < look->plan->points_len; i++) {
         const struct plan_point *point = &look->plan->points[i];
         if (point->kind == POINT_BUILDING) {
-            are_numbers = are_numbers && point->number > 0;
+            are_numbers = are_numbers && plan_number(canvas->app, point) > 0;
             keys[n++] = (struct word_key){
                 .tap = {.id = arena_printf(canvas->arena, "building.%s", point->id),
                         .action = {ACT_CHOOSE, 0, point->id}},
-                .label = point->number > 0 ? TN(canvas, point->number)
-                                           : canvas_text(canvas, point->name),
+                .label = plan_tag(canvas, point),
             };
         }
     }
-    column_section(column, T(canvas, MSG_PLAN_WHICH), NULL);
+    column_section(column, T(canvas, are_numbers ? MSG_PLAN_WHICH : MSG_PLACE_BUILDING), NULL);
     column_gap(column, style_px(&canvas->app->style, 12));
     /* No key is too narrow for a glove. */
     const struct style *style = &canvas->app->style;
@@ -323,7 +322,7 @@ static void key(struct app *app, uint32_t typed, struct effects *effects)
     for (int32_t end = number, part = 1000; part >= 10; part /= 10, end = number % part) {
         for (size_t i = 0; i < look.plan->points_len; i++) {
             const struct plan_point *point = &look.plan->points[i];
-            if (point->number == end && end > 0) {
+            if (plan_number(app, point) == end && end > 0) {
                 choose(app, "", point->id, effects);
                 app_location_mutable(app)->arg = number;
                 return;

@@ -4,11 +4,7 @@
 
 static struct slip_spot spot_of(const struct canvas *canvas, const struct plan_point *point)
 {
-    return (struct slip_spot){.x = point->at.x,
-                              .y = point->at.y,
-                              .label = point->kind == POINT_BUILDING && point->number > 0
-                                           ? TN(canvas, point->number)
-                                           : plan_name(canvas, point)};
+    return (struct slip_spot){.x = point->at.x, .y = point->at.y, .label = plan_tag(canvas, point)};
 }
 
 /* What is chosen, or all of its kind; where one is now, the buildings' numbers, and the way. */

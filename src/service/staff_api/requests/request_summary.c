@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
@@ -191,10 +192,7 @@ static const char *name_place(const struct request_reader *reader,
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     int64_t building = row_int(place, "building");
     if (estate != NULL) {
-        const char *name = text_in(estate->name, reader->lang);
-        return building == 0 ? name
-                             : text_fmt(reader->arena, reader->lang, MSG_REQUESTS_BUILDING, name,
-                                        text_number(reader->arena, building));
+        return building_address(estate, building, BUILDING_USUAL, reader->lang, reader->arena);
     }
     const struct landmark *landmark =
         road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;

@@ -1,5 +1,6 @@
 /* The history's dice, and the invented people and times that come from them. The dice are seeded
  * by the history's first day, so the same moment always gives the same history. */
+#include "core/content/catalogue/building.h"
 #include "features/roster/content.h"
 #include "system/demo/history/history.h"
 
@@ -193,7 +194,7 @@ struct identity chance_adult(struct history *history)
 
 struct home chance_home(struct history *history, const struct estate *estate, int building)
 {
-    const struct building_run *run = roster_find_run(estate, building);
+    const struct building_run *run = building_find_run(estate, building);
     struct home home = {.estate = estate, .building = building};
     if (run->units > 0) {
         home.unit = chance_between(history, 1, run->units);
