@@ -39,11 +39,15 @@ def expand(selector: str) -> list[str]:
         start + (choice + compound if choice[0].isalpha() else compound + choice) + after)]
 
 
+def rewrite_negation(found: re.Match[str]) -> str:
+    """A bare chain of :not() would be more specific than the list that it replaces."""
+    choices = split(found[1], ",")
+    return ":-webkit-any(:not(%s))" % "):not(".join(choices) if len(choices) > 1 else found[0]
+
+
 def rewrite_plain(selector: str) -> list[str]:
-    """A chain of :not() would be more specific than the list, which :-webkit-any() is not."""
-    selector = re.sub(":not" + ARGUMENT,
-                      lambda one: ":not(:-webkit-any(%s))" % one[1] if "," in one[1] else one[0],
-                      selector.replace(":focus-visible", ":focus"))
+    selector = re.sub(":not" + ARGUMENT, rewrite_negation, selector)
+    selector = selector.replace(":focus-visible", ":focus")
     return [one for part in split(selector, ",") for one in expand(part)]
 
 

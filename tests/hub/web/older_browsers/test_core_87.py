@@ -7,6 +7,11 @@ from pages import Browser, PageTest
 
 import ending
 
+# A browser drops a rule that it cannot read, which leaves the @supports around it empty.
+ARE_FALLBACKS_READ = """[...document.styleSheets[0].cssRules]
+    .flatMap(rule => rule.media ? [...rule.cssRules] : rule)
+    .filter(rule => rule instanceof CSSSupportsRule).map(rule => rule.cssRules.length > 0)"""
+
 
 class OldBrowser(Browser):
     def command(self, is_whole):
@@ -39,6 +44,7 @@ class Core87Test(PageTest):
         browser.sign_in(self.head)
         self.assertIn("Chrome/87.", browser.value("navigator.userAgent"))
         self.assertFalse(browser.shows(".old-browser"))
+        self.assertEqual(set(browser.run(ARE_FALLBACKS_READ)), {True})
         self.settle_a_request(browser)
         self.publish_a_menu(browser)
         self.get_an_alarm(browser)
@@ -68,6 +74,7 @@ class Core87Test(PageTest):
         self.assertEqual(list(map(browser.shows, looks)), [True, False])
         browser.click("#preview-large")
         self.assertEqual(list(map(browser.shows, looks)), [False, True])
+        browser.wait("document.querySelector('%s').naturalWidth" % looks[1])
         for part in ("up", "review", "publish"):
             browser.follow("[data-part=%s]" % part)
         menu, = self.hub.rows("SELECT body FROM content WHERE kind = 'menu' AND id = 'resident'")
@@ -75,6 +82,7 @@ class Core87Test(PageTest):
 
     def get_an_alarm(self, browser):
         browser.go("/requests")
+        browser.click("h1")  # The first click turns the sound on.
         self.file("-", 1, "灯不亮")
         browser.wait("document.querySelectorAll('#results a.open').length === 3")
         self.file("-", 0, "sos")

@@ -63,7 +63,7 @@ class FeaturesTest(unittest.TestCase):
     def test_a_newer_selector_is_followed_by_its_fallback(self):
         for newer, older, conditions in (
                 (".a:is(p, .b) > :is(i, u)", "p.a > i, p.a > u, .a.b > i, .a.b > u", []),
-                ("p:not(.a, .b), i", "p:not(:-webkit-any(.a, .b)), i", []),
+                ("p:not(.a, .b), i", "p:-webkit-any(:not(.a):not(.b)), i", []),
                 ("p:has(> :is(i, u)) b", "p[data-has~=yes0] b", [("p", ["> i", "> u"])]),
                 ("p:has(i) :not(:has(+ :not(u)))", "p[data-has~=yes0] [data-has~=no1]",
                  [("p", ["i"]), ("p *", ["+ :not(u)"])])):
