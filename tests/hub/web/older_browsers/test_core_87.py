@@ -25,7 +25,8 @@ class OldBrowser(Browser):
         for field, text in (("#badge", clerk.badge), ("#pin", clerk.pin)):
             self.click(field)
             self.type(text)
-        self.follow("main .primary")
+        self.click("main .primary")
+        self.wait_for("body.staff")
 
     def go(self, path):
         self.run("window.isLeft = true")
@@ -74,7 +75,7 @@ class Core87Test(PageTest):
         self.assertEqual(list(map(browser.shows, looks)), [True, False])
         browser.click("#preview-large")
         self.assertEqual(list(map(browser.shows, looks)), [False, True])
-        browser.wait("document.querySelector('%s').naturalWidth" % looks[1])
+        browser.wait("[...document.images].every(one => one.naturalWidth)")  # The hub draws them.
         for part in ("up", "review", "publish"):
             browser.follow("[data-part=%s]" % part)
         menu, = self.hub.rows("SELECT body FROM content WHERE kind = 'menu' AND id = 'resident'")
