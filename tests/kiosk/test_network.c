@@ -25,6 +25,9 @@ static void test_good_codes(void)
          false},
         {"WIFI:S:\"ABCD\";T:SAE;P:\"1\";H:false;;", "ABCD", "1", WIFI_SAE, false},
         {"WIFI:S:cafe;T:nopass;P:ignored;;", "cafe", "", WIFI_OPEN, false},
+        {"WIFI:S:100%;P:1234%3B78;;", "100%", "1234%3B78", WIFI_WPA, false},
+        {"WIFI:S:%E7%A4%BE%E5%8C%BA%e9%a9%bf%E7%AB%99;P:1234%3B6%\\;;", "社区驿站", "1234;6%\\",
+         WIFI_WPA, false},
         {"WIFI:S:cafe;T:;P:;;", "cafe", "", WIFI_OPEN, false},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -279,6 +282,45 @@ static void test_join_that_waits_outlasts_the_screen(void)
     finish(world);
 }
 
+static void answer_join(struct world *world, enum join_result result)
+{
+    world->network.result = result;
+    world_event(world, (struct event){.kind = EVENT_NETWORK, .network = &world->network});
+}
+
+static void test_both_readings_are_tried(void)
+{
+    static const struct {
+        const char *code, *ssid, *password;
+        enum join_result result;
+        int tries;
+    } cases[] = {
+        {"WIFI:S:a;P:secret%3Bword;;", "a", "secret;word", JOIN_WRONG_PASSWORD, 2},
+        {"WIFI:S:%E9%A9%BF;P:secret%3Bword;;", "驿", "secret;word", JOIN_NOT_FOUND, 2},
+        {"WIFI:S:%E6%E4;P:secret-word;;", "\xE6\xE4", "secret-word", JOIN_NOT_FOUND, 2},
+        {"WIFI:S:a;P:secret%3Bword;;", "a", "secret%3Bword", JOIN_DONE, 1},
+        {"WIFI:S:a%41;P:secret%3Bword;;", "a%41", "secret%3Bword", JOIN_WRONG_PASSWORD, 1},
+        {"WIFI:S:a;P:secret-word%00;;", "a", "secret-word%00", JOIN_WRONG_PASSWORD, 1},
+        {"WIFI:S:a;P:secret%word;;", "a", "secret%word", JOIN_WRONG_PASSWORD, 1},
+    };
+    struct world *world = begin(false);
+    world->is_helper_slow = true;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        int64_t before = world->network_requests;
+        for (int try = 0; try < cases[i].tries; try++) {
+            scan(world, cases[i].code); /* The phone stays under the scanner. */
+            CHECK(shows(world, "(W9)"));
+            answer_join(world, cases[i].result);
+        }
+        CHECK_INT(world->network_requests - before, cases[i].tries);
+        CHECK_INT(world->app.network.result, cases[i].result);
+        CHECK_STR(world->joined.name.ssid, cases[i].ssid);
+        CHECK_STR(world->joined.password, cases[i].password);
+        CHECK_INT(remembers(world, "secret"), cases[i].result == JOIN_NOT_FOUND);
+    }
+    finish(world);
+}
+
 static void tap_character(struct world *world, char c)
 {
     static const char *const sets[] = {"#keys.lower", "#keys.upper", "#keys.signs"};
@@ -358,6 +400,7 @@ int main(void)
     test_slow_helper();
     test_join_that_waits_outlasts_the_screen();
     test_keyboard_has_all_of_ascii();
+    test_both_readings_are_tried();
     test_diagnosis();
     return check_done();
 }

@@ -82,6 +82,14 @@ static void drop_draft(struct network *network)
     network->is_scanned = false;
 }
 
+static bool began_with(const struct network_request *request, const struct wifi_join *join)
+{
+    const struct wifi_join *sent = &request->join;
+    bool is_other = request->is_second_try;
+    return str_equal(is_other ? sent->other.name.ssid : sent->name.ssid, join->name.ssid) &&
+           str_equal(is_other ? sent->other.password : sent->password, join->password);
+}
+
 void network_join(struct app *app)
 {
     struct network *network = &app->network;
@@ -89,10 +97,8 @@ void network_join(struct app *app)
         return;
     }
     /* A scanner reads a code again for as long as the phone is held under it. */
-    network->wants_join = !is_joining(network) ||
-                          !str_equal(network->sent.join.name.ssid, network->draft.name.ssid) ||
-                          !str_equal(network->sent.join.password, network->draft.password);
-    network->tried = network->draft.name;
+    network->wants_join = !is_joining(network) || !began_with(&network->sent, &network->draft);
+    network->tried = network->wants_join ? network->draft.name : network->sent.join.name;
     network->result = JOIN_UNDER_WAY;
     app->is_stale = true;
 }
@@ -115,9 +121,41 @@ void network_scan(struct app *app, const char *text)
     }
 }
 
+static bool may_be_misread(const struct network_request *request, enum join_result result)
+{
+    const struct wifi_join *join = &request->join;
+    if (request->is_second_try || join->other.name.ssid[0] == '\0') {
+        return false;
+    }
+    if (!str_equal(join->name.ssid, join->other.name.ssid)) {
+        return result == JOIN_NOT_FOUND;
+    }
+    /* A WPA3 router does not always say that the password was wrong. */
+    return (result == JOIN_WRONG_PASSWORD || result == JOIN_FAILED) &&
+           !str_equal(join->password, join->other.password);
+}
+
+static void try_other_reading(struct app *app, struct effects *effects)
+{
+    struct network *network = &app->network;
+    struct wifi_join *join = &network->sent.join;
+    struct wifi_reading second = join->other;
+    join->other.name = join->name;
+    memcpy(join->other.password, join->password, sizeof join->password);
+    network->tried = join->name = second.name;
+    memcpy(join->password, second.password, sizeof join->password);
+    wipe_memory(&second, sizeof second);
+    network->sent.is_second_try = app->is_stale = true;
+    effects_add(effects, &(struct effect){.kind = EFFECT_NETWORK, .network = &network->sent});
+}
+
 static void take_news(struct app *app, const struct network_news *news, struct effects *effects)
 {
     struct network *network = &app->network;
+    if (!network->wants_join && may_be_misread(&network->sent, news->result)) {
+        try_other_reading(app, effects);
+        return;
+    }
     bool is_cut_off = app->link.problem == SYNC_UNREACHABLE || app->link.problem == SYNC_UNPROVED ||
                       app->link.problem == SYNC_NO_HUB;
     bool has_moved = news->command == NETWORK_JOIN;
@@ -152,7 +190,7 @@ static void ask(struct app *app, struct effects *effects)
 {
     struct network *network = &app->network;
     if (network->wants_join) {
-        network->sent = (struct network_request){NETWORK_JOIN, network->draft};
+        network->sent = (struct network_request){.command = NETWORK_JOIN, .join = network->draft};
         network->wants_join = network->wants_list = false;
         if (!network->is_open) {
             drop_draft(network);

@@ -28,6 +28,11 @@ struct wifi_join {
     enum wifi_security security;
     bool is_hidden;
     char password[WIFI_PASSWORD_MAX + 1];
+    /* The second way to read a scanned code (wifi_code.h). Without one, its name is empty. */
+    struct wifi_reading {
+        struct wifi_name name;
+        char password[WIFI_PASSWORD_MAX + 1];
+    } other;
 };
 
 struct wifi_network {
@@ -66,6 +71,7 @@ enum network_command { NETWORK_STATUS, NETWORK_LIST, NETWORK_JOIN };
 struct network_request {
     enum network_command command;
     struct wifi_join join;
+    bool is_second_try; /* the two readings have changed places */
 };
 
 struct network_news {

@@ -1,5 +1,6 @@
 #include "kiosk/app/wifi_code.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -8,12 +9,14 @@
 #include "base/wipe.h"
 
 #define PREFIX "WIFI:"
+#define HEX_DIGITS "0123456789abcdefABCDEF"
 enum { VALUE_SIZE = 128, WPA_PASSWORD_LEAST = 8 };
 
 enum field { FIELD_TYPE, FIELD_SSID, FIELD_PASSWORD, FIELD_HIDDEN, FIELD_EAP, FIELD_COUNT };
 static const char *const keys[FIELD_COUNT] = {"T:", "S:", "P:", "H:", "E:"};
 
 struct fields {
+    bool is_percent_encoded;
     bool has[FIELD_COUNT];
     char values[FIELD_COUNT][VALUE_SIZE];
 };
@@ -41,7 +44,7 @@ bool wifi_password_is_valid(enum wifi_security security, const char *password)
         return len == 0;
     }
     if (len == WIFI_PASSWORD_MAX) {
-        return security == WIFI_WPA && strspn(password, "0123456789abcdefABCDEF") == len;
+        return security == WIFI_WPA && strspn(password, HEX_DIGITS) == len;
     }
     return len >= (security == WIFI_SAE ? 1 : WPA_PASSWORD_LEAST) && len < WIFI_PASSWORD_MAX;
 }
@@ -81,10 +84,28 @@ static bool read_value(const char *at, const char *end, char out[VALUE_SIZE])
     return true;
 }
 
+static bool decode_value(const char *at, const char *end, char out[VALUE_SIZE])
+{
+    size_t len = 0;
+    for (; at < end; at++) {
+        unsigned char byte = (unsigned char)*at;
+        if (byte == '%' && strspn(at + 1, HEX_DIGITS) >= 2) {
+            byte = (unsigned char)strtoul((char[]){at[1], at[2], '\0'}, NULL, 16);
+            at += 2;
+        }
+        if (byte < ' ' || len + 1 == VALUE_SIZE) {
+            return false;
+        }
+        out[len++] = (char)byte;
+    }
+    out[len] = '\0';
+    return true;
+}
+
 static bool read_fields(const char *at, struct fields *fields)
 {
     while (*at != '\0' && *at != ';') {
-        const char *end = find_end(at);
+        const char *end = fields->is_percent_encoded ? strchr(at, ';') : find_end(at);
         if (end == NULL) {
             return false;
         }
@@ -92,7 +113,10 @@ static bool read_fields(const char *at, struct fields *fields)
             if (!str_starts(at, keys[i])) {
                 continue;
             }
-            if (fields->has[i] || !read_value(at + strlen(keys[i]), end, fields->values[i])) {
+            const char *value = at + strlen(keys[i]);
+            if (fields->has[i] ||
+                !(fields->is_percent_encoded ? decode_value(value, end, fields->values[i])
+                                             : read_value(value, end, fields->values[i]))) {
                 return false;
             }
             fields->has[i] = true;
@@ -148,18 +172,40 @@ static enum join_result take_fields(struct fields *fields, struct wifi_join *out
     }
     (void)str_copy(out->name.ssid, sizeof out->name.ssid, ssid);
     (void)str_copy(out->name.shown, sizeof out->name.shown, ssid);
+    if (!utf8_is_valid(ssid, strlen(ssid))) {
+        for (char *at = out->name.shown; *at != '\0'; at++) {
+            *at = (char)((unsigned char)*at > '~' ? '?' : *at);
+        }
+    }
     utf8_strip_controls(out->name.shown, false);
     return JOIN_NONE;
 }
 
-enum join_result wifi_code_parse(const char *text, struct wifi_join *out)
+static enum join_result read_code(const char *text, bool is_percent_encoded, struct wifi_join *out)
 {
-    struct fields fields = {0};
+    struct fields fields = {.is_percent_encoded = is_percent_encoded};
     *out = (struct wifi_join){0};
     enum join_result result = wifi_code_is_meant(text) && utf8_is_valid(text, strlen(text)) &&
                                       read_fields(text + strlen(PREFIX), &fields)
                                   ? take_fields(&fields, out)
                                   : JOIN_BAD_CODE;
     wipe_memory(&fields, sizeof fields);
+    return result;
+}
+
+enum join_result wifi_code_parse(const char *text, struct wifi_join *out)
+{
+    struct wifi_join decoded = {0};
+    enum join_result result = read_code(text, false, out);
+    if (strchr(text, '%') != NULL && read_code(text, true, &decoded) == JOIN_NONE) {
+        if (result == JOIN_NONE) {
+            out->other.name = decoded.name;
+            memcpy(out->other.password, decoded.password, sizeof decoded.password);
+        } else {
+            *out = decoded;
+            result = JOIN_NONE;
+        }
+    }
+    wipe_memory(&decoded, sizeof decoded);
     return result;
 }

@@ -1,7 +1,8 @@
 /* The code with which a phone shares a Wi-Fi network, such as WIFI:T:WPA;S:name;P:password;;
  *
  * Fields come in any order, and unknown ones are ignored. A backslash takes the special meaning
- * from the next ; , : " or backslash. Pure. */
+ * from the next ; , : " or backslash. WPA3's codes write such bytes as %XX instead, and nothing
+ * tells the two kinds apart, so a code with %XX can have two readings. Pure. */
 #ifndef KIOSK_APP_WIFI_CODE_H
 #define KIOSK_APP_WIFI_CODE_H
 

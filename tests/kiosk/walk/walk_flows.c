@@ -469,7 +469,8 @@ static void look_at_network(struct walk *walk)
         (void)snprintf(walk->way, sizeof walk->way, "network %d", i);
         walk_look_through(walk);
     }
-    app->network.draft = (struct wifi_join){longest, WIFI_WPA, false, "a long enough password"};
+    app->network.draft = (struct wifi_join){
+        .name = longest, .security = WIFI_WPA, .password = "a long enough password"};
     for (int keys = KEYS_LOWER; keys <= KEYS_SIGNS; keys++) {
         app_go(app, SCREEN_NETWORK, keys == KEYS_LOWER ? "name" : "password");
         app_location_mutable(app)->arg = keys;

@@ -7,10 +7,11 @@ from wifi import Wifi
 GBK = "驿站".encode("gbk")
 ROUTERS = ((b"home", 40, "WPA1 WPA2", "psk=first-secret"),
            (GBK, 90, "WPA2 WPA3", r"psk=\sa\\b;$(c)\s#%s&"),
-           (b"new", 50, "WPA3", "key-mgmt=sae"),
+           (b"new", 50, "WPA3/pair_ccmp group_ccmp sae", "key-mgmt=sae"),
            (b"cafe", 30, "", "type=wifi"),
            (b"lounge", 25, "OWE", "key-mgmt=owe"),
            (b"office", 20, "WPA2 802.1X", "-"),
+           (b"bank", 15, "/pair_ccmp group_ccmp wpa-eap-suite-b-192", "-"),
            (b"old", 10, "WEP", "-"),
            (b"mute", 1, "", "type=wifi"),
            (b"unseen", 0, "WPA2", "psk=first-secret"))
@@ -33,7 +34,7 @@ class HelperTest(unittest.TestCase):
             "network %s %s" % (name.hex(), rest) for name, rest in (
                 (b"home", "40 wpa yes"), (GBK, "90 wpa no"), (b"new", "50 sae no"),
                 (b"cafe", "30 open no"), (b"lounge", "25 open no"), (b"office", "20 enterprise no"),
-                (b"old", "10 wep no"), (b"mute", "1 open no"))])
+                (b"bank", "15 enterprise no"), (b"old", "10 wep no"), (b"mute", "1 open no"))])
         (self.wifi.folder / "devices").write_text("wlan0:wifi:connecting (configuring):UUID\n")
         self.assertIn("network %s 40 wpa no" % b"home".hex(), self.wifi.ask("status\n"))
 
@@ -45,7 +46,7 @@ class HelperTest(unittest.TestCase):
                 (b"home", "wrong-secret", "wrong_password"), (b"home", "", "wrong_password"),
                 (b"mute", "", "no_address"), (b"absent", "any-secret", "not_found"),
                 (b"office", "any-secret", "enterprise"), (b"old", "any-secret", "wep"),
-                (b"cafe", "any-secret", "unprotected")):
+                (b"bank", "", "enterprise"), (b"cafe", "any-secret", "unprotected")):
             self.assertEqual(self.join(name, password), result)
             self.assertEqual((self.wifi.stored(), self.wifi.joined()), (before, b"home"))
         for text in (self.wifi.read("calls"), self.wifi.log):

@@ -397,6 +397,7 @@ static void begin_draft(struct network *network, const struct wifi_network *chos
     if (!network->is_scanned || chosen->security == WIFI_OPEN) {
         wipe_memory(network->draft.password, sizeof network->draft.password);
     }
+    wipe_memory(&network->draft.other, sizeof network->draft.other);
     network->draft.name = chosen->name;
     network->draft.security = chosen->security;
     network->draft.is_hidden = is_hidden;
