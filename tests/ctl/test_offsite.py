@@ -1,4 +1,5 @@
-"""The nightly backup with the real rclone, whose remote is a folder. The fleet test uses SFTP."""
+"""The nightly backup with the real rclone, whose remote is a folder or a mock of object storage.
+The fleet test uses SFTP."""
 
 import os
 import shutil
@@ -8,6 +9,7 @@ from pathlib import Path
 
 import plain_client
 import stage
+from object_storage import OBJECT_RIGHTS, ObjectStorage
 
 TODAY = "hub-2027-01-12.db"
 
@@ -33,6 +35,7 @@ class Offsite(stage.StageTest):
             [Path(stage.ROOT, "assets/package/hub/yizhan-backup"), self.hub.db, self.local],
             env={**os.environ, "PATH": f"{self.tools}:{stage.BIN}:{os.environ['PATH']}",
                  "BACKUPS_KEPT": "3", "BACKUP_TO": place,
+                 "AWS_CA_BUNDLE": "",  # rclone 1.60 refuses all S3 storage while this is set.
                  "RCLONE_CONFIG": str(self.folder / "rclone.conf")},
             capture_output=True, text=True, timeout=5 * stage.PATIENCE_S, check=False)
         self.assertEqual(done.returncode, status, done.stderr)
@@ -76,11 +79,31 @@ class Offsite(stage.StageTest):
         self.assertEqual((self.far / TODAY).read_bytes(), first)
         self.assertEqual(len(os.listdir(self.far)), len(stay) + 6)
 
+    def test_object_storage_needs_only_rights_on_objects(self):
+        storage = self.enterContext(ObjectStorage())
+        (self.folder / "rclone.conf").write_text("[far]\n" + storage.settings)
+        old = {f"{self.far.name}/hub-2020-01-0{day}.db": b"old" for day in (1, 2, 3)}
+        storage.objects.update(old)
+        self.back_up(place="far:bucket")
+        self.assertEqual(storage.objects[f"{self.far.name}/{TODAY}"], (self.local / TODAY).read_bytes())
+        self.assertIn("continues " + TODAY, self.hub.ctl("offsite"))
+        storage.objects.update(old)
+        for right, step in (("ListObjects", "opened"), ("DeleteObject", "deleted")):
+            with self.subTest(right):
+                storage.rights = OBJECT_RIGHTS - {right}
+                self.fail_with(f"cannot be {step}.*rclone says: .*AccessDenied", place="far:bucket")
+        self.assertEqual(storage.actions, OBJECT_RIGHTS)
+
+        storage.has_bucket, storage.objects = False, {}
+        self.fail_with("bucket .* does not exist.*AccessDenied", place="far:bucket")
+        storage.rights = OBJECT_RIGHTS | {"PutBucket"}
+        self.back_up(place="far:bucket")
+
     def test_failures_reach_a_person_and_delete_nothing(self):
         old = [self.far / f"hub-2020-01-0{day}.db" for day in range(1, 6)]
         for file in old:
             file.touch()
-        self.fail_with("cannot be reached", place="unknown:folder")
+        self.fail_with("cannot be opened; rclone says: .*didn't find section", place="unknown:folder")
         self.assertTrue((self.local / TODAY).exists())
         self.fail_with("must be an rclone remote", place=str(self.far))
         script = self.spoil_after("rclone", "copyto", f"{self.folder}/far/${{3#far:}}")
