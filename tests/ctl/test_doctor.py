@@ -90,7 +90,7 @@ class Doctor(stage.StageTest):
         Path(hub.db + ".damage").unlink()
         for ending in ("-wal", "-shm"):
             Path(hub.db + ending).unlink(missing_ok=True)
-        self.expect("damaged.*Stop the hub")
+        self.expect("damaged.*stop yizhan-hub")
         hub.db += ".mistyped"
         self.expect("cannot be read.*yizhanctl setup")
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from pages import Clerk, Form
 
 import ending
+import remedies
 from health_table import BESIDE_PAGE, OUTSIDE, Case, TableTest, as_it_is
 from stage import CONTENT, PATIENCE_S, ROOT, Hub
 
@@ -65,8 +66,14 @@ class HealthTest(TableTest):
 
     # ---- causes and cures ----
 
+    def follow(self, **values):
+        """Runs the commands that were printed for the present trouble."""
+        Path(self.stage.folder, "url").write_text(self.robot.url)
+        remedies.follow(self.remedy, self.hub, self.back_up, {
+            "KIND": "wecom", "FILE": "url", "BACKUP": "".join(self.backups[-1:]), **values})
+
     def load_content(self):
-        self.hub.ctl("load", CONTENT)
+        self.follow(DIR=CONTENT)
         self.head = Clerk(self.hub, "zhao", "head")
         self.browser = Form(self.browser.address)
         self.file(self.hub.enrol(), 1, "灯不亮")
@@ -98,10 +105,6 @@ class HealthTest(TableTest):
     def back_up(self):
         self.backups.append("copy%d.db" % len(self.backups))
         self.hub.ctl("backup", self.backups[-1])
-
-    def make_code_and_back_up(self):
-        self.hub.ctl("recovery", "--anew")
-        self.back_up()
 
     def restore(self):
         self.hub.stop()
@@ -196,13 +199,12 @@ class HealthTest(TableTest):
 
         return [
             Case("content", "none", "warning", as_it_is, "yizhanctl load", self.load_content),
-            Case("backup", "none", "problem", as_it_is, "start yizhan-backup", self.back_up),
-            Case("backup", "keyless", "problem", as_it_is, "yizhanctl recovery",
-                 self.make_code_and_back_up),
+            Case("backup", "none", "problem", as_it_is, "start yizhan-backup", self.follow),
+            Case("backup", "keyless", "problem", as_it_is, "yizhanctl recovery", self.follow),
             Case("recovery_code", "none", "problem", Path(self.hub.db + ".recovery").unlink,
-                 "recovery --anew", self.make_code_and_back_up),
+                 "recovery --anew", self.follow),
             Case("channel", "none", "warning", as_it_is, "channel add",
-                 lambda: (ctl(*add, "chat"), ctl("channel", "test", "chat")), BESIDE_PAGE),
+                 lambda: (self.follow(ID="chat"), ctl("channel", "test", "chat")), BESIDE_PAGE),
             Case("channel", "failing", "problem", lambda: self.let_channel_answer(Http(404)), "",
                  lambda: self.let_channel_answer(ACCEPT)),
             # With a provider for calls, the example's rota has no number that can be dialled.
@@ -214,11 +216,12 @@ class HealthTest(TableTest):
             Case("alarm_chain", "doubtful", "warning", lambda: ctl("channel", "remove", "phones"),
                  "See Alarm check", lambda: ctl("channel", "remove", "chat")),
             Case("channel", "untried", "warning", lambda: ctl(*add, "chat"), "channel test chat",
-                 lambda: ctl("channel", "test", "chat")),
+                 self.follow),
+            Case("channel", "untried", "warning", self.add_phones, "channel test phones",
+                 lambda: (self.follow(NUMBER="13900000002"), ctl("channel", "remove", "phones"))),
             Case("technician", "none", "warning", as_it_is, "add --technician",
-                 lambda: ctl(*add, "tech", "--technician")),
-            Case("channel", "untried", "warning", as_it_is, "channel test tech",
-                 lambda: ctl("channel", "test", "tech")),
+                 lambda: self.follow(ID="tech")),
+            Case("channel", "untried", "warning", as_it_is, "channel test tech", self.follow),
             Case("offsite", "none", "warning", as_it_is, "--backup-to",
                  lambda: ctl("offsite", "--passed", "nas:copy")),
             Case("heartbeat", "failing", "warning", lambda: self.beat_at("/nothing"), "--heartbeat",
@@ -227,7 +230,7 @@ class HealthTest(TableTest):
                  lambda: (self.squatter.close(), self.restart())),
             Case("reserve", "none", "warning", Path(self.hub.db + ".reserve").unlink, "restart",
                  self.restart),
-            Case("hub", "stopped", "problem", self.hub.stop, "start yizhan-hub", self.hub.start,
+            Case("hub", "stopped", "problem", self.hub.stop, "start yizhan-hub", self.follow,
                  OUTSIDE),
             Case("offsite", "failed", "problem", lambda: ctl("offsite", "--failed", "no room"),
                  "start yizhan-backup", lambda: ctl("offsite", "--passed", "nas:copy")),
@@ -265,14 +268,14 @@ class HealthTest(TableTest):
             Case("outage", "ended", "warning", self.stop_for_a_night, "called for help",
                  lambda: clocks.pass_s(DAY_S)),
             Case("backup", "old", "problem", lambda: clocks.pass_s(DAY_S), "start yizhan-backup",
-                 self.back_up),
+                 self.follow),
             Case("offsite", "old", "problem", as_it_is, "start yizhan-backup",
                  lambda: ctl("offsite", "--passed", "nas:copy")),
-            Case("database", "damaged", "problem", self.damage, "yizhanctl restore", self.restore),
+            Case("database", "damaged", "problem", self.damage, "yizhanctl restore", self.follow),
             Case("offsite", "restored", "problem", as_it_is, "start yizhan-backup",
                  lambda: (self.back_up(), ctl("offsite", "--passed", "nas:copy"))),
             Case("database", "unreadable", "problem", self.lose_table, "yizhanctl restore",
-                 self.restore),
+                 self.follow),
             Case("database", "closed", "problem", self.empty_database, "yizhanctl restore",
                  self.restore, OUTSIDE),
             Case("restore", "loss", "warning", self.restore_without_journal, "Enter again",

@@ -59,7 +59,10 @@ static void check_channel(struct health *health, const struct channel *channel, 
         finding.says = HEALTH_FILL(
             health, channel->sent_at == 0 ? MSG_DOCTOR_CHANNEL_UNTRIED : MSG_HEALTH_CHANNEL_IDLE,
             id);
-        finding.remedy = HEALTH_FILL(health, MSG_DOCTOR_CHANNEL_UNTRIED_DO, id);
+        const char *arguments = messaging_kind_is_provider(channel->kind)
+                                    ? arena_printf(health->arena, "%s --phone NUMBER", id)
+                                    : id;
+        finding.remedy = HEALTH_FILL(health, MSG_DOCTOR_CHANNEL_UNTRIED_DO, arguments);
     } else if (channel->calls.cannot_ask || channel->texts.cannot_ask) {
         say_unconfirmed(health, channel, &finding);
     } else {

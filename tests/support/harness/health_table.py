@@ -92,6 +92,7 @@ class TableTest(PageTest):
             if reason:
                 self.assertIn('%s <span lang="en">%s</span>' % (REASON, reason), shown["page"])
         self.check_more(case)
+        self.remedy = found["remedy"]
         case.cure()
         wait_until(lambda: not is_shown(), "the end of " + series)
         self.assertIsNone(self.find(case.check, case.trouble))

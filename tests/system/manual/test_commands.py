@@ -46,6 +46,13 @@ class Commands(unittest.TestCase):
         self.assertIn("reboot", english)
         self.assertEqual(first_steps("technicians/install.md", "从安装包到第一个预约"), english)
 
+    def test_both_languages_upgrade_the_hub_with_the_same_commands(self):
+        english, chinese = (
+            re.search(rf"\n## {heading}\n(?s:.*?)((?:\n {{4}}.*)+)", (MANUAL / page).read_text("utf-8"))[1]
+            for page, heading in (("install.md", "Upgrade"), ("technicians/updates.md", "升级中心")))
+        self.assertRegex(english, "(?s)yizhan-backup.*apt install.*doctor")
+        self.assertEqual(chinese, english)
+
     def test_commands_and_options_exist(self):
         found = [(page.relative_to(ROOT), command, rest) for page in PAGES
                  for command, rest in COMMAND.findall(page.read_text(encoding="utf-8"))]
