@@ -31,6 +31,9 @@ BASE = ("systemd-sysv udev dbus kmod initramfs-tools zstd e2fsprogs fdisk mtools
 FIRMWARE = ('?name("^((intel|amd64)-microcode|firmware-(linux-free|misc-nonfree|amd-graphics|'
             "intel-graphics|intel-sound|sof-signed|iwlwifi|realtek|atheros|brcm80211|libertas|"
             'mediatek))$")')
+# Debian 12's usual kernel has no driver for Intel's N150 or the RTL8852BE. This one comes with the
+# security updates. Mesa can stay old, because the kiosk's unit draws without OpenGL.
+NEWER_KERNELS = {"bookworm": "linux-image-6.12-amd64"}
 # Debian's signed boot loaders, by their name on the EFI partition.
 LOADERS = {"BOOTX64.EFI": "usr/lib/shim/shimx64.efi.signed",
            "grubx64.efi": "usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed"}
@@ -149,10 +152,19 @@ def add_own_files(build: Build) -> None:
     build.run_inside("ln", "-sf", "/usr/share/zoneinfo/Asia/Shanghai", "/etc/localtime")
 
 
-def install_kernel(build: Build) -> None:
+def choose_kernel(build: Build, suite: str) -> str:
+    if newer := NEWER_KERNELS.get(suite):
+        if newer in output_of("chroot", build.root, "apt-cache", "pkgnames", newer).split():
+            return newer
+        say(f"this machine's sources lack {newer}, so the image will not work on recent PCs; "
+            f"add {suite}-security to them")
+    return "linux-image-amd64"
+
+
+def install_kernel(build: Build, suite: str) -> None:
     """The loaders are only unpacked. Their packages would set up the firmware of this machine."""
     say("installing the kernel and the boot loader")
-    build.run_inside(*APT, "install", "linux-image-amd64")
+    build.run_inside(*APT, "install", choose_kernel(build, suite))
     build.run_inside("env", "--chdir=/tmp", *APT, "download", *LOADER_PACKAGES)
     for name in LOADER_PACKAGES:
         build.run("dpkg-deb", "--extract", *build.root.glob(f"tmp/{name}_*.deb"),
@@ -217,7 +229,7 @@ def make_image(package: Path, text: str, output: Path) -> None:
         install_debian(build, suite)
         install_kiosk(build, package)
         add_own_files(build)
-        install_kernel(build)
+        install_kernel(build, suite)
         forget_builder(build, text)
         make_disk(build, text, disk)
         os.chown(disk, owner.st_uid, owner.st_gid)

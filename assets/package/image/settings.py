@@ -25,7 +25,7 @@ _URL = r"https?://[\w.:/@%+~-]+"
 PATTERNS = {"ROTATE": r"[\w-]+", "PRINTER": rf"(dev|tcp|file):{_WORD}|none:",
             "OPTIONS": rf"--{_WORD}( +{_WORD})*", "CAGE_OPTIONS": r"-m +(last|extend)",
             "TOUCH_MATRIX": r"-?[\d.]+( +-?[\d.]+){5}",
-            "SOUND_CARD": r"\d", "VOLUME": r"100|\d\d?",
+            "SOUND_CARD": r"\d", "SOUND_DEVICE": r"[12]?\d", "VOLUME": r"100|\d\d?",
             "ADDRESS": _IP + r"/\d+", "GATEWAY": _IP, "DNS": rf"{_IP}( +{_IP})*",
             "NTP": r"[\w.:-]+( +[\w.:-]+)*", "MIRROR": _URL + "|none", "SECURITY_MIRROR": _URL}
 
@@ -102,12 +102,21 @@ def touch_rules(values: dict[str, str]) -> str:
                    for kind in ("TOUCHSCREEN", "MOUSE") if "TOUCH_MATRIX" in values)
 
 
+def alsa_conf(values: dict[str, str]) -> str:
+    """HDMI is a further device of a card. defaults.pcm.device would move the microphone too."""
+    card, device = values.get("SOUND_CARD", "0"), values.get("SOUND_DEVICE", "0")
+    text = f"defaults.pcm.card {card}\ndefaults.ctl.card {card}\n"
+    if device != "0":
+        text += (f'pcm.!default {{ type asym playback.pcm "plughw:{card},{device}" '
+                 f'capture.pcm "plughw:{card},0" }}\n')
+    return text
+
+
 def system_files(values: dict[str, str], suite: str) -> dict[str, str]:
     """Returns their texts by their paths below the root folder."""
-    card = values.get("SOUND_CARD", "0")
     files = {"etc/yizhan/kiosk.conf": kiosk_conf(values),
              "etc/udev/rules.d/99-yizhan-image.rules": touch_rules(values),
-             "etc/asound.conf": f"defaults.pcm.card {card}\ndefaults.ctl.card {card}\n",
+             "etc/asound.conf": alsa_conf(values),
              "etc/apt/sources.list": apt_sources(values, suite),
              "etc/systemd/timesyncd.conf.d/yizhan-image.conf":
                  f"[Time]\nNTP={values.get('NTP', '')}\n",

@@ -5,6 +5,7 @@ usage: upkeep.py prepare | watch | report | restart
 
 import os
 import platform
+import re
 import socket
 import subprocess
 import sys
@@ -157,6 +158,18 @@ def set_volume() -> None:
             file.write("(I6) 没能调音量 The sound card has not taken VOLUME\n")
 
 
+def unmute_hdmi() -> None:
+    """Each digital output has a switch of its own, which can be off at first."""
+    if "SOUND_DEVICE" not in stored_settings():
+        return
+    try:
+        for control in re.findall(r"'IEC958',\d+", run("amixer", "scontrols").decode()):
+            run("amixer", "sset", control, "unmute")
+    except OSError as error:
+        with FAULTS.open("a", encoding="utf-8") as file:
+            file.write(f"(I6) 没能取消静音 SOUND_DEVICE could not be unmuted: {error}\n")
+
+
 def watch() -> None:
     """Tells GRUB that this boot has worked (see grub.cfg), and writes the first report."""
     has_worked = False
@@ -168,6 +181,7 @@ def watch() -> None:
                 os.fsync(file.fileno())
             has_worked = True
             set_volume()
+            unmute_hdmi()
         time.sleep(5)
     report()
 

@@ -1,6 +1,7 @@
 """The cases of test_machine.py, in their order. Each begins by making the state that it needs."""
 
 import array
+import base64
 import hashlib
 import re
 import shutil
@@ -10,11 +11,18 @@ import station as surroundings
 import sign_update
 import visit
 import virtual
+from image import settings
 from roots import run
 
 KEY_POWER, KEY_SLEEP = 116, 142
 WIFI_CODE = f"WIFI:T:WPA;S:{surroundings.NETWORK};P:%s;;"
 PROFILES = "cd /etc/NetworkManager/system-connections; sha256sum *"
+# Devices of recent small PCs: the PCI id and class, the driver, and the firmware that it can load.
+RECENT_DEVICES = {
+    "N150 graphics": ("8086:46D4", "03sc00", "i915",
+                      "i915/adlp_dmc_ver2_16.bin i915/tgl_guc_70.bin i915/tgl_huc.bin"),
+    "N150 sound": ("8086:54C8", "04sc03", "snd_hda_intel", "intel/sof/sof-adl-n.ri"),
+    "RTL8852BE": ("10EC:B852", "02sc80", "rtw89_8852be", "rtw89/rtw8852b_fw.bin")}
 CASES = {}
 
 
@@ -138,10 +146,23 @@ def boot(station):
 
 
 @case
+def recent_devices(station):
+    """QEMU has none of them. Mesa need not know them while no program loads one of its drivers."""
+    kiosk = running(station)
+    for pci_id, kind, driver, firmware in RECENT_DEVICES.values():
+        alias = "pci:v0000%sd0000%ssv00000000sd00000000bc%si00" % (*pci_id.split(":"), kind)
+        check_in(driver, kiosk.shell("modprobe --resolve-alias " + alias).split())
+        kiosk.shell(f"modprobe {driver}; cd /lib/firmware; ls --dereference {firmware}")
+    for program in ("cage", "yizhan-kiosk"):
+        loaded = kiosk.shell(f"cat /proc/$(pidof -s {program})/maps")
+        assert "/libc.so" in loaded and "_dri.so" not in loaded, program
+
+
+@case
 def wifi(station):
     kiosk = running(station)
     scan_wifi(kiosk, "wrong-password", "(W1)")
-    scan_wifi(kiosk, surroundings.PASSWORD, "(W0)")
+    scan_wifi(kiosk, surroundings.PASSWORD.replace("-", "%2D"), "(W0)")
     address = re.search(r"inet ([\d.]+)", kiosk.shell("ip address show wlan0"))[1]
     kiosk.wait(lambda tree: address in tree.text(), "its address on the screen")
     scan_wifi(kiosk, "wrong-password", "(W1)")
@@ -191,6 +212,12 @@ def keys(station):
     check_equal((kiosk.show("MainPID"), kiosk.shell("fgconsole")), (before, "1"))
 
 
+def start_speech(kiosk):
+    if kiosk.settled().screen == "attract":
+        kiosk.tap("attract.start")
+    kiosk.tap("nav.speak")
+
+
 @case
 def sound(station):
     kiosk = enrolled(station)
@@ -201,11 +228,25 @@ def sound(station):
     def is_loud():
         data = recording.read_bytes()[start:]
         return sum(sample > 500 for sample in array.array("h", data[:len(data) // 2 * 2])) > 2000
-    if kiosk.settled().screen == "attract":
-        kiosk.tap("attract.start")
-    kiosk.tap("nav.speak")
+    start_speech(kiosk)
     kiosk.until(is_loud, "speech from the sound card", 30)
     leave(kiosk)
+
+
+@case
+def sound_device(station):
+    """Device 3 of the kernel's dummy card takes the place of HDMI."""
+    kiosk = enrolled(station)
+    conf = settings.alsa_conf({"SOUND_CARD": "1", "SOUND_DEVICE": "3"})
+    kiosk.shell("modprobe snd-dummy index=1 pcm_devs=4; udevadm settle; "
+                f"cp /etc/asound.conf /run; echo '{conf}' >/etc/asound.conf")
+    restart_with(kiosk, "")
+    wait_for_panel(kiosk)
+    start_speech(kiosk)
+    kiosk.until_shell("grep RUNNING /proc/asound/card1/pcm3p/sub0/status", 30)
+    check_in("card 1 'Dummy' device 0", kiosk.shell("arecord --verbose --duration=1 /dev/null"))
+    leave(kiosk)
+    kiosk.shell("cp /run/asound.conf /etc")
 
 
 @case
@@ -330,23 +371,38 @@ def publish(station, suite, label, packages):
         shutil.copy(file, top)
 
 
+def make_empty_package(station, name, version, depends="dpkg"):
+    tree, package = station.folder / "empty", station.folder / (name + ".deb")
+    (tree / "DEBIAN").mkdir(parents=True, exist_ok=True)
+    (tree / "DEBIAN/control").write_text(f"Package: {name}\nVersion: {version}\nDepends: {depends}\n"
+                                         "Architecture: amd64\nMaintainer: -\nDescription: -\n")
+    run("dpkg-deb", "--build", tree, package)
+    return package
+
+
+def list_kernels(kiosk):
+    return kiosk.shell("dpkg --list 'linux-image-*' | awk '/^ii/ { print $2 }'").split()
+
+
 @case
 def security_update(station):
-    """The mirror has a later version of a package that the kiosk does not need."""
-    kiosk, tree = enrolled(station), station.folder / "later"
-    (tree / "DEBIAN").mkdir(parents=True, exist_ok=True)
-    (tree / "DEBIAN/control").write_text("Package: firmware-linux-free\nVersion: 9:1\n"
-                                         "Architecture: all\nMaintainer: -\nDescription: -\n")
-    run("dpkg-deb", "--build", tree)
+    """A new kernel comes, the running one stays, and an older one goes. Only one of them is real."""
+    kiosk = enrolled(station)
+    real = "linux-image-" + kiosk.shell("uname -r")
+    meta, = set(list_kernels(kiosk)) - {real}
+    old, new = "linux-image-1.0.1+deb12-amd64", "linux-image-99.0.1+deb12-amd64"
+    content = base64.b64encode(make_empty_package(station, old, "1.0.1").read_bytes()).decode()
+    kiosk.shell(f"echo {content} | base64 -d >/run/old.deb; dpkg -i /run/old.deb; apt-mark auto {old}")
     suite = kiosk.shell(". /etc/os-release; echo $VERSION_CODENAME")
     publish(station, suite, "Debian", [])
-    publish(station, suite + "-security", "Debian-Security", [tree.with_suffix(".deb")])
+    publish(station, suite + "-security", "Debian-Security", [
+        make_empty_package(station, new, "99.0.1"), make_empty_package(station, meta, "99.0.1", new)])
     key = sign_update.run_gpg(station.key, "--export", "--armor").decode()
     kiosk.shell(f"echo '{key}' >/etc/apt/trusted.gpg.d/test.asc; rm -f /run/reboot-required; "
                 "systemctl is-active apt-daily.timer apt-daily-upgrade.timer "
                 "yizhan-image-restart.timer; systemctl start yizhan-image-restart; "
                 "systemctl start apt-daily; systemctl start apt-daily-upgrade")
-    check_equal(kiosk.shell("dpkg-query -Wf '${Version}' firmware-linux-free"), "9:1")
+    check_equal(set(list_kernels(kiosk)), {meta, real, new})
 
     # The next boot also shows that GRUB turns to the previous kernel after two failed boots.
     kiosk.until_shell("! grep failed /boot/yizhan.grubenv")

@@ -34,7 +34,7 @@ class SettingsTest(unittest.TestCase):
                  "CAGE_OPTIONS": "-m last", "ADDRESS": "10.0.0.9/24", "GATEWAY": "10.0.0.1",
                  "DNS": "10.0.0.1 10.0.0.3", "MIRROR": "http://a.test/debian/",
                  "TOUCH_MATRIX": "-1 0 1 0 1.5 0", "SOUND_CARD": "1", "VOLUME": "80",
-                 "SECURITY_MIRROR": "https://b.test/security"}
+                 "SOUND_DEVICE": "3", "SECURITY_MIRROR": "https://b.test/security"}
         self.assertEqual(given.keys(), settings.PATTERNS.keys())
         text = make_image.make_settings([f"{name}={value}" for name, value in given.items()])
         for encoding in ("utf-8", "utf-8-sig", "utf-16", "gbk"):

@@ -22,7 +22,7 @@ ANSWER_LIMIT_S = 1800  # for an emulated machine on a busy computer
 ON_PANEL = {"left": lambda x, y: (y, 1 - x), "right": lambda x, y: (1 - y, x),
             "upside-down": lambda x, y: (1 - x, 1 - y), "none": lambda x, y: (x, y)}
 PLAIN_KEYS = dict(zip(" -=./,;\n", "spc minus equal dot slash comma semicolon ret".split()))
-SHIFTED_KEYS = dict(zip("_:+", "minus semicolon equal".split()))
+SHIFTED_KEYS = dict(zip("_:+%", "minus semicolon equal 5".split()))
 KEY_MS = 8  # The kernel polls QEMU's USB keyboard this often.
 ZSTD_MAGIC = b"\x28\xb5\x2f\xfd"
 INSPECT = "OPTIONS=--inspect /run/yizhan-kiosk/inspect"
