@@ -85,7 +85,8 @@ class Offsite(stage.StageTest):
         old = {f"{self.far.name}/hub-2020-01-0{day}.db": b"old" for day in (1, 2, 3)}
         storage.objects.update(old)
         self.back_up(place="far:bucket")
-        self.assertEqual(storage.objects[f"{self.far.name}/{TODAY}"], (self.local / TODAY).read_bytes())
+        self.assertEqual(storage.objects[f"{self.far.name}/{TODAY}"],
+                         (self.local / TODAY).read_bytes())
         self.assertIn("continues " + TODAY, self.hub.ctl("offsite"))
         storage.objects.update(old)
         for right, step in (("ListObjects", "opened"), ("DeleteObject", "deleted")):
@@ -103,7 +104,8 @@ class Offsite(stage.StageTest):
         old = [self.far / f"hub-2020-01-0{day}.db" for day in range(1, 6)]
         for file in old:
             file.touch()
-        self.fail_with("cannot be opened; rclone says: .*didn't find section", place="unknown:folder")
+        self.fail_with("cannot be opened; rclone says: .*didn't find section",
+                       place="unknown:folder")
         self.assertTrue((self.local / TODAY).exists())
         self.fail_with("must be an rclone remote", place=str(self.far))
         script = self.spoil_after("rclone", "copyto", f"{self.folder}/far/${{3#far:}}")

@@ -27,7 +27,8 @@ def read_remedies():
 class Remedies(stage.StageTest):
     def setUp(self):
         self.root = Path(self.stage.folder).resolve()
-        for place in ("usr/lib/yizhan-hub", "etc/yizhan", "var/lib/yizhan-hub", "var/backups/yizhan"):
+        for place in ("usr/lib/yizhan-hub", "etc/yizhan", "var/lib/yizhan-hub",
+                      "var/backups/yizhan"):
             (self.root / place).mkdir(parents=True)
         self.program = shutil.copy(Path(stage.BIN, "yizhanctl"), self.root / "usr/lib/yizhan-hub")
         shutil.copy(Path(stage.ROOT, "assets/package/hub/hub.conf"), self.root / "etc/yizhan")

@@ -66,7 +66,7 @@ class ObjectStorage(http.server.ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
         self.objects, self.actions, self.rights, self.has_bucket = {}, set(), OBJECT_RIGHTS, True
-        self.settings = ("type = s3\nprovider = Other\naccess_key_id = id\nsecret_access_key = key\n"
+        self.settings = ("type = s3\nprovider = Other\naccess_key_id = id\nsecret_access_key = k\n"
                          f"endpoint = http://127.0.0.1:{self.server_port}\n")
         threading.Thread(target=self.serve_forever, daemon=True).start()
 

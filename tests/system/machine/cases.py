@@ -22,6 +22,7 @@ RECENT_DEVICES = {
     "N150 graphics": ("8086:46D4", "03sc00", "i915",
                       "i915/adlp_dmc_ver2_16.bin i915/tgl_guc_70.bin i915/tgl_huc.bin"),
     "N150 sound": ("8086:54C8", "04sc03", "snd_hda_intel", "intel/sof/sof-adl-n.ri"),
+    # This driver names only rtw8852b_fw-1.bin, but also takes the older format.
     "RTL8852BE": ("10EC:B852", "02sc80", "rtw89_8852be", "rtw89/rtw8852b_fw.bin")}
 CASES = {}
 
@@ -374,8 +375,9 @@ def publish(station, suite, label, packages):
 def make_empty_package(station, name, version, depends="dpkg"):
     tree, package = station.folder / "empty", station.folder / (name + ".deb")
     (tree / "DEBIAN").mkdir(parents=True, exist_ok=True)
-    (tree / "DEBIAN/control").write_text(f"Package: {name}\nVersion: {version}\nDepends: {depends}\n"
-                                         "Architecture: amd64\nMaintainer: -\nDescription: -\n")
+    (tree / "DEBIAN/control").write_text(
+        f"Package: {name}\nVersion: {version}\nDepends: {depends}\n"
+        "Architecture: amd64\nMaintainer: -\nDescription: -\n")
     run("dpkg-deb", "--build", tree, package)
     return package
 
@@ -386,17 +388,19 @@ def list_kernels(kiosk):
 
 @case
 def security_update(station):
-    """A new kernel comes, the running one stays, and an older one goes. Only one of them is real."""
+    """A new kernel comes, the running one stays, and an older one goes. Only one is real."""
     kiosk = enrolled(station)
     real = "linux-image-" + kiosk.shell("uname -r")
     meta, = set(list_kernels(kiosk)) - {real}
     old, new = "linux-image-1.0.1+deb12-amd64", "linux-image-99.0.1+deb12-amd64"
     content = base64.b64encode(make_empty_package(station, old, "1.0.1").read_bytes()).decode()
-    kiosk.shell(f"echo {content} | base64 -d >/run/old.deb; dpkg -i /run/old.deb; apt-mark auto {old}")
+    kiosk.shell(f"echo {content} | base64 -d >/run/old.deb; dpkg -i /run/old.deb; "
+                f"apt-mark auto {old}")
     suite = kiosk.shell(". /etc/os-release; echo $VERSION_CODENAME")
     publish(station, suite, "Debian", [])
     publish(station, suite + "-security", "Debian-Security", [
-        make_empty_package(station, new, "99.0.1"), make_empty_package(station, meta, "99.0.1", new)])
+        make_empty_package(station, new, "99.0.1"),
+        make_empty_package(station, meta, "99.0.1", new)])
     key = sign_update.run_gpg(station.key, "--export", "--armor").decode()
     kiosk.shell(f"echo '{key}' >/etc/apt/trusted.gpg.d/test.asc; rm -f /run/reboot-required; "
                 "systemctl is-active apt-daily.timer apt-daily-upgrade.timer "

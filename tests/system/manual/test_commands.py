@@ -48,7 +48,8 @@ class Commands(unittest.TestCase):
 
     def test_both_languages_upgrade_the_hub_with_the_same_commands(self):
         english, chinese = (
-            re.search(rf"\n## {heading}\n(?s:.*?)((?:\n {{4}}.*)+)", (MANUAL / page).read_text("utf-8"))[1]
+            re.search(rf"\n## {heading}\n(?s:.*?)((?:\n {{4}}.*)+)",
+                      (MANUAL / page).read_text("utf-8"))[1]
             for page, heading in (("install.md", "Upgrade"), ("technicians/updates.md", "升级中心")))
         self.assertRegex(english, "(?s)yizhan-backup.*apt install.*doctor")
         self.assertEqual(chinese, english)
