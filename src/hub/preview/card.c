@@ -234,12 +234,15 @@ void preview_card_put(struct html *html, const struct preview_card *card)
         card->follow != NULL ? arena_printf(html->arena, COUNTER_ROOT "%s", card->follow) : NULL;
     html_write(
         html,
-        "<section id=\"preview\" class=\"preview-card\" aria-labelledby=\"preview-title\"%a%a"
+        "<section id=\"preview\" class=\"preview-card\" aria-labelledby=\"preview-title\"%a%a%a"
         " data-stale=\"%s\"><div class=\"preview-head\"><h2 id=\"preview-title\">%s</h2>",
         html_attribute(html, "data-form", card->form), html_attribute(html, "data-follow", follow),
+        html_attribute(html, "data-pending", card->is_pending && !card->is_incomplete ? "1" : NULL),
         html_say(html, MSG_PREVIEW_CARD_STALE), html_say(html, MSG_PREVIEW_CARD_TITLE));
     if (card->is_incomplete) {
         put_no_picture(html, MSG_PREVIEW_CARD_INCOMPLETE);
+    } else if (card->is_pending) {
+        put_no_picture(html, MSG_PREVIEW_CARD_PENDING);
     } else {
         put_body(html, card);
     }

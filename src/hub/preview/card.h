@@ -17,8 +17,10 @@ struct preview_card {
     struct previews *previews;
     const char *member;
     struct preview_request request;
-    bool is_incomplete;        /* There is nothing to draw yet. */
-    const char *form, *follow; /* as in struct preview_subject */
+    bool is_incomplete; /* There is nothing to draw yet. */
+    /* The rest is as in struct preview_subject. */
+    const char *form, *follow;
+    bool is_pending;
 };
 
 void preview_card_put(struct html *html, const struct preview_card *card);

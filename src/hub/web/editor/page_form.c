@@ -441,6 +441,7 @@ enum counter_next editor_show_form(const struct editor_place *place)
     sheet_name_entries(sheet);
     size_t conflicts = sheet->problems_len;
     struct preview_subject subject = try_sheet(place, sheet, &content);
+    subject.is_pending = checked == NULL || !str_equal(checked, PREVIEW_FIELD);
     sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
     /* A new object's warnings wait until it is sent, as its errors do. */
     sheet->warnings_len = sheet->is_new && checked == NULL ? 0 : sheet->warnings_len;
@@ -543,6 +544,9 @@ enum counter_next editor_take_form(const struct editor_place *place)
         query = saving == SAVING_WARNED ? CHECKED "=" WARNED : query;
     } else if (strchr(command, ':') != NULL) {
         query = arena_printf(turn->arena, "focus=%s", sheet_rearrange(sheet, command));
+    } else if (file_len == 0 &&
+               form_take_pasted(form, PREVIEW_FIELD, false, turn->arena)[0] != '\0') {
+        query = CHECKED "=" PREVIEW_FIELD;
     }
     sheet_name_entries(sheet);
     draft.fields = values_encode(sheet->values, turn->arena);

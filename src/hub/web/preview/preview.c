@@ -33,7 +33,8 @@ void preview_put_card(struct turn *turn, struct html *html, const struct preview
                     .may_wait = subject->at == 0},
         .is_incomplete = subject->is_incomplete || subject->id == NULL || subject->id[0] == '\0',
         .form = subject->form,
-        .follow = subject->follow};
+        .follow = subject->follow,
+        .is_pending = subject->is_pending};
     preview_card_put(html, &card);
 }
 

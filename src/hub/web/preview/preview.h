@@ -22,7 +22,7 @@ struct preview_subject {
     bool is_incomplete;
     instant at; /* 0 is now, or the first moment at which visitors are offered the object */
 
-    /* The last two are set if the object is being typed, and are NULL otherwise. */
+    /* The rest is set only if the object is being typed. */
     const char *form; /* the id of the editor's <form>; see also PREVIEW_FIELD */
     /* The address, after COUNTER_ROOT, to which preview.js posts that form's fields after each
      * pause in the typing. Its route needs ROUTE_NO_DRAFT. It answers with HTML that contains the
@@ -30,6 +30,9 @@ struct preview_subject {
      * inside of each other element that has an id and the attribute `data-follows`, such as the
      * line with an activity's next dates. */
     const char *follow;
+    /* Nothing is drawn now, so the form does not wait. The script then asks for the card at once.
+     */
+    bool is_pending;
 };
 
 /* Whether objects of this kind have a page at the kiosk. */

@@ -121,4 +121,5 @@
     });
   }
   form.addEventListener("submit", () => clearTimeout(timer));
+  if ("pending" in card.dataset) follow();
 })();

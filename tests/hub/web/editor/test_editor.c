@@ -556,6 +556,14 @@ static void test_an_ended_login_loses_nothing(void)
     check_key("series", "书法班", "ends", "\"16:30\"");
 }
 
+static void test_a_form_does_not_wait_for_its_preview(void)
+{
+    go(&head, "/content/series/edit/calligraphy");
+    CHECK(says(&head, "data-pending") && says(&head, "样子会显示在这里"));
+    send_form(&head, "preview=1");
+    CHECK(says(&head, "id=\"preview\"") && strstr(head.html, "样子会显示在这里") == NULL);
+}
+
 int main(void)
 {
     char badge[BADGE_CODE_SIZE];
@@ -583,6 +591,7 @@ int main(void)
     test_an_ended_login_loses_nothing();
     test_a_refusing_disk_loses_nothing();
     test_a_partner_gets_its_routes();
+    test_a_form_does_not_wait_for_its_preview();
 
     close_browser(&head);
     close_browser(&officer);

@@ -172,6 +172,7 @@ class EditorTest(PageTest):
         browser.open("%s/counter/content/page/edit/%s" % (self.page, self.id_of("page", "办卡")))
         browser.wait("editor['f.picture_zh'].value === '一盏路灯' &&"
                      "editor.querySelector('.picture-field img').naturalWidth > 0")
+        browser.wait_for("#preview img")  # It follows the form, although nothing was typed.
 
     def retire(self, series):
         browser = self.browser
