@@ -174,6 +174,8 @@ class Sessions(Station):
                                        " AND body LIKE '%choir%'"), [])
 
     def a_session_in_half_a_year_is_called_off(self):
+        for day in "0001-01-01", "9997-12-31", "9999-12-31":
+            self.assertEqual(self.officer.get(LIST + "?of=choir&from=" + day).status, 200)
         page = self.officer.get(LIST + "?of=choir&from=" + self.after(180))
         link = next(one for one in page.links if "/off/" in one).split("#")[0]
         page = submit(self.officer, self.officer.get(link), "/session", {"move": "session_off"},

@@ -220,7 +220,8 @@ static struct view read_view(struct timetable *page, instant now)
     const char *from = turn_query(turn, "from"), *of = turn_query(turn, "of");
     struct view view = {now, of != NULL ? timetable_find_programme(page->catalogue, of) : NULL,
                         turn_query(turn, "untold") != NULL};
-    bool has_from = from != NULL && date_parse(from, &date);
+    /* The list looks a year ahead and links back, and must stay within the calendar. */
+    bool has_from = from != NULL && date_parse(from, &date) && date.year > 2 && date.year < 9998;
     view.from = has_from ? instant_of_day(day_of_date(date), 0) : now;
     const char *filters =
         arena_printf(turn->arena, "%s%s%s%s%s%s%s", has_from ? "&from=" : "", has_from ? from : "",
