@@ -28,6 +28,7 @@
 #define REQUEST_IS_OPEN_AT(at) "(" REQUEST_IS_AWAITED " OR r.closed_at > " at ")"
 #define REQUEST_IS_COMPLETED "r.state IN('done', 'confirmed')"
 #define REQUEST_IS_GIVEN_UP "r.state IN('refused', 'withdrawn')"
+#define REQUEST_HAS_SETTLED_STATE "r.state IN('done', 'confirmed', 'refused', 'withdrawn')"
 #define REQUEST_IS_CURRENT "(" REQUEST_HAS_OPEN_STATE " OR r.state = 'done')"
 
 /* It is a duplicate whose lead has a job. A kiosk is not told the lead's number, so it marks such a

@@ -7,9 +7,6 @@
 
 #include "base/str.h"
 
-/* Its value is "", "passed TIME TEXT", "failed TIME TEXT" or "restored TIME TEXT". */
-#define META_OFFSITE "offsite"
-
 struct offsite_report offsite_read_from(struct store *store, const char *key, instant now,
                                         int64_t late_s)
 {

@@ -4,6 +4,9 @@
 
 #include "core/store/store.h"
 
+/* Its value is "", "passed TIME TEXT", "failed TIME TEXT" or "restored TIME TEXT". */
+#define META_OFFSITE "offsite"
+
 /* A nightly job counts as late when it has missed two nights. */
 enum { BACKUP_LATE_S = 2 * DAY_S, OFFSITE_TEXT_SIZE = 448 };
 

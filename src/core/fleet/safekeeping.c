@@ -9,12 +9,6 @@
 #include "base/lock.h"
 #include "core/store/location.h"
 
-/* Its value is the members of struct restore_loss, as numbers with spaces between them. */
-#define META_RESTORE_LOSS "restore_loss"
-#define META_JOURNAL_COPY "journal_copy"
-/* The time of the last backup without keys. The journal carries it, as it does "backed_up_at". */
-#define META_KEYLESS_AT "keyless_backup_at"
-
 bool restore_loss_read(struct store *store, instant now, struct restore_loss *out)
 {
     char value[META_VALUE_MAX], *rest = value;

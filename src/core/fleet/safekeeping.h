@@ -5,6 +5,12 @@
 #include "core/fleet/offsite.h"
 #include "core/store/journal.h"
 
+/* Its value is the members of struct restore_loss, as numbers with spaces between them. */
+#define META_RESTORE_LOSS "restore_loss"
+#define META_JOURNAL_COPY "journal_copy"
+/* The time of the last backup without keys. The journal carries it, as it does "backed_up_at". */
+#define META_KEYLESS_AT "keyless_backup_at"
+
 /* ---- a restore's loss ---- */
 
 /* Residents come with lost bookings for about this long. */

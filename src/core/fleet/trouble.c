@@ -10,6 +10,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
+#include "lib/db/rehearsal.h"
 
 static const struct {
     const char *state, *own, *at_desk;
@@ -89,7 +90,7 @@ static void put_one(void *ctx, const char *word, const char *tickets)
     struct telling *telling = ctx;
     const struct fleet_status *status = telling->kiosk;
     struct buf *out = telling->out;
-    if (telling->n++ >= TROUBLES_MAX) {
+    if (db_is_rehearsing(store_db(telling->store)) || telling->n++ >= TROUBLES_MAX) {
         return;
     }
     const struct catalogue *catalogue = store_catalogue(telling->store);
@@ -140,7 +141,7 @@ void troubles_put(struct store *store, const char *station, instant now,
     for (const char *const *word = hub_words; word != NULL && *word != NULL; word++) {
         put_one(&telling, *word, "");
     }
-    fleet_each(store, put_kiosk, &telling);
+    fleet_each_rehearsed(store, put_kiosk, &telling);
     buf_printf(out, "],\"troubles_more\":%" PRId64,
                telling.n > TROUBLES_MAX ? telling.n - TROUBLES_MAX : 0);
 }

@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/kiosk_row.h"
+#include "lib/db/rehearsal.h"
 
 enum status fleet_token_add(struct store *store, const unsigned char secret_hash[HASH_SIZE],
                             const char *station, instant expires_at)
@@ -289,31 +291,50 @@ void fleet_alarm(struct store *store, const char *kiosk, const char *detail, ins
     staff_tell(store, now, "alarm", kiosk, detail);
 }
 
+static void visit_kiosks(struct store *store,
+                         void (*each)(void *ctx, const struct fleet_status *status), void *ctx,
+                         bool is_rehearsed)
+{
+    struct buf all = {0}; /* `each` may write, or list the kiosks itself. */
+    struct query *query = db_query(
+        store->db,
+        "SELECT " KIOSK_ROW_COLUMNS ", last_seq, last_contact, (SELECT i.at FROM staff_item i"
+        " WHERE i.kind = 'alarm' AND i.ref = kiosk.id AND i.detail = 'set_back' LIMIT 1)"
+        " FROM kiosk WHERE number >= 0 ORDER BY number",
+        "");
+    while (query_next(query)) {
+        struct fleet_status status = {.kiosk = kiosk_row_read(query),
+                                      .last_seq = query_int(query, 5),
+                                      .last_contact = query_int(query, 6),
+                                      .set_back_at = query_int(query, 7)};
+        buf_append(&all, &status, sizeof status);
+    }
+    const struct fleet_status *kiosks = (const void *)all.data;
+    size_t n = all.len / sizeof *kiosks;
+    for (struct rehearsal r = db_rehearse(store->db, is_rehearsed ? n : 0); rehearsal_next(&r);) {
+        each(ctx, &kiosks[r.i]);
+    }
+    for (size_t i = 0; i < n; i++) {
+        struct fleet_status status = kiosks[i];
+        struct fleet_chain chain;
+        /* A batch keeps the newest values in memory. */
+        if (store->is_in_batch && fleet_chain_get(store, status.kiosk.id, &chain)) {
+            status.last_seq = chain.last_seq;
+            status.last_contact = chain.last_contact;
+        }
+        each(ctx, &status);
+    }
+    buf_fini(&all);
+}
+
 void fleet_each(struct store *store, void (*each)(void *ctx, const struct fleet_status *status),
                 void *ctx)
 {
-    int64_t number = -1;
-    for (;;) {
-        char id[KIOSK_ID_SIZE];
-        struct fleet_status status = {0};
-        struct fleet_chain chain;
-        struct query *query = db_query(
-            store->db, "SELECT id, number FROM kiosk WHERE number > ?1 ORDER BY number LIMIT 1",
-            "i", number);
-        if (!query_next(query)) {
-            return;
-        }
-        str_copy(id, sizeof id, query_text(query, 0));
-        number = query_int(query, 1);
-        query_end(query);
-        if (query_kiosk(store, id, &status.kiosk) && fleet_chain_get(store, id, &chain)) {
-            status.last_seq = chain.last_seq;
-            status.last_contact = chain.last_contact;
-            status.set_back_at = db_int(store->db, 0,
-                                        "SELECT at FROM staff_item WHERE kind = 'alarm'"
-                                        " AND ref = ?1 AND detail = 'set_back'",
-                                        "s", id);
-            each(ctx, &status);
-        }
-    }
+    visit_kiosks(store, each, ctx, false);
+}
+
+void fleet_each_rehearsed(struct store *store,
+                          void (*each)(void *ctx, const struct fleet_status *status), void *ctx)
+{
+    visit_kiosks(store, each, ctx, true);
 }

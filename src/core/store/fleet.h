@@ -90,5 +90,8 @@ struct fleet_status {
 };
 void fleet_each(struct store *store, void (*each)(void *ctx, const struct fleet_status *status),
                 void *ctx);
+/* The same, but `each` is first called in a rehearsal (lib/db/rehearsal.h). */
+void fleet_each_rehearsed(struct store *store,
+                          void (*each)(void *ctx, const struct fleet_status *status), void *ctx);
 
 #endif

@@ -8,8 +8,6 @@
 #include "core/store/feed.h"
 #include "core/store/internal.h"
 
-#define META_BACKED_UP_AT "backed_up_at"
-
 static void read_staff(struct store *store, struct gauges *out)
 {
     struct query *query = db_query(

@@ -10,6 +10,8 @@
 #include "core/domain/op.h"
 #include "core/store/store.h"
 
+#define META_BACKED_UP_AT "backed_up_at"
+
 enum { GAUGE_KINDS_MAX = 12, GAUGE_VERDICTS = VERDICT_PARKED + 1 };
 
 struct gauges {

@@ -12,6 +12,7 @@
 #include "core/domain/request_sql.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
+#include "core/store/kiosk_row.h"
 #include "core/store/retired.h"
 
 struct session_counts query_session_counts(struct store *store, const char *session,
@@ -389,11 +390,8 @@ size_t query_count_disputes(struct store *store, instant since)
 
 /* ---- kiosks ---- */
 
-static bool take_kiosk(struct query *query, struct kiosk_row *out)
+struct kiosk_row kiosk_row_read(struct query *query)
 {
-    if (!query_next(query)) {
-        return false;
-    }
     struct kiosk_row row = {.number = query_int(query, 2), .is_active = query_int(query, 3) != 0};
     size_t len = 0;
     const void *key = query_blob(query, 4, &len);
@@ -402,15 +400,23 @@ static bool take_kiosk(struct query *query, struct kiosk_row *out)
     if (len == sizeof row.key) {
         memcpy(row.key, key, len);
     }
+    return row;
+}
+
+static bool take_kiosk(struct query *query, struct kiosk_row *out)
+{
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = kiosk_row_read(query);
     query_end(query);
-    *out = row;
     return true;
 }
 
 bool query_kiosk_by_number(struct store *store, int64_t number, struct kiosk_row *out)
 {
     return take_kiosk(db_query(store->db,
-                               "SELECT id, station, number, state = 'active', key FROM kiosk"
+                               "SELECT " KIOSK_ROW_COLUMNS " FROM kiosk"
                                " WHERE number = ?1",
                                "i", number),
                       out);
@@ -433,7 +439,7 @@ const unsigned char *query_ticket_key(struct store *store, const char number[TIC
 bool query_kiosk(struct store *store, const char *id, struct kiosk_row *out)
 {
     return take_kiosk(db_query(store->db,
-                               "SELECT id, station, number, state = 'active', key FROM kiosk"
+                               "SELECT " KIOSK_ROW_COLUMNS " FROM kiosk"
                                " WHERE id = ?1",
                                "s", id),
                       out);

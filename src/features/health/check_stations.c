@@ -11,6 +11,7 @@
 #include "features/health/checks.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/channel.h"
+#include "lib/db/rehearsal.h"
 
 enum { UNTAKEN_S = 5 * MINUTE_S };
 
@@ -145,6 +146,9 @@ static void add_kiosk(const struct kiosk_check *check, struct health_finding fin
     const struct kiosk_row *kiosk = &check->status->kiosk;
     char given[KIOSK_NAME_SIZE];
     kiosk_name_read(health->store, kiosk->id, given);
+    if (db_is_rehearsing(store_db(health->store))) {
+        return;
+    }
     finding.check = HEALTH_KIOSK;
     finding.subject = arena_strdup(health->arena, kiosk->id);
     finding.station = arena_strdup(health->arena, kiosk->station);
@@ -270,5 +274,5 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
 void health_check_stations(struct health *health)
 {
     check_alarms(health);
-    fleet_each(health->store, check_kiosk, health);
+    fleet_each_rehearsed(health->store, check_kiosk, health);
 }

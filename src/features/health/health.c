@@ -5,9 +5,13 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/fleet/offsite.h"
+#include "core/fleet/safekeeping.h"
 #include "core/fleet/trouble.h"
+#include "core/store/gauges.h"
 #include "core/store/internal.h"
 #include "features/health/checks.h"
+#include "lib/db/rehearsal.h"
 
 const char *health_check_id(enum health_check check)
 {
@@ -133,6 +137,24 @@ size_t health_count(const struct health *health, enum health_level level)
 
 /* ---- judging ---- */
 
+/* The checks of the hub read these rows of the table meta one by one. */
+static void rehearse_meta(struct store *store)
+{
+    static const char *const keys[] = {HEALTH_META_OUTAGE_FROM,
+                                       HEALTH_META_OUTAGE_UNTIL,
+                                       META_COUNTER_PROBLEM,
+                                       META_RESTORE_LOSS,
+                                       META_BACKED_UP_AT,
+                                       META_KEYLESS_AT,
+                                       META_OFFSITE,
+                                       META_JOURNAL_COPY,
+                                       "kiosk"};
+    for (struct rehearsal r = db_rehearse(store->db, sizeof keys / sizeof keys[0]);
+         rehearsal_next(&r);) {
+        (void)store_meta_int(store, keys[r.i], 0);
+    }
+}
+
 void health_judge(struct health *health, unsigned parts)
 {
     health->parts |= parts;
@@ -147,6 +169,7 @@ void health_judge(struct health *health, unsigned parts)
     }
     int64_t errors = db_errors(store->db);
     if ((parts & HEALTH_OF_HUB) != 0) {
+        rehearse_meta(store);
         health_check_hub(health);
         health_check_backups(health);
     }

@@ -16,6 +16,7 @@
 #include "features/lending/loan_list.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
+#include "lib/postgres/postgres.h"
 
 enum { REACH_S = SHELF_DAYS * DAY_S };
 
@@ -252,8 +253,36 @@ static void add_away(const struct ledger_asker *asker, const struct away_item *i
     }
 }
 
+/* Returns the first second of this minute since which no loan has become due, and nothing has left
+ * the reach. The shelf was then as it is now, so pages can share the server's answers about it. */
+static instant find_steady_since(struct store *store, instant now)
+{
+    instant since = now - now % MINUTE_S;
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT at FROM (SELECT due_at + 1 - CASE WHEN due_at >= ?2 THEN ?3 ELSE 0 END AS at"
+        "  FROM loan WHERE returned_at IS NULL AND is_lost = 0"
+        " UNION ALL SELECT at + ?3 FROM thing_act WHERE at > ?1 - ?3 AND at < ?2 - ?3"
+        "  AND station IN(SELECT id FROM content WHERE kind = 'station')"
+        "  AND grp IN(SELECT grp FROM stock)"
+        " UNION ALL SELECT at + ?3 FROM staff_item WHERE kind IN(?4, ?5, 'lent_twice'))"
+        " AS changes WHERE at > ?1 AND at < ?2",
+        "iiiss", since, since + MINUTE_S, (int64_t)REACH_S, HAND_OUT_OVER_STOCK,
+        HAND_OUT_OVER_QUOTA);
+    while (query_next(query)) {
+        instant at = query_int(query, 0);
+        since = at > since && at <= now ? at : since;
+    }
+    return since;
+}
+
 static void gather(const struct ledger_asker *asker, struct gathered *shelf)
 {
+    struct ledger_asker steady = *asker;
+    if (postgres_is_engine_of(store_db(asker->store))) {
+        steady.now = find_steady_since(asker->store, asker->now);
+        asker = &steady;
+    }
     const struct catalogue *catalogue = store_catalogue(asker->store);
     size_t n =
         catalogue_len(catalogue, CONTENT_LENDABLE) + catalogue_len(catalogue, CONTENT_SUPPLY);

@@ -6,6 +6,7 @@
 #include "core/store/typed.h"
 #include "features/moderation/strike.h"
 #include "features/wall/pages.h"
+#include "lib/db/rehearsal.h"
 
 struct search {
     struct store *store;
@@ -58,6 +59,9 @@ static void list_postings(struct search *search)
     struct query *query = db_query(
         search->store->db, "SELECT id FROM posting WHERE station = ?1 ORDER BY posted_at DESC, id",
         "s", search->station);
+    for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
+        (void)posting_find(search->store, query_text(query, 0), search->arena, &posting);
+    }
     while (query_next(query)) {
         if (!posting_find(search->store, query_text(query, 0), search->arena, &posting)) {
             continue;

@@ -114,6 +114,9 @@ size_t channel_list(struct store *store, const char *station, struct arena *aren
 {
     size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM channel", "");
     *out = arena_array(arena, room, sizeof **out);
+    if (room == 0) {
+        return 0;
+    }
     struct query *query = db_query(
         store->db,
         CHANNEL_COLUMNS " WHERE ?2 = 1 OR (c.station IN('', ?1) AND c.party = '') ORDER BY c.id",

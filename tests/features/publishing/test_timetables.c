@@ -295,6 +295,20 @@ static void test_the_past_survives_every_edit(void)
     end(&scene);
 }
 
+static void test_a_session_moved_far_keeps_its_guests(void)
+{
+    struct scene scene;
+    struct coming_session *listed = NULL;
+    begin(&scene);
+    (void)book(&scene, "rider-tea.2026-11-25");
+    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-28"), NULL, NULL);
+    instant from = moment("2026-11-28 00:00");
+    struct session_range range = {from, day_of_instant(from) + 1, "rider-tea"};
+    CHECK_INT(session_off_between(scene.hub, "demo", range, &scene.arena, &listed), 1);
+    CHECK_INT(listed[0].seats, 1);
+    end(&scene);
+}
+
 static void test_an_edit_in_the_middle_of_a_day(void)
 {
     struct scene scene;
@@ -583,6 +597,7 @@ int main(void)
     test_a_dated_change_concerns_only_its_dates();
     test_plans_overlap_and_are_taken_back();
     test_the_past_survives_every_edit();
+    test_a_session_moved_far_keeps_its_guests();
     test_an_edit_in_the_middle_of_a_day();
     test_single_sessions_of_two_timetables();
     test_a_session_moves_into_another_timetable();

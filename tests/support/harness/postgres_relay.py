@@ -7,9 +7,11 @@ import time
 
 
 class Relay:
-    """delay_s is added to every round trip."""
+    """delay_s is added to every round trip. make_listener returns a function for one connection,
+    which is called with all bytes and with whether the server sent them."""
 
-    def __init__(self, port, delay_s=0.0):
+    def __init__(self, port, delay_s=0.0, make_listener=lambda: None):
+        self.make_listener = make_listener
         self.target, self.delay_s = ("127.0.0.1", port), delay_s
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.port = self.listener.getsockname()[1]
@@ -31,7 +33,7 @@ class Relay:
                 threading.Thread(target=self.carry, args=[client], daemon=True).start()
 
     def carry(self, client):
-        is_marked = False
+        is_marked, listener = False, self.make_listener()
         with contextlib.suppress(OSError), client, socket.create_connection(self.target) as server:
             for side in client, server:
                 side.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -44,4 +46,6 @@ class Relay:
                     is_marked, self.marker = True, None
                 if not data or (side is server and is_marked and b"COMMIT\0" in data):
                     return
+                if listener:
+                    listener(data, side is server)
                 (server if side is client else client).sendall(data)

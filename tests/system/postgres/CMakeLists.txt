@@ -29,6 +29,9 @@ add_postgres_test(restore 40 ${with_server} ${python} ${tests}/ctl/test_restore.
 add_postgres_test(failover 120 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_failover.py)
 add_postgres_test(standbys 30 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_standbys.py)
 
+add_postgres_test(page_costs 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${YIZHAN_OPTIMISED}
+  ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_page_costs.py)
+
 # A part of `./yizhan test --postgres --all`.
 foreach(name test_feed test_calls test_api_writes test_counter_search)
   add_postgres_test(${name} 20 ${with_server} $<TARGET_FILE:${name}>)

@@ -26,6 +26,7 @@
 #include "features/teams/unrecorded.h"
 #include "features/wall/content.h"
 #include "features/wall/measure_sql.h"
+#include "lib/db/rehearsal.h"
 
 /* ---- gathering ---- */
 
@@ -91,6 +92,9 @@ static void add_rows(struct reading *reading, const char *first,
         measure_is_stock(reading->measure)
             ? db_query(count->store->db, sql, strstr(sql, "?2") ? "si" : "s", first, count->now)
             : db_query(count->store->db, sql, "sii", first, reading->from, reading->until);
+    if (db_is_rehearsing(count->store->db)) {
+        query_end(query);
+    }
     while (query_next(query)) {
         struct counted row = {.day = (day_number)query_int(query, 0),
                               .n = query_int(query, 1),
@@ -270,20 +274,30 @@ static void read_programmes(struct reading *reading, uint64_t kinds,
                             void (*add)(struct reading *reading, const char *programme))
 {
     struct count *count = reading->count;
-    char programme[CONTENT_ID_SIZE] = "";
-    for (bool has_more = true; has_more;) {
-        struct query *query = db_query(
-            count->store->db,
-            "SELECT programme FROM booking WHERE programme > ?1 ORDER BY programme LIMIT 1", "s",
-            arena_strdup(count->arena, programme));
-        has_more = query_next(query) && str_copy(programme, sizeof programme, query_text(query, 0));
-        query_end(query);
-        const struct subject *series =
-            subject_find(count->subjects, kinds, programme, count->today);
-        if (has_more && series != NULL && str_equal(series->station, count->station)) {
-            add(reading, programme);
+    struct buf own = {0};
+    /* The recursion steps from programme to programme in the index. */
+    struct query *query =
+        db_query(count->store->db,
+                 "WITH RECURSIVE p(id) AS (SELECT min(programme) FROM booking UNION ALL"
+                 " SELECT (SELECT min(programme) FROM booking WHERE programme > p.id) FROM p"
+                 " WHERE p.id IS NOT NULL) SELECT id FROM p WHERE id <> '' ORDER BY id",
+                 "");
+    while (query_next(query)) {
+        char id[CONTENT_ID_SIZE] = "";
+        (void)str_copy(id, sizeof id, query_text(query, 0));
+        const struct subject *series = subject_find(count->subjects, kinds, id, count->today);
+        if (series != NULL && str_equal(series->station, count->station)) {
+            buf_append(&own, id, sizeof id);
         }
     }
+    for (struct rehearsal r = db_rehearse(count->store->db, own.len / CONTENT_ID_SIZE);
+         rehearsal_next(&r);) {
+        add(reading, own.data + r.i * CONTENT_ID_SIZE);
+    }
+    for (size_t at = 0; at < own.len; at += CONTENT_ID_SIZE) {
+        add(reading, own.data + at);
+    }
+    buf_fini(&own);
 }
 
 static void add_bookings(struct reading *reading, const char *programme)
@@ -302,7 +316,7 @@ static void add_unrecorded(struct reading *reading, const char *programme)
     struct unrecorded *all = NULL;
     size_t n = unrecorded_list(count->store, count->station, programme, reading->months.first,
                                reading->months.last, count->arena, &all);
-    for (size_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < n && !db_is_rehearsing(count->store->db); i++) {
         struct counted row = {.day = all[i].day,
                               .n = reading->measure == MEASURE_EVENTS ? 1 : all[i].came,
                               .grid = "",

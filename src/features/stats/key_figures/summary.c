@@ -1,4 +1,6 @@
 #include "features/stats/key_figures/summary.h"
+#include "core/store/counted_changes.h"
+#include "lib/db/rehearsal.h"
 
 struct builder {
     struct key_cache *cache;
@@ -30,6 +32,11 @@ static struct key_row *read_rows(const struct builder *builder, const struct key
 static void add_trend(const struct builder *builder, const struct key_station *station,
                       size_t region)
 {
+    for (struct rehearsal r = db_rehearse(store_db(station->store), KEY_TREND_MONTHS);
+         rehearsal_next(&r);) {
+        (void)counted_changes_read_stamp(station->store, station->id,
+                                         builder->summary->trend[r.i].month.first);
+    }
     for (size_t i = 0; i < KEY_TREND_MONTHS; i++) {
         struct key_month *month = &builder->summary->trend[i];
         key_sums_add(&month->sums, &key_cache_read(builder->cache, station, month->month,

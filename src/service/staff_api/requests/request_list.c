@@ -208,6 +208,19 @@ static const struct urgency_memo *recall_urgency(const struct search *search,
     return memo;
 }
 
+/* Counts whether the job is back in the first and in the last second of the minute ?7. Without the
+ * exact time and the member in it, all pages of a station can share the list's statement. */
+#define BACK_AT(at) "CAST(" JOB_IS_BACK(at) " AS INTEGER)"
+#define BACK_AT_ENDS BACK_AT("?7") " + " BACK_AT("?7 + 59")
+#define HAS_JOB "EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
+
+static bool is_back(const struct search *search, int64_t op, int64_t ends)
+{
+    static const char sql[] = "SELECT 1 FROM request r WHERE r.op = ?1 AND " JOB_IS_BACK("?2");
+    return ends == 2 ||
+           (ends == 1 && db_int(search->db, 0, sql, "ii", op, search->reader->now) != 0);
+}
+
 static struct entries find_open(const struct search *search)
 {
     const struct request_reader *reader = search->reader;
@@ -216,11 +229,10 @@ static struct entries find_open(const struct search *search)
     struct query *query = db_query(
         search->db,
         "SELECT r.op, r.kind, r.urgency, k.station, " REQUEST_NEXT_DUE ", " REQUEST_IS_UNTAKEN
-        ", r.owner = ?7, r.filed_at, " JOB_IS_BACK(
-            "?8") " FROM request r INDEXED BY request_listed LEFT JOIN kiosk k ON k.id = r.kiosk"
-                  " WHERE" OF_STATION " AND " REQUEST_HAS_OPEN_STATE
-                  " AND " REQUEST_IS_OPEN FILTERED,
-        FILTER_TYPES "si", FILTER_VALUES(search), reader->member->id, reader->now);
+        ", r.owner, r.filed_at, CASE WHEN " HAS_JOB " THEN " BACK_AT_ENDS " ELSE 0 END"
+        " FROM request r INDEXED BY request_listed LEFT JOIN kiosk k ON k.id = r.kiosk"
+        " WHERE" OF_STATION " AND " REQUEST_HAS_OPEN_STATE " AND " REQUEST_IS_OPEN FILTERED,
+        FILTER_TYPES "i", FILTER_VALUES(search), reader->now - reader->now % MINUTE_S);
     while (query_next(query)) {
         const struct urgency_memo *memo = recall_urgency(
             search, memos, query_text(query, 1), query_text(query, 2), query_text(query, 3));
@@ -230,8 +242,8 @@ static struct entries find_open(const struct search *search)
             due_at = twin_cover_due(reader->store, reader->member, op, due_at);
         }
         unsigned tabs = TAB(OPEN) | TAB(ALL) | (query_int(query, 5) != 0 ? TAB(WAITING) : 0) |
-                        (query_int(query, 6) != 0 ? TAB(MINE) : 0) |
-                        (query_int(query, 8) != 0 ? TAB(BACK) : 0) |
+                        (str_equal(query_text(query, 6), reader->member->id) ? TAB(MINE) : 0) |
+                        (is_back(search, op, query_int(query, 8)) ? TAB(BACK) : 0) |
                         (request_is_late(due_at, reader->now) ? TAB(OVERDUE) : 0);
         bool is_urgent =
             memo->is_lost
@@ -276,12 +288,11 @@ static void count_settled(const struct search *search, struct request_list *list
     "(SELECT count(*) FROM (SELECT 1 FROM request r INDEXED BY request_listed WHERE" OF_STATION    \
     " AND " which " AND r.closed_at >= ?2 - 604800 AND " REQUEST_IS_WORK FILTERED                  \
     " LIMIT ?7) AS counted)"
-#define COUNT_SETTLED COUNT("r.state IN('done', ?9, ?10, ?11)")
+#define COUNT_SETTLED COUNT(REQUEST_HAS_SETTLED_STATE)
 #define COUNT_UNCONFIRMED COUNT("r.state = 'done' AND NOT " IS_UNRATED("?8"))
     struct query *query =
-        db_query(search->db, "SELECT " COUNT_SETTLED ", " COUNT_UNCONFIRMED, FILTER_TYPES "issss",
-                 FILTER_VALUES(search), (int64_t)REQUEST_COUNT_MAX + 1, list_unrated_kinds(search),
-                 "confirmed", "refused", "withdrawn");
+        db_query(search->db, "SELECT " COUNT_SETTLED ", " COUNT_UNCONFIRMED, FILTER_TYPES "is",
+                 FILTER_VALUES(search), (int64_t)REQUEST_COUNT_MAX + 1, list_unrated_kinds(search));
     while (query_next(query)) {
         list->counts[REQUEST_TAB_SETTLED].n = (size_t)query_int(query, 0);
         list->counts[REQUEST_TAB_ALL].n = (size_t)query_int(query, 0);
@@ -359,13 +370,14 @@ static void find_follow_ups(const struct search *search, const struct request_ki
 {
     const struct request_reader *reader = search->reader;
     instant until = reader->now - kind->follow_up_days * (instant)DAY_S;
+    instant hour = until - until % HOUR_S; /* Pages can share the result for so long. */
     struct query *query = db_query(
         search->db,
         "SELECT r.op, r.ticket, r.closed_at, r.rings, r.rung_at, e.contact"
         " FROM request r INDEXED BY request_to_ring JOIN envelope e ON e.op = r.op WHERE" OF_STATION
         " AND r.state = 'done' AND r.rings < 3 AND r.kind = ?7 AND r.closed_at > ?8"
         " AND r.closed_at <= ?9 AND r.rating IS NULL" FILTERED,
-        FILTER_TYPES "sii", FILTER_VALUES(search), kind->id, until - TO_RING_LATE_S, until);
+        FILTER_TYPES "sii", FILTER_VALUES(search), kind->id, hour - TO_RING_LATE_S, hour + HOUR_S);
     for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
         (void)may_ring(search, query_text(query, 1), kind->id);
     }
@@ -374,7 +386,9 @@ static void find_follow_ups(const struct search *search, const struct request_ki
         const unsigned char *contact = query_blob(query, 5, &len);
         instant at = request_follow_up_at(query_int(query, 2), kind->follow_up_days,
                                           (int32_t)query_int(query, 3), query_int(query, 4));
-        if (at != 0 && at <= reader->now && matter_contact_is_phone(contact, len) &&
+        bool is_in_time =
+            query_int(query, 2) > until - TO_RING_LATE_S && query_int(query, 2) <= until;
+        if (is_in_time && at != 0 && at <= reader->now && matter_contact_is_phone(contact, len) &&
             may_ring(search, query_text(query, 1), kind->id)) {
             add_entry(
                 reader->arena, found,
