@@ -1,5 +1,6 @@
 #include "lib/speech/said.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/utf8.h"
@@ -82,6 +83,24 @@ static char pause_of(uint32_t point)
     }
 }
 
+/* Whether the dash belongs to one building's name, as in 3-1栋. A range would count upwards. */
+static bool is_in_building_name(const struct writer *self, size_t second)
+{
+    enum { DONG = 0x680b, ZHUANG = 0x5e62, ZUO = 0x5ea7, HAO = 0x53f7, LOU = 0x697c };
+    size_t first = self->at, bytes = 0;
+    while (first > 0 && self->text[first - 1] >= '0' && self->text[first - 1] <= '9') {
+        first--;
+    }
+    char *end = NULL;
+    bool is_rising = strtol(self->text + first, NULL, 10) < strtol(self->text + second, &end, 10);
+    struct writer rest = *self;
+    rest.at = (size_t)(end - self->text) + strspn(end, " ");
+    uint32_t word = peek(&rest, &bytes);
+    rest.at += bytes;
+    return !is_rising && (word == DONG || word == ZHUANG || word == ZUO ||
+                          (word == HAO && peek(&rest, &bytes) == LOU));
+}
+
 /* A dash between two numbers is “to”; a slash or a dash elsewhere only parts. */
 static bool put_range(struct writer *self, uint32_t point, size_t bytes)
 {
@@ -97,7 +116,11 @@ static bool put_range(struct writer *self, uint32_t point, size_t bytes)
     if (at == self->len || self->text[at] < '0' || self->text[at] > '9') {
         return false;
     }
-    buf_puts(self->out, self->voice == LANG_EN ? "to " : "dao4 ");
+    if (is_in_building_name(self, at)) {
+        buf_puts(self->out, self->voice == LANG_EN ? "dash " : "gang4 ");
+    } else {
+        buf_puts(self->out, self->voice == LANG_EN ? "to " : "dao4 ");
+    }
     self->at = at;
     self->before = point;
     return true;

@@ -9,12 +9,13 @@
 
 static const struct {
     const char *hanzi, *pinyin;
-} readings[] = {{"月", "yue4"},  {"日", "ri4"},   {"年", "nian2"}, {"周", "zhou1"}, {"三", "san1"},
-                {"位", "wei4"},  {"还", "hai2"},  {"有", "you3"},  {"第", "di4"},   {"号", "hao4"},
-                {"楼", "lou2"},  {"小", "xiao3"}, {"时", "shi2"},  {"电", "dian4"}, {"话", "hua4"},
-                {"元", "yuan2"}, {"连", "lian2"}, {"开", "kai1"},  {"始", "shi3"},  {"个", "ge4"},
-                {"打", "da3"},   {"一", "yi1"},   {"不", "bu4"},   {"是", "shi4"},  {"点", "dian3"},
-                {"分", "fen1"},  {"钟", "zhong1"}};
+} readings[] = {{"月", "yue4"},  {"日", "ri4"},   {"年", "nian2"},  {"周", "zhou1"},
+                {"三", "san1"},  {"位", "wei4"},  {"还", "hai2"},   {"有", "you3"},
+                {"第", "di4"},   {"号", "hao4"},  {"楼", "lou2"},   {"小", "xiao3"},
+                {"时", "shi2"},  {"电", "dian4"}, {"话", "hua4"},   {"元", "yuan2"},
+                {"连", "lian2"}, {"开", "kai1"},  {"始", "shi3"},   {"个", "ge4"},
+                {"打", "da3"},   {"一", "yi1"},   {"不", "bu4"},    {"是", "shi4"},
+                {"点", "dian3"}, {"分", "fen1"},  {"钟", "zhong1"}, {"组", "zu3"}};
 
 static void read_hanzi(void *ctx, const char *hanzi, size_t len, struct buf *out)
 {
@@ -81,6 +82,9 @@ static void test_chinese(void)
         {"还有 2 位", "hai2 you2 liang3 wei4"},
         {"第 2 位", "di4 er4 wei4"},
         {"2 号楼", "er4 hao4 lou2"},
+        {"3-1 号楼", "san1 gang4 yi1 hao4 lou2"},
+        {"1-3 号楼", "yi1 dao4 san1 hao4 lou2"},
+        {"2组", "er4 zu3"},
         {"A楼", "[Ay ]lou2"},
         {"12 位", "shi2 er4 wei4"},
         {"还有 3 位", "hai2 you3 san1 wei4"},
