@@ -11,6 +11,19 @@ static bool is_dark(uint32_t pixel)
     return 299 * red + 587 * green + 114 * blue < 128 * 1000;
 }
 
+/* Most of a slip is white. */
+static uint8_t byte_of(const uint32_t pixels[8])
+{
+    uint32_t common = 0xFFFFFF, byte = 0;
+    for (int i = 0; i < 8; i++) {
+        common &= pixels[i];
+    }
+    for (int i = 0; common != 0xFFFFFF && i < 8; i++) {
+        byte = byte << 1 | is_dark(pixels[i]);
+    }
+    return (uint8_t)byte;
+}
+
 struct raster raster_from_pixels(struct arena *arena, const uint32_t *pixels, int row_px,
                                  int width_px, int height_px)
 {
@@ -22,10 +35,8 @@ struct raster raster_from_pixels(struct arena *arena, const uint32_t *pixels, in
     for (int y = 0; y < height_px; y++) {
         const uint32_t *row = pixels + (size_t)y * (size_t)row_px;
         uint8_t *bytes = raster.bits + (size_t)y * (size_t)raster.stride;
-        for (int x = 0; x < width_px; x++) {
-            if (is_dark(row[x])) {
-                bytes[x / 8] |= (uint8_t)(0x80 >> x % 8);
-            }
+        for (int i = 0; i < raster.stride; i++) {
+            bytes[i] = byte_of(row + (ptrdiff_t)8 * i);
         }
     }
     return raster;

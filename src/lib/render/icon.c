@@ -123,10 +123,9 @@ static const struct icon_entry *entry_find(const struct icons *icons, const char
 
 /* How much of each source pixel a target pixel covers, along one side: from `first` on, n shares
  * that make 1. */
-enum { SHARES_MAX = ICON_PX + 2 };
 struct shares {
     int first, n;
-    float of[SHARES_MAX];
+    float *of;
 };
 
 static void shares_of(struct shares *shares, int at, int px)
@@ -140,37 +139,70 @@ static void shares_of(struct shares *shares, int at, int px)
     }
 }
 
-/* One row of the target: the source's rows weighted into one, that one into pixels. */
-static void scale_row(const uint8_t *from, int step, const struct shares *down, int px,
-                      const struct shares *across, uint8_t *to)
+/* Rows of the target that are made side by side, so that the compiler can use vectors. */
+enum { LANES = 16 };
+
+/* Weights the source's rows into one, which becomes a lane. */
+static void scale_down(const uint8_t *from, const struct shares *down, int lane,
+                       float lanes[ICON_PX][LANES])
 {
     float row[ICON_PX] = {0};
     for (int y = 0; y < down->n; y++) {
-        const uint8_t *source = from + (ptrdiff_t)(down->first + y) * ICON_PX * step;
+        const uint8_t *source = from + (ptrdiff_t)(down->first + y) * ICON_PX;
         for (int x = 0; x < ICON_PX; x++) {
-            row[x] += (float)source[x * step] * down->of[y];
+            row[x] += (float)source[x] * down->of[y];
         }
     }
-    for (int x = 0; x < px; x++) {
-        float sum = 0.5F;
-        for (int i = 0; i < across[x].n; i++) {
-            sum += row[across[x].first + i] * across[x].of[i];
+    for (int x = 0; x < ICON_PX; x++) {
+        lanes[x][lane] = row[x];
+    }
+}
+
+/* Makes one pixel of each lane. */
+static void scale_across(float lanes[ICON_PX][LANES], const struct shares *across,
+                         uint8_t out[LANES])
+{
+    float sums[LANES];
+    for (int lane = 0; lane < LANES; lane++) {
+        sums[lane] = 0.5F;
+    }
+    for (int i = 0; i < across->n; i++) {
+#pragma GCC unroll 4
+        for (int lane = 0; lane < LANES; lane++) {
+            sums[lane] += lanes[across->first + i][lane] * across->of[i];
         }
-        to[x] = sum < 255.0F ? (uint8_t)sum : 255;
+    }
+    for (int lane = 0; lane < LANES; lane++) {
+        out[lane] = (uint8_t)(int)sums[lane]; /* The shares make 1, so a sum is below 256. */
     }
 }
 
 /* Each pixel of the target is the mean of what it covers of the source. */
-static uint8_t *scale_channel(const uint8_t *from, int step, int px)
+static uint8_t *scale_channel(const uint8_t *from, int px)
 {
-    uint8_t *to = xalloc((size_t)px * (size_t)px);
-    struct shares *shares = xalloc((size_t)px * sizeof *shares);
+    size_t side = (size_t)px, shares_max = ICON_PX / side + 2;
+    uint8_t *to = xalloc(side * side);
+    struct shares *shares = xalloc(side * sizeof *shares);
+    float *weights = xalloc(side * shares_max * sizeof *weights);
+    float lanes[ICON_PX][LANES] = {{0}};
     for (int i = 0; i < px; i++) {
+        shares[i].of = weights + (size_t)i * shares_max;
         shares_of(&shares[i], i, px);
     }
-    for (int y = 0; y < px; y++) {
-        scale_row(from, step, &shares[y], px, shares, to + (ptrdiff_t)y * px);
+    for (int y = 0; y < px; y += LANES) {
+        int rows = px - y < LANES ? px - y : LANES;
+        for (int lane = 0; lane < rows; lane++) {
+            scale_down(from, &shares[y + lane], lane, lanes);
+        }
+        for (int x = 0; x < px; x++) {
+            uint8_t column[LANES];
+            scale_across(lanes, &shares[x], column);
+            for (int lane = 0; lane < rows; lane++) {
+                to[(ptrdiff_t)(y + lane) * px + x] = column[lane];
+            }
+        }
     }
+    free(weights);
     free(shares);
     return to;
 }
@@ -181,7 +213,11 @@ static uint32_t *scale_picture(const uint8_t *from, int px)
     size_t n = (size_t)px * (size_t)px;
     uint8_t *channels[4];
     for (int i = 0; i < 4; i++) {
-        channels[i] = scale_channel(from + i, 4, px);
+        uint8_t plane[ICON_PX * ICON_PX];
+        for (size_t at = 0; at < sizeof plane; at++) {
+            plane[at] = from[4 * at + (size_t)i];
+        }
+        channels[i] = scale_channel(plane, px);
     }
     uint32_t *to = xalloc(n * sizeof *to);
     for (size_t i = 0; i < n; i++) {
@@ -199,12 +235,22 @@ static uint32_t *scale_picture(const uint8_t *from, int px)
     return to;
 }
 
-static const struct scaled *scaled_get(struct icons *icons, const struct icon_entry *entry, int px)
+static const struct scaled *scaled_find(const struct icons *icons, const struct icon_entry *entry,
+                                        int px)
 {
     for (size_t i = 0; i < icons->n; i++) {
         if (icons->scaled[i].entry == entry && icons->scaled[i].px == px) {
             return &icons->scaled[i];
         }
+    }
+    return NULL;
+}
+
+static const struct scaled *scaled_get(struct icons *icons, const struct icon_entry *entry, int px)
+{
+    const struct scaled *known = scaled_find(icons, entry, px);
+    if (known != NULL) {
+        return known;
     }
     if (icons->n == icons->cap) {
         icons->cap = icons->cap * 2 + 64;
@@ -216,8 +262,8 @@ static const struct scaled *scaled_get(struct icons *icons, const struct icon_en
     if (entry->kind == ICON_PICTURE) {
         scaled->picture = scale_picture(from, px);
     } else {
-        scaled->fill = scale_channel(from, 1, px);
-        scaled->line = scale_channel(from + (size_t)ICON_PX * ICON_PX, 1, px);
+        scaled->fill = scale_channel(from, px);
+        scaled->line = scale_channel(from + (size_t)ICON_PX * ICON_PX, px);
     }
     return scaled;
 }
@@ -255,10 +301,24 @@ static void plain_paint(const struct canvas *canvas, const struct draw_cmd *cmd)
     free(cover);
 }
 
-void icons_prepare(struct icons *icons, const struct draw_cmd *cmd)
+/* Returns NULL if the command needs no scaled icon. */
+static const struct icon_entry *entry_to_scale(const struct icons *icons,
+                                               const struct draw_cmd *cmd)
 {
     const struct icon_entry *entry = icons != NULL ? entry_find(icons, cmd->icon.name) : NULL;
-    if (entry != NULL && entry->kind != ICON_SCENE && cmd->box.w > 0) {
+    return entry != NULL && entry->kind != ICON_SCENE && cmd->box.w > 0 ? entry : NULL;
+}
+
+bool icons_is_ready(const struct icons *icons, const struct draw_cmd *cmd)
+{
+    const struct icon_entry *entry = entry_to_scale(icons, cmd);
+    return entry == NULL || scaled_find(icons, entry, cmd->box.w) != NULL;
+}
+
+void icons_prepare(struct icons *icons, const struct draw_cmd *cmd)
+{
+    const struct icon_entry *entry = entry_to_scale(icons, cmd);
+    if (entry != NULL) {
         (void)scaled_get(icons, entry, cmd->box.w);
     }
 }

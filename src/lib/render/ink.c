@@ -24,12 +24,18 @@ static struct box segment_reach(const struct ink_point *a, const struct ink_poin
 }
 
 /* The nearest segment decides, so that joints of a stroke are not painted twice. */
-static float nearest_squared(const struct draw_cmd *cmd, float x, float y)
+static float nearest_squared(const struct draw_cmd *cmd, int x, int y)
 {
     const struct ink_point *points = cmd->ink.points;
-    float least = far_squared(&points[0], &points[0], x, y);
-    for (int i = 1; i < cmd->ink.n; i++) {
-        float far = far_squared(&points[i - 1], &points[i], x, y);
+    int pen = cmd->ink.width_px / 2 + 2;
+    float least = INFINITY;
+    for (int i = 0; i < cmd->ink.n; i++) {
+        const struct ink_point *a = &points[i > 0 ? i - 1 : 0], *b = &points[i];
+        if ((x < a->x - pen && x < b->x - pen) || (x > a->x + pen && x > b->x + pen) ||
+            (y < a->y - pen && y < b->y - pen) || (y > a->y + pen && y > b->y + pen)) {
+            continue;
+        }
+        float far = far_squared(a, b, (float)x + 0.5f, (float)y + 0.5f);
         least = far < least ? far : least;
     }
     return least;
@@ -38,7 +44,7 @@ static float nearest_squared(const struct draw_cmd *cmd, float x, float y)
 static void paint_pixel(const struct canvas *canvas, const struct draw_cmd *cmd, int x, int y)
 {
     float radius = (float)cmd->ink.width_px / 2;
-    float squared = nearest_squared(cmd, (float)x + 0.5f, (float)y + 0.5f);
+    float squared = nearest_squared(cmd, x, y);
     if (squared >= (radius + 0.5f) * (radius + 0.5f)) {
         return;
     }

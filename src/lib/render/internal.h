@@ -59,6 +59,16 @@ struct cover {
     uint8_t *bytes;
     int left, w, h;
 };
+static inline bool row_has_ink(const uint8_t *row, int w)
+{
+    uint8_t any = 0;
+    for (int x = 0; x < w; x++) {
+        any |= row[x];
+    }
+    return any != 0;
+}
+
+enum { TYPE_FACES_MAX = 12 };
 struct type;
 enum status type_create(const char *faces_path, struct type **out) MUST_CHECK;
 void type_destroy(struct type *type);
@@ -68,12 +78,21 @@ int type_line_width(struct type *type, struct font font, const char *utf8, size_
 void type_forget(struct type *type);
 void type_trim(struct type *type);
 struct cover type_cover(struct type *type, struct font font, const char *utf8, size_t len);
+/* Queues what type_cover would have to draw. The text must last until the queue is cleared. */
+void type_queue_line(struct type *type, struct font font, const char *utf8, size_t len);
+size_t type_count_queued(const struct type *type, size_t face);
+/* Different faces may be drawn on different threads at once. All come before type_cover. */
+void type_draw_queued(struct type *type, size_t face);
+void type_clear_queue(struct type *type);
 
 struct fonts;
 enum status fonts_create(const char *faces_path, size_t cache_bytes, struct fonts **out) MUST_CHECK;
 void fonts_destroy(struct fonts *fonts);
 int fonts_width(struct fonts *fonts, struct font font, const char *utf8, size_t len);
 bool fonts_has(struct fonts *fonts, uint32_t point);
+struct type *fonts_type(struct fonts *fonts);
+/* Painting a line that is ready changes nothing, so two threads may do it at once. */
+bool fonts_is_ready(const struct fonts *fonts, const struct draw_cmd *cmd);
 /* Sets the line now, so that painting finds it in the cache. */
 void fonts_prepare(struct fonts *fonts, const struct draw_cmd *cmd);
 void fonts_paint(struct fonts *fonts, const struct canvas *canvas, const struct draw_cmd *cmd);
@@ -89,6 +108,8 @@ struct icons;
 enum status icons_create(const char *path, struct icons **out) MUST_CHECK;
 void icons_destroy(struct icons *icons);
 void icons_trim(struct icons *icons);
+/* As fonts_is_ready. icons may be NULL. */
+bool icons_is_ready(const struct icons *icons, const struct draw_cmd *cmd);
 /* Scales the icon now, so that painting finds it ready. icons may be NULL. */
 void icons_prepare(struct icons *icons, const struct draw_cmd *cmd);
 /* icons NULL: plain marks instead of them. */
@@ -123,6 +144,18 @@ struct qr_cache {
 };
 void qr_fini(struct qr_cache *cache);
 void qr_paint(struct qr_cache *cache, const struct canvas *canvas, const struct draw_cmd *cmd);
+
+/* Everything that painting keeps between frames. */
+struct painter {
+    struct fonts *fonts;
+    struct icons *icons;
+    struct shapes shapes[2]; /* one for each thread */
+    struct qr_cache qr;
+    struct pictures pictures;
+};
+/* Paints the list inside the areas, as far as they are on the canvas. They may overlap. */
+void painter_paint(struct painter *painter, const struct draw_list *list,
+                   const struct canvas *canvas, const struct box *areas, size_t n);
 
 enum status png_write(FILE *file, const uint32_t *pixels, int w, int h) MUST_CHECK;
 

@@ -228,12 +228,6 @@ static void round_row(const struct round_rect *rect, const struct canvas *canvas
         rim = row_flat_from(rect, from_top, rim);
     }
     struct box middle = {rect->box.x + rim, rect->box.y + y, w - 2 * rim, 1};
-    if (from_top >= rect->outer_radius && from_top >= rect->border && rect->style == EDGE_SOLID) {
-        shape_fill(canvas, (struct box){rect->box.x, middle.y, rim, 1}, rect->edge);
-        shape_fill(canvas, middle, rect->fill);
-        shape_fill(canvas, (struct box){middle.x + middle.w, middle.y, rim, 1}, rect->edge);
-        return;
-    }
     round_span(rect, canvas, begin, rim, y);
     if (from_top >= rect->border) {
         shape_fill(canvas, middle, rect->fill);
@@ -269,8 +263,17 @@ void shape_rect(struct shapes *shapes, const struct canvas *canvas, const struct
     int from = canvas->clip.y > box.y ? canvas->clip.y : box.y;
     int clip_end = canvas->clip.y + canvas->clip.h;
     int to = clip_end < box.y + box.h ? clip_end : box.y + box.h;
+    /* Between the corners, a solid frame is three plain boxes. */
+    struct box plain = box_inset(box, 0, radius > border ? radius : border);
+    plain.h = rect.style == EDGE_SOLID ? plain.h : 0;
+    shape_fill(canvas, (struct box){box.x + border, plain.y, box.w - 2 * border, plain.h},
+               rect.fill);
+    shape_fill(canvas, (struct box){box.x, plain.y, border, plain.h}, rect.edge);
+    shape_fill(canvas, (struct box){box.x + box.w - border, plain.y, border, plain.h}, rect.edge);
     for (int y = from; y < to; y++) {
-        round_row(&rect, canvas, y - box.y);
+        if (y < plain.y || y >= plain.y + plain.h) {
+            round_row(&rect, canvas, y - box.y);
+        }
     }
 }
 

@@ -5,21 +5,19 @@
 #include "base/hash.h"
 #include "lib/render/internal.h"
 
-enum { N_BUCKETS = 1024, N_WIDTHS = 4096, DEFAULT_BUDGET = 8 << 20 };
+enum { N_BUCKETS = 1024, N_WIDTHS = 4096, DEFAULT_BUDGET = 4 << 20 };
 
-/* A line as pixels: opaque ones when it stands on a flat colour, else coverage. */
+/* A line as coverage, which serves for every colour. */
 struct line {
     struct line *next_in_bucket, *newer, *older;
     uint64_t key;
     size_t made;     /* as the how manieth */
     bool is_entered; /* it says something of a visitor */
     struct font font;
-    colour ink, back; /* both 0 for coverage */
     char *utf8;
     int left_px, top_px; /* of the ink, from the line's origin and the top of its em box */
     int w, h;
-    uint32_t *pixels; /* or NULL */
-    uint8_t *cover;   /* or NULL */
+    uint8_t *cover;
     size_t bytes;
 };
 
@@ -56,7 +54,6 @@ static void line_free(struct line *line)
 {
     size_t pixels = (size_t)line->w * (size_t)line->h;
     xfree_wiped(line->utf8, strlen(line->utf8));
-    xfree_wiped(line->pixels, pixels * sizeof *line->pixels);
     xfree_wiped(line->cover, pixels);
     free(line);
 }
@@ -101,15 +98,6 @@ int fonts_width(struct fonts *fonts, struct font font, const char *utf8, size_t 
     return known->width_px;
 }
 
-static bool row_has_ink(const uint8_t *row, int w)
-{
-    uint8_t any = 0;
-    for (int x = 0; x < w; x++) {
-        any |= row[x];
-    }
-    return any != 0;
-}
-
 /* The smallest box that holds all ink. Each row is searched only outside the box so far. */
 static struct box cover_ink(const struct cover *cover)
 {
@@ -140,36 +128,19 @@ static struct box cover_ink(const struct cover *cover)
 static void line_set_pixels(struct line *line, const struct cover *cover, struct box ink)
 {
     size_t n = (size_t)ink.w * (size_t)ink.h;
-    bool is_opaque = line->back != 0;
-    uint32_t shades[UINT8_MAX + 1];
-    if (is_opaque) {
-        line->pixels = xalloc(n * sizeof *line->pixels + 1);
-        for (unsigned a = 0; a <= UINT8_MAX; a++) {
-            shades[a] = pixel_blend(line->back, line->ink, a);
-        }
-    } else {
-        line->cover = xalloc(n + 1);
-    }
+    line->cover = xalloc(n);
     for (int y = 0; y < ink.h; y++) {
         const uint8_t *from = cover->bytes + (size_t)(ink.y + y) * (size_t)cover->w + ink.x;
-        size_t at = (size_t)y * (size_t)ink.w;
-        if (!is_opaque) {
-            memcpy(line->cover + at, from, (size_t)ink.w);
-            continue;
-        }
-        for (int x = 0; x < ink.w; x++) {
-            line->pixels[at + (size_t)x] = shades[from[x]];
-        }
+        memcpy(line->cover + (size_t)y * (size_t)ink.w, from, (size_t)ink.w);
     }
-    line->bytes = sizeof *line + strlen(line->utf8) + 1 + (is_opaque ? 4 * n : n);
+    line->bytes = sizeof *line + strlen(line->utf8) + 1 + n;
 }
 
-static struct line *line_make(struct fonts *fonts, uint64_t key, struct font font, const char *utf8,
-                              colour ink, colour back)
+static struct line *line_make(struct fonts *fonts, struct font font, const char *utf8)
 {
     struct line *line = xalloc(sizeof *line);
-    *line =
-        (struct line){.key = key, .font = font, .ink = ink, .back = back, .utf8 = xstrdup(utf8)};
+    *line = (struct line){
+        .key = text_key(font, utf8, strlen(utf8)), .font = font, .utf8 = xstrdup(utf8)};
     struct cover cover = type_cover(fonts->type, font, utf8, strlen(utf8));
     struct box box = cover_ink(&cover);
     line->left_px = box.x - cover.left;
@@ -208,38 +179,17 @@ static void cache_drop(struct fonts *fonts, struct line *line)
     line_free(line);
 }
 
-static bool line_matches(const struct line *line, const struct draw_cmd *cmd, colour ink,
-                         colour back)
+static bool line_matches(const struct line *line, const struct draw_cmd *cmd)
 {
     return line->font.face == cmd->text.font.face && line->font.px == cmd->text.font.px &&
-           line->ink == ink && line->back == back && strcmp(line->utf8, cmd->text.utf8) == 0;
+           strcmp(line->utf8, cmd->text.utf8) == 0;
 }
 
-static uint64_t line_key(const struct draw_cmd *cmd, colour ink, colour back)
+static struct line *cache_find(const struct fonts *fonts, const struct draw_cmd *cmd)
 {
     uint64_t key = text_key(cmd->text.font, cmd->text.utf8, strlen(cmd->text.utf8));
-    return hash_word(key, (uint64_t)ink << 32 | back);
-}
-
-/* A line as the cache knows it. */
-struct sought {
-    colour ink, back;
-    uint64_t key;
-};
-
-static struct sought sought_of(const struct draw_cmd *cmd)
-{
-    bool is_opaque = cmd->text.back >> 24 == 0xFF && cmd->text.ink >> 24 == 0xFF;
-    colour ink = is_opaque ? cmd->text.ink : 0, back = is_opaque ? cmd->text.back : 0;
-    return (struct sought){ink, back, line_key(cmd, ink, back)};
-}
-
-static struct line *cache_find(const struct fonts *fonts, const struct draw_cmd *cmd,
-                               const struct sought *sought)
-{
-    struct line *line = fonts->buckets[sought->key % N_BUCKETS];
-    while (line != NULL &&
-           (line->key != sought->key || !line_matches(line, cmd, sought->ink, sought->back))) {
+    struct line *line = fonts->buckets[key % N_BUCKETS];
+    while (line != NULL && (line->key != key || !line_matches(line, cmd))) {
         line = line->next_in_bucket;
     }
     return line;
@@ -247,11 +197,7 @@ static struct line *cache_find(const struct fonts *fonts, const struct draw_cmd 
 
 static struct line *cache_get(struct fonts *fonts, const struct draw_cmd *cmd)
 {
-    struct sought sought = sought_of(cmd);
-    colour ink = sought.ink, back = sought.back;
-    uint64_t key = sought.key;
-    struct line **bucket = &fonts->buckets[key % N_BUCKETS];
-    struct line *known = cache_find(fonts, cmd, &sought);
+    struct line *known = cache_find(fonts, cmd);
     if (known != NULL) {
         fonts->hits++;
         list_unlink(fonts, known);
@@ -259,7 +205,8 @@ static struct line *cache_get(struct fonts *fonts, const struct draw_cmd *cmd)
         return known;
     }
     fonts->misses++;
-    struct line *line = line_make(fonts, key, cmd->text.font, cmd->text.utf8, ink, back);
+    struct line *line = line_make(fonts, cmd->text.font, cmd->text.utf8);
+    struct line **bucket = &fonts->buckets[line->key % N_BUCKETS];
     while (fonts->oldest != NULL && fonts->bytes + line->bytes > fonts->budget) {
         cache_drop(fonts, fonts->oldest);
     }
@@ -271,6 +218,16 @@ static struct line *cache_get(struct fonts *fonts, const struct draw_cmd *cmd)
     return line;
 }
 
+struct type *fonts_type(struct fonts *fonts)
+{
+    return fonts->type;
+}
+
+bool fonts_is_ready(const struct fonts *fonts, const struct draw_cmd *cmd)
+{
+    return cache_find(fonts, cmd) != NULL;
+}
+
 void fonts_prepare(struct fonts *fonts, const struct draw_cmd *cmd)
 {
     (void)cache_get(fonts, cmd);
@@ -278,17 +235,29 @@ void fonts_prepare(struct fonts *fonts, const struct draw_cmd *cmd)
 
 void fonts_paint(struct fonts *fonts, const struct canvas *canvas, const struct draw_cmd *cmd)
 {
-    const struct line *line = cache_get(fonts, cmd);
+    const struct line *line = cache_find(fonts, cmd);
+    line = line != NULL ? line : cache_get(fonts, cmd);
     int x = cmd->box.x + line->left_px;
     int y = cmd->box.y + cmd->box.h / 2 + line->top_px;
-    if (line->pixels == NULL) {
+    if (cmd->text.back >> 24 != 0xFF || cmd->text.ink >> 24 != 0xFF) {
         shape_mask(canvas, x, y, line->w, line->h, line->cover, cmd->text.ink);
         return;
     }
     struct box at = box_intersect((struct box){x, y, line->w, line->h}, canvas->clip);
+    if (box_is_empty(at)) {
+        return;
+    }
+    uint32_t shades[UINT8_MAX + 1];
+    for (unsigned a = 0; a <= UINT8_MAX; a++) {
+        shades[a] = pixel_blend(cmd->text.back, cmd->text.ink, a);
+    }
     for (int row = at.y; row < at.y + at.h; row++) {
-        const uint32_t *from = line->pixels + (ptrdiff_t)(row - y) * line->w + (at.x - x);
-        memcpy(canvas_at(canvas, at.x, row), from, (size_t)at.w * sizeof *from);
+        const uint8_t *from = line->cover + (ptrdiff_t)(row - y) * line->w + (at.x - x);
+        uint32_t *to = canvas_at(canvas, at.x, row);
+#pragma GCC unroll 4
+        for (int i = 0; i < at.w; i++) {
+            to[i] = shades[from[i]];
+        }
     }
 }
 
@@ -299,8 +268,7 @@ size_t fonts_made(const struct fonts *fonts)
 
 void fonts_mark_entered(struct fonts *fonts, const struct draw_cmd *cmd)
 {
-    struct sought sought = sought_of(cmd);
-    struct line *line = cache_find(fonts, cmd, &sought);
+    struct line *line = cache_find(fonts, cmd);
     if (line != NULL) {
         line->is_entered = true;
     }

@@ -1,13 +1,16 @@
 /* Text as coverage, set by SDL2_ttf: one font object a file, whose size is switched. An ideograph
  * is drawn once for a size and kept; everything else is set in whole runs, for its kerning. Widths
  * are measured at one size for all, in thousandths of an em, so that they need no switching either.
- */
+ *
+ * A switch empties SDL2_ttf's own cache. So the runs that a frame lacks are queued, and then drawn
+ * face by face and size by size. */
 #include <stdlib.h>
 #include <string.h>
 
 #include <SDL2/SDL_ttf.h>
 
 #include "base/arena.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
@@ -16,21 +19,38 @@
 
 #define LOG_MODULE "type"
 
-enum { EM = 1000, MAX_FACES = 12, N_PICTURES = 2048 };
+enum { EM = 1000, N_PICTURES = 4096, N_WIDTHS = 1024, N_HEIGHTS = 256 };
+/* Further runs are drawn when their line is set. */
+enum { QUEUE_MAX = 512 };
 
 /* What SDL2_ttf drew: the pen's place is left pixels from its left, base rows below its top. */
 struct picture {
-    uint64_t key; /* character, size and face */
+    uint64_t key; /* of text, size and face */
     int left, base, w, h;
     uint8_t cover[];
 };
 
+/* Drawing in one face changes nothing but this and the face's font. */
+struct face_state {
+    int px;     /* the size that the font is at */
+    char *text; /* a run with its NUL */
+    size_t text_cap;
+    struct queued_run *queue; /* never moved or sorted, which would leave copies of typed text */
+    size_t queue_n;
+};
+
+/* In each of the three tables, a newer entry takes an older one's place. */
 struct type {
     struct faces *faces;
-    int px[MAX_FACES];                    /* the size each font is at */
-    struct picture *pictures[N_PICTURES]; /* a newer one takes an older one's place */
-    char *text;                           /* a run with its NUL */
-    size_t text_cap;
+    struct face_state states[TYPE_FACES_MAX];
+    struct picture *pictures[N_PICTURES];
+    struct measured_run {
+        uint64_t key;
+        long width;
+    } widths[N_WIDTHS];
+    struct heights {
+        int px, ascent, descent;
+    } heights[FACE_WEIGHT_BOLD + 1][N_HEIGHTS];
 };
 
 /* A piece of a line that is set at once. */
@@ -38,7 +58,15 @@ struct run {
     const char *utf8;
     size_t len, face;
     uint32_t first, last;
-    bool is_wide; /* one ideograph or the like, an em wide in every face */
+    bool is_wide;   /* one ideograph or the like, an em wide in every face */
+    bool is_single; /* one character; a longer run may be personal, and is not kept */
+};
+
+struct queued_run {
+    uint64_t key;
+    int px; /* 0 once it is drawn */
+    struct run run;
+    struct picture *picture;
 };
 
 static void *font_open(void *ctx, const void *bytes, size_t len, long index)
@@ -77,7 +105,7 @@ enum status type_create(const char *faces_path, struct type **out)
         return status;
     }
     struct type *type = xalloc(sizeof *type);
-    *type = (struct type){.faces = faces};
+    type->faces = faces;
     *out = type;
     return OK;
 }
@@ -90,7 +118,10 @@ void type_destroy(struct type *type)
     for (size_t i = 0; i < N_PICTURES; i++) {
         free(type->pictures[i]);
     }
-    free(type->text);
+    for (size_t i = 0; i < TYPE_FACES_MAX; i++) {
+        free(type->states[i].text);
+        free(type->states[i].queue);
+    }
     faces_close(type->faces);
     TTF_Quit();
     free(type);
@@ -122,7 +153,7 @@ static bool is_wide(uint32_t point)
 static struct run run_next(struct type *type, enum face_weight weight, const char *utf8, size_t len)
 {
     size_t step;
-    struct run run = {.utf8 = utf8};
+    struct run run = {.utf8 = utf8, .is_single = true};
     run.first = run.last = utf8_next(utf8, len, &step);
     run.face = faces_for(type->faces, weight, run.first);
     run.is_wide = is_wide(run.first);
@@ -133,6 +164,7 @@ static struct run run_next(struct type *type, enum face_weight weight, const cha
             break;
         }
         run.last = point;
+        run.is_single = false;
         run.len += step;
     }
     return run;
@@ -141,40 +173,44 @@ static struct run run_next(struct type *type, enum face_weight weight, const cha
 static TTF_Font *font_at(struct type *type, size_t face, int px)
 {
     TTF_Font *font = faces_at(type->faces, face);
-    if (font != NULL && type->px[face] != px) {
+    if (font != NULL && type->states[face].px != px) {
         if (TTF_SetFontSize(font, px) != 0) {
             return NULL;
         }
-        type->px[face] = px;
+        type->states[face].px = px;
     }
     return font;
 }
 
 static const char *run_text(struct type *type, const struct run *run)
 {
-    if (run->len >= type->text_cap) {
-        xfree_wiped(type->text, type->text_cap);
-        type->text_cap = 2 * run->len + 64;
-        type->text = xalloc(type->text_cap);
+    struct face_state *state = &type->states[run->face];
+    if (run->len >= state->text_cap) {
+        xfree_wiped(state->text, state->text_cap);
+        state->text_cap = 2 * run->len + 64;
+        state->text = xalloc(state->text_cap);
     }
-    memcpy(type->text, run->utf8, run->len);
-    type->text[run->len] = '\0';
-    return type->text;
+    memcpy(state->text, run->utf8, run->len);
+    state->text[run->len] = '\0';
+    return state->text;
 }
 
 void type_forget(struct type *type)
 {
-    if (type->text != NULL) {
-        wipe_memory(type->text, type->text_cap);
+    for (size_t i = 0; i < TYPE_FACES_MAX; i++) {
+        wipe_memory(type->states[i].text, type->states[i].text_cap);
     }
+    memset(type->widths, 0, sizeof type->widths);
+}
+
+static uint64_t run_key(const struct run *run, int px)
+{
+    return hash_word(hash_words(HASH_BEGIN, run->utf8, run->len), (uint64_t)px << 8 | run->face);
 }
 
 /* In thousandths of an em. SDL2_ttf counts the ink that reaches over either end, too. */
-static long run_width(struct type *type, const struct run *run)
+static long run_measure(struct type *type, const struct run *run)
 {
-    if (run->is_wide) {
-        return EM;
-    }
     int width = 0, left = 0, right = 0, advance = 0;
     TTF_Font *font = font_at(type, run->face, EM);
     if (font == NULL || TTF_SizeUTF8(font, run_text(type, run), &width, NULL) != 0 ||
@@ -185,11 +221,28 @@ static long run_width(struct type *type, const struct run *run)
     return width + (left < 0 ? left : 0) - (right > advance ? right - advance : 0);
 }
 
+static long run_width(struct type *type, const struct run *run)
+{
+    if (run->is_wide) {
+        return EM;
+    }
+    uint64_t key = run_key(run, EM);
+    struct measured_run *known = &type->widths[key % N_WIDTHS];
+    if (known->key != key) {
+        *known = (struct measured_run){key, run_measure(type, run)};
+    }
+    return known->width;
+}
+
 int type_line_width(struct type *type, struct font font, const char *utf8, size_t len)
 {
     long width = 0;
     for (size_t at = 0; at < len;) {
-        struct run run = run_next(type, weight_of(font), utf8 + at, len - at);
+        struct run run = {0};
+        run.is_wide = is_wide(utf8_next(utf8 + at, len - at, &run.len));
+        if (!run.is_wide) { /* otherwise the face does not matter */
+            run = run_next(type, weight_of(font), utf8 + at, len - at);
+        }
         width += run_width(type, &run);
         at += run.len;
     }
@@ -222,14 +275,24 @@ static struct picture *picture_make(struct type *type, const struct run *run, in
     }
     int left = 0, ascent = TTF_FontAscent(font), rise = run_rise(font, run);
     (void)TTF_GlyphMetrics32(font, run->first, &left, NULL, NULL, NULL, NULL);
-    size_t w = (size_t)drawn->w, h = (size_t)drawn->h;
+    size_t w = (size_t)drawn->w, h = (size_t)drawn->h, pitch = (size_t)drawn->pitch;
+    const uint8_t *rows = drawn->pixels;
+    int base = rise > ascent ? rise : ascent;
+    for (; h > 0 && !row_has_ink(rows, drawn->w); rows += pitch) {
+        h--;
+        base--;
+    }
+    while (h > 0 && !row_has_ink(rows + (h - 1) * pitch, drawn->w)) {
+        h--;
+    }
     struct picture *picture = xalloc(sizeof *picture + w * h);
-    *picture = (struct picture){.left = left < 0 ? -left : 0,
-                                .base = rise > ascent ? rise : ascent,
+    *picture = (struct picture){.key = run_key(run, px),
+                                .left = left < 0 ? -left : 0,
+                                .base = base,
                                 .w = drawn->w,
-                                .h = drawn->h};
+                                .h = (int)h};
     for (size_t y = 0; y < h; y++) {
-        memcpy(picture->cover + y * w, (uint8_t *)drawn->pixels + y * (size_t)drawn->pitch, w);
+        memcpy(picture->cover + y * w, rows + y * pitch, w);
     }
     SDL_FreeSurface(drawn);
     return picture;
@@ -248,44 +311,124 @@ static void cover_take(struct cover *cover, const struct picture *picture, int x
     }
 }
 
-/* Kept for the next line in which the character stands. */
-static const struct picture *picture_of(struct type *type, const struct run *run, int px)
+/* Keeps a single character for the next line that has it, and wipes anything else. */
+static void picture_put_away(struct type *type, const struct run *run, struct picture *picture)
 {
-    uint64_t key = (uint64_t)run->first << 32 | (uint64_t)px << 8 | run->face;
-    struct picture **slot =
-        &type->pictures[(key * UINT64_C(0x9E3779B97F4A7C15) >> 32) % N_PICTURES];
-    if (*slot == NULL || (*slot)->key != key) {
-        free(*slot);
-        *slot = picture_make(type, run, px);
-        if (*slot != NULL) {
-            (*slot)->key = key;
+    if (picture != NULL && run->is_single) {
+        free(type->pictures[picture->key % N_PICTURES]);
+        type->pictures[picture->key % N_PICTURES] = picture;
+    } else if (picture != NULL) {
+        xfree_wiped(picture, sizeof *picture + (size_t)picture->w * (size_t)picture->h);
+    }
+}
+
+/* ---- the queue ---- */
+
+size_t type_count_queued(const struct type *type, size_t face)
+{
+    return type->states[face].queue_n;
+}
+
+/* Returns whether the run is kept or queued. */
+static bool picture_find(const struct type *type, const struct run *run, int px,
+                         const struct picture **out)
+{
+    uint64_t key = run_key(run, px);
+    const struct picture *kept = type->pictures[key % N_PICTURES];
+    if (kept != NULL && kept->key == key) {
+        *out = kept;
+        return true;
+    }
+    const struct queued_run *queue = type->states[run->face].queue;
+    for (size_t i = 0, n = type_count_queued(type, run->face); i < n; i++) {
+        if (queue[i].key == key) {
+            *out = queue[i].picture;
+            return true;
         }
     }
-    return *slot;
+    return false;
 }
+
+void type_queue_line(struct type *type, struct font font, const char *utf8, size_t len)
+{
+    for (size_t at = 0; at < len;) {
+        struct run run = run_next(type, weight_of(font), utf8 + at, len - at);
+        const struct picture *known = NULL;
+        struct face_state *state = &type->states[run.face];
+        if (state->queue == NULL) {
+            state->queue = xalloc(QUEUE_MAX * sizeof *state->queue);
+        }
+        if (state->queue_n < QUEUE_MAX && !picture_find(type, &run, font.px, &known)) {
+            state->queue[state->queue_n++] =
+                (struct queued_run){run_key(&run, font.px), font.px, run, NULL};
+        }
+        at += run.len;
+    }
+}
+
+void type_draw_queued(struct type *type, size_t face)
+{
+    struct queued_run *queue = type->states[face].queue;
+    for (size_t i = 0, n = type_count_queued(type, face); i < n; i++) {
+        int px = queue[i].px;
+        for (size_t k = i; px != 0 && k < n; k++) {
+            if (queue[k].px == px) {
+                queue[k].picture = picture_make(type, &queue[k].run, px);
+                queue[k].px = 0;
+            }
+        }
+    }
+}
+
+void type_clear_queue(struct type *type)
+{
+    for (size_t face = 0; face < TYPE_FACES_MAX; face++) {
+        struct queued_run *queue = type->states[face].queue;
+        for (size_t i = 0; i < type_count_queued(type, face); i++) {
+            picture_put_away(type, &queue[i].run, queue[i].picture);
+        }
+        wipe_memory(queue, type->states[face].queue_n * sizeof *queue);
+        type->states[face].queue_n = 0;
+    }
+}
+
+/* ---- lines ---- */
 
 /* x, y: the pen. A regular face that stands in for a bold one is drawn twice, a little apart. */
 static void draw_run(struct type *type, struct cover *cover, const struct run *run,
                      struct font font, int x, int y)
 {
-    struct picture *made = run->is_wide ? NULL : picture_make(type, run, font.px);
-    const struct picture *picture = run->is_wide ? picture_of(type, run, font.px) : made;
+    const struct picture *picture = NULL;
+    struct picture *made = NULL;
+    if (!picture_find(type, run, font.px, &picture)) {
+        picture = made = picture_make(type, run, font.px);
+    }
     if (picture != NULL) {
         cover_take(cover, picture, x - picture->left, y - picture->base);
         if (font.face == FACE_BOLD && faces_weight(type->faces, run->face) == FACE_WEIGHT_REGULAR) {
             cover_take(cover, picture, x - picture->left + 1 + font.px / 56, y - picture->base);
         }
     }
-    xfree_wiped(made, made != NULL ? sizeof *made + (size_t)made->w * (size_t)made->h : 0);
+    picture_put_away(type, run, made);
+}
+
+static struct heights heights_of(struct type *type, enum face_weight weight, int px)
+{
+    struct heights *known = &type->heights[weight][(unsigned)px % N_HEIGHTS];
+    if (known->px != px) {
+        TTF_Font *font = font_at(type, faces_main(type->faces, weight), px);
+        *known = font != NULL ? (struct heights){px, TTF_FontAscent(font), -TTF_FontDescent(font)}
+                              : (struct heights){px, px, 0};
+    }
+    return *known;
 }
 
 struct cover type_cover(struct type *type, struct font font, const char *utf8, size_t len)
 {
     enum face_weight weight = weight_of(font);
     int margin = font.px / 8, width = type_line_width(type, font, utf8, len);
-    TTF_Font *main = font_at(type, faces_main(type->faces, weight), font.px);
-    int ascent = main != NULL ? TTF_FontAscent(main) : font.px;
-    int descent = main != NULL ? -TTF_FontDescent(main) : 0;
+    struct heights heights = heights_of(type, weight, font.px);
+    int ascent = heights.ascent, descent = heights.descent;
     struct cover cover = {
         .left = margin, .w = width + 2 * margin + font.px / 4, .h = ascent + descent + 2};
     cover.bytes = xalloc((size_t)cover.w * (size_t)cover.h + 1);
@@ -294,7 +437,7 @@ struct cover type_cover(struct type *type, struct font font, const char *utf8, s
         struct run run = run_next(type, weight, utf8 + at, len - at);
         draw_run(type, &cover, &run, font, margin + (int)((pen * font.px + EM / 2) / EM), ascent);
         at += run.len;
-        pen += at < len ? run_width(type, &run) : 0; /* measuring switches the size */
+        pen += run_width(type, &run);
     }
     return cover;
 }

@@ -53,12 +53,6 @@ static uint64_t mix(uint64_t cell, uint64_t paint)
     return cell ^ (cell >> 32);
 }
 
-static bool box_covers(struct box outer, struct box inner)
-{
-    return inner.x >= outer.x && inner.y >= outer.y && inner.x + inner.w <= outer.x + outer.w &&
-           inner.y + inner.h <= outer.y + outer.h;
-}
-
 /* Where a rectangle paints nothing but its fill: neither corner nor border reaches in. Two boxes,
  * one between the sides, one between top and bottom; both empty for other commands. */
 struct flood {
@@ -79,19 +73,36 @@ static struct flood cmd_flood(const struct draw_cmd *cmd)
                           box_intersect(box_inset(cmd->box, corner, border), cmd->seen)};
 }
 
-/* What the command makes of a cell. An opaque flood hides everything below, and two floods of one
- * colour are the same paint wherever their rectangles end. */
-static uint64_t cell_after(const struct draw_cmd *cmd, const struct flood *flood, struct box cell,
-                           uint64_t before)
+/* An opaque flood hides everything below, and two floods of one colour are the same paint wherever
+ * their rectangles end. */
+static uint64_t cell_flooded(const struct draw_cmd *cmd, uint64_t before)
 {
-    if (!box_covers(flood->across, cell) && !box_covers(flood->along, cell)) {
-        return mix(before, cmd->hash);
-    }
     colour fill = cmd->kind == DRAW_DIM ? cmd->dim : cmd->rect.fill;
     if (fill >> 24 == 0xFF) {
         return mix(1, fill);
     }
     return fill >> 24 == 0 ? before : mix(before, fill);
+}
+
+/* The columns and rows of the cells that a box covers. The last cells end with the window. */
+struct cell_range {
+    int left, top, right, bottom;
+};
+
+static struct cell_range cells_covered(const struct damage_grid *grid, struct box box)
+{
+    int right = box.x + box.w, bottom = box.y + box.h;
+    if (box_is_empty(box)) {
+        return (struct cell_range){0};
+    }
+    return (struct cell_range){cells_for(box.x), cells_for(box.y),
+                               right >= grid->width_px ? grid->columns : right / DAMAGE_CELL_PX,
+                               bottom >= grid->height_px ? grid->rows : bottom / DAMAGE_CELL_PX};
+}
+
+static bool range_has(struct cell_range range, int column, int row)
+{
+    return row >= range.top && row < range.bottom && column >= range.left && column < range.right;
 }
 
 static void grid_add(struct damage_grid *grid, const struct draw_cmd *cmd)
@@ -102,14 +113,16 @@ static void grid_add(struct damage_grid *grid, const struct draw_cmd *cmd)
         return;
     }
     struct flood flood = cmd_flood(cmd);
+    struct cell_range across = cells_covered(grid, flood.across);
+    struct cell_range along = cells_covered(grid, flood.along);
     int last_column = (seen.x + seen.w - 1) / DAMAGE_CELL_PX;
     int last_row = (seen.y + seen.h - 1) / DAMAGE_CELL_PX;
     for (int row = seen.y / DAMAGE_CELL_PX; row <= last_row; row++) {
         uint64_t *cells = grid->cells + (size_t)row * (size_t)grid->columns;
         for (int column = seen.x / DAMAGE_CELL_PX; column <= last_column; column++) {
-            struct box cell = {column * DAMAGE_CELL_PX, row * DAMAGE_CELL_PX, DAMAGE_CELL_PX,
-                               DAMAGE_CELL_PX};
-            cells[column] = cell_after(cmd, &flood, box_intersect(cell, window), cells[column]);
+            bool is_flooded = range_has(across, column, row) || range_has(along, column, row);
+            cells[column] =
+                is_flooded ? cell_flooded(cmd, cells[column]) : mix(cells[column], cmd->hash);
         }
     }
 }

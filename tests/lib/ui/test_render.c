@@ -463,6 +463,51 @@ static void test_budget(const char *icons)
     free(bench.pixels);
 }
 
+static void draw_crowded_page(struct draw_list *list)
+{
+    draw_rect(list, list->window, 0, 0xFF204060);
+    for (int row = 0; row < 40; row++) {
+        char text[160];
+        size_t len = (size_t)snprintf(text, sizeof text, "%d \xF0\xAA\x9A\xA5", row);
+        for (int i = 0; i < 30; i++) { /* ideographs from U+5000 on, all different */
+            len +=
+                (size_t)snprintf(text + len, sizeof text - len, "\xE5%c%c", 0x80 + row, 0x80 + i);
+        }
+        draw_text(list, (struct box){40, 25 * row, 900, 30},
+                  (struct font){row % 2 == 0 ? FACE_BOLD : FACE_REGULAR, 20 + row % 3}, 0xFFFFFFFF,
+                  0, text, len);
+        draw_icon(list, (struct box){0, 25 * row, 1 + row, 1 + row}, "umbrella", 0xFFFF0000, 0);
+    }
+    draw_qr(list, (struct box){600, 400, 264, 264}, "YIZHAN");
+}
+
+/* Two threads share a page with more new characters than are queued. One thread paints it command
+ * by command, or with a cache that cannot hold all its lines. */
+static void test_threads_agree(const char *icons)
+{
+    enum { SIDE = 1000, IN_TURN = 0, SMALL_CACHE, SHARED, WAYS };
+    uint32_t *pixels[WAYS] = {0};
+    struct arena arena = {0};
+    struct draw_list list = {0};
+    draw_list_begin(&list, &arena, SIDE, SIDE);
+    draw_crowded_page(&list);
+    for (int way = 0; way < WAYS; way++) {
+        struct render *render = NULL;
+        struct render_options options = {"fonts/faces", icons, way == SMALL_CACHE ? 60000 : 0};
+        CHECK_INT(render_create(&options, &render), OK);
+        pixels[way] = arena_array(&arena, (size_t)SIDE * SIDE, sizeof(uint32_t));
+        struct draw_list part = list;
+        part.n = way == IN_TURN ? 1 : list.n;
+        for (; part.cmds < list.cmds + list.n; part.cmds += part.n) {
+            render_paint(render, &part, pixels[way], SIDE, SIDE, SIDE);
+        }
+        CHECK_INT(render_stats(render).text_misses > 40, way == SMALL_CACHE);
+        CHECK_MEM(pixels[way], pixels[IN_TURN], sizeof(uint32_t) * SIDE * SIDE);
+        render_destroy(render);
+    }
+    arena_fini(&arena);
+}
+
 /* A face that is not installed is left out, and another stands for a main one; none is a failure.
  */
 static void test_missing_faces(const char *icons)
@@ -581,6 +626,7 @@ int main(void)
     arena_fini(&bench.arena);
     free(bench.pixels);
     test_budget(icons);
+    test_threads_agree(icons);
     test_missing_faces(icons);
     test_refusals(icons);
     SDL_Quit();
