@@ -7,6 +7,14 @@ target_compile_definitions(kiosk PRIVATE
 
 add_executable(yizhan-kiosk main.c)
 target_link_libraries(yizhan-kiosk PRIVATE flags kiosk)
+# The messages need 2 MB of relocations, which each start would read and keep in memory.
+if(CMAKE_BUILD_TYPE MATCHES "Rel")
+  include(CheckLinkerFlag)
+  check_linker_flag(C "LINKER:--fatal-warnings,-z,pack-relative-relocs" CAN_PACK_RELOCATIONS)
+  if(CAN_PACK_RELOCATIONS)
+    target_link_options(yizhan-kiosk PRIVATE LINKER:-z,pack-relative-relocs)
+  endif()
+endif()
 
 # The hub runs this program to draw the content editor's previews.
 add_executable(yizhan-preview preview/main.c)

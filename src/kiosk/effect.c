@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "kiosk/app/screen.h"
 #include "kiosk/paper.h"
 #include "kiosk/screens/maintenance/acceptance_file.h"
 #include "kiosk/screens/maintenance/pause_file.h"
@@ -42,6 +43,19 @@ static void do_entry(struct shell *shell, const struct entry_query *query)
         post_entry(&shell->post, &(struct entry_news){.serial = query->serial, .status = ERR_IO});
     } else {
         entry_thread_ask(shell->entry, shell->station, query);
+    }
+}
+
+/* The pinyin model takes half a second to open, and a visitor longer to find the first key. No
+ * question of the app has a negative serial, so the answer is dropped. */
+void shell_prepare_entry(struct shell *shell)
+{
+    static const struct entry_query any = {.ask = ENTRY_ASK_PINYIN, .serial = -1, .letters = "a"};
+    struct app *app = &shell->app;
+    if (app_location(app)->screen == SCREEN_SEARCH && typing_mode(app) == PAD_PINYIN &&
+        !app->visit.typing.was_asked) {
+        app->visit.typing.was_asked = true;
+        do_entry(shell, &any);
     }
 }
 

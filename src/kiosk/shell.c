@@ -1,6 +1,7 @@
 #include "kiosk/shell.h"
 
 #include <limits.h>
+#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -185,9 +186,20 @@ static void foresee(struct shell *shell)
     }
 }
 
+/* Once for each content, after its first screen: otherwise a visitor's first letter would wait. */
+static void prepare_search(struct shell *shell)
+{
+    const struct app_setup *setup = &shell->app.setup;
+    if (setup->catalogue != NULL &&
+        search_prepare(shell->search, setup->catalogue, setup->station)) {
+        (void)malloc_trim(0);
+    }
+}
+
 static void turn(struct shell *shell, int64_t latest_ms)
 {
     SDL_Event sdl;
+    prepare_search(shell);
     int64_t deadline = app_deadline_ms(&shell->app);
     int64_t from_ms = shell_now_ms(shell);
     bool has_event = window_wait(&shell->window, timeout_ms(shell, latest_ms), &sdl);
@@ -226,6 +238,7 @@ static void turn(struct shell *shell, int64_t latest_ms)
     }
     remote_help_run(shell);
     shell_show(shell);
+    shell_prepare_entry(shell);
     answer_inspections(shell, waits_n);
     desk_turn(shell);
     shell_tell_vitals(shell);

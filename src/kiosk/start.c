@@ -45,6 +45,10 @@ static enum status start_render(struct shell *shell, char *why, size_t why_size)
     }
     shell->pictures = (struct render_pictures){shell, read_picture};
     render_set_pictures(shell->render, &shell->pictures);
+    /* A font reads its tables for kerning when it first meets a text, which takes milliseconds. */
+    const struct text_measure *measure = render_measure(shell->render);
+    (void)measure->width_px(measure->ctx, (struct font){FACE_REGULAR, 1}, "10", 2);
+    (void)measure->width_px(measure->ctx, (struct font){FACE_BOLD, 1}, "10", 2);
     return OK;
 }
 

@@ -130,6 +130,7 @@ void shell_look_at_pause(struct shell *shell);
 /* With the content that is shown: asks for its texts to be prepared for the voice, and looks
  * whether a note can be recorded. */
 void shell_prepare_speech(struct shell *shell);
+void shell_prepare_entry(struct shell *shell);
 
 /* ---- news.c ---- */
 

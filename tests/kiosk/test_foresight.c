@@ -63,6 +63,18 @@ static void test_ways(struct world *world, struct foresight *foresight)
     }
 }
 
+static void test_views(struct world *world, struct foresight *foresight)
+{
+    static const char *const steps[] = {"nav.lang",  "nav.lang",  "nav.reach",
+                                        "nav.reach", "nav.large", "nav.large"};
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        const struct draw_list *list = press(world, foresight, steps[i]);
+        release(world, steps[i]);
+        CHECK(!foresight_fulfil(foresight, &world->app));
+        CHECK(list != NULL && draw_list_equal(list, app_frame(&world->app)));
+    }
+}
+
 /* What comes between finger and release: the frame is drawn anew. */
 static void change_nothing(struct world *world)
 {
@@ -130,6 +142,7 @@ int main(void)
     world_open(world, content_dir, &world_measure, 1080, 1920);
     foresight_create(&foresight);
     test_ways(world, foresight);
+    test_views(world, foresight);
     test_other_futures(world, foresight);
     test_nothing_personal(world, foresight);
     foresight_destroy(foresight);

@@ -174,7 +174,9 @@ static void test_new_content(struct fixture *fixture)
     fixture->catalogue.pages_len = 0;
     fixture->catalogue.revision++;
     CHECK(strstr(found(fixture, LANG_ZH, "天台", 10), "page.roof") == NULL);
-    search_rest(fixture->search);
+    CHECK(!search_prepare(fixture->search, &fixture->catalogue, "demo"));
+    fixture->catalogue.edition++;
+    CHECK(search_prepare(fixture->search, &fixture->catalogue, "demo"));
     expect(fixture, LANG_ZH, "lf", "service.haircut");
 }
 

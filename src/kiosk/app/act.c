@@ -36,9 +36,36 @@ static void act_on_card(struct app *app, const struct action *action, struct eff
     }
 }
 
-static void act_common(struct app *app, const struct action *action, struct effects *effects)
+void app_change_view(struct app *app, const struct action *action)
 {
     struct location *location = app_location_mutable(app);
+    switch ((enum action_kind)action->kind) {
+    case ACT_LANG:
+        app->visit.lang = app->visit.lang == LANG_ZH ? LANG_EN : LANG_ZH;
+        break;
+    case ACT_LARGE:
+        app->visit.type_scale = app->visit.type_scale == SCALE_NORMAL ? SCALE_LARGE : SCALE_NORMAL;
+        location->page = 0;
+        app_restyle(app);
+        break;
+    case ACT_THEME:
+        app->visit.theme = app->visit.theme == THEME_LIGHT ? THEME_CONTRAST : THEME_LIGHT;
+        app_restyle(app);
+        break;
+    case ACT_REACH:
+        app->visit.reach = app->visit.reach == REACH_NORMAL ? REACH_LOW : REACH_NORMAL;
+        location->page = 0;
+        break;
+    case ACT_PAGE:
+        location->page = (int)action->arg;
+        break;
+    default:
+        break;
+    }
+}
+
+static void act_common(struct app *app, const struct action *action, struct effects *effects)
+{
     switch ((enum action_kind)action->kind) {
     case ACT_BACK:
         app_back(app);
@@ -59,30 +86,11 @@ static void act_common(struct app *app, const struct action *action, struct effe
             app->visit.idle.has_left = app->model.poster != NULL;
         }
         break;
-    case ACT_LANG:
-        app->visit.lang = app->visit.lang == LANG_ZH ? LANG_EN : LANG_ZH;
-        break;
-    case ACT_LARGE:
-        app->visit.type_scale = app->visit.type_scale == SCALE_NORMAL ? SCALE_LARGE : SCALE_NORMAL;
-        location->page = 0;
-        app_restyle(app);
-        break;
-    case ACT_THEME:
-        app->visit.theme = app->visit.theme == THEME_LIGHT ? THEME_CONTRAST : THEME_LIGHT;
-        app_restyle(app);
-        break;
-    case ACT_REACH:
-        app->visit.reach = app->visit.reach == REACH_NORMAL ? REACH_LOW : REACH_NORMAL;
-        location->page = 0;
-        break;
     case ACT_CALL:
         call_tap(app, effects);
         break;
     case ACT_HELPER_END:
         staff_help_end(app);
-        break;
-    case ACT_PAGE:
-        location->page = (int)action->arg;
         break;
     case ACT_GO:
         go(app, (enum screen_id)action->arg, action->ref);
@@ -91,6 +99,7 @@ static void act_common(struct app *app, const struct action *action, struct effe
         app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = app->setup.at_ms};
         break;
     default:
+        app_change_view(app, action);
         act_on_card(app, action, effects);
         break;
     }

@@ -7,5 +7,4 @@ void finder_wipe(struct app *app)
 {
     missed_end_search(app);
     wipe_memory(&app->visit.finder, sizeof app->visit.finder);
-    search_rest(app->setup.search);
 }

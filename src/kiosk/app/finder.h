@@ -37,7 +37,7 @@ struct finder {
     struct missed_search missed;
 };
 
-/* Ends the search, forgets everything and frees the index. */
+/* Ends the search and forgets everything. */
 void finder_wipe(struct app *app);
 
 #endif

@@ -57,6 +57,13 @@ static bool is_way(const struct action *action)
     return action->kind == ACT_GO || action->kind == ACT_BACK || action->kind == ACT_HOME;
 }
 
+static bool changes_view(const struct action *action)
+{
+    int kind = action->kind;
+    return kind == ACT_PAGE || kind == ACT_LANG || kind == ACT_LARGE || kind == ACT_THEME ||
+           kind == ACT_REACH;
+}
+
 /* Who comes home has their frames wiped, which are the real ones. */
 static bool wipes_frames(const struct app *app, const struct action *action)
 {
@@ -83,8 +90,10 @@ static void follow(struct app *app, const struct action *action, const char *ref
         detour_go(app, (enum screen_id)action->arg, ref);
     } else if (action->kind == ACT_BACK) {
         app_back(app);
-    } else {
+    } else if (action->kind == ACT_HOME) {
         app_home(app);
+    } else {
+        app_change_view(app, action);
     }
 }
 
@@ -96,8 +105,8 @@ static int64_t data_version_of(const struct app *app)
 const struct draw_list *foresight_list(struct foresight *foresight, const struct app *app)
 {
     const struct touch *touch = &app->visit.touch;
-    if (!touch->is_down || !is_way(&touch->action) || !is_impersonal(app) ||
-        wipes_frames(app, &touch->action)) {
+    if (!touch->is_down || !(is_way(&touch->action) || changes_view(&touch->action)) ||
+        !is_impersonal(app) || wipes_frames(app, &touch->action)) {
         return NULL;
     }
     struct app *next = &foresight->app;
@@ -109,6 +118,9 @@ const struct draw_list *foresight_list(struct foresight *foresight, const struct
     memset(&next->visit.finder, 0, sizeof next->visit.finder);
     follow(next, &touch->action, touch->action.ref ? touch->ref : NULL);
     foresight->model = next->model.arena;
+    if (changes_view(&touch->action)) {
+        next->model = app->model; /* Nothing is loaded, and a view only reads it. */
+    }
     if (app_location(next)->screen == SCREEN_SEARCH && app->visit.finder.typed[0] != '\0') {
         return NULL;
     }
@@ -116,8 +128,10 @@ const struct draw_list *foresight_list(struct foresight *foresight, const struct
     foresight->list = (struct draw_list){0};
     draw_list_begin(&foresight->list, &foresight->frame, app->setup.width_px, app->setup.height_px);
     next->setup.screens->view(next, &foresight->list);
+    wipe_memory(&next->model, sizeof next->model);
     foresight->data_version = data_version_of(app);
-    foresight->is_fresh = true;
+    /* A borrowed model may be loaded again before the release, so its list is only painted. */
+    foresight->is_fresh = is_way(&touch->action);
     return &foresight->list;
 }
 

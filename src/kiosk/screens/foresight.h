@@ -1,6 +1,6 @@
 /* What the finger that is down will most likely lead to: the next screen, laid out on a copy of the
  * state while the finger is still there, so that it can be painted before it is wanted. Changes
- * nothing, and a wrong guess costs only the time. Only for ways between screens where nothing
+ * nothing, and a wrong guess costs only the time. Only for other screens and views, where nothing
  * personal was said yet; what a screen does on its own is not guessed. */
 #ifndef KIOSK_SCREENS_FORESIGHT_H
 #define KIOSK_SCREENS_FORESIGHT_H

@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "service/search/words.h"
+
 /* What a slip takes from a match's fit, and the share of its value that it leaves. */
 static const struct {
     float cost, share;
@@ -42,6 +44,7 @@ struct matcher {
     struct matches *out;
     struct trial open[BRANCHES_MAX];
     size_t open_n;
+    uint64_t skip_starts; /* of the skipped words found so far */
 };
 
 static bool is_bound(uint64_t bounds, size_t position)
@@ -170,8 +173,10 @@ static void record(struct matcher *matcher, const struct trial *trial)
     if (source <= SOURCE_FILLER) {
         bool is_exact = trial->cost <= slips[SLIP_RARE_READING].cost;
         span->is_filler |= is_exact;
-        typed->skip_ends[trial->start] |=
-            is_exact && source == SOURCE_SKIPPED ? position_bit(trial->end) : 0;
+        if (is_exact && source == SOURCE_SKIPPED) {
+            typed->skip_ends[trial->start] |= position_bit(trial->end);
+            matcher->skip_starts |= position_bit(trial->start);
+        }
         return;
     }
     float value = source_weight(matcher, trial) * length_weight(matcher, trial) * trial->share *
@@ -194,7 +199,7 @@ static void record(struct matcher *matcher, const struct trial *trial)
 /* ---- growing a match ---- */
 
 /* Typos are looked for only where a word is known to begin; elsewhere they would fit anything. */
-static bool forgives_typos(const struct matcher *matcher, const struct trial *trial)
+static inline bool forgives_typos(const struct matcher *matcher, const struct trial *trial)
 {
     enum source source = matcher->phrase->source;
     bool has_words = source == SOURCE_NAME || source == SOURCE_FOUND_BY || source >= SOURCE_WORD;
@@ -202,12 +207,17 @@ static bool forgives_typos(const struct matcher *matcher, const struct trial *tr
            (has_words && trial->offset == 0 && !trial->has_typo && !trial->has_initial);
 }
 
+static bool takes_initials(enum source source)
+{
+    return source >= SOURCE_NAME && source <= SOURCE_LINE;
+}
+
 static bool allows(const struct matcher *matcher, const struct trial *trial, enum slip slip)
 {
     enum source source = matcher->phrase->source;
     switch (slip) {
     case SLIP_INITIAL:
-        return source >= SOURCE_NAME && source <= SOURCE_LINE && trial->guesses == 0 &&
+        return takes_initials(source) && trial->guesses == 0 &&
                is_bound(matcher->typed->piece_bounds, trial->start);
     case SLIP_HOMOPHONE:
         return source > SOURCE_FILLER && source != SOURCE_MORE;
@@ -273,7 +283,8 @@ static void grow(struct matcher *matcher, const struct trial *trial)
     uint32_t next = matcher->units[trial->offset + trial->len];
     const struct symbol *symbol = &matcher->symbols[next];
     skip_words(matcher, trial);
-    if (!is_bound(typed->starts[next].all, trial->end)) {
+    const struct step_starts *starts = &typed->starts[next];
+    if (!is_bound(starts->plain | starts->initial | starts->typo, trial->end)) {
         return;
     }
     for (const struct step *step = typed->of_symbol[next]; step != NULL; step = step->next) {
@@ -294,16 +305,45 @@ static void grow(struct matcher *matcher, const struct trial *trial)
     }
 }
 
+/* Returns the positions at which a new trial may lead to a match. Nearly every character sounds
+ * like some part of a long text, but one syllable of a longer phrase counts only if it is the whole
+ * text. So the phrase's next symbol must be able to follow it. */
+static uint64_t find_starts(const struct matcher *matcher, const struct trial *trial)
+{
+    const struct typed *typed = matcher->typed;
+    const struct phrase *phrase = matcher->phrase;
+    const uint32_t *units = matcher->units + trial->offset;
+    const struct step_starts *first = &typed->starts[units[0]];
+    uint64_t initials = takes_initials(phrase->source) ? UINT64_MAX : 0;
+    uint64_t typos = forgives_typos(matcher, trial) ? UINT64_MAX : 0;
+    uint64_t starts =
+        first->plain | (first->initial & initials & typed->piece_bounds) | (first->typo & typos);
+    if (starts == 0 || phrase->len == 1 || phrase->source <= SOURCE_FILLER ||
+        typed->of_symbol[units[0]] != NULL) {
+        return starts;
+    }
+    uint64_t ends = typed->len <= SPELT_MAX ? position_bit(typed->len) : 0, before = 0;
+    if (trial->offset + 1U < phrase->len) {
+        const struct step_starts *next = &typed->starts[units[1]];
+        uint64_t follows = next->plain | (next->initial & initials) | (next->typo & typos);
+        ends |= follows | (follows != 0 && trial->offset == 0 ? matcher->skip_starts : 0);
+    }
+    for (int len = 1; len <= SPELT_MAX; len++) {
+        before |= (ends & first->ends) >> len;
+    }
+    return starts & before;
+}
+
 static void match_phrase(struct matcher *matcher)
 {
     enum source source = matcher->phrase->source;
     size_t offsets = counts_only_whole(source) ? 1 : matcher->phrase->len;
     for (size_t offset = 0; offset < offsets; offset++) {
-        const struct step_starts *all = &matcher->typed->starts[matcher->units[offset]];
+        if (matcher->typed->starts[matcher->units[offset]].ends == 0) {
+            continue;
+        }
         struct trial trial = {.offset = (uint8_t)offset, .share = 1};
-        uint64_t starts =
-            all->all != 0 && forgives_typos(matcher, &trial) ? all->all : all->careful;
-        for (; starts != 0; starts &= starts - 1) {
+        for (uint64_t starts = find_starts(matcher, &trial); starts != 0; starts &= starts - 1) {
             trial.start = trial.end = (uint8_t)__builtin_ctzll(starts);
             push(matcher, &trial);
             while (matcher->open_n > 0) {

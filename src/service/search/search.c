@@ -7,7 +7,7 @@
 #include "service/search/rank.h"
 
 struct search {
-    struct search_index *index; /* NULL while nobody searches */
+    struct search_index *index; /* NULL until it is first needed */
     /* What the index was built from. */
     const struct catalogue *catalogue;
     int64_t revision, edition;
@@ -20,33 +20,27 @@ void search_create(struct search **out)
     **out = (struct search){0};
 }
 
-void search_rest(struct search *search)
+void search_destroy(struct search *search)
 {
     if (search != NULL) {
         search_index_destroy(search->index);
-        *search = (struct search){0};
     }
-}
-
-void search_destroy(struct search *search)
-{
-    search_rest(search);
     free(search);
 }
 
-static void follow_content(struct search *search, const struct search_question *question)
+bool search_prepare(struct search *search, const struct catalogue *catalogue, const char *station)
 {
-    const struct catalogue *catalogue = question->catalogue;
     if (search->index != NULL && search->catalogue == catalogue &&
         search->revision == catalogue->revision && search->edition == catalogue->edition &&
-        str_equal(search->station, question->station)) {
-        return;
+        str_equal(search->station, station)) {
+        return false;
     }
-    search_rest(search);
-    struct search_index *index = search_index_build(catalogue, question->station);
+    search_index_destroy(search->index);
+    struct search_index *index = search_index_build(catalogue, station);
     links_make(index, catalogue);
     *search = (struct search){index, catalogue, catalogue->revision, catalogue->edition,
-                              arena_strdup(&index->arena, question->station)};
+                              arena_strdup(&index->arena, station)};
+    return true;
 }
 
 /* Somebody who may need help at once is never told that the station has none. */
@@ -68,7 +62,7 @@ struct search_hit *search_ask(struct search *search, const struct search_questio
                               struct arena *arena, size_t *n)
 {
     struct arena scratch = {0};
-    follow_content(search, question);
+    (void)search_prepare(search, question->catalogue, question->station);
     struct typed *typed = typed_scan(&scratch, search->index, question->lang, question->typed);
     const struct matches *matches = matches_find(&scratch, search->index, typed);
     struct ranking ranking = rank_items(&scratch, search->index, typed, matches);

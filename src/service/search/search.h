@@ -9,9 +9,8 @@
  *
  * crisis.h is asked beside it, and changes no result.
  *
- * The first query builds the index in memory and search_rest frees it, so an unused search costs
- * nothing. The search never logs or keeps the typed text. Only one thread at a time may use a
- * search. */
+ * The index is kept in memory until the content changes. The search never logs or keeps the typed
+ * text. Only one thread at a time may use a search. */
 #ifndef SERVICE_SEARCH_SEARCH_H
 #define SERVICE_SEARCH_SEARCH_H
 
@@ -45,8 +44,9 @@ struct search;
 
 void search_create(struct search **out);
 void search_destroy(struct search *search);
-/* Frees the index. Takes NULL. */
-void search_rest(struct search *search);
+/* Builds the index unless it is up to date, so that the next query need not. Returns whether it
+ * did. */
+bool search_prepare(struct search *search, const struct catalogue *catalogue, const char *station);
 
 /* Returns every item that fits, the best first, in the arena. */
 struct search_hit *search_ask(struct search *search, const struct search_question *question,

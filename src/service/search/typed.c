@@ -30,8 +30,11 @@ static void add_step(struct lattice *lattice, const struct step **list, struct s
     *kept = step;
     kept->next = *list;
     *list = kept;
-    starts->all |= position_bit(step.start);
-    starts->careful |= step.slip < SLIP_NEXT_KEY ? position_bit(step.start) : 0;
+    uint64_t *kind = step.slip >= SLIP_NEXT_KEY  ? &starts->typo
+                     : step.slip == SLIP_INITIAL ? &starts->initial
+                                                 : &starts->plain;
+    *kind |= position_bit(step.start);
+    starts->ends |= position_bit(step.end);
 }
 
 static void add_symbol_step(struct lattice *lattice, uint32_t symbol, size_t start, size_t end,
@@ -84,6 +87,12 @@ static void read_syllable(struct lattice *lattice, size_t start, size_t len)
     typed->syllable_ends[start] |= is_whole ? position_bit(end) : 0;
     for (size_t sound = 0; sound < tone_names_len; sound++) {
         const char *name = tone_names[sound];
+        /* With any slip, the two still share one of their first two letters. */
+        if (name[0] != letters[0] && plain[0] != lattice->plain_sounds[sound][0] &&
+            (len == 1 ||
+             (name[1] != letters[1] && name[0] != letters[1] && name[1] != letters[0]))) {
+            continue;
+        }
         size_t name_len = strlen(name);
         bool begins = len <= name_len && name[0] == letters[0] && memcmp(name, letters, len) == 0;
         if (begins && len == name_len) {
@@ -221,8 +230,11 @@ struct typed *typed_scan(struct arena *arena, const struct search_index *index, 
     for (uint32_t i = 0; i < index_symbols_n(index); i++) {
         const struct symbol *symbol = &index_symbols(index)[i];
         for (size_t k = 0; k < symbol->sounds_n; k++) {
-            typed->starts[i].all |= lattice.sound_starts[symbol->sounds[k]].all;
-            typed->starts[i].careful |= lattice.sound_starts[symbol->sounds[k]].careful;
+            const struct step_starts *of_sound = &lattice.sound_starts[symbol->sounds[k]];
+            typed->starts[i].plain |= of_sound->plain;
+            typed->starts[i].initial |= of_sound->initial;
+            typed->starts[i].typo |= of_sound->typo;
+            typed->starts[i].ends |= of_sound->ends;
         }
     }
     return typed;

@@ -36,8 +36,8 @@ struct step {
 
 /* The positions at which a symbol's steps start. */
 struct step_starts {
-    uint64_t all;
-    uint64_t careful; /* without typos */
+    uint64_t plain, initial, typo; /* by slip; plain are all that are neither of the others */
+    uint64_t ends;                 /* where any of the steps ends */
 };
 
 struct typed {

@@ -75,12 +75,13 @@ static bool is_repeated(const struct app *app, const struct search_hit *hit)
 
 /* Two results are the same to a visitor if they have one name, or if one is a service and the other
  * its own form, page or dates. */
-static bool is_listed(const struct app *app, const struct search_hit *hit)
+static bool is_listed(const struct app *app, const struct search_hit *hit, const char *name,
+                      const char *const *listed_names)
 {
     const struct finder *finder = &app->visit.finder;
-    const char *name = found_name(app, hit);
-    for (const struct search_hit *other = finder->hits; other < finder->hits + finder->n; other++) {
-        if ((name[0] != '\0' && str_equal(name, found_name(app, other))) ||
+    for (size_t i = 0; i < finder->n; i++) {
+        const struct search_hit *other = &finder->hits[i];
+        if ((name[0] != '\0' && str_equal(name, listed_names[i])) ||
             (str_equal(hit->id, other->id) &&
              (leads_to(app, hit, other) || leads_to(app, other, hit)))) {
             return true;
@@ -115,6 +116,7 @@ static void ask(struct app *app)
 {
     struct finder *finder = &app->visit.finder;
     struct arena arena = {0};
+    const char *listed_names[FINDER_HITS_MAX] = {0}; /* in any order */
     size_t n;
     const struct search_hit *hits =
         search_ask(app->setup.search,
@@ -123,8 +125,9 @@ static void ask(struct app *app)
                    &arena, &n);
     for (size_t i = 0; i < n; i++) {
         struct search_hit hit = hits[i];
+        const char *name = found_name(app, &hit);
         if (!found_is_offered(app, &hit) || is_covered(app, &hit, hits, n) ||
-            is_listed(app, &hit)) {
+            is_listed(app, &hit, name, listed_names)) {
             continue;
         }
         if (finder->n == FINDER_HITS_MAX) {
@@ -133,6 +136,7 @@ static void ask(struct app *app)
         }
         hit.score *= is_closed(app, &arena, &hit) ? closed_share : 1;
         hit.score *= is_repeated(app, &hit) ? repeated_share : 1;
+        listed_names[finder->n] = name;
         insert(finder, hit);
     }
     finder->state = finder->n > 0 && !hits[0].is_only_related ? FINDER_FOUND : FINDER_NOTHING;
