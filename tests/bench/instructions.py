@@ -1,4 +1,4 @@
-"""Counts the kiosk's instructions for a start and a tap, and compares them with a budget.
+"""Counts the kiosk's instructions for a start and some touches, and compares them with a budget.
 
     instructions.py [--record]
 
@@ -31,9 +31,11 @@ TUNABLES = ":".join((
     "glibc.cpu.x86_rep_stosb_threshold=0x1000000"))
 # At each of these, callgrind writes what the thread has done since its previous mark.
 SHOWN, PREPARED, TOUCHED = "after=render_show", "after=render_prepare", "before=touch_take"
-STARTED = "after=shell_start"
-# Other threads do these parts of the start.
-BESIDE = ("after=kiosk_data_open", "after=render_create", "after=prepare_icons_and_pages")
+SEARCH_READY = "after=links_make"
+# Other threads open these during the start.
+OPENED = ("after=open_home", "after=open_fonts")
+# The main thread may share these with a second one. Both count, however they divide the work.
+SHARED = ("after=draw_missing", "after=paint_bands")
 
 
 class Counter:
@@ -43,8 +45,8 @@ class Counter:
         self.prefix = os.path.join(folder, "callgrind")
         self.command = ["valgrind", "--tool=callgrind", "--separate-threads=yes", "--vgdb=no",
                         "--dump-line=no", "--callgrind-out-file=" + self.prefix,
-                        *("--dump-" + mark for mark in (SHOWN, PREPARED, TOUCHED, STARTED,
-                                                        *BESIDE))]
+                        *("--dump-" + mark for mark in (SHOWN, PREPARED, TOUCHED, SEARCH_READY,
+                                                        *OPENED, *SHARED))]
 
     def parts(self):
         """The mark and the instructions of each finished file, in order."""
@@ -71,24 +73,41 @@ class Counter:
 
 def count_start(counter):
     parts = counter.parts()
-    main = [part for part in parts if part[0] not in BESIDE]
-    end = [mark for mark, _ in main].index(STARTED)
-    return {"start, up to the first screen": main[0][1] + sum(dict(parts)[mark] for mark in BESIDE),
-            "start, after the first screen": sum(count for _, count in main[1:end + 1])}
+    marks = [mark for mark, _ in parts]
+    shown, end = marks.index(SHOWN) + 1, marks.index(SEARCH_READY) + 1
+    return {"start, up to the first screen": sum(count for _, count in parts[:shown]),
+            "start, after the first screen": sum(count for _, count in parts[shown:end])}
 
 
 def count_tap(kiosk, counter):
     """Taps the back button of a list. A tile would be read aloud if it were held for long."""
-    back = kiosk.tap("menu.book").node("nav.back")
-    first = len(counter.parts())
-    kiosk.display.hand.press(*back.centre)
-    press = counter.after_touch(first, PREPARED)
-    first = len(counter.parts())
-    kiosk.display.hand.release()
-    release = counter.after_touch(first, SHOWN)
+    kiosk.tap("menu.book")
+    press, release = count_answer(kiosk, counter, "nav.back", PREPARED)
     if kiosk.settled().screen != "home":
         raise SystemExit("the back button did not lead home")
     return {"tap, the press": press, "tap, the release": release}
+
+
+def count_answer(kiosk, counter, target, press_mark):
+    """Returns the instructions of a press up to that mark, and of its release."""
+    node = kiosk.settled().node(target)
+    first = len(counter.parts())
+    kiosk.display.hand.press(*node.centre)
+    press = counter.after_touch(first, press_mark)
+    first = len(counter.parts())
+    kiosk.display.hand.release()
+    return press, counter.after_touch(first, SHOWN)
+
+
+def count_first_times(kiosk, counter):
+    """The search is in English, because Valgrind would take a minute to open the pinyin model."""
+    page = sum(count_answer(kiosk, counter, "nav.large", PREPARED))
+    for target in ("nav.large", "nav.lang", "home.search"):
+        kiosk.tap(target)
+    letter = sum(count_answer(kiosk, counter, "key.h", SHOWN))
+    if not kiosk.settled().ids("found."):
+        raise SystemExit("the first letter found nothing")
+    return {"large type, the first time": page, "search, the first letter": letter}
 
 
 def measure():
@@ -102,7 +121,8 @@ def measure():
         counts = count_start(counter)
         # The least counts, because the clock on the screen may turn during one tap.
         taps = [count_tap(kiosk, counter) for _ in range(TAPS)]
-        return {**counts, **{name: min(tap[name] for tap in taps) for name in taps[0]}}
+        return {**counts, **{name: min(tap[name] for tap in taps) for name in taps[0]},
+                **count_first_times(kiosk, counter)}
 
 
 def compare(counts, recorded):

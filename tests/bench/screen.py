@@ -1,13 +1,14 @@
 """The terminal's screen: how fast it follows a finger, and how quiet it is untouched.
 
     screen.py screen|tap|idle|publish     prints {"text": tables in Markdown, "figures": {...}}
-    screen.py against CHECKOUT            the same for our kiosk, that checkout's and the floor
+    screen.py against CHECKOUT            the same for our kiosk, that checkout's and the floors
 
 Screen and tap are measured from outside by the harness in uibench/, which is built when it is
 needed: start to content, button release to changed pixels, CPU and memory. Tap stands beside the
 floor of a client that puts a whole frame drawn beforehand; screen beside all peers of uibench, in
 the same run. Where to tap is asked of the terminal itself. The terminal starts on data that were
-loaded before, as it does every morning.
+loaded before, as it does every morning. The start is compared with a bare SDL2 program, and
+tour.py adds the most expensive touches.
 """
 import json
 import os
@@ -19,8 +20,9 @@ import sys
 import tempfile
 import time
 
+import tour
 from members import MemberTest
-from stage import BIN, CONTENT, Stage, wait_until
+from stage import BIN, CONTENT, ROOT, Stage, wait_until
 from uibench import peers
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -31,7 +33,10 @@ ROUNDS = 3
 IDLE_S = 5
 PUBLICATIONS = 10
 IDLE_TABLE_S = 20
-OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect")
+OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect", "sdl2")
+SDL_FLOOR = "sdl2"
+# The start in times SDL_FLOOR, the tap in times FLOOR, and the memory after the taps.
+START_GOAL, TAP_GOAL, PSS_GOAL_MB = 1.5, 1.15, 38
 OTHER = "other"
 AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S = 5, 50, 10
 ITEMS_FEWEST = 4  # what a list has at least
@@ -110,10 +115,12 @@ class Bench:
     def __init__(self, work):
         self.work = work
         subprocess.run(["cmake", "--build", os.path.dirname(BIN), "--target", "uibench",
-                        "uibench-floor"], check=True, stdout=sys.stderr)
+                        "uibench-floor", "uibench-sdl", "soak-clocks"], check=True,
+                       stdout=sys.stderr)
         self.targets = {}
         self.ours = self.add_kiosk(OURS, BIN, CONTENT)
-        self.peers = peers.commands(os.path.join(BIN, "uibench-floor"), work)
+        self.peers = peers.commands(os.path.join(BIN, "uibench-floor"),
+                                    os.path.join(BIN, "uibench-sdl"), work)
 
     def add_kiosk(self, name, programs, content):
         """Finds where to tap the kiosk in the folder `programs`, and returns its command."""
@@ -173,9 +180,9 @@ def rounds_of(bench, commands, count, **taps):
     return runs
 
 
-def ratio(runs, key, name=OURS):
+def ratio(runs, key, name=OURS, floor=FLOOR):
     """Ours to the floor, taken within each round: the machine is the same for both there."""
-    return [k[key] / f[key] for k, f in zip(runs[name], runs[FLOOR])]
+    return [k[key] / f[key] for k, f in zip(runs[name], runs[floor])]
 
 
 def is_here(command):
@@ -196,8 +203,8 @@ def tap():
     ratios = ratio(runs, "p50_ms")
     found = {name: medians(of) for name, of in runs.items()}
     text = head + ("%d taps, median of %d rounds, milliseconds from the release of the finger."
-                   " p50 is **%.2f** of the floor (goal 1.5, aim 1.2; rounds %s).\n\n" % (
-                       TAPS, ROUNDS, statistics.median(ratios),
+                   " p50 is **%.2f** of the floor (goal %g; rounds %s).\n\n" % (
+                       TAPS, ROUNDS, statistics.median(ratios), TAP_GOAL,
                        ", ".join("%.2f" % ratio for ratio in ratios)))
     text += ("| | first change p50 | p95 | last change p50 | missed | CPU a tap | X's CPU a tap |"
              " start | PSS MB |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|\n")
@@ -206,6 +213,38 @@ def tap():
             name, of["p50_ms"], of["p95_ms"], of["last_change_p50_ms"], of["missed"],
             of["cpu_ms"], of["x_cpu_ms"], of["start_ms"], of["pss_mb"]))
     return text, {**found, "of_floor": {"median": statistics.median(ratios), "rounds": ratios}}
+
+
+# ---- the tour ----
+
+def run_tours(kiosks):
+    """kiosks: {name: (folder of programs, checkout)}. Each round begins with another one."""
+    rounds = {name: [] for name in kiosks}
+    for turn in range(ROUNDS):
+        for name in sorted(kiosks, reverse=turn % 2 == 1):
+            programs, checkout = kiosks[name]
+            say("tour %d of %s" % (turn + 1, name))
+            content = find_in(checkout, "example", "kiosk-config")
+            rounds[name].append(tour.measure(programs, content, SIZE))
+    return {name: tour.summarise(of) for name, of in rounds.items()}
+
+
+def tour_table(tours, floor_ms):
+    text = ("\nThe tour: %d touches at the example station, each with its median of %d rounds, in"
+            " milliseconds. The floor's tap takes %.2f.\n\n"
+            "| | | p50 | p95 | ÷ floor | worst | ÷ floor | the worst touch |\n"
+            "|---|---|---:|---:|---:|---:|---:|---|\n" % (len(tour.TOUCHES), ROUNDS, floor_ms))
+    for figure, label in tour.FIGURES.items():
+        for name, summary in tours.items():
+            of = summary[figure]
+            text += "| %s | %s | %.1f | %.1f | %.1f | %.1f | %.1f | %s |\n" % (
+                label, name, of["p50"], of["p95"], of["p95"] / floor_ms, of["worst"],
+                of["worst"] / floor_ms, of["worst_touch"])
+        if OTHER in tours:
+            text += "| | ours ÷ other | %.2f | %.2f | | %.2f | | |\n" % tuple(
+                tours[OURS][figure][key] / tours[OTHER][figure][key]
+                for key in ("p50", "p95", "worst"))
+    return text + "\nThe goal is that no wait is longer than a frame at 60 Hz, which is 16.7 ms.\n"
 
 
 # ---- screen ----
@@ -243,9 +282,10 @@ def behind(found):
 
 def screen_goals(found, ratios):
     ahead = list(behind(found))
-    rows = [("start ÷ %s" % FLOOR, "%.2f" % statistics.median(ratios["start"]), "≤ 4, aim 3"),
-            ("tap p50 ÷ %s" % FLOOR, "%.2f" % statistics.median(ratios["tap"]), "≤ 1.5, aim 1.2"),
-            ("PSS after taps, MB", "%.1f" % found[OURS]["pss_mb"], "≤ 48, aim 40"),
+    rows = [("start ÷ %s" % SDL_FLOOR, "%.2f" % statistics.median(ratios["start_of_sdl"]),
+             "≤ %g" % START_GOAL),
+            ("tap p50 ÷ %s" % FLOOR, "%.2f" % statistics.median(ratios["tap"]), "≤ %g" % TAP_GOAL),
+            ("PSS after taps, MB", "%.1f" % found[OURS]["pss_mb"], "≤ %g" % PSS_GOAL_MB),
             ("idle CPU s", "%.4f" % found[OURS]["idle"]["cpu_s"], "0"),
             ("peers ahead of ours", ", ".join(ahead) or "none", "none")]
     return "\n| | | goal |\n|---|---:|---|\n" + "".join("| %s | %s | %s |\n" % row for row in rows)
@@ -259,12 +299,15 @@ def screen():
         runs = rounds_of(bench, commands, ROUNDS)
         idle_of = bench.idle(commands, IDLE_TABLE_S)
     found = {name: {**medians(of), "idle": idle_of[name]} for name, of in runs.items()}
-    ratios = {"start": ratio(runs, "start_ms"), "tap": ratio(runs, "p50_ms")}
+    ratios = {"start": ratio(runs, "start_ms"), "tap": ratio(runs, "p50_ms"),
+              "start_of_sdl": ratio(runs, "start_ms", floor=SDL_FLOOR)}
+    tours = run_tours({OURS: (BIN, ROOT)})
     text = head + ("%d taps home → list → back, medians of %d rounds, milliseconds; start is from"
                    " exec to content, tap from the release of the finger to changed pixels.\n\n" % (
                        TAPS, ROUNDS))
     text += screen_table(found, absent) + screen_goals(found, ratios)
-    return text, {**found, "absent": absent, "of_floor": ratios}
+    text += tour_table(tours, found[FLOOR]["p50_ms"])
+    return text, {**found, "absent": absent, "of_floor": ratios, "tour": tours}
 
 
 # ---- against another kiosk ----
@@ -278,32 +321,37 @@ def find_in(checkout, what, *paths):
 
 
 def against(checkout):
-    """Each kiosk shows the test station of its own checkout."""
-    program = find_in(checkout, "kiosk", "build/release/bin/yizhan-kiosk")
+    """Each kiosk shows the content of its own checkout."""
+    program = find_in(checkout, "kiosk", "build/release/bin/yizhan-kiosk", "build/bin/yizhan-kiosk")
     content = find_in(checkout, "test station", "tests/support/station", "tests/station")
     with tempfile.TemporaryDirectory(prefix="yz-against-") as work:
         bench = Bench(work)
         commands = {OURS: bench.ours,
                     OTHER: bench.add_kiosk(OTHER, os.path.dirname(program), content),
-                    FLOOR: bench.peers[FLOOR]}
+                    FLOOR: bench.peers[FLOOR], SDL_FLOOR: bench.peers[SDL_FLOOR]}
         runs = rounds_of(bench, commands, AGAINST_ROUNDS, taps=AGAINST_TAPS, cpu_taps=0)
         idle_of = bench.idle(commands, AGAINST_IDLE_S)
-    text = ("\n## Screen: ours, the kiosk of %s and the floor at %d×%d under Xvfb\n\n"
+    text = ("\n## Screen: ours, the kiosk of %s and the floors at %d×%d under Xvfb\n\n"
             "Medians of %d rounds with %d taps each. Ratios are taken within a round.\n\n"
-            "| | start, ms | ÷ floor | tap p50, ms | ÷ floor | missed | PSS at start, MB |"
+            "| | start, ms | ÷ xshm | ÷ sdl2 | tap p50, ms | ÷ xshm | missed | PSS at start, MB |"
             " after the taps | idle: CPU s in %d s | wake-ups |\n|---|%s\n" % (
-                checkout, *SIZE, AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S, "---:|" * 9))
+                checkout, *SIZE, AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S, "---:|" * 10))
     found = {}
     for name in commands:
         of = found[name] = {**medians(runs[name]), "idle": idle_of[name],
                             "missed": sum(run["missed"] for run in runs[name]),
                             "start_of_floor": statistics.median(ratio(runs, "start_ms", name)),
+                            "start_of_sdl": statistics.median(
+                                ratio(runs, "start_ms", name, SDL_FLOOR)),
                             "tap_of_floor": statistics.median(ratio(runs, "p50_ms", name))}
-        text += "| %s | %.0f | %.2f | %.2f | %.2f | %d | %.1f | %.1f | %.4f | %d |\n" % (
-            name, of["start_ms"], of["start_of_floor"], of["p50_ms"], of["tap_of_floor"],
-            of["missed"], of["pss_start_mb"], of["pss_mb"], of["idle"]["cpu_s"],
-            of["idle"]["wakeups"])
-    return text + "| aim | | ≤ 1.5 | | ≤ 1.2 | 0 | ≤ 42 | ≤ 42 | 0 | 0 |\n", found
+        text += "| %s | %.0f | %.2f | %.2f | %.2f | %.2f | %d | %.1f | %.1f | %.4f | %d |\n" % (
+            name, of["start_ms"], of["start_of_floor"], of["start_of_sdl"], of["p50_ms"],
+            of["tap_of_floor"], of["missed"], of["pss_start_mb"], of["pss_mb"],
+            of["idle"]["cpu_s"], of["idle"]["wakeups"])
+    text += "| goal | | | ≤ %g | | ≤ %g | 0 | | ≤ %g | 0 | 0 |\n" % (
+        START_GOAL, TAP_GOAL, PSS_GOAL_MB)
+    tours = run_tours({OURS: (BIN, ROOT), OTHER: (os.path.dirname(program), checkout)})
+    return text + tour_table(tours, found[FLOOR]["p50_ms"]), {**found, "tour": tours}
 
 
 # ---- idle ----

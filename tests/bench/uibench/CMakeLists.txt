@@ -1,4 +1,4 @@
-# The harness behind ./yizhan bench screen and tap. screen.py builds these two when it needs them,
+# The harness behind ./yizhan bench screen and tap. screen.py builds these when it needs them,
 # so no other build needs the development package of XTest (libxtst-dev).
 add_executable(uibench EXCLUDE_FROM_ALL display.c main.c measure.c processes.c)
 target_compile_definitions(uibench PRIVATE _GNU_SOURCE)
@@ -9,3 +9,6 @@ target_compile_definitions(uibench-floor PRIVATE _GNU_SOURCE)
 target_link_libraries(uibench-floor PRIVATE flags PkgConfig::X11 Xext)
 # A floor that drew its frames slowly would make every other start look better.
 target_compile_options(uibench-floor PRIVATE -O3)
+
+add_executable(uibench-sdl EXCLUDE_FROM_ALL floor_sdl.c)
+target_link_libraries(uibench-sdl PRIVATE flags PkgConfig::SDL)

@@ -1,8 +1,8 @@
 """The programs that are measured beside the kiosk.
 
 Chromium and Qt Quick show the same two screens at 1080×1920: a home screen with eight tiles, whose
-first tile opens a list of forty services, and that list with a button that leads back. The two
-floors (floor.c) have no toolkit and draw no text.
+first tile opens a list of forty services, and that list with a button that leads back. The
+floors (floor.c, floor_sdl.c) draw no text.
 """
 
 import json
@@ -47,9 +47,9 @@ def fill(name, folder, **values):
     return path
 
 
-def commands(floor, folder):
-    """Shell commands by the peer's name. `floor` is the path of uibench-floor, and `folder` gets
-    the peers' files. Whoever runs a command sets FRESH to an empty folder."""
+def commands(floor, sdl_floor, folder):
+    """Shell commands by the peer's name. The floors are the paths of their programs, and
+    `folder` gets the peers' files. Whoever runs a command sets FRESH to an empty folder."""
     tiles = "".join('<div class="tile" style="left: %dpx; top: %dpx; background: %s">%s</div>'
                     % (48 + i % 2 * 512, 208 + i // 2 * 396, colour, name)
                     for i, (name, colour) in enumerate(TILES))
@@ -60,6 +60,7 @@ def commands(floor, folder):
     return {
         "xrect": shlex.join([floor, "rect"]),
         "xshm": shlex.join([floor, "shm"]),
+        "sdl2": shlex.quote(sdl_floor),
         "qt6": f"{QT} {shlex.quote(str(window))}",
         "chromium": f'{CHROMIUM} --user-data-dir="$FRESH" {page}',
         # This one keeps its profile between runs, and does not wait for the next frame.

@@ -145,7 +145,7 @@ static pid_t spawn(struct processes *all, char *const argv[])
         int nothing = open("/dev/null", O_RDWR);
         sigprocmask(SIG_UNBLOCK, &set, NULL);
         prctl(PR_SET_PDEATHSIG, (unsigned long)SIGTERM);
-        setsid();
+        setpgid(0, 0); /* A new session would be scheduled apart, whatever --nice says. */
         for (int fd = STDIN_FILENO; nothing >= 0 && fd <= STDERR_FILENO; fd++) {
             dup2(nothing, fd);
         }

@@ -31,6 +31,11 @@ _xtst.XTestFakeButtonEvent.argtypes = [ctypes.c_void_p, ctypes.c_uint, ctypes.c_
 _xtst.XTestFakeKeyEvent.argtypes = [ctypes.c_void_p, ctypes.c_uint, ctypes.c_int, ctypes.c_ulong]
 
 
+class _Image(ctypes.Structure):
+    """The beginning of an XImage."""
+    _fields_ = [("size_and_format", ctypes.c_int * 4), ("data", ctypes.c_void_p)]
+
+
 class _CursorImage(ctypes.Structure):
     _fields_ = [("position", ctypes.c_short * 2), ("size", ctypes.c_ushort * 2),
                 ("hot_spot", ctypes.c_ushort * 2), ("serial", ctypes.c_ulong),
@@ -69,6 +74,15 @@ class Hand:
                                int(x), int(y), 1, 1, 0xFFFFFF, _Z_PIXMAP)
         try:
             return _x11.XGetPixel(image, 0, 0) & 0xFFFFFF
+        finally:
+            _x11.XDestroyImage(image)
+
+    def read_column(self, x, height):
+        """The bytes of one column of pixels."""
+        image = _x11.XGetImage(self._connection, _x11.XDefaultRootWindow(self._connection),
+                               int(x), 0, 1, height, 0xFFFFFFFF, _Z_PIXMAP)
+        try:
+            return ctypes.string_at(_Image.from_address(image).data, 4 * height)
         finally:
             _x11.XDestroyImage(image)
 
