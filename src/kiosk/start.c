@@ -1,9 +1,11 @@
+#define _DEFAULT_SOURCE /* madvise */
 #include "kiosk/state.h"
 
 #include <limits.h>
 #include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 
 #include "base/file.h"
 #include "base/str.h"
@@ -318,7 +320,39 @@ static enum status opening_join(struct opening *opening, enum status status, cha
     return opening->status;
 }
 
-static enum status start_screen_and_home(struct shell *shell, char *why, size_t why_size)
+/* The kernel provides each page of a new surface when it is first written to, which for a whole
+ * screen takes longer than the painting. So a thread asks for the pages beforehand. It changes no
+ * pixel, and if it fails, painting gets the pages as usual. */
+struct mapping {
+    char *pixels;
+    size_t size;
+    pthread_t thread;
+    bool is_started;
+};
+
+/* In pieces, because the heap cannot grow during a call. */
+static void *map_pages(void *arg)
+{
+    const struct mapping *mapping = arg;
+    for (size_t at = 0, piece = 128 << 10; at < mapping->size; at += piece) {
+        size_t left = mapping->size - at;
+        (void)madvise(mapping->pixels + at, left < piece ? left : piece, MADV_POPULATE_WRITE);
+    }
+    return NULL;
+}
+
+static void mapping_start(struct mapping *mapping, SDL_Window *window)
+{
+    const SDL_Surface *surface = SDL_GetWindowSurface(window);
+    if (surface != NULL) {
+        mapping->pixels = surface->pixels;
+        mapping->size = (size_t)surface->pitch * (size_t)surface->h;
+        mapping->is_started = pthread_create(&mapping->thread, NULL, map_pages, mapping) == 0;
+    }
+}
+
+static enum status start_screen_and_home(struct shell *shell, struct mapping *mapping, char *why,
+                                         size_t why_size)
 {
     const struct kiosk_options *options = shell->options;
     struct opening home, fonts;
@@ -331,6 +365,7 @@ static enum status start_screen_and_home(struct shell *shell, char *why, size_t 
     enum status status = window_open(options->width_px, options->height_px, &shell->env,
                                      &shell->window, why, why_size);
     if (status == OK) {
+        mapping_start(mapping, shell->window.sdl);
         shell->post.type = SDL_RegisterEvents(1);
         ending_post(&shell->ending);
         mouse_pointer_init(&shell->pointer, options->has_pointer);
@@ -392,7 +427,8 @@ enum status shell_start(struct shell *shell, char *why, size_t why_size)
         snprintf(why, why_size, "the crypto library cannot be initialised");
         return status;
     }
-    status = start_screen_and_home(shell, why, why_size);
+    struct mapping mapping = {0};
+    status = start_screen_and_home(shell, &mapping, why, why_size);
     if (status == OK) {
         status = printer_start(shell->options->printer, post_printer, &shell->post, why,
                                &shell->printer);
@@ -400,10 +436,15 @@ enum status shell_start(struct shell *shell, char *why, size_t why_size)
     if (status == OK) {
         status = start_app(shell, why, why_size);
     }
+    if (status == OK) {
+        shell_show(shell);
+    }
+    if (mapping.is_started) {
+        pthread_join(mapping.thread, NULL);
+    }
     if (status != OK) {
         return status;
     }
-    shell_show(shell);
     shell_prepare_speech(shell);
     status = start_rest(shell, why, why_size);
     /* Opening the fonts and checking the content take megabytes that are not needed again. */

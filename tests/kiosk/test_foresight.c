@@ -68,6 +68,7 @@ static void test_views(struct world *world, struct foresight *foresight)
     static const char *const steps[] = {"nav.lang",  "nav.lang",  "nav.reach",
                                         "nav.reach", "nav.large", "nav.large"};
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        world->mono_ms += 2000; /* or the second touch on one spot is refused */
         const struct draw_list *list = press(world, foresight, steps[i]);
         release(world, steps[i]);
         CHECK(!foresight_fulfil(foresight, &world->app));

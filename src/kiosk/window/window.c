@@ -1,9 +1,7 @@
-#define _DEFAULT_SOURCE /* madvise */
 #include "kiosk/window/window.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #include "base/utf8.h"
 
@@ -70,19 +68,6 @@ static SDL_Window *open_over(int width_px, int height_px)
     return window;
 }
 
-/* The kernel provides each page of a new surface when it is first written to, which for a whole
- * screen takes longer than the painting. Where this call fails, that still happens. */
-static void map_surface(SDL_Window *window)
-{
-    SDL_Surface *surface = SDL_GetWindowSurface(window);
-    size_t size = surface != NULL ? (size_t)surface->pitch * (size_t)surface->h : 0;
-    /* In pieces, because no other thread's heap can grow during a call. */
-    for (size_t at = 0, piece = 128 << 10; at < size; at += piece) {
-        (void)madvise((char *)surface->pixels + at, size - at < piece ? size - at : piece,
-                      MADV_POPULATE_WRITE);
-    }
-}
-
 enum status window_open(int width_px, int height_px, const struct env *env, struct window *out,
                         char *why, size_t why_size)
 {
@@ -111,7 +96,6 @@ enum status window_open(int width_px, int height_px, const struct env *env, stru
     SDL_SetWindowInputFocus(out->sdl);
     SDL_GetWindowSize(out->sdl, &out->width_px, &out->height_px);
     SDL_StartTextInput();
-    map_surface(out->sdl);
     return OK;
 }
 
