@@ -87,7 +87,28 @@ static void test_lists_begin_at_their_top(struct world *world)
         start_on(world, GLASS_WIDE);
         CHECK(world_tap(world, tiles[i]));
         CHECK_STR(count_rows(world, &first) >= 5 ? tiles[i] : "", tiles[i]);
+        CHECK(world_tap(world, "#nav.large"));
+        CHECK_STR(count_rows(world, &first) >= 2 ? tiles[i] : "", tiles[i]);
     }
+}
+
+static int find_fact_y(struct world *world, enum msg label)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        if (str_equal(cmd->node.name, text_get(LANG_ZH, label))) {
+            return cmd->seen.y;
+        }
+    }
+    return -1;
+}
+
+static void test_facts_begin_at_their_top(struct world *world)
+{
+    start_on(world, GLASS_WIDE);
+    tap_all(world, (const char *[]){"#visitor.family", "#menu.after-school", NULL});
+    int when_y = find_fact_y(world, MSG_FIELD_WHEN);
+    CHECK(when_y > 0 && find_fact_y(world, MSG_FIELD_COST) > when_y);
 }
 
 static void test_a_ticket_is_read_by_columns(struct world *world)
@@ -160,6 +181,7 @@ int main(void)
         test_results_are_above_the_keys(&world, glass);
     }
     test_lists_begin_at_their_top(&world);
+    test_facts_begin_at_their_top(&world);
     test_a_ticket_is_read_by_columns(&world);
     test_the_visitor_chooses_the_name(&world);
     world_close(&world);

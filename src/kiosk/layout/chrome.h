@@ -93,7 +93,6 @@ struct column_mends {
     int evened_list;   /* this list, counted from 1, takes a second row to its last page */
     int yielding_list; /* this list gives its last row to a page that would hold one item */
     bool keeps_lists;  /* a list that one column holds is treated as a group */
-    bool levels_lists; /* a list goes on in the right column at the height at which it began */
 };
 struct column_groups {
     int n;          /* groups so far */

@@ -182,21 +182,6 @@ static void try_mends(struct measured *chosen, struct column_mends mends, int pa
     }
 }
 
-/* Takes this correction only if it pushes nothing to the last page. */
-static void level_lists(struct measured *chosen, int pages, column_body *body)
-{
-    struct column_mends mends = chosen->layout.mends;
-    mends.levels_lists = true;
-    if (chosen->run.wanted_mends.keeps_lists) {
-        struct measured tried = *chosen;
-        try_mends(&tried, mends, pages, body);
-        if (pages == 1 ||
-            (tried.run.chunk == chosen->run.chunk && tried.run.filled_y == chosen->run.filled_y)) {
-            *chosen = tried;
-        }
-    }
-}
-
 /* The free area below the right or left column of the last page but one. If that page becomes
  * the only one, the pager's place is free too. */
 static struct box free_below(const struct column *run, bool is_right, int pages)
@@ -301,9 +286,6 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
         try_mends(&chosen, mends, pages, body);
     }
     struct column_tail tail = place_tail(&chosen, spare, pages, body);
-    if (tail.page == 0 && (pages == 1 || !canvas->is_submitting)) {
-        level_lists(&chosen, pages, body);
-    }
     struct layout layout = chosen.layout;
     if (pages == 1) {
         layout.air = air_of(canvas, layout, body);

@@ -42,6 +42,20 @@ static size_t count_fitting(const struct column *column, const struct ui *ui,
     return n;
 }
 
+/* On one page, a list never continues above or to the left of its previous piece. */
+static void continue_list(struct column *column, struct box piece)
+{
+    bool is_beside = column_left(column) > 0;
+    column_break(column);
+    if (is_beside) {
+        column->groups.is_strained = column->groups.is_strained || piece.y > column->y;
+        column->y = piece.y;
+    } else if (column->tail.page > 0 && column_page(column) == column->tail.page &&
+               column->box.x < piece.x) {
+        column->groups.is_torn = true;
+    }
+}
+
 static void put_series(struct column *column, const void *what)
 {
     const struct series_of *all = what;
@@ -83,28 +97,36 @@ static void put_series(struct column *column, const void *what)
         }
         done += n;
         if (done < all->n) {
-            bool is_level = column->mends.levels_lists && column_left(column) > 0;
-            column_break(column);
-            column->y = is_level ? box.y : column->y;
+            continue_list(column, box);
         }
     }
 }
 
-/* Whether rows could begin at the lower left and go on at the upper right, or the other way round.
- * Large type needs both columns, except beside filters. */
-static bool could_jump(const struct column *column)
+/* A list that would begin far down the left column moves to the top of the right one. Facts and
+ * large type stay where that would cost a page. */
+static bool needs_own_column(const struct column *column, const struct series_of *all)
 {
-    if (column->canvas->app->style.type_scale == SCALE_LARGE && !column->canvas->is_beside) {
+    bool is_low = column_left(column) > 0 && 4 * (column->y - column->box.y) > column->box.h;
+    if (all->rows &&
+        (column->canvas->app->style.type_scale != SCALE_LARGE || column->canvas->is_beside)) {
+        return is_low || column->plan == COLUMN_BESIDE;
+    }
+    if (!is_low) {
         return false;
     }
-    return column->plan == COLUMN_BESIDE ||
-           (column_left(column) > 0 && 4 * (column->y - column->box.y) > column->box.h);
+    struct column here = column_trial(column), moved = column_trial(column);
+    put_series(&here, all);
+    if (here.chunk == column->chunk) {
+        return false;
+    }
+    column_group(&moved, put_series, all);
+    return !moved.groups.is_torn && column_page(&moved) <= column_page(&here);
 }
 
 static void column_series(struct column *column, const struct series_of *all)
 {
     column->lists++;
-    if ((all->rows && could_jump(column)) ||
+    if (needs_own_column(column, all) ||
         (column->mends.keeps_lists && column_holds_whole(column, put_series, all))) {
         column_group(column, put_series, all);
     } else {

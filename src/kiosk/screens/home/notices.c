@@ -45,8 +45,9 @@ static int put_button(const struct ui *ui, struct box box, const struct button *
     return widget_button(ui, box_cut_right(&box, width < box.w ? width : box.w), button);
 }
 
+/* top_y: where the first notice begins. The right column of its page begins there too. */
 static void put_notice(const struct canvas *canvas, struct column *column,
-                       const struct notice *notice)
+                       const struct notice *notice, int top_y)
 {
     struct banner banner = notice_banner(canvas, notice);
     struct button button = {.tap = {.id = arena_printf(canvas->arena, "share.%s", notice->id),
@@ -63,6 +64,9 @@ static void put_notice(const struct canvas *canvas, struct column *column,
     /* Alone at the top of a page the button would be nobody's. */
     if (both > column_room(column) && column_holds_soon(column, both)) {
         column_break(column);
+        if (column_page(column) == 0 && top_y - column->y + both <= column_room(column)) {
+            column->y = top_y;
+        }
     }
     column_put(column, widget_banner, &banner);
     column_gap(column, gap);
@@ -81,6 +85,8 @@ static const struct notice *notice_of(const struct app *app)
 static void body(const struct canvas *canvas, struct column *column)
 {
     column_title(column, T(canvas, MSG_NOTICES_TITLE), NULL);
+    struct column below = column_trial(column);
+    column_space(&below);
     const struct notice *notice = notice_shown(canvas->app, 0);
     if (!notice) {
         column_banner(column,
@@ -88,11 +94,11 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     const struct notice *asked_for = notice_of(canvas->app); /* by a search */
     if (asked_for) {
-        put_notice(canvas, column, asked_for);
+        put_notice(canvas, column, asked_for, below.y);
     }
     for (size_t i = 1; notice; i++) {
         if (notice != asked_for) {
-            put_notice(canvas, column, notice);
+            put_notice(canvas, column, notice, below.y);
         }
         notice = notice_shown(canvas->app, i);
     }

@@ -77,6 +77,9 @@ void work_put_times(const struct canvas *canvas, struct column *column)
         column_question(column, question, hours, hours_n, 3);
         return;
     }
+    if (column_left(column) > 0) {
+        column_break(column); /* Half-days and hours answer one question. */
+    }
     column_question(column, question, halves, halves_n, 2);
     column_gap(column, style_px(&canvas->app->style, 16));
     column_choices(column, hours, hours_n, 3);
