@@ -149,6 +149,16 @@ static void test_warnings_and_the_way_to_the_activity(void)
     CHECK_STR(screen_name(), "home");
 }
 
+static void test_a_poster_ends_with_its_activity(void)
+{
+    notices[0].series = "gone";
+    CHECK(world_end(&world));
+    for (int i = 0; i < 2; i++) {
+        world_wait(&world, 60000);
+        CHECK(says("plain"));
+    }
+}
+
 int main(void)
 {
     world_open(&world, "tests/support/station", &world_measure, 1080, 1920);
@@ -163,6 +173,7 @@ int main(void)
     test_layout(1024, 600, 50);
     test_layout(1080, 1920, 60);
     test_warnings_and_the_way_to_the_activity();
+    test_a_poster_ends_with_its_activity();
     world_close(&world);
     return check_done();
 }

@@ -9,6 +9,12 @@ static bool is_here(const struct app *app, const struct photo *photo)
            picture_is_here(app->setup.store, photo->picture);
 }
 
+static bool has_lost_activity(const struct app *app, const struct notice *poster)
+{
+    return poster->series != NULL && poster->series[0] != '\0' &&
+           look_find_activity(app->setup.catalogue, poster, app->setup.now) == NULL;
+}
+
 static const struct notice *choose_poster(struct app *app)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
@@ -20,7 +26,8 @@ static const struct notice *choose_poster(struct app *app)
     for (size_t i = 0; i < catalogue->notices_len; i++) {
         const struct notice *notice = &catalogue->notices[i];
         if (catalogue_is_for(notice->station, app->setup.station) && notice->from <= today &&
-            today <= notice->until && is_here(app, look_find_poster(catalogue, notice))) {
+            today <= notice->until && is_here(app, look_find_poster(catalogue, notice)) &&
+            !has_lost_activity(app, notice)) {
             shown[n++] = i;
         }
     }

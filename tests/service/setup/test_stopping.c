@@ -210,6 +210,18 @@ static void set_word(struct thing thing, const char *word)
     json_decref(value);
 }
 
+static void test_a_poster_goes_with_its_activity(void)
+{
+    const char *photo = json_word(json_array_get(copy_list(content, "photo"), 0), "id");
+    set_word((struct thing){"notice", "icy-roads", "", "photo"}, photo);
+    set_word((struct thing){"notice", "icy-roads", "", "series"}, "choir");
+    (void)turn(STOP, "series.choir");
+    CHECK(!copy_object(content, "notice", "icy-roads") && copy_object(content, "photo", photo));
+    (void)turn(START, "series.choir");
+    CHECK_STR(json_word(copy_object(content, "notice", "icy-roads"), "series"), "choir");
+    reset();
+}
+
 static void test_edits_before_a_dated_stop_return(bool is_large)
 {
     struct publication_row rows[] = {
@@ -296,6 +308,7 @@ int main(int argc, char **argv)
     test_any_order(is_all ? 60 : 14);
     test_a_tile_of_several_programmes();
     test_what_goes_with_a_programme();
+    test_a_poster_goes_with_its_activity();
     test_edits_before_a_dated_stop_return(false);
     test_edits_before_a_dated_stop_return(true);
     test_a_damaged_record_loses_nothing();
