@@ -3,16 +3,23 @@
 # or requests) and pick an icon from assets/icons.
 # Visitors who cannot read rely on the icons. Give each item in a list a different icon, and give a tile the
 # icon of the item that it opens. yizhanctl check warns you otherwise.
-# name: at most 8 Chinese characters.
+# name: at most 8 Chinese characters. A category of services and one of requests with the same Chinese name
+# are shown as one.
 categories:
-  - {id: daily, of: services, icon: hand, name: {zh: 日常帮手, en: Daily help}}
-  - {id: elder, of: services, icon: elder, name: {zh: 老人服务, en: For seniors}}
+  - {id: daily, of: services, icon: hand, name: {zh: 上门, en: At home}}
+  - {id: home, of: requests, icon: visit, name: {zh: 上门, en: At home}}
+  - {id: affairs, of: services, icon: briefcase, name: {zh: 办事, en: Errands}}
+  - {id: errand, of: requests, icon: bag, name: {zh: 办事, en: Errands}}
+  - {id: elder, of: services, icon: elder, name: {zh: 老人, en: Seniors}}
   - {id: health, of: services, icon: pulse, name: {zh: 健康, en: Health}}
-  - {id: family, of: services, icon: child, name: {zh: 孩子和家庭, en: Families}}
-  - {id: law, of: services, icon: scales, name: {zh: 调解和法律, en: Mediation and law}}
-  - {id: affairs, of: services, icon: briefcase, name: {zh: 政策和工作, en: Benefits and jobs}}
-  - {id: spaces, of: services, icon: book, name: {zh: 空间和阅读, en: Rooms and reading}}
-  - {id: rider-care, of: services, icon: scooter, name: {zh: 骑手·快递·环卫, en: Rider rest stop}}
+  - {id: family, of: services, icon: child, name: {zh: 孩子, en: Children}}
+  - {id: law, of: services, icon: scales, name: {zh: 咨询, en: Advice}}
+  - {id: talks, of: requests, icon: talk, name: {zh: 咨询, en: Advice}}
+  - {id: voice, of: requests, icon: megaphone, name: {zh: 意见, en: Feedback}}
+  - {id: spaces, of: services, icon: book, name: {zh: 邻里, en: Together}}
+  - {id: give, of: requests, icon: raise, name: {zh: 邻里, en: Together}}
+  - {id: rider-care, of: services, icon: scooter, name: {zh: 骑手, en: Riders}}
+  - {id: report, of: requests, icon: trouble, name: {zh: 反映问题, en: Report}}
 
   - {id: learn, of: activities, icon: board, name: {zh: 课堂, en: Classes}}
   - {id: arts, of: activities, icon: music, name: {zh: 文艺, en: Arts}}
@@ -20,10 +27,3 @@ categories:
   - {id: clinic, of: activities, icon: pulse, name: {zh: 健康, en: Health}}
   - {id: council, of: activities, icon: table, name: {zh: 议事和咨询, en: Meetings and advice}}
   - {id: together, of: activities, icon: lantern, name: {zh: 便民和节庆, en: Services and fairs}}
-
-  - {id: home, of: requests, icon: visit, name: {zh: 上门帮忙, en: Help at home}}
-  - {id: errand, of: requests, icon: bag, name: {zh: 代买代办, en: Errands}}
-  - {id: talks, of: requests, icon: talk, name: {zh: 找人聊聊, en: Advice}}
-  - {id: voice, of: requests, icon: megaphone, name: {zh: 有话要说, en: Have your say}}
-  - {id: give, of: requests, icon: raise, name: {zh: 出份力, en: Lend a hand}}
-  - {id: report, of: requests, icon: trouble, name: {zh: 反映问题, en: Report}}

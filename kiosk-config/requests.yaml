@@ -70,7 +70,7 @@ requests:
     who: {zh: 网格员和消防志愿队, en: Community workers and fire volunteers}
     not_done: {zh: 已经着火，请马上打 119；听不见，短信报警 12110, en: "If there is a fire now, call 119; if you cannot hear, text the police at 12110"}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: what
         kind: choice
         required: true
@@ -111,7 +111,7 @@ requests:
     who: {zh: 网格员和应急队, en: Community workers and the emergency team}
     not_done: {zh: 有人被困，请同时打 119；听不见，短信报警 12110, en: "If someone is trapped, call 119 as well; if you cannot hear, text the police at 12110"}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: depth
         kind: choice
         required: true
@@ -145,7 +145,7 @@ requests:
     when: {zh: 随时, en: Any time}
     who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: what
         kind: choice
         required: true
@@ -182,7 +182,7 @@ requests:
     when: {zh: 随时, en: Any time}
     who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: what
         kind: choice
         required: true
@@ -209,7 +209,7 @@ requests:
     when: {zh: 随时, en: Any time}
     who: {zh: 网格员, en: Community workers}
     fields:
-      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
+      - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where?"}}
       - id: what
         kind: choice
         required: true

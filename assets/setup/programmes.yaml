@@ -178,9 +178,9 @@ content:
     - id: demo-resident
       items:
         - {id: book, with: series, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
-        - {id: services, with: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
+        - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
-        - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 有事跟我们说, en: Ask us for help}, target: requests}
+        - {id: request, icon: megaphone, name: {zh: 留言、建议, en: Tell us}, line: {zh: 有事跟我们说, en: Ask us for help}, target: requests, ref: voice}
         - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 按小时预约, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
@@ -198,8 +198,8 @@ content:
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
         - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
-        - {id: services, with: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
-        - {id: request, icon: doc, name: {zh: 留言、办事, en: Requests}, line: {zh: 有事跟我们说, en: Ask us for help}, target: requests}
+        - {id: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
+        - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有事跟我们说, en: Ask us for help}, target: request, ref: message}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 按小时预约, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
         - {id: policy, icon: book, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、医保、养老, en: What you can claim}, target: page, ref: policies}

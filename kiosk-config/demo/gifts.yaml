@@ -7,7 +7,7 @@ gifts:
   - id: ginger-tea
     icon: cup
     name: {zh: 热姜茶, en: Hot ginger tea}
-    line: {zh: 服务台旁的保温桶，自己接, en: In the urn by the desk; help yourself}
+    line: {zh: 在服务台旁，自己接, en: By the desk; help yourself}
     from: 2026-11-01
     until: 2027-02-28
   - id: mung-soup

@@ -20,7 +20,7 @@ menus:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 上课、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
       - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
-      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 请人代办、上门, en: Get a helper}, target: requests}
+      - {id: request, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 小修、陪看病, en: "Repairs, baths"}, target: requests, ref: home}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
       - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
@@ -57,7 +57,7 @@ menus:
       - {id: play, icon: sprout, name: {zh: 去哪儿玩, en: Play areas}, line: {zh: 屋里、屋外, en: Indoors and out}, target: page, ref: for-children}
       - {id: reading, icon: book, name: {zh: 空间和阅读, en: Reading}, line: {zh: 书院、共享空间, en: "Library, rooms"}, target: services, ref: spaces}
       - {id: talk, icon: heart, name: {zh: 找人聊聊, en: Have a chat}, line: {zh: 免费，保密, en: "Free, in confidence"}, target: request, ref: heart-talk}
-      - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 请人代办、上门, en: Get a helper}, target: requests}
+      - {id: request, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、厨房, en: "Meetings, kitchen"}, target: rooms}
       - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 母婴室、饮水, en: "Nursing room"}, target: page, ref: facilities}

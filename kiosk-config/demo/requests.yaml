@@ -44,16 +44,16 @@ requests:
         required: true
         min: 1
         max: 8
-        label: {zh: 买什么, en: What do you need?}
-        hint: {zh: 先点一样，后面还能再加, en: Pick one; you can add more next}
+        label: {zh: 买什么, en: Which items?}
+        hint: {zh: 先点一样，还能再加, en: Add more later}
         options:
           - id: rice
             name: {zh: 大米, en: Rice}
             details:
-              - {id: small, name: {zh: 普通的 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
-              - {id: plain, name: {zh: 普通的 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
+              - {id: small, name: {zh: 普通 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
+              - {id: plain, name: {zh: 普通 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
               - {id: north, name: {zh: 东北米 5 公斤，55 元以内, en: "North-eastern, 5 kg, up to ¥55"}}
-              - {id: large, name: {zh: 普通的 10 公斤，65 元以内, en: "Plain, 10 kg, up to ¥65"}}
+              - {id: large, name: {zh: 普通 10 公斤，65 元以内, en: "Plain, 10 kg, up to ¥65"}}
           - id: flour
             name: {zh: 面粉, en: Flour}
             details:
@@ -88,8 +88,8 @@ requests:
           - id: eggs
             name: {zh: 鸡蛋, en: Eggs}
             details:
-              - {id: ten, name: {zh: 普通的 10 个，10 元以内, en: "10 regular, up to ¥10"}}
-              - {id: tray, name: {zh: 普通的 30 个，28 元以内, en: "30 regular, up to ¥28"}}
+              - {id: ten, name: {zh: 普通 10 个，10 元以内, en: "10 regular, up to ¥10"}}
+              - {id: tray, name: {zh: 普通 30 个，28 元以内, en: "30 regular, up to ¥28"}}
               - {id: free, name: {zh: 土鸡蛋 10 个，20 元以内, en: "10 free-range, up to ¥20"}}
           - id: milk
             name: {zh: 牛奶, en: Milk}
@@ -149,7 +149,7 @@ requests:
               - {id: rolls, name: {zh: 卷纸 10 卷，25 元以内, en: "10 rolls, up to ¥25"}}
               - {id: tissues, name: {zh: 抽纸 6 包，18 元以内, en: "Tissues, 6 packs, up to ¥18"}}
           - id: soap
-            name: {zh: 肥皂洗衣粉, en: "Soap, washing powder"}
+            name: {zh: 肥皂洗衣粉, en: "Soap, detergent"}
             details:
               - {id: soap, name: {zh: 肥皂 2 块，10 元以内, en: "2 bars of soap, up to ¥10"}}
               - {id: powder, name: {zh: 洗衣粉 1 公斤，15 元以内, en: "Powder, 1 kg, up to ¥15"}}
@@ -163,7 +163,7 @@ requests:
           - id: plaster
             name: {zh: 创可贴, en: Plasters}
             details:
-              - {id: plain, name: {zh: 普通的 20 片，8 元以内, en: "20 regular, up to ¥8"}}
+              - {id: plain, name: {zh: 普通 20 片，8 元以内, en: "20 regular, up to ¥8"}}
               - {id: proof, name: {zh: 防水的 20 片，15 元以内, en: "20 waterproof, up to ¥15"}}
           - {id: other, name: {zh: 别的东西, en: Something else}}
       - {id: other, kind: text, max: 80, asked_if: goods.other, label: {zh: 还要买什么, en: "What else?"}, hint: {zh: 写上哪种、多少、最多花多少, en: "Type, amount and price limit"}}
@@ -174,7 +174,7 @@ requests:
         options:
           - {id: morning, name: {zh: 上午, en: Morning}, urgency: morning}
           - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
-      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where shall we deliver?}}
+      - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to?}}
     urgencies:
       - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
       - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
@@ -289,7 +289,7 @@ requests:
           - {id: appliance, name: {zh: 家电, en: Appliance}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 什么坏了, en: "What needs mending?"}}
-      - {id: when, kind: halfdays, min: 1, max: 4, weekdays: [tue, sat], asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 都方便就不用选, en: Skip if any time suits you}}
+      - {id: when, kind: halfdays, min: 1, max: 4, weekdays: [tue, sat], asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 都方便就不用选, en: Skip for any time}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: We'll come within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
@@ -416,7 +416,7 @@ requests:
   - id: elder-fit
     category: home
     icon: rail
-    name: {zh: 上门看看家里安不安全, en: Home safety visit}
+    name: {zh: 居家安全检查, en: Home safety visit}
     line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors, bath: 5 working days"}
     whom: {zh: 家里有老人的, en: Households with older people}
     when: {zh: 工作日上门，来之前先联系您, en: "On a working day; we get in touch first"}
@@ -680,7 +680,7 @@ requests:
   - id: child-mind
     category: home
     icon: child
-    name: {zh: 请人看一会儿孩子, en: Ask for child minding}
+    name: {zh: 帮看孩子, en: Ask for child minding}
     line: {zh: 3–10 岁，每次不超过 2 小时, en: "Ages 3 to 10, up to 2 hours"}
     whom: {zh: 3–10 岁孩子的家长, en: Parents of children aged 3 to 10}
     when: {zh: 1 个工作日内联系，约好再来, en: Contact within 1 working day}

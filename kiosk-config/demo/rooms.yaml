@@ -29,7 +29,7 @@ rooms:
   - id: parlour
     icon: sofa
     name: {zh: 共享会客厅, en: Lounge}
-    line: {zh: 8 座，适合家里人商量事, en: "8 seats, for family talks"}
+    line: {zh: 8 座，可商量家事, en: "8 seats, for family talks"}
     found_by: {zh: 会客厅, en: parlour}
     whom: {zh: 居民、商户, en: Residents and shops}
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
@@ -55,7 +55,7 @@ rooms:
   - id: dance
     icon: dance
     name: {zh: 共享舞蹈室, en: Dance room}
-    line: {zh: 镜墙，可容 24 人, en: "Mirrors, room for 24"}
+    line: {zh: 24 人，有镜墙, en: "24 people, mirrors"}
     found_by: {zh: 跳舞, en: dancing}
     whom: {zh: 居民和社团, en: Residents and clubs}
     when: {zh: 每天 9:00–21:00，一次最多 4 小时, en: "Daily 9:00–21:00, up to 4 hours"}
@@ -74,7 +74,7 @@ rooms:
   - id: gym
     icon: dumbbell
     name: {zh: 共享健身房, en: Gym}
-    line: {zh: 10 个位子，16 岁以上, en: "10 places, ages 16 and over"}
+    line: {zh: 10 人，16 岁以上, en: "10 people, ages 16+"}
     found_by: {zh: 锻炼 运动, en: exercise fitness}
     whom: {zh: 16 岁以上居民, en: Residents aged 16 and over}
     when: {zh: 每天 7:00–21:00，一次最多 4 小时, en: "Daily 7:00–21:00, up to 4 hours"}
@@ -113,7 +113,7 @@ rooms:
   - id: rehearsal
     icon: stage
     name: {zh: 排练厅, en: Rehearsal hall}
-    line: {zh: 可容 50 人，有音响, en: "Room for 50, sound system"}
+    line: {zh: 50 人，有音响, en: "50 people, sound system"}
     whom: {zh: 文艺队和居民社团, en: Arts teams and clubs}
     when: {zh: 每天 9:00–18:00，一次最多 4 小时, en: "Daily 9:00–18:00, up to 4 hours"}
     where: {zh: 剧团小院一层, en: "Theatre Court, ground floor"}
@@ -130,7 +130,7 @@ rooms:
   - id: studio
     icon: video
     name: {zh: 共享直播间, en: Live studio}
-    line: {zh: 最多 3 人上镜，值班员在场, en: "Up to 3 on camera, with staff present"}
+    line: {zh: 3 人，值班员在场, en: "3 people, staff present"}
     whom: {zh: 居民、商户、求职者, en: "Residents, shops, job seekers"}
     when: {zh: 周二至周四 14:00–18:00，一次最多 4 小时, en: "Tue–Thu 14:00–18:00, up to 4 hours"}
     where: {zh: 二楼右手第一间, en: "Upstairs, first on the right"}
@@ -150,7 +150,7 @@ rooms:
   - id: kitchen
     icon: pot
     name: {zh: 共享厨房, en: Kitchen}
-    line: {zh: 8 人，周末，邻居一起做饭, en: "8 people, weekends, for neighbours"}
+    line: {zh: 8 人，周末做饭, en: "8 people, weekends"}
     found_by: {zh: 做饭 聚餐, en: cooking}
     whom: {zh: 邻里小组、社团, en: Neighbour groups and clubs}
     when: {zh: 周六、周日 9:00–17:00，2 小时起, en: "Sat and Sun 9:00–17:00, from two hours"}

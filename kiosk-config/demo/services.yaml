@@ -59,7 +59,7 @@ services:
     category: health
     icon: pill
     audiences: [elder, resident]
-    name: {zh: 问问怎么吃药, en: Medicine advice}
+    name: {zh: 问吃药, en: Medicine advice}
     line: {zh: 吃的药一起带来看看, en: Bring everything you take}
     found_by: {zh: 问吃药 用药, en: pills medication pharmacist}
     whom: {zh: 常年吃药的老人, en: Older people on long-term medicine}
@@ -120,7 +120,7 @@ services:
     category: elder
     icon: users
     audiences: [elder, resident]
-    name: {zh: 上门陪您聊天, en: Friendly visits}
+    name: {zh: 陪聊天, en: Friendly visits}
     line: {zh: 聊天、读报、下棋, en: "A chat, the newspaper or a game of chess"}
     found_by: {zh: 陪伴 孤单 说话, en: lonely company}
     whom: {zh: 一个人住的老人, en: Older people who live alone}
@@ -150,7 +150,7 @@ services:
     category: elder
     icon: bath
     audiences: [elder]
-    name: {zh: 上门帮洗澡, en: Help with bathing}
+    name: {zh: 帮洗澡, en: Help with bathing}
     line: {zh: 第一次上门先看看情况, en: "The first visit is to see what is needed"}
     found_by: {zh: 助浴 擦身, en: baths shower wash}
     whom: {zh: 生活要人照顾的老人, en: Older people who need care}

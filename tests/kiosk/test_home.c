@@ -197,7 +197,7 @@ static void test_greeting_beside_the_tiles(void)
 static void test_requests_do_not_begin_with_hazards(void)
 {
     struct world *world = begin(&sizes[0]);
-    CHECK(world_tap(world, "#menu.request"));
+    CHECK(world_tap(world, "#menu.request") && world_tap(world, "#kind.all"));
     CHECK(shown(world, "item.fire-risk") == NULL);
     CHECK(world_tap(world, "#kind.report"));
     CHECK(shown(world, "item.fire-risk") != NULL);

@@ -19,7 +19,7 @@ static bool shows(struct world *world, const char *id)
 static int count_tiles(struct world *world, const char *menu, const char *id)
 {
     int count = 0;
-    CHECK(world_tap(world, menu));
+    CHECK(world_tap(world, menu) && world_tap(world, "#kind.all"));
     for (int page = 0; page < PAGES_MOST && app_location(&world->app)->page == page; page++) {
         const struct draw_cmd *cmd = NULL;
         while ((cmd = draw_next_node(app_frame(&world->app), cmd)) != NULL) {
@@ -52,7 +52,7 @@ static void test_both_targets_list_everything(void)
               count_tiles(world, "#menu.request", "item."));
 
     CHECK(world_tap(world, "#menu.services") && shows(world, "kind.health"));
-    CHECK(world_tap(world, "#listing.kinds") && world_tap(world, "#kind.report"));
+    CHECK(!shows(world, "listing.kinds") && world_tap(world, "#kind.report"));
     CHECK(shows(world, "listing.seen") && !shows(world, "item.haircut"));
     CHECK(world_tap(world, "#item.street-light"));
     CHECK_STR(app_screen_name(&world->app), "request");
@@ -60,8 +60,39 @@ static void test_both_targets_list_everything(void)
     free(world);
 }
 
+static void test_namesakes_share_a_filter(void)
+{
+    struct world *world = xalloc(sizeof *world);
+    memset(world, 0, sizeof *world);
+    world_open(world, "kiosk-config", &world_measure, 1080, 1920);
+    CHECK(world_tap(world, "#menu.services") && world_tap(world, "#kind.law"));
+    CHECK(shows(world, "item.law-advice") && shows(world, "item.appointment"));
+    CHECK(shows(world, "item.mediation") && !shows(world, "item.mediation.2"));
+    CHECK(!shows(world, "kind.talks") && !shows(world, "item.haircut"));
+    CHECK(world_tap(world, "#nav.home") && world_tap(world, "#menu.request"));
+    CHECK(world_tap(world, "#kind.talks") && !shows(world, "kind.law"));
+    CHECK(shows(world, "item.law-advice") && shows(world, "item.appointment"));
+
+    /* Older content has fourteen different names. */
+    struct catalogue older = *world->app.setup.catalogue;
+    struct category *categories = xalloc(older.categories_len * sizeof *categories);
+    for (size_t i = 0; i < older.categories_len; i++) {
+        categories[i] = older.categories[i];
+        categories[i].name.zh = categories[i].id;
+    }
+    older.categories = categories;
+    world_event(world, (struct event){.kind = EVENT_CONTENT, .catalogue = &older});
+    CHECK(shows(world, "item.appointment") && !shows(world, "item.law-advice"));
+    CHECK(world_tap(world, "#listing.kinds") && world_tap(world, "#kind.law"));
+    CHECK(shows(world, "item.law-advice") && !shows(world, "item.appointment"));
+    world_close(world);
+    free(categories);
+    free(world);
+}
+
 int main(void)
 {
     test_both_targets_list_everything();
+    test_namesakes_share_a_filter();
     return check_done();
 }

@@ -41,7 +41,6 @@ struct consent_words consent_word(const struct consent_facts *facts, enum lang l
         .who = text_get(lang, subjects[facts->subject].who),
         .kept = text_fmt(arena, lang, subjects[facts->subject].kept, text_number(arena, time)),
         .withdrawal = text_get(lang, MSG_CONSENT_WITHDRAWAL),
-        .brief_withdrawal = text_get(lang, MSG_CONSENT_BRIEF_WITHDRAWAL),
         .provider = word_provider(facts->providers, lang, arena),
         .readers = facts->has_readers ? text_get(lang, MSG_CONSENT_READERS) : NULL};
 }
@@ -64,6 +63,6 @@ const char *consent_word_paragraph(const struct consent_facts *facts, enum lang 
 {
     struct consent_words words = consent_word(facts, lang, arena);
     const char *const all[] = {words.who, words.readers, words.provider, words.kept,
-                               words.brief_withdrawal};
+                               words.withdrawal};
     return consent_join(all, sizeof all / sizeof all[0], lang, arena);
 }

@@ -37,7 +37,7 @@ struct consent_facts {
 
 struct consent_words {
     const char *who, *kept;
-    const char *withdrawal, *brief_withdrawal;
+    const char *withdrawal;
     const char *provider, *readers; /* NULL: there is none. */
 };
 

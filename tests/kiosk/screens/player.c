@@ -66,12 +66,6 @@ static void show(struct player *player, const char *name)
 }
 
 /* A new visitor who likes it this way. */
-static void open_offer(struct player *player, const char *text)
-{
-    (void)text;
-    app_go(&player->world->app, SCREEN_CARD_OFFER, "");
-}
-
 static void take_look(struct player *player, const char *text)
 {
     (void)text;
@@ -480,7 +474,6 @@ static const struct {
     {"find", find},
     {"more", show_more},
     {"today", bring_today},
-    {"offer", open_offer},
     {"look", take_look},
     {"type", play_type},
     {"draw", play_draw},

@@ -49,7 +49,6 @@
  *   slip [NAME]     the slip that was printed last; a picture of this name
  *   order [NAME]    the slip that came out at the counter last, in the same way
  *   counter N       so many of those cannot come out
- *   offer           the page that offers a card, even if the result has room for the offer
  *   say TEXT        into the output
  *   where           the screen's name and what has the focus
  *   hear            what is being said now

@@ -118,7 +118,7 @@ class Growing(StationTest):
         added = self.publish(expect(self.open("programmes/menus.demo-resident"), "先显示居民首页"),
                              "adopt")
         kiosk = self.own.start_kiosk()
-        self.assertRegex(kiosk.settled().text(), "(?s)(?=.*我要办事).*骑手")
+        self.assertRegex(kiosk.settled().text(), "(?s)(?=.*反映问题).*骑手")
         self.manager.take_back(added)
         self.assertEqual(self.read_objects(), before)
         kiosk.wait(lambda tree: tree.has("menu.voice"), "the riders' home screen")

@@ -124,7 +124,7 @@ static void put_slots(const struct canvas *canvas, struct column *column)
                     .state = session_is_bookable(info) ? TAP_NORMAL : TAP_DISABLED},
             .kind = CHOICE_RADIO,
             .label = info->facts.slots_max > 1
-                         ? TF(canvas, MSG_ROOMS_FROM, text_clock(canvas->arena, info->starts_at))
+                         ? text_clock(canvas->arena, info->starts_at)
                          : text_span(canvas->arena, info->starts_at, info->ends_at),
             .line =
                 info->user ? canvas_text(canvas, info->user->name) : T(canvas, slot_words(info)),

@@ -5,7 +5,6 @@
 #include "base/str.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
-#include "service/public/switch.h"
 
 /* One session: what, when, where, how many places are left, and for how many to book. */
 
@@ -114,38 +113,6 @@ static int put_seats(const struct ui *ui, struct box box, int32_t left, int32_t 
     return rows * size + (rows - 1) * gap;
 }
 
-struct legend_item {
-    enum msg label;
-    colour fill, border;
-};
-
-static int put_legend(const struct canvas *canvas, const struct ui *ui, struct box box)
-{
-    const struct style *style = ui->style;
-    const struct legend_item items[] = {
-        {MSG_SESSION_YOURS, style->accent.fill, 0},
-        {MSG_SESSION_OPEN, style->surface, style->accent.deep},
-    };
-    int height = style->type[TYPE_TAG].line_px;
-    int mark = style_px(style, 22), x = box.x;
-    for (size_t i = 0; i < sizeof items / sizeof items[0]; i++) {
-        struct text_block text = {.utf8 = T(canvas, items[i].label),
-                                  .type = TYPE_TAG,
-                                  .role = ROLE_TEXT,
-                                  .back = style->surface};
-        struct box at = {x, box.y + (height - mark) / 2, mark, mark};
-        if (ui->list) {
-            draw_frame(ui->list, at, style_px(style, 5), items[i].fill, items[i].border,
-                       items[i].border ? style->hair_px * 2 : 0, EDGE_SOLID);
-        }
-        x += mark + style_px(style, 12);
-        int width = widget_text_width(ui, &text) + 1;
-        widget_text(ui, (struct box){x, box.y, width, 0}, &text);
-        x += width + style_px(style, 32);
-    }
-    return height;
-}
-
 /* Nothing of how many there are in all: who subtracts would take those for booked that are lent to
  * terminals. */
 static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas,
@@ -166,8 +133,6 @@ static int put_places(const struct ui *ui, struct box box, const struct canvas *
     if (info->left > 0 && info->left <= SEATS_DRAWN_MAX && has_picture) {
         in.y += style_px(style, 20);
         in.y += put_seats(ui, in, info->left, canvas->app->visit.draft.seats);
-        in.y += style_px(style, 20);
-        in.y += put_legend(canvas, ui, in);
     }
     in.y += pad;
     widget_card_end(ui, card, in.y);
@@ -284,24 +249,6 @@ static void column_seats(const struct canvas *canvas, struct column *column)
     if (is_at_hand(column, &trial)) {
         concerns_put_row(canvas, column, info->series->answers);
     }
-}
-
-static void column_hints(const struct canvas *canvas, struct column *column)
-{
-    if (canvas->app->model.session.series->bookable.turn_s > 0) {
-        column_banner_if_room(
-            column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_SESSION_TURN), NULL});
-    }
-    enum msg how = public_switch_reaches_tickets(canvas->app->setup.store)
-                       ? MSG_BY_PHONE_CANCEL_HINT
-                   : canvas->app->model.session.series->is_confidential ? MSG_SLIP_FOOTER_BOOKING
-                                                                        : MSG_SESSION_CANCEL_HINT;
-    /* The slip's sentence begins as the heading does. */
-    struct banner hint = {TONE_BLUE, "info", T(canvas, MSG_REVIEW_STEP_CANCEL), T(canvas, how)};
-    if (how == MSG_SLIP_FOOTER_BOOKING) {
-        hint = (struct banner){TONE_BLUE, "info", T(canvas, how), NULL};
-    }
-    column_banner_if_room(column, &hint);
 }
 
 /* ---- what else can be had ---- */
@@ -422,9 +369,6 @@ static void body(const struct canvas *canvas, struct column *column)
     series_put_ways(canvas, column, info->series->id,
                     info->mark == SESSION_WITHDRAWN ? NULL : info->id);
     lately_put(canvas, column, 1);
-    if (session_is_bookable(info)) {
-        column_hints(canvas, column);
-    }
 }
 
 static const char *book_label(const struct canvas *canvas, const struct session_info *info)

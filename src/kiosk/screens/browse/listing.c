@@ -9,13 +9,14 @@
 
 /* The catalogue lists every service and every kind of request. Both menu targets open it. The
  * target decides only which of the two sorts comes first, and whose name and page a shared tile
- * has. */
+ * has. A category of services and one of requests share a filter if they have the same name. */
 
 /* This filter shows everything, below the categories of the sort that does not come first. */
 #define OTHER_CATEGORIES "+"
 
 struct entry {
     const char *id, *category, *icon;
+    const char *form_category; /* A service is also listed in the category of its request. */
     uint32_t visitors;
     struct text name;
     const struct service *service;   /* NULL for a request */
@@ -26,8 +27,23 @@ struct listing {
     struct entry *entries;
     size_t n;
     bool has_services_first;
-    const char *category; /* "" for all */
+    const char *category;            /* "" for all */
+    const struct category *namesake; /* of that category, or NULL */
 };
+
+/* Returns the category of the other sort that has the same name, or NULL. */
+static const struct category *find_namesake(const struct catalogue *catalogue,
+                                            const struct category *category)
+{
+    for (size_t i = 0; category != NULL && i < catalogue->categories_len; i++) {
+        const struct category *other = &catalogue->categories[i];
+        if (other->of != category->of && other->of != CATEGORY_OF_ACTIVITIES &&
+            str_equal(other->name.zh, category->name.zh)) {
+            return other;
+        }
+    }
+    return NULL;
+}
 
 static void list_services(const struct app *app, struct listing *listing)
 {
@@ -38,15 +54,18 @@ static void list_services(const struct app *app, struct listing *listing)
             catalogue_find_need(catalogue, service->id, false) != NULL) {
             continue;
         }
+        const struct request_kind *form =
+            services_find_form(catalogue, service, app->setup.station);
         bool is_plain = service->settles[0] == '\0' && service->ways_len == 0;
         listing->entries[listing->n++] = (struct entry){
             .id = service->id,
             .category = service->category,
+            .form_category = form != NULL ? form->category : service->category,
             .icon = service->icon,
             .visitors = service->visitors,
             .name = service->name,
             .service = service,
-            .form = is_plain ? services_find_form(catalogue, service, app->setup.station) : NULL,
+            .form = is_plain ? form : NULL,
         };
     }
 }
@@ -65,6 +84,7 @@ static void list_requests(const struct app *app, struct listing *listing)
         listing->entries[listing->n++] = (struct entry){
             .id = kind->id,
             .category = kind->category,
+            .form_category = kind->category,
             .icon = kind->icon,
             .visitors = kind->visitors,
             .name = kind->name,
@@ -83,6 +103,8 @@ static struct listing *listing_of(const struct canvas *canvas)
                     sizeof *listing->entries);
     listing->has_services_first = location->screen == SCREEN_SERVICES;
     listing->category = str_equal(location->filter, OTHER_CATEGORIES) ? "" : location->filter;
+    listing->namesake =
+        find_namesake(catalogue, catalogue_find_category(catalogue, listing->category));
     list_services(canvas->app, listing);
     list_requests(canvas->app, listing);
     return listing;
@@ -93,13 +115,25 @@ static bool comes_first(const struct listing *listing, const struct entry *entry
     return (entry->service != NULL) == listing->has_services_first;
 }
 
+static bool is_chosen(const struct listing *listing, const char *category)
+{
+    return str_equal(category, listing->category) ||
+           (listing->namesake != NULL && str_equal(category, listing->namesake->id));
+}
+
+static bool passes_filter(const struct listing *listing, const struct entry *entry)
+{
+    return listing->category[0] == '\0' || is_chosen(listing, entry->category) ||
+           is_chosen(listing, entry->form_category);
+}
+
 /* A request shares a tile with its only service. Among several, it takes that of its id or name. */
 static bool shares_tile(const struct listing *listing, const struct entry *entry)
 {
     size_t others = 0, partners = 0;
     for (size_t i = 0; entry->form != NULL && i < listing->n; i++) {
         const struct entry *other = &listing->entries[i];
-        if (other == entry || other->form != entry->form) {
+        if (other == entry || other->form != entry->form || !passes_filter(listing, other)) {
             continue;
         }
         bool is_partner = (other->service == NULL) != (entry->service == NULL);
@@ -115,9 +149,8 @@ static bool shares_tile(const struct listing *listing, const struct entry *entry
 
 static bool is_listed(const struct listing *listing, const struct entry *entry)
 {
-    return listing->category[0] != '\0'
-               ? str_equal(entry->category, listing->category)
-               : comes_first(listing, entry) || !shares_tile(listing, entry);
+    return passes_filter(listing, entry) &&
+           (comes_first(listing, entry) || !shares_tile(listing, entry));
 }
 
 static bool has_entries(const struct listing *listing, const char *category)
@@ -136,12 +169,32 @@ static struct chip kind_chip(const struct canvas *canvas, const struct listing *
     return (struct chip){
         .tap = {.id = arena_printf(canvas->arena, "kind.%s", id[0] ? id : "all"),
                 .action = {ACT_FILTER, 0, id},
-                .state = str_equal(listing->category, id) ? TAP_CHOSEN : TAP_NORMAL},
+                .state = is_chosen(listing, id) ? TAP_CHOSEN : TAP_NORMAL},
         .label = name,
     };
 }
 
-/* All categories would fill a page in large type, so those of one sort are shown at a time. */
+/* Two categories with one name have one chip, with the id of the sort that comes first. */
+static bool has_chip(const struct catalogue *catalogue, const struct listing *listing,
+                     const struct category *category)
+{
+    const struct category *namesake = find_namesake(catalogue, category);
+    bool is_first = (category->of == CATEGORY_OF_SERVICES) == listing->has_services_first;
+    return has_entries(listing, category->id) &&
+           (is_first || namesake == NULL || !has_entries(listing, namesake->id));
+}
+
+static bool has_many_chips(const struct catalogue *catalogue, const struct listing *listing)
+{
+    enum { CHIPS_MOST = 10 };
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->categories_len; i++) {
+        n += has_chip(catalogue, listing, &catalogue->categories[i]);
+    }
+    return n > CHIPS_MOST;
+}
+
+/* Many categories would fill a page in large type, so they are shown one sort at a time. */
 static void put_kinds(const struct canvas *canvas, const struct listing *listing,
                       struct column *column)
 {
@@ -151,16 +204,16 @@ static void put_kinds(const struct canvas *canvas, const struct listing *listing
     enum category_of first =
         listing->has_services_first ? CATEGORY_OF_SERVICES : CATEGORY_OF_REQUESTS;
     bool shows_first = chosen != NULL ? chosen->of == first : !str_equal(filter, OTHER_CATEGORIES);
-    bool has_more = false;
+    bool has_many = has_many_chips(catalogue, listing), has_more = false;
     struct chip *chips = arena_array(canvas->arena, catalogue->categories_len + 2, sizeof *chips);
     size_t n = 0;
     chips[n++] = kind_chip(canvas, listing, "", T(canvas, MSG_CATALOGUE_ALL));
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         const struct category *category = &catalogue->categories[i];
-        if (!has_entries(listing, category->id)) {
+        if (!has_chip(catalogue, listing, category)) {
             continue;
         }
-        if ((category->of == first) == shows_first) {
+        if (!has_many || (category->of == first) == shows_first) {
             chips[n++] =
                 kind_chip(canvas, listing, category->id, canvas_text(canvas, category->name));
         } else {
@@ -179,12 +232,13 @@ static void put_kinds(const struct canvas *canvas, const struct listing *listing
 /* A service and an unrelated request may have the same id. */
 static bool is_id_taken(const struct listing *listing, const struct entry *entry)
 {
-    if (listing->category[0] != '\0' || comes_first(listing, entry)) {
+    if (comes_first(listing, entry)) {
         return false;
     }
     for (size_t i = 0; i < listing->n; i++) {
         const struct entry *other = &listing->entries[i];
-        if (comes_first(listing, other) && str_equal(other->id, entry->id)) {
+        if (comes_first(listing, other) && str_equal(other->id, entry->id) &&
+            passes_filter(listing, other)) {
             return true;
         }
     }
@@ -307,8 +361,8 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     struct listing *listing = listing_of(canvas);
     enum menu_target target = listing->has_services_first ? MENU_SERVICES : MENU_REQUESTS;
-    enum msg title = listing->has_services_first ? MSG_CATALOGUE_TITLE : MSG_REQUESTS_TITLE;
-    column_title_search(column, menu_title(canvas, target, listing->category, T(canvas, title)));
+    column_title_search(
+        column, menu_title(canvas, target, listing->category, T(canvas, MSG_CATALOGUE_TITLE)));
     put_kinds(canvas, listing, column);
     column_content(column);
     put_entries(canvas, listing, column);
@@ -335,7 +389,7 @@ static void view(const struct app *app, struct canvas *canvas)
     canvas->is_beside = true;
     bool is_services = app_location(app)->screen == SCREEN_SERVICES;
     chrome_column(canvas, rest, is_services ? "list.services" : "list.requests",
-                  T(canvas, is_services ? MSG_CATALOGUE_TITLE : MSG_REQUESTS_TITLE), body);
+                  T(canvas, MSG_CATALOGUE_TITLE), body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -52,9 +52,8 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
     bool is_tight = (is_wide || (canvas->has_keys && chrome_is_low(canvas))) && is_large;
     const char *order =
         is_named_at_counter(canvas->app) ? T(canvas, MSG_CONTACT_PRIVACY_ORDER) : NULL;
-    const char *lines[CONSENT_LINES] = {
-        words.who, words.readers, words.provider,
-        order,     words.kept,    is_large ? words.brief_withdrawal : words.withdrawal};
+    const char *lines[CONSENT_LINES] = {words.who, words.readers, words.provider,
+                                        order,     words.kept,    words.withdrawal};
     size_t n = 0;
     if (!is_tight && words.readers == NULL && words.provider == NULL && order == NULL) {
         enum msg purpose =

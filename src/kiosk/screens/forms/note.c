@@ -184,8 +184,7 @@ static void put_whole(const struct canvas *canvas, struct column *column)
 static const char *word_consent(const struct canvas *canvas)
 {
     struct consent_words words = consent_words_of(canvas);
-    const char *const all[] = {words.who, words.kept, words.brief_withdrawal,
-                               T(canvas, MSG_NOTE_WHO)};
+    const char *const all[] = {words.who, words.kept, words.withdrawal, T(canvas, MSG_NOTE_WHO)};
     return consent_join(all, sizeof all / sizeof all[0], canvas->lang, canvas->arena);
 }
 

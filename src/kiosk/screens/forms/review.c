@@ -69,7 +69,8 @@ static void add_line(const struct canvas *canvas, struct lines *lines, const cha
     *fact = (struct fact){.icon = icon, .label = label, .value = value};
     if (edit != EDIT_NONE) {
         lines->buttons[lines->n] = (struct button){
-            .tap = {.id = arena_printf(canvas->arena, "edit.%d", (int)(lines->n - lines->skipped)),
+            .tap = {.id = arena_printf(canvas->arena, "edit.%d",
+                                       (int)(lines->n + 1 - lines->skipped)),
                     .action = {ACT_EDIT, edit, NULL}},
             .label = T(canvas, MSG_NAV_CHANGE),
             .icon = "pencil",
@@ -205,10 +206,11 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     }
     if (!session_is_whole(info) && info->series->bookable.party_max > 1) {
         const char *seats = TN(canvas, app->visit.draft.seats);
-        add_line(canvas, lines, "users",
-                 T(canvas, info->series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY),
-                 info->series->is_collected ? seats : TF(canvas, MSG_SESSION_PARTY_COUNT, seats),
-                 EDIT_SESSION);
+        add_line(
+            canvas, lines, "users",
+            T(canvas, info->series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY_SHORT),
+            info->series->is_collected ? seats : TF(canvas, MSG_SESSION_PARTY_COUNT, seats),
+            EDIT_SESSION);
     }
     if (app->visit.draft.card.has_children) {
         add_saved(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), EDIT_CHILDREN);
@@ -328,11 +330,12 @@ static void put_after(const struct canvas *canvas, struct column *column,
         } else if (is_answered && app->visit.draft.contact.way == NOTIFY_TEXT) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
         }
-        bool needs_slip = request_is_discreet(app->setup.catalogue, kind);
         if (wording->is_unrated) {
             lines[n++] = T(canvas, MSG_WORDING_REVIEW);
         } else {
-            lines[n++] = T(canvas, needs_slip ? MSG_SLIP_CODE_REVIEW : MSG_REVIEW_STEP_SCAN);
+            if (request_is_discreet(app->setup.catalogue, kind)) {
+                lines[n++] = T(canvas, MSG_SLIP_CODE_REVIEW);
+            }
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
         }
     } else {
@@ -349,7 +352,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
         }
         lines[n++] = T(canvas, MSG_REVIEW_STEP_CANCEL);
     }
-    column_points(column, &(struct points){T(canvas, MSG_REVIEW_AFTER), lines, n, 0});
+    column_points(column, &(struct points){.lines = lines, .n = n});
 }
 
 static bool fits_page(const struct column *column, enum facts_kind kind, const struct fact *facts,
@@ -389,18 +392,6 @@ static void put_lines(struct column *column, struct lines *lines)
     column_facts(column, kind, advice->facts, advice->n);
 }
 
-/* The consent has said this already, so a wide window spends no page on it. */
-static void put_sealed(const struct canvas *canvas, struct column *column)
-{
-    struct banner sealed = {TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED), NULL};
-    struct column trial = column_trial(column);
-    column_banner(&trial, &sealed);
-    if (canvas->app->style.orientation == PORTRAIT || column_page(&trial) == column_page(column) ||
-        column->air == AIR_WIDE) {
-        column_banner(column, &sealed);
-    }
-}
-
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -416,8 +407,6 @@ static void body(const struct canvas *canvas, struct column *column)
                        : app->model.has_session
                            ? canvas_text(canvas, app->model.session.series->shown)
                            : "";
-    add_line(canvas, lines, kind ? kind->icon : "ticket", T(canvas, MSG_REVIEW_WHAT), what,
-             EDIT_NONE);
     if (kind) {
         add_request(canvas, lines, kind);
     } else {
@@ -432,7 +421,7 @@ static void body(const struct canvas *canvas, struct column *column)
     if (shared != NULL) {
         add_line(canvas, lines, "shield", T(canvas, MSG_SHARING_REVIEW), shared, EDIT_SHARING);
     }
-    column_title(column, T(canvas, MSG_REVIEW_TITLE), NULL);
+    column_title(column, T(canvas, MSG_REVIEW_TITLE), what);
     column_content(column);
     struct draft_warning warning;
     if (kind && draft_warning(&app->visit.draft, kind, 0, kind->fields_len, &warning)) {
@@ -451,9 +440,6 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     put_lines(column, lines);
     put_after(canvas, column, kind);
-    if (app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN) {
-        put_sealed(canvas, column);
-    }
 }
 
 static const char *submit_label(const struct canvas *canvas)

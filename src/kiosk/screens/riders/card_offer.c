@@ -3,7 +3,7 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/riders/riders.h"
 
-enum { PAD_PX = 20, YEAR_DAYS = 365, TERMS = 3 };
+enum { YEAR_DAYS = 365, TERMS = 3 };
 
 static bool is_new(const struct app *app)
 {
@@ -35,39 +35,7 @@ static const char *word_line(const struct canvas *canvas)
                                     card_part_words(canvas, canvas->app->visit.offer.parts));
 }
 
-static int put_panel(const struct ui *ui, struct box box, const struct canvas *canvas)
-{
-    const struct style *style = ui->style;
-    const char *terms[TERMS];
-    int pad = style_px(style, PAD_PX);
-    struct button save = save_button(canvas);
-    struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
-    struct text_block text = {
-        .utf8 = T(canvas, is_new(canvas->app) ? MSG_CARD_OFFER_FREE : MSG_CARD_OFFER),
-        .type = TYPE_LEAD,
-        .face = FACE_BOLD,
-        .role = ROLE_TEXT,
-        .ink = style->accent.deep,
-        .back = style->accent.tint};
-    box.h = 0;
-    size_t card = widget_card_begin(ui, box, CARD_TINTED);
-    in.y += widget_text(ui, in, &text);
-    word_terms(canvas, terms);
-    for (size_t i = 0; i < TERMS; i++) {
-        text = (struct text_block){.utf8 = terms[i],
-                                   .type = TYPE_SMALL,
-                                   .face = i == 0 ? FACE_BOLD : FACE_REGULAR,
-                                   .role = ROLE_TEXT,
-                                   .back = style->accent.tint};
-        in.y += widget_text(ui, in, &text);
-    }
-    in.y += style->gap_px;
-    save.size = BUTTON_INLINE;
-    in.y += widget_button(ui, in, &save) + pad;
-    widget_card_end(ui, card, in.y);
-    return in.y - box.y;
-}
-
+/* Only a visitor who wants a card has to read its terms, on the next screen. */
 void card_put_offer(const struct canvas *canvas, struct column *column)
 {
     struct row row = {.tap = {.id = "card.offer", .action = {ACT_GO, SCREEN_CARD_OFFER, ""}},
@@ -75,14 +43,7 @@ void card_put_offer(const struct canvas *canvas, struct column *column)
                       .title = T(canvas, MSG_CARD_OFFER),
                       .line = word_line(canvas),
                       .end = ROW_CHEVRON};
-    struct column trial = column_trial(column);
-    column_space(&trial);
-    if (column_height(&trial, put_panel, canvas) <= column_room(&trial)) {
-        column_space(column);
-        column_put(column, put_panel, canvas);
-    } else {
-        column_rows(column, &row, 1);
-    }
+    column_rows(column, &row, 1);
 }
 
 static void body(const struct canvas *canvas, struct column *column)

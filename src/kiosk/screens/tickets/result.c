@@ -127,12 +127,10 @@ static void put_when(const struct canvas *canvas, struct column *column)
         moment = TF(canvas, MSG_DAY_BEFORE, moment);
         label = due_words(canvas, intent->file.request, intent->file.urgency);
     }
-    column_figure(column, &(struct readout){
-                              .icon = is_booking ? "calendar" : "clock",
-                              .label = label,
-                              .side = text_left(canvas->arena, canvas->lang, at, app->setup.now),
-                              .value = moment,
-                              .type = TYPE_DISPLAY});
+    column_figure(column, &(struct readout){.icon = is_booking ? "calendar" : "clock",
+                                            .label = label,
+                                            .value = moment,
+                                            .type = TYPE_DISPLAY});
     if (is_booking && answer->verdict.has_no_turn && answer->verdict.turn_at == 0) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_BOOKED_NO_TURN), NULL});
