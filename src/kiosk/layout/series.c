@@ -42,7 +42,7 @@ static size_t count_fitting(const struct column *column, const struct ui *ui,
     return n;
 }
 
-/* On one page, a list never continues above or to the left of its previous piece. */
+/* On one page, a list never continues above its previous piece. */
 static void continue_list(struct column *column, struct box piece)
 {
     bool is_beside = column_left(column) > 0;
@@ -50,9 +50,6 @@ static void continue_list(struct column *column, struct box piece)
     if (is_beside) {
         column->groups.is_strained = column->groups.is_strained || piece.y > column->y;
         column->y = piece.y;
-    } else if (column->tail.page > 0 && column_page(column) == column->tail.page &&
-               column->box.x < piece.x) {
-        column->groups.is_torn = true;
     }
 }
 
@@ -114,7 +111,9 @@ static bool needs_own_column(const struct column *column, const struct series_of
     if (!is_low) {
         return false;
     }
-    struct column here = column_trial(column), moved = column_trial(column);
+    struct column here = column_trial(column);
+    here.tail.page = 0; /* The answer must be the same as when the pages were measured. */
+    struct column moved = here;
     put_series(&here, all);
     if (here.chunk == column->chunk) {
         return false;

@@ -1,6 +1,7 @@
 #include "lib/ui/input.h"
 
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "lib/ui/key.h"
@@ -199,6 +200,24 @@ static void choice_paint(const struct ui *ui, struct box box, const struct choic
     part_tap_node(ui, box, ROLE_CHECK, &tap, name, is_on ? "on" : "off");
 }
 
+/* Returns the width of the text's widest English word, which must not be broken. */
+static int measure_widest_word(const struct ui *ui, struct text_block text)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    const char *at = text.utf8 != NULL ? text.utf8 : "";
+    char word[32];
+    int widest = 0;
+    text.utf8 = word;
+    while ((at = strpbrk(at, letters)) != NULL) {
+        size_t len = strspn(at, letters);
+        (void)snprintf(word, sizeof word, "%.*s", (int)len, at);
+        int width = widget_text_width(ui, &text);
+        widest = width > widest ? width : widest;
+        at += len;
+    }
+    return widest;
+}
+
 int input_choice_columns(const struct ui *ui, struct box box, const struct choice *choices,
                          size_t n, int n_columns)
 {
@@ -207,7 +226,9 @@ int input_choice_columns(const struct ui *ui, struct box box, const struct choic
         struct look look = {0};
         struct pair texts = choice_texts(ui, &choices[i], &look);
         texts.first.face = FACE_BOLD;
-        int width = widget_text_width(ui, &texts.first);
+        int width = widget_text_width(ui, &texts.first),
+            word = measure_widest_word(ui, texts.second);
+        width = word > width ? word : width;
         while (n_columns > 1 && width > choice_text_box(ui, box_column(box, 0, n_columns, gap)).w) {
             n_columns--;
         }

@@ -99,6 +99,21 @@ static struct box find_free(const struct draw_list *list, struct box strip, stru
     return best;
 }
 
+/* A list continues in the right column at the height at which it began. Nothing that follows it may
+ * use the room above it, so this returns the part of the strip from its first paint on. */
+static struct box skip_indent(const struct draw_list *list, struct box strip)
+{
+    const struct draw_cmd *pager = find_pager(list);
+    for (const struct draw_cmd *cmd = find_turned(list); cmd < pager; cmd++) {
+        if (2 * strip.x > list->window.w && is_paint(list, cmd) &&
+            !box_is_empty(box_intersect(cmd->seen, strip))) {
+            box_cut_top(&strip, box_intersect(cmd->seen, strip).y - strip.y);
+            break;
+        }
+    }
+    return strip;
+}
+
 /* The first or the last group of the turned list; 0: it has none. */
 static int find_group(const struct draw_list *list, bool is_last)
 {
@@ -143,7 +158,7 @@ void walk_room(struct walk *walk)
                           (list->window.w + style->margin_px) / 2};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
         struct box strip = {starts[i], top, needed.w, list->window.h - top};
-        struct box room = find_free(list, strip, ignored);
+        struct box room = find_free(list, skip_indent(list, strip), ignored);
         bool is_inside = strip.x + strip.w <= list->window.w - style->margin_px;
         if (is_inside && room.h >= needed.h + 2 * style->gap_px) {
             walk_tell(walk, "the next page would fit here", find_turned(list)->node.id, room);

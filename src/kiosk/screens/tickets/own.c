@@ -255,13 +255,19 @@ static void body_list(const struct canvas *canvas, struct column *column)
     }
     column_title(column, T(canvas, MSG_MINE_TITLE),
                  own->dates_n > 0 ? T(canvas, MSG_OWN_LIST_HINT) : NULL);
+    struct banner others = {TONE_BLUE, "info", own->dates_n == 0 ? T(canvas, MSG_OWN_NONE) : NULL,
+                            T(canvas, MSG_OWN_OTHERS)};
+    bool is_wide = canvas->app->style.orientation == LANDSCAPE;
+    if (is_wide) {
+        column_banner(column, &others); /* The list then has the right column to itself. */
+    }
     if (own->dates_n > 0) {
         column_rows(column, rows, (size_t)own->dates_n);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, own->dates_more);
     }
-    column_banner(column, &(struct banner){TONE_BLUE, "info",
-                                           own->dates_n == 0 ? T(canvas, MSG_OWN_NONE) : NULL,
-                                           T(canvas, MSG_OWN_OTHERS)});
+    if (!is_wide) {
+        column_banner(column, &others);
+    }
 }
 
 static void view_list(const struct app *app, struct canvas *canvas)
