@@ -9,7 +9,6 @@
 
 import asyncio
 import contextlib
-import copy
 import dataclasses
 import gzip
 import json
@@ -136,9 +135,18 @@ def write_content(source, target):
         (folder / name / "station.yaml").write_text((STATION + COURSE).format(id=name), "utf-8")
 
 
+def copy_node(node):
+    """copy.deepcopy takes many times as long."""
+    if isinstance(node, yaml.ScalarNode):
+        return yaml.ScalarNode(node.tag, node.value, style=node.style)
+    children = [tuple(map(copy_node, one)) if isinstance(one, tuple) else copy_node(one)
+                for one in node.value]
+    return type(node)(node.tag, children, flow_style=node.flow_style)
+
+
 def copy_object(node, nth):
     """A copy has its own id and stock group, and leaves the room to the original."""
-    twin = copy.deepcopy(node)
+    twin = copy_node(node)
     twin.value = [(key, value) for key, value in twin.value if key.value != "room"]
     for key, value in twin.value:
         if key.value == "id":
