@@ -156,6 +156,20 @@ static bool is_cast_to_integer(const char *at)
     return false;
 }
 
+/* Finds a list of the kiosks of one station or of all, and returns its last bracket, or NULL. The
+ * planner cannot guess its length, and tests each row of the large table unless it is an array. */
+static const char *find_end_of_kiosks(const char *at)
+{
+    at = match(at, "kiosk IN ( SELECT id FROM kiosk WHERE ?");
+    for (int depth = 1; at != NULL && at[0] != '\0'; at += token_len(at)) {
+        depth += (at[0] == '(') - (at[0] == ')');
+        if (depth == 0) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
 /* Translates the next token or pattern, and returns the text after it. */
 static const char *put_token(const char *at, struct buf *out)
 {
@@ -208,9 +222,16 @@ static void classify(const char *at, const char *end, struct translation *out)
 
 const char *dialect_translate(const char *sql, struct translation *out)
 {
-    const char *first = skip_blank(sql), *at = first;
+    const char *first = skip_blank(sql), *at = first, *array_end = NULL;
     *out = (struct translation){.kind = SQL_EMPTY};
     while (at[0] != '\0' && at[0] != ';') {
+        if (at == array_end) {
+            buf_putc(&out->sql, ')');
+            array_end = NULL;
+        } else if (array_end == NULL && (array_end = find_end_of_kiosks(at)) != NULL) {
+            buf_puts(&out->sql, "kiosk = ANY(ARRAY");
+            at = skip_blank(match(at, "kiosk IN"));
+        }
         const char *end = put_token(at, &out->sql);
         at = skip_blank(end);
         if (at != end) {

@@ -85,6 +85,12 @@ static void test_results(struct db *db)
         CHECK_STR(rows.data, cases[i][1]);
         buf_fini(&rows);
     }
+    CHECK_INT(db_int(db, 0,
+                     "WITH kiosk AS (SELECT n AS id, n + 1 AS kiosk FROM sample)"
+                     " SELECT sum(id) FROM kiosk k WHERE k.kiosk IN (SELECT id FROM kiosk"
+                     " WHERE ?1 = '' OR id IN(2, 4) UNION ALL SELECT 7) AND id <> 3",
+                     "s", "one"),
+              7);
     CHECK_INT(db_int(db, 0, "SELECT ?1", "i", INT64_MIN), INT64_MIN);
     CHECK_INT(db_int(db, -1, "SELECT length(?1)", "b", "a\0b", (size_t)3), 3);
     CHECK_INT(db_int(db, -1, "SELECT length(?1)", "b", "", (size_t)0), 0);

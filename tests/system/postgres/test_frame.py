@@ -9,7 +9,7 @@ from support.postgres_server import SWITCH, Server, psql
 
 import database
 
-GUIDE_STATEMENTS_MAX = 11
+GUIDE_STATEMENTS_MAX = 8
 ARRIVALS, LENDING, EMERGENCY = "/guests", "/shelf", "/ledger/alarm"
 
 

@@ -21,9 +21,10 @@ _Static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
 #define OF_STATION                                                                                 \
     " r.kiosk IN (SELECT id FROM kiosk WHERE ?1 = '' OR station = ?1"                              \
     " UNION ALL SELECT 'hub' WHERE ?1 = '')"
-/* The parameters 1 to 6, as FILTER_VALUES gives them. */
+/* The parameters 1 to 6, as FILTER_VALUES gives them. The sums keep PostgreSQL from taking the
+ * dates, which are mostly open, for a narrow range of an index. */
 #define FILTERED                                                                                   \
-    " AND r.filed_at >= ?2 AND r.filed_at < ?3 AND (?4 = '' OR r.owner = ?4)"                      \
+    " AND r.filed_at + 0 >= ?2 AND 0 + r.filed_at < ?3 AND (?4 = '' OR r.owner = ?4)"              \
     " AND (?5 = '' OR (instr(?5, r.grid) > 0 AND instr(?5, ' ' || r.grid || ' ') > 0))"            \
     " AND (?6 = '' OR (instr(?6, r.kind) > 0 AND instr(?6, ' ' || r.kind || ' ') > 0))"
 #define FILTER_TYPES "siisss"
