@@ -113,11 +113,12 @@ static void read_sheet_name(struct excel *x)
     }
 }
 
+/* Some programs announce more texts than they write, and Excel opens such files. */
 static void read_texts(struct excel *x)
 {
     records_skip(&x->in, 4);
     uint32_t n = records_take(&x->in, 4);
-    for (uint32_t i = 0; i < n && x->gather->result == SPREADSHEET_READ; i++) {
+    for (uint32_t i = 0; i < n && records_has_more(&x->in); i++) {
         struct record_text text = take_text(x);
         buf_append(&x->texts, &text, sizeof text);
     }

@@ -56,6 +56,13 @@ bool records_next(struct records *in)
     return require(in, in->end <= in->len);
 }
 
+bool records_has_more(const struct records *in)
+{
+    struct records next = *in;
+    return in->gather->result == SPREADSHEET_READ &&
+           (in->at < in->end || (records_next(&next) && next.id == CONTINUE));
+}
+
 /* A long record goes on in further ones. */
 static bool find_byte(struct records *in)
 {

@@ -17,6 +17,8 @@ struct records {
 struct records records_open(struct gather *gather, const void *bytes, size_t len);
 /* Returns false after any failure. The end of the stream is one, because a record marks the end. */
 bool records_next(struct records *in);
+/* Whether the record has unread bytes or a continuation. */
+bool records_has_more(const struct records *in);
 /* Reads a number of up to four bytes. */
 uint32_t records_take(struct records *in, size_t bytes);
 void records_skip(struct records *in, size_t bytes);

@@ -9,7 +9,7 @@ import subprocess
 import unittest
 
 import openpyxl
-import xlwt
+import xlwt.CompoundDoc
 
 from features.residents.registers.test_registers import BIN, Importing, read_result
 
@@ -95,6 +95,10 @@ class XlsTest(Importing):
     def test_texts_continue_over_records(self):
         book = workbook(*([f"{n}" + "长x"[n % 2] * 3001] for n in range(20)), name="说明")
         self.check(self.take(saved(workbook(HEADER, ZHAO, book=book)))[0], [STORED], ["A1"])
+
+    def test_too_many_texts_are_announced(self):
+        before, after = workbook(HEADER, ZHAO).get_biff_data().split(struct.pack("<II", 6, 6))
+        self.check(self.take(packed(before + struct.pack("<II", 9, 9) + after))[0], [STORED])
 
     def test_a_wide_sheet_is_named_and_left_out(self):
         new = openpyxl.Workbook()
