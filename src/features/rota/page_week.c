@@ -186,11 +186,13 @@ static void print_days(struct ledger_call *call, const struct week *week)
                 continue;
             }
             bool is_manned = cell->state == WEEK_MANNED;
+            struct outline_part part = describe(call, row, cell);
             text = LP(call, "%s%s%s %s%s%s", text, text[0] != '\0' ? "\n" : "",
-                      rota_say_hours(call, cell->starts_s, cell->ends_s),
-                      cell->state == WEEK_LEFT ? describe(call, row, cell).line
-                                               : describe(call, row, cell).label,
-                      is_manned ? " " : "", is_manned ? cell->duties[0]->phone : "");
+                      cell->state == WEEK_DESK && part.line != NULL
+                          ? part.line
+                          : rota_say_hours(call, cell->starts_s, cell->ends_s),
+                      cell->state == WEEK_LEFT ? part.line : part.label, is_manned ? " " : "",
+                      is_manned ? cell->duties[0]->phone : "");
         }
         if (text[0] != '\0') {
             (void)ledger_print(call, say_day(call, week->monday + i), text);
