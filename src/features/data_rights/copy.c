@@ -11,6 +11,7 @@
 #include "core/staff/access.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
+#include "core/store/body.h"
 #include "core/store/early_move.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
@@ -22,6 +23,7 @@
 #include "features/matching/content.h"
 #include "features/requests/matter.h"
 #include "features/residents/details.h"
+#include "features/roster/pages.h"
 #include "features/sensors/device.h"
 
 struct copying {
@@ -343,6 +345,41 @@ static void add_entries_of_lists(struct copying *copying)
     }
 }
 
+static void add_post(struct copying *copying, const struct roster *roster, const json_t *notes)
+{
+    struct ledger_call *call = copying->call;
+    struct roster_view view = {.call = call, .roster = roster};
+    add(copying, LT(call, MSG_ROSTER_POST),
+        roster_term_name(&view, roster->posts, row_text(notes, "post")));
+    add(copying, LT(call, MSG_ROSTER_PLACE), roster_place_name(&view, notes));
+    add(copying, LT(call, MSG_ROSTER_BACKGROUND),
+        roster_term_name(&view, roster->backgrounds, row_text(notes, "background")));
+    add(copying, LT(call, MSG_ROSTER_WAY), roster_way_name(&view, row_text(notes, "way")));
+    for (size_t i = 0; i < roster->abilities.n; i++) {
+        const struct roster_term *one = &roster->abilities.at[i];
+        if (json_object_get(json_object_get(notes, "abilities"), one->id) != NULL) {
+            add(copying, LT(call, MSG_ROSTER_CAN), text_in(one->name, call->lang));
+        }
+    }
+    for (size_t i = 0; i < roster->courses.n; i++) {
+        const struct roster_term *one = &roster->courses.at[i];
+        day_number day =
+            roster_days_last(json_object_get(json_object_get(notes, "courses"), one->id));
+        add(copying, text_in(one->name, call->lang), day != 0 ? roster_day_name(&view, day) : "");
+    }
+}
+
+static void add_team_entry(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    const struct roster *roster = catalogue_find_roster(call->catalogue, call->station);
+    struct roster_card card = {0};
+    if (roster != NULL && roster_card_read(call->store, copying->record->id, &card)) {
+        add_post(copying, roster, card.notes);
+    }
+    json_decref(card.notes);
+}
+
 static void add_care(struct copying *copying, const struct care_file *file)
 {
     struct ledger_call *call = copying->call;
@@ -466,6 +503,7 @@ size_t rights_copy_record(struct ledger_call *call, const struct rights_record *
         add_resident(&copying);
     } else if (record->op != 0) {
         add_entries_of_lists(&copying);
+        add_team_entry(&copying);
     }
     if (record->ticket[0] != '\0') {
         add_ticket(&copying);
