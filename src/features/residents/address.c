@@ -494,6 +494,8 @@ static enum part first_within(const struct door *door, const struct tokens *toke
     int32_t first = value_of(tokens->all[0].text), units = run_of(door, building).units;
     int32_t unit = door->parts[UNIT][0] != '\0' ? value_of(door->parts[UNIT]) : door->titles.unit;
     bool ends_short = is_short(tokens->all[tokens->n - 1].text);
+    /* Nobody writes the stored number of a building that has a label. */
+    bool repeats = first == building && building_find_label(door->estate, first, LANG_ZH) == NULL;
     if (tokens->n == 1) {
         return ROOM;
     }
@@ -502,12 +504,12 @@ static enum part first_within(const struct door *door, const struct tokens *toke
         return BUILDING;
     }
     if (tokens->n == 3) {
-        return first == building && tokens->all[1].part == BARE ? BARE : UNIT;
+        return repeats && tokens->all[1].part == BARE ? BARE : UNIT;
     }
     if (ends_short) {
         return units == 0 || (unit > 0 && unit != first) ? FLOOR : BARE;
     }
-    if (first == building && first > units) {
+    if (repeats && first > units) {
         return BUILDING;
     }
     if (unit > 0 && unit != first) {
@@ -600,6 +602,10 @@ static bool apply_labels(const struct door *door, int column, const char *text, 
     if (is_short_form && building != 0 && is_read && !has_building) {
         return true; /* Below a building's title, 2-301 is a unit and a room. */
     }
+    if (is_short_form && labelled.n == 1 && column != COLUMN_BUILDING &&
+        building_is_group(door->estate, value_of(labelled.all[0].text))) {
+        return false; /* House 12 of a village need not be in 十二组. */
+    }
     *tokens = labelled;
     /* A301 in a column of rooms need not be in A栋, and 3-1-301 can be in 3栋 or in 3-1栋. */
     return !is_short_form || (building > 0 && column >= COLUMN_UNIT
@@ -654,7 +660,7 @@ static bool take_cell(struct door *door, int column)
 }
 
 /* 5楼1号 is room 501, and 3楼301 is room 301. NULL means that the floor and the room disagree. */
-static const char *room_of(const struct door *door)
+static const char *room_of(const struct door *door, int64_t building)
 {
     struct arena *arena = door->row->import->arena;
     const char *floor = door->parts[FLOOR], *room = door->parts[ROOM];
@@ -665,6 +671,9 @@ static const char *room_of(const struct door *door)
     if (digits == 0) { /* 3楼东 */
         const char *word = text_get(LANG_ZH, MSG_ADDRESS_FLOOR);
         return arena_printf(arena, "%s%.*s%s", floor, (int)strcspn(word, ";"), word, room);
+    }
+    if (building_is_group(door->estate, building)) { /* House 12-1 is not on the 12th floor. */
+        return arena_printf(arena, "%s-%s", floor, room);
     }
     if (is_short(room)) {
         return arena_printf(arena, "%s%s%s", floor, digits == 1 ? "0" : "", room);
@@ -722,7 +731,7 @@ bool row_address(const struct sheet_row *row, const struct whereabouts *titles, 
         tell_expected(&door, is_named ? door.columns[BUILDING] : main_column);
         return false;
     }
-    const char *room = room_of(&door);
+    const char *room = room_of(&door, number);
     if (room == NULL) {
         row_mistake(row, door.columns[ROOM], IT(import, MSG_CELL_OTHER_PLACE));
         return false;

@@ -28,8 +28,9 @@ struct one {
     const char *doubt;
     const struct person *person; /* of the register */
     uint64_t name_hash;
-    bool is_unsure;    /* several could be meant */
-    struct one *match; /* the same in the other */
+    bool is_unsure;         /* several could be meant */
+    struct one *match;      /* the same in the other */
+    const struct one *twin; /* an earlier row that only its phone tells apart */
 };
 
 /* The tables find people by the keys below, so that no row is compared with everybody. */
@@ -229,6 +230,14 @@ static void tell_two_doors(struct planner *p, struct one *one)
     }
 }
 
+static void tell_twice(const struct one *one, const struct one *first)
+{
+    struct import *import = one->row->import;
+    row_mistake(
+        one->row, one->name_column,
+        IF(import, MSG_CELL_TWICE, text_number(import->arena, (int64_t)first->row->row + 1)));
+}
+
 /* A person who is listed on several sheets becomes one resident. */
 static void add_to_file(struct planner *p, struct one one)
 {
@@ -238,14 +247,15 @@ static void add_to_file(struct planner *p, struct one one)
          (at = lookup_next(&p->in_file, namesake_key(&one), at)) != NULL;) {
         const struct one *first = at->item;
         if (first->row->sheet == one.row->sheet && is_alike_at_door(first, &one)) {
-            row_mistake(one.row, one.name_column,
-                        IF(import, MSG_CELL_TWICE,
-                           text_number(import->arena, (int64_t)first->row->row + 1)));
-            return;
+            if (str_equal(first->details.phone, one.details.phone)) {
+                tell_twice(&one, first);
+                return;
+            }
+            one.twin = first;
         }
     }
     for (size_t i = 0; same == NULL && i < LIKENESSES && likenesses[i].holds != has_moved; i++) {
-        same = find_like(&one, &p->in_file, &likenesses[i]);
+        same = one.twin == NULL ? find_like(&one, &p->in_file, &likenesses[i]) : NULL;
     }
     if (same != NULL) {
         tell_differences(same, &one);
@@ -354,6 +364,12 @@ static void read_register(struct planner *p)
                 p);
 }
 
+static bool is_known_by_phone(const struct one *one)
+{
+    return one->match != NULL && str_equal(one->details.phone, one->match->details.phone);
+}
+
+/* Twins are two people only if the register already has both. */
 static void match(struct planner *p)
 {
     for (size_t i = 0; i < LIKENESSES; i++) {
@@ -364,6 +380,11 @@ static void match(struct planner *p)
             if (one->match != NULL) {
                 one->match->match = one;
             }
+        }
+    }
+    for (const struct one *one = p->file; one < p->file + p->n; one++) {
+        if (one->twin != NULL && !(is_known_by_phone(one) && is_known_by_phone(one->twin))) {
+            tell_twice(one, one->twin);
         }
     }
 }

@@ -357,6 +357,7 @@ bool people_header_read(struct import *import, const struct sheet *sheet, size_t
         headings_read_two_rows(&f, row);
     }
     headings_read_short(&f);
+    headings_read_village(&f, row + 1 + has_two_rows);
     while (left < right && f.headings[left].word[0] == '\0') {
         left++;
     }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/content/catalogue/building.h"
 #include "core/parse/numerals.h"
 #include "features/residents/content.h"
 #include "features/residents/grammar.h"
@@ -267,6 +268,50 @@ void headings_read_short(struct finding *f)
                    sheet_is_among(own->word, MSG_COLUMN_SHORT_ROOM)) {
             own->field = COLUMN_ROOM;
         }
+    }
+}
+
+/* A bare number counts only if it cannot be a building of another estate. */
+static bool names_group(const struct import *import, const char *text)
+{
+    bool is_group = false;
+    for (size_t i = 0; i < import->catalogue->estates_len; i++) {
+        const struct estate *estate = &import->catalogue->estates[i];
+        int32_t number = building_read(estate, text);
+        if (number != 0 && catalogue_is_for(estate->station, import->request->station)) {
+            is_group = building_is_group(estate, number);
+            if (!is_group) {
+                break;
+            }
+        }
+    }
+    return is_group;
+}
+
+void headings_read_village(struct finding *f, size_t below)
+{
+    struct heading *group = NULL, *village = NULL;
+    bool has_estate = false;
+    for (size_t i = 0; i < f->sheet->columns; i++) {
+        struct heading *own = &f->headings[i];
+        if (own->field == COLUMN_BUILDING) {
+            return;
+        }
+        has_estate = has_estate || own->field == COLUMN_ESTATE || own->field == COLUMN_ADDRESS;
+        if (sheet_is_among(own->word, MSG_COLUMN_VILLAGE) &&
+            address_estate_begins(
+                f->import, sheet_word(f->scratch, sheet_cell(f->sheet, below, i).text)) > 0) {
+            village = own;
+        } else if (sheet_is_among(own->word, MSG_COLUMN_GROUP) &&
+                   names_group(f->import, sheet_cell(f->sheet, below, i).text)) {
+            group = own;
+        }
+    }
+    if (group != NULL) {
+        group->field = COLUMN_BUILDING;
+    }
+    if (group != NULL && village != NULL && !has_estate) {
+        village->field = COLUMN_ESTATE;
     }
 }
 

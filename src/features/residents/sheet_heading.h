@@ -30,6 +30,9 @@ bool headings_have_two_rows(struct finding *f, size_t row);
 void headings_read_two_rows(struct finding *f, size_t row);
 /* 楼, 门 and 号 are too short to mean anything alone, so they count only beside each other. */
 void headings_read_short(struct finding *f);
+/* 村 and 组别 are the estate and the building only if the row `below` lies in one of the station's
+ * village groups. In other tables they say where somebody came from, or name a team. */
+void headings_read_village(struct finding *f, size_t below);
 bool heading_is_registered_address(const struct heading *heading);
 /* The form of a column, supposing that it is not imported. */
 enum column_form heading_form(struct finding *f, const struct heading *heading);

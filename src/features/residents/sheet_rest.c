@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "core/store/internal.h"
 #include "features/residents/account.h"
 #include "features/residents/grammar.h"
 #include "features/residents/sheet_people.h"
@@ -38,6 +39,13 @@ size_t people_find_export_stamp(const struct sheet *sheet)
         }
     }
     return 0;
+}
+
+/* Our export names key workers as their accounts do, for instance 李姐. */
+static bool is_colleague(const struct import *import, const char *name)
+{
+    return db_int(store_db(import->request->store), 0,
+                  "SELECT count(*) FROM member WHERE name = ?1", "s", name) > 0;
 }
 
 static bool has_form(struct import *import, enum column_form form, const char *word)
@@ -77,7 +85,8 @@ void people_cell_settle(const struct sheet_row *row, int column, enum column_for
     uint64_t key = hash_word(hash_part(HASH_BEGIN, text), (uint64_t)form);
     /* Under a heading that is not understood, even 无 may be the answer that matters. */
     if (form != FORM_UNKNOWN && (text[0] == '\0' || account_recalls(import, key) ||
-                                 has_form(import, form, sheet_word_in(&word, text)))) {
+                                 has_form(import, form, sheet_word_in(&word, text)) ||
+                                 (form == FORM_NAME && is_colleague(import, text)))) {
         account_remember(import, key);
         account_mark(import, row->row, column, MARK_UNDERSTOOD);
     }

@@ -77,18 +77,17 @@ static void read_door(struct phone_in *call, const struct field *field,
     }
 }
 
-/* As at a kiosk, a house in a village's group is kept in the words. */
+/* As at a kiosk, a house in a village's group or a named hamlet is kept in the words. */
 static void read_house(struct phone_in *call, const struct field *field, struct draft_place *place)
 {
-    enum { HOUSE_MAX = 9999 };
-    const char *room = phone_in_name(call, field, "room");
-    int32_t number = 0;
-    if (!is_given(call, room) || !read_number(call, room, 1, HOUSE_MAX, &number)) {
+    const char *house = get_tidy(call, phone_in_name(call, field, "room"));
+    if (house[0] == '\0') {
         return;
     }
-    const char *parts[] = {
-        text_fmt(call->arena, call->lang, MSG_BUILDING_HOUSE, text_number(call->arena, number)),
-        place->words};
+    bool is_bare = house[strspn(house, "0123456789-")] == '\0';
+    const char *parts[] = {is_bare ? text_fmt(call->arena, call->lang, MSG_BUILDING_HOUSE, house)
+                                   : house,
+                           place->words};
     if (!str_copy(place->words, sizeof place->words,
                   text_join(call->arena, call->lang, parts, place->is_in_words ? 2 : 1))) {
         complain(call, phone_in_name(call, field, "words"), MSG_INTAKE_TOO_MUCH);
@@ -120,7 +119,7 @@ static void read_home(struct phone_in *call, const struct field *field, const st
     place->building = building;
     if (field->place == PLACE_DOOR) {
         read_door(call, field, run, place);
-        if (building_is_group(estate, building)) {
+        if (place->is_house && building_find_label(estate, building, LANG_ZH) != NULL) {
             read_house(call, field, place);
         }
     }
