@@ -42,12 +42,21 @@ static size_t count_fitting(const struct column *column, const struct ui *ui,
     return n;
 }
 
-/* On one page, a list never continues above its previous piece. */
+/* On a low panel in large type, a page that submits needs all of both columns. */
+static bool is_cramped(const struct column *column)
+{
+    enum { ROOMY_PX = 1000 };
+    const struct app *app = column->canvas->app;
+    return column->canvas->is_submitting && app->style.type_scale == SCALE_LARGE &&
+           app->setup.height_px < ROOMY_PX;
+}
+
+/* In the right column, a list continues at the height at which it began. */
 static void continue_list(struct column *column, struct box piece)
 {
     bool is_beside = column_left(column) > 0;
     column_break(column);
-    if (is_beside) {
+    if (is_beside && !is_cramped(column)) {
         column->groups.is_strained = column->groups.is_strained || piece.y > column->y;
         column->y = piece.y;
     }
@@ -108,7 +117,7 @@ static bool needs_own_column(const struct column *column, const struct series_of
         (column->canvas->app->style.type_scale != SCALE_LARGE || column->canvas->is_beside)) {
         return is_low || column->plan == COLUMN_BESIDE;
     }
-    if (!is_low) {
+    if (!is_low || is_cramped(column)) {
         return false;
     }
     struct column here = column_trial(column);
