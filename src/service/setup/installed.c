@@ -18,7 +18,8 @@ struct listing {
     const struct adoption *adoption;
     struct arena *arena;
     struct installed_list list;
-    json_t *listed; /* the set of the names of all objects that a row has */
+    json_t *listed;  /* the set of the names of all objects that a row has */
+    json_t *origins; /* from origin_gather */
 };
 
 static const char *name_example(const struct adoption *adoption, const struct example *example)
@@ -74,11 +75,12 @@ static bool is_replaced(const struct adoption *adoption, const char *name)
 }
 
 /* Takes `names`, and adds those in the programme's record. */
-static struct installed describe(const struct adoption *adoption, const char *key, json_t *names)
+static struct installed describe(const struct adoption *adoption, const json_t *origins,
+                                 const char *key, json_t *names)
 {
     struct installed row = {.key = key,
                             .programme = examples_find_programme(adoption->examples, key),
-                            .origin = origin_find(adoption->content, adoption->station, key)};
+                            .origin = origin_find(origins, adoption->station, key)};
     const json_t *recorded = json_object_get(row.origin, "objects");
     for (size_t i = 0; i < json_array_size(recorded); i++) {
         add_name(names, json_string_value(json_array_get(recorded, i)));
@@ -99,7 +101,8 @@ static struct installed describe(const struct adoption *adoption, const char *ke
 struct installed installed_describe(const struct adoption *adoption,
                                     const struct programme *programme)
 {
-    return describe(adoption, programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
+    return describe(adoption, adoption->content,
+                    programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
                     name_objects(adoption, programme->takes));
 }
 
@@ -135,7 +138,7 @@ static void add_always(struct listing *listing)
             add_name(names, name_example(adoption, one));
         }
     }
-    add_row(listing, describe(adoption, ORIGIN_ALWAYS, names), false);
+    add_row(listing, describe(adoption, listing->origins, ORIGIN_ALWAYS, names), false);
 }
 
 static void add_programme(struct listing *listing, const struct programme *programme)
@@ -161,7 +164,7 @@ static void add_recorded(struct listing *listing)
             str_equal(json_word(record, "station"), adoption->station) &&
             installed_find(listing->list, key) == NULL &&
             (runs || json_object_get(record, "stopped") != NULL)) {
-            add_row(listing, describe(adoption, key, json_array()), !runs);
+            add_row(listing, describe(adoption, listing->origins, key, json_array()), !runs);
         }
     }
     json_decref(records);
@@ -183,7 +186,8 @@ static void add_unlisted(struct listing *listing, const char *kind)
             const char *action =
                 arena_printf(arena, "%s/%s", json_word(object, "target"), json_word(object, "ref"));
             add_row(listing,
-                    describe(listing->adoption, arena_printf(arena, "own.%s.%s", kind, id),
+                    describe(listing->adoption, listing->origins,
+                             arena_printf(arena, "own.%s.%s", kind, id),
                              json_pack("[s, s]", name, action)),
                     !is_offered(listing->adoption, name));
         }
@@ -198,7 +202,8 @@ struct installed_list installed_list(const struct adoption *adoption)
     struct listing listing = {adoption,
                               examples->arena,
                               {arena_array(examples->arena, most, sizeof(struct installed)), 0},
-                              json_object()};
+                              json_object(),
+                              origin_gather(adoption->content)};
     add_always(&listing);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         add_programme(&listing, &examples->programmes[i]);
@@ -208,6 +213,7 @@ struct installed_list installed_list(const struct adoption *adoption)
         add_unlisted(&listing, content_kind_word(offered_kinds[i]));
     }
     json_decref(listing.listed);
+    json_decref(listing.origins);
     return listing.list;
 }
 

@@ -18,6 +18,19 @@ const json_t *origin_find(const json_t *content, const char *station, const char
     return NULL;
 }
 
+json_t *origin_gather(const json_t *content)
+{
+    const char *kind = content_kind_word(CONTENT_ORIGIN), *name;
+    json_t *records = json_object(), *object;
+    json_object_foreach((json_t *)content, name, object)
+    {
+        if (copy_is_of_kind(name, kind)) {
+            json_object_set(records, name, object);
+        }
+    }
+    return records;
+}
+
 static bool is_empty(const json_t *value)
 {
     return !json_is_integer(value) &&

@@ -11,6 +11,8 @@
 #define ORIGIN_ALWAYS "always"
 /* Returns the record, which belongs to the copy, or NULL. */
 const json_t *origin_find(const json_t *content, const char *station, const char *programme);
+/* Returns a copy with only the records, in which origin_find is quick. The caller owns it. */
+json_t *origin_gather(const json_t *content);
 /* Sets one key of the record, and makes the record if there is none. It takes `value`. NULL, an
  * empty string or an empty list removes the key. */
 void origin_set(json_t *content, const char *station, const char *programme, const char *key,

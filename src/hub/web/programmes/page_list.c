@@ -24,10 +24,11 @@ struct row {
 
 /* ---- what a row says ---- */
 
-static bool is_unpublished(const struct programme_page *page, const struct installed *installed)
+static bool is_unpublished(const struct programme_page *page, const json_t *origins,
+                           const struct installed *installed)
 {
     const json_t *published = objects_published_content(page->place.sitting->studio);
-    const json_t *record = origin_find(published, page->adoption.station, installed->key);
+    const json_t *record = origin_find(origins, page->adoption.station, installed->key);
     bool is = record != installed->origin && !json_equal(record, installed->origin);
     for (size_t i = 0; !is && !installed->is_stopped && i < installed->objects_len; i++) {
         const struct installed_object *object = &installed->objects[i];
@@ -93,6 +94,7 @@ static int compare_rows(const void *a, const void *b)
 static size_t make_rows(const struct programme_page *page, const json_t *marks,
                         const struct html *html, struct row *rows)
 {
+    json_t *origins = origin_gather(objects_published_content(page->place.sitting->studio));
     size_t n = 0;
     for (size_t i = 1; i < page->list.len; i++) {
         const struct installed *one = &page->list.all[i];
@@ -100,9 +102,10 @@ static size_t make_rows(const struct programme_page *page, const json_t *marks,
                                  {[SHOW_ALL] = true,
                                   [SHOW_RUNNING] = !one->is_stopped,
                                   [SHOW_STOPPED] = one->is_stopped},
-                                 .is_unpublished = is_unpublished(page, one)};
+                                 .is_unpublished = is_unpublished(page, origins, one)};
         mark_updates(page, marks, &rows[n - 1]);
     }
+    json_decref(origins);
     count_untold(page, html, rows, n);
     qsort(rows, n, sizeof *rows, compare_rows);
     return n;
