@@ -1,6 +1,7 @@
 """The staff guide: each staff page leads to its part, nothing in it is dead, and the words that it
 gives for buttons are the programs' own."""
 
+import base64
 import pathlib
 import re
 
@@ -11,6 +12,7 @@ from stage import ROOT
 
 GUIDE = pathlib.Path(ROOT, "src/hub/web/guide")
 PAGES = {"/counter/guide/" + path.stem for path in GUIDE.glob("*.html") if path.stem != "index"}
+SHEETS = ["/counter/guide/" + name for name in ("centre", "rest-stop", "service-point")]
 OLD_ANCHORS = ("start", "clerk", "officer", "head", "trouble")
 LOAD_PICTURES = """Promise.all([...document.images].map(async image => {
     image.loading = "eager";
@@ -58,7 +60,7 @@ class GuideTest(PageTest):
             "ledger/people/import")]
         found |= {self.find_guide(self.client, path) for path in others if "lang=" not in path}
         found.add(self.find_guide(self.stranger, "/counter"))
-        self.assertEqual({link.partition("#")[0] for link in found}, PAGES)
+        self.assertEqual({link.partition("#")[0] for link in found}, PAGES - set(SHEETS))
         return found
 
     def nothing_is_dead(self, wanted):
@@ -81,6 +83,13 @@ class GuideTest(PageTest):
         self.sign_in(browser, self.li)
         browser.go("/guide/today")
         browser.follow("main a[href='/counter/guide']")
+        first_list = browser.value("document.querySelector('main ul').innerHTML")
+        self.assertEqual(links(first_list), SHEETS)
+        for path in SHEETS:
+            browser.follow(f"main a[href='{path}']")
+            pdf = browser.ask("Page.printToPDF", paperWidth=8.27, paperHeight=11.69)["data"]
+            self.assertEqual(len(re.findall(rb"/Type /Page\b", base64.b64decode(pdf))), 1, path)
+            browser.follow("main a[href='/counter/guide']")
         browser.follow("main a[href='/counter/guide/all']")
         self.assertEqual(dict(browser.run(LOAD_PICTURES)),
                          {path.name: True for path in GUIDE.glob("*.webp")})
