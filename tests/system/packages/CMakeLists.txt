@@ -1,4 +1,4 @@
-# The scripts check_*.py in this folder take too long for CI; assets/manual/develop.md names their commands.
+# The scripts check_*.py in this folder take too long for CI; their headers give their commands.
 foreach(name package_history package_screen update_trial lintian)
   add_test(NAME ${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
