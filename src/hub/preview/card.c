@@ -1,5 +1,8 @@
 #include "hub/preview/card.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/log.h"
@@ -8,6 +11,7 @@
 #include "hub/html/components.h"
 
 #define LOG_MODULE "preview"
+#define GAP MARKUP("<span data-undrawn></span>")
 
 /* The report has Chinese before English, and the normal type size before the large one. */
 enum { LOOKS = 4, MISFITS_SHOWN = 8 };
@@ -207,16 +211,16 @@ static void put_no_picture(struct html *html, enum msg why)
 }
 
 /* Closes the card's head, which the caller has opened. */
-static void put_body(struct html *html, const struct preview_card *card)
+static void put_body(struct html *html, const struct preview_order *order, bool has_time)
 {
-    char key[PREVIEW_KEY_SIZE];
-    struct preview_bytes bytes;
-    struct preview_screen screen = preview_find_screen(html->store, card->request.station);
-    const char *input = preview_request_write(&card->request, screen, html->store, html->arena);
-    enum preview_outcome outcome =
-        previews_report(card->previews, card->member, input, key, html->arena, &bytes);
+    char key[PREVIEW_KEY_SIZE] = "";
+    struct preview_bytes bytes = {0};
+    enum preview_outcome outcome = has_time
+                                       ? previews_report(order->previews, order->member,
+                                                         order->input, key, html->arena, &bytes)
+                                       : PREVIEW_BUSY;
     json_t *report = outcome == PREVIEW_DONE ? json_loadb(bytes.data, bytes.len, 0, NULL) : NULL;
-    struct drawn drawn = {json_object_get(report, "variants"), key, screen};
+    struct drawn drawn = {json_object_get(report, "variants"), key, order->screen};
     if (json_array_size(drawn.looks) == LOOKS) {
         put_drawn(html, &drawn, json_integer_value(json_object_get(report, "at")));
     } else {
@@ -226,6 +230,39 @@ static void put_body(struct html *html, const struct preview_card *card)
         put_no_picture(html, preview_outcome_message(outcome));
     }
     json_decref(report);
+}
+
+static void order_body(struct html *html, const struct preview_card *card)
+{
+    struct preview_order order = {.previews = card->previews,
+                                  .lang = html->lang,
+                                  .screen = preview_find_screen(html->store, card->request.station),
+                                  .now = html->now};
+    str_copy(order.member, sizeof order.member, card->member);
+    order.input =
+        xstrdup(preview_request_write(&card->request, order.screen, html->store, html->arena));
+    if (card->order != NULL) {
+        free(card->order->input);
+        *card->order = order;
+        html_write(html, "%s", GAP);
+    } else {
+        put_body(html, &order, true);
+        free(order.input);
+    }
+}
+
+const char *preview_card_fill(const struct preview_order *order, bool has_time, const char *page,
+                              struct arena *arena)
+{
+    const char *gap = strstr(page, GAP.html);
+    if (gap == NULL) {
+        return page; /* A refusal has replaced the page. */
+    }
+    struct html html = {.arena = arena, .lang = order->lang, .now = order->now};
+    put_body(&html, order, has_time);
+    const char *body = html_cut(&html, 0).html;
+    buf_fini(&html.out);
+    return arena_printf(arena, "%.*s%s%s", (int)(gap - page), page, body, gap + strlen(GAP.html));
 }
 
 void preview_card_put(struct html *html, const struct preview_card *card)
@@ -244,7 +281,7 @@ void preview_card_put(struct html *html, const struct preview_card *card)
     } else if (card->is_pending) {
         put_no_picture(html, MSG_PREVIEW_CARD_PENDING);
     } else {
-        put_body(html, card);
+        order_body(html, card);
     }
     if (card->form != NULL) {
         html_button(html,

@@ -17,9 +17,7 @@ struct kept {
 struct previews {
     const struct env *env;
     char program[PATH_MAX];
-    pthread_mutex_t mutex; /* protects the rest */
-    pthread_cond_t has_room;
-    int running, waiting;
+    pthread_mutex_t mutex;               /* protects the rest */
     struct kept kept[PREVIEWS_KEPT_MAX]; /* The one that was used last comes first. */
     size_t kept_len, kept_bytes;
 };
@@ -34,7 +32,6 @@ struct previews *previews_create(const struct env *env, const char *program)
         file_beside_program("yizhan-preview", "/usr/lib/yizhan-hub", previews->program);
     }
     pthread_mutex_init(&previews->mutex, NULL);
-    pthread_cond_init(&previews->has_room, NULL);
     return previews;
 }
 
@@ -51,7 +48,6 @@ void previews_destroy(struct previews *previews)
     while (previews->kept_len > 0) {
         drop_oldest(previews);
     }
-    pthread_cond_destroy(&previews->has_room);
     pthread_mutex_destroy(&previews->mutex);
     free(previews);
 }
@@ -117,32 +113,6 @@ static void keep(struct previews *previews, const char *name, struct preview_byt
 
 /* ---- running the program ---- */
 
-/* The wait is bounded by the time limit of the runs that are under way. */
-static bool begin_run(struct previews *previews)
-{
-    pthread_mutex_lock(&previews->mutex);
-    bool may_run =
-        previews->running + previews->waiting < PREVIEWS_RUNNING_MAX + PREVIEWS_WAITING_MAX;
-    if (may_run) {
-        previews->waiting++;
-        while (previews->running == PREVIEWS_RUNNING_MAX) {
-            pthread_cond_wait(&previews->has_room, &previews->mutex);
-        }
-        previews->waiting--;
-        previews->running++;
-    }
-    pthread_mutex_unlock(&previews->mutex);
-    return may_run;
-}
-
-static void end_run(struct previews *previews)
-{
-    pthread_mutex_lock(&previews->mutex);
-    previews->running--;
-    pthread_cond_signal(&previews->has_room);
-    pthread_mutex_unlock(&previews->mutex);
-}
-
 /* Returns the output that is kept under the name, or runs the program to make it. */
 static enum preview_outcome fetch(struct previews *previews, const char *name,
                                   const char *const *words, const char *input, struct arena *arena,
@@ -152,16 +122,12 @@ static enum preview_outcome fetch(struct previews *previews, const char *name,
     if (recall(previews, name, arena, out)) {
         return PREVIEW_DONE;
     }
-    if (!begin_run(previews)) {
-        return PREVIEW_BUSY;
-    }
     enum status status =
         child_run(previews->env,
                   (struct child_task){words, input, strlen(input), PREVIEW_OUTPUT_MAX}, &output);
     enum preview_outcome outcome = status == OK              ? PREVIEW_DONE
                                    : status == ERR_NOT_FOUND ? PREVIEW_MISSING
                                                              : PREVIEW_FAILED;
-    end_run(previews);
     if (outcome == PREVIEW_DONE) {
         *out = copy_bytes(arena, output.data, output.len);
         keep(previews, name, *out);

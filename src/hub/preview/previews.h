@@ -22,9 +22,7 @@ enum preview_outcome {
 
 enum {
     PREVIEW_KEY_SIZE = 33,
-    PREVIEWS_RUNNING_MAX = 2,
-    PREVIEWS_WAITING_MAX = 2, /* Each of them occupies one of the hub's readers. */
-    PREVIEWS_KEPT_MAX = 96,   /* inputs, reports and pictures together */
+    PREVIEWS_KEPT_MAX = 96, /* inputs, reports and pictures together */
     PREVIEWS_KEPT_BYTES = 16 << 20,
 };
 

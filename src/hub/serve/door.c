@@ -15,12 +15,13 @@
 #include "hub/serve/standby.h"
 #include "hub/threads/figures_job.h"
 #include "hub/web/drafts/draft_forms.h"
+#include "hub/web/preview/drawing.h"
 #include "hub/web/shell/html.h"
 
 #define LOG_MODULE "door"
 #include "base/log.h"
 
-enum { TIDY_MS = 60000, SIGN_IN_COST = 10 };
+enum { TIDY_MS = 60000, SIGN_IN_COST = 10, PREVIEW_LANES = 2 };
 
 static const char policy[] =
     "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; media-src data:; "
@@ -34,6 +35,9 @@ struct caller {
     uint64_t lane; /* of the member who asks */
     struct counter_request asked;
     struct counter_job work;
+    struct preview_order preview;
+    struct counter_answer undrawn; /* It waits for that preview, with its texts in the arena. */
+    struct arena undrawn_arena;
     struct door *door;
     struct http_request *request;
     struct caller *next;
@@ -89,6 +93,11 @@ static struct caller *callers_take(struct callers *callers)
     return caller;
 }
 
+static struct caller *caller_of(struct reader_job *step)
+{
+    return (struct caller *)(void *)((char *)step - offsetof(struct caller, step));
+}
+
 static int64_t now_of(const struct door *door)
 {
     return door->env->mono_ms(door->env->ctx);
@@ -126,9 +135,47 @@ void door_answer_pulse(void *request, const char *text)
     send_answer(caller->door, caller->request, &answer);
 }
 
+static void end_preview(struct caller *caller, bool has_time)
+{
+    struct arena arena = caller->undrawn_arena; /* The caller is gone after the answer. */
+    struct counter_answer answer = caller->undrawn;
+    preview_draw(&caller->preview, has_time, &arena, &answer);
+    free(caller->preview.input);
+    send_answer(caller->door, caller->request, &answer);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+static void run_preview(struct reader_job *step, struct store *reader)
+{
+    (void)reader;
+    end_preview(caller_of(step), true);
+}
+
+/* All previews share a few lanes, so they hold up neither their member nor the other readers. */
+static void begin_preview(struct caller *caller, const struct counter_answer *answer)
+{
+    struct arena *arena = &caller->undrawn_arena;
+    caller->undrawn = (struct counter_answer){
+        .status = answer->status,
+        .body = arena_printf(arena, "%.*s", (int)answer->body_len, answer->body),
+        .cookie = answer->cookie != NULL ? arena_strdup(arena, answer->cookie) : NULL};
+    caller->step = (struct reader_job){
+        .lane = readers_lane("preview", "") + caller->lane % PREVIEW_LANES, .run = run_preview};
+    /* A page that refreshes itself keeps its old card, and gives up on a slow answer. */
+    if (caller->asked.is_by_itself || !readers_submit(caller->door->readers, &caller->step)) {
+        end_preview(caller, false);
+    }
+}
+
 /* After an unconfirmed commit a new form would make a second op, but the same one counts once. */
 static void answer_caller(struct caller *caller, const struct counter_answer *answer)
 {
+    if (caller->preview.previews != NULL && answer->location == NULL && !caller->must_repeat) {
+        begin_preview(caller, answer);
+        return;
+    }
+    free(caller->preview.input);
     if (caller->must_repeat) {
         count(caller->door, 503);
         standby_ask_to_reload(caller->request);
@@ -200,11 +247,6 @@ static void save_logins(struct door *door, enum sessions_unsaved least)
 /* ---- steps on the readers ---- */
 
 static void begin_change(struct caller *caller);
-
-static struct caller *caller_of(struct reader_job *step)
-{
-    return (struct caller *)(void *)((char *)step - offsetof(struct caller, step));
-}
 
 static void run_finish(struct reader_job *step, struct store *reader)
 {
@@ -561,6 +603,7 @@ void door_handle(struct door *door, struct http_request *request,
     caller->request = request;
     caller->since_ms = now_of(door);
     caller->asked = asked_read(request, arrival->is_for_all);
+    caller->asked.preview = &caller->preview;
     bool is_strangers = choose_lane(caller, arrival);
     if (is_strangers && caller->asked.form != NULL && str_equal(caller->asked.path, "/in") &&
         !rate_take(arrival->rate, arrival->client, SIGN_IN_COST, caller->since_ms)) {

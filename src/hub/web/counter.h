@@ -57,6 +57,9 @@ struct counter_request {
     bool is_by_itself;        /* the page refreshes itself: no sign of life */
     size_t memory_most;       /* for the page; 0: ARENA_BUDGET_USUAL */
     bool is_for_all; /* else for members of stations whose content has the page (counter_page) */
+    /* Gets the preview that the answer still lacks (preview/drawing.h). NULL: it is drawn at once.
+     */
+    struct preview_order *preview;
 };
 
 /* Texts live in the arena. */

@@ -36,6 +36,7 @@ struct studio_view {
     bool shows_errors;     /* its form was sent */
     bool is_outdated;
     struct previews *previews; /* draws the home screen for `member` */
+    struct preview_order *preview_order;
     const char *member;
 };
 

@@ -1,11 +1,9 @@
 /* The hub's side of the preview, with shell scripts in the place of the preview program. */
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 
 #include <errno.h>
-#include <poll.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 
@@ -14,13 +12,10 @@
 #include "support/check.h"
 #include "support/fixture.h"
 
-enum { CALLERS = PREVIEWS_RUNNING_MAX + PREVIEWS_WAITING_MAX + 1, PATIENCE_MS = 120000 };
-
 struct stage {
     char folder[FOLDER_SIZE];
     struct env env;
     atomic_llong now_ms, step_ms; /* The clock moves by one step whenever it is read. */
-    atomic_int answered;
     struct previews *previews;
     struct arena arena;
 };
@@ -102,49 +97,6 @@ static void test_a_program_that_closes_its_output_and_hangs_is_ended(void)
     end(&stage);
 }
 
-struct caller {
-    struct stage *stage;
-    pthread_t thread;
-    enum preview_outcome outcome;
-};
-
-static void *call(void *ctx)
-{
-    struct caller *caller = ctx;
-    caller->outcome = report(caller->stage, "a");
-    caller->stage->answered++;
-    return NULL;
-}
-
-/* While the clock stands still, only the caller who finds no room can get an answer. */
-static void test_hanging_programs_hold_a_bounded_number_of_threads(void)
-{
-    struct stage stage;
-    struct caller callers[CALLERS];
-    int busy = 0, failed = 0;
-    begin(&stage);
-    install(&stage, "exec sleep 600");
-    for (int i = 0; i < CALLERS; i++) {
-        callers[i].stage = &stage;
-        CHECK_INT(pthread_create(&callers[i].thread, NULL, call, &callers[i]), 0);
-    }
-    for (int i = 0; i < PATIENCE_MS && stage.answered == 0; i++) {
-        (void)poll(NULL, 0, 1);
-    }
-    stage.step_ms = CHILD_LIMIT_MS;
-    for (int i = 0; i < CALLERS; i++) {
-        pthread_join(callers[i].thread, NULL);
-        busy += callers[i].outcome == PREVIEW_BUSY;
-        failed += callers[i].outcome == PREVIEW_FAILED;
-    }
-    CHECK_INT(busy, 1);
-    CHECK_INT(failed, CALLERS - 1);
-    stage.step_ms = 0;
-    install(&stage, "cat");
-    CHECK_INT(report(&stage, "a"), PREVIEW_DONE);
-    end(&stage);
-}
-
 static void test_pictures_belong_to_their_member_and_expire(void)
 {
     struct stage stage;
@@ -171,7 +123,6 @@ int main(void)
 {
     test_a_failure_is_named_and_not_remembered();
     test_a_program_that_closes_its_output_and_hangs_is_ended();
-    test_hanging_programs_hold_a_bounded_number_of_threads();
     test_pictures_belong_to_their_member_and_expire();
     return check_done();
 }

@@ -65,17 +65,26 @@ class InstalledTest(StageTest):
     def check_hanging(self, head, colleague):
         """The script waits until its mark is removed, which the stage's end does too."""
         mark = pathlib.Path(self.stage.folder, "hanging")
+        pictures = re.findall(r'src="(/counter/preview/[^"]+)"', self.read_card(head, "family"))
+        self.assertEqual(len(pictures), 4)
         self.replace_program(
             ": > '{0}'; for i in $(seq 6000); do [ -e '{0}' ] || exit 1; sleep 0.05; done"
             .format(mark))
-        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        with concurrent.futures.ThreadPoolExecutor(13) as pool:
             card = pool.submit(self.read_card, head, "elder")
             wait_until(mark.exists, "the preview program to start")
+            # These are more requests than the hub has threads for pages.
+            waiting = [pool.submit(head.get, path) for path in 3 * pictures]
             self.assertEqual(self.hub.get("/healthz")[0], 200)
             colleague.fill(colleague.get("/counter/studio/demo/new/notice"), "zh", zh="周五停水")
             self.assertIn("周五停水", colleague.get("/counter/studio/demo/review").body.decode())
+            for path in "/counter/pulse?after=0", "/counter":
+                self.assertEqual(head.get(path).status, 200)
+            self.assertFalse(any(one.done() for one in [card, *waiting]))
+            self.replace_program("printf drawn")
             mark.unlink()
             self.assertIn(FAILED, card.result(PATIENCE_S))
+            self.assertEqual({one.result(PATIENCE_S).body for one in waiting}, {b"drawn"})
 
     def test_the_card(self):
         self.begin()

@@ -84,6 +84,7 @@ static void put_home(struct html *html, const struct studio_view *view)
     struct draft_content draft = studio_draft_content(view->studio);
     bool is_season = page->menu->until != 0;
     struct preview_card card = {.previews = view->previews,
+                                .order = view->preview_order,
                                 .member = view->member,
                                 .request = {.station = draft.station,
                                             .copy = draft.copy,

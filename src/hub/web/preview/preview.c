@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "features/publishing/publication.h"
 #include "features/studio/draft_content.h"
+#include "hub/web/preview/drawing.h"
 
 bool preview_can_show(enum content_kind kind)
 {
@@ -24,6 +25,7 @@ void preview_put_card(struct turn *turn, struct html *html, const struct preview
     instant at = subject->at != 0 ? subject->at : html->now - html->now % MINUTE_S;
     struct preview_card card = {
         .previews = turn->counter->previews,
+        .order = turn->request->preview,
         .member = turn->member.id,
         .request = {.station = draft.station,
                     .copy = subject->content != NULL ? subject->content : draft.copy,
@@ -56,21 +58,16 @@ static bool parse_address(const char *address, char key[PREVIEW_KEY_SIZE], struc
 
 enum counter_next preview_show_picture(struct turn *turn)
 {
-    char key[PREVIEW_KEY_SIZE];
-    struct preview_page page;
-    struct preview_bytes png;
-    enum preview_outcome outcome = PREVIEW_UNKNOWN;
-    if (publication_may(turn->store, &turn->member, turn->member.station) &&
-        parse_address(turn->rest, key, &page)) {
-        outcome = previews_picture(turn->counter->previews, turn->member.id, key, page, turn->arena,
-                                   &png);
-    }
-    if (outcome == PREVIEW_DONE) {
-        *turn->answer = (struct counter_answer){
-            .status = 200, .type = "image/png", .body = png.data, .body_len = png.len};
+    struct preview_order order = {.previews = turn->counter->previews, .lang = turn->lang};
+    str_copy(order.member, sizeof order.member, turn->member.id);
+    if (!publication_may(turn->store, &turn->member, turn->member.station) ||
+        !parse_address(turn->rest, order.key, &order.page)) {
+        counter_refuse(turn, 404, preview_outcome_message(PREVIEW_UNKNOWN));
+    } else if (turn->request->preview != NULL) {
+        *turn->request->preview = order;
+        *turn->answer = (struct counter_answer){.status = 200, .type = "image/png", .body = ""};
     } else {
-        counter_refuse(turn, outcome == PREVIEW_UNKNOWN ? 404 : 503,
-                       preview_outcome_message(outcome));
+        preview_draw(&order, true, turn->arena, turn->answer);
     }
     return COUNTER_ANSWERS;
 }

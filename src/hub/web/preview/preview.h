@@ -37,7 +37,7 @@ struct preview_subject {
 
 /* Whether objects of this kind have a page at the kiosk. */
 bool preview_can_show(enum content_kind kind);
-/* Writes the card, or nothing for a kind without a page. It may wait for the preview program. */
+/* Writes the card, or nothing for a kind without a page. */
 void preview_put_card(struct turn *turn, struct html *html, const struct preview_subject *subject);
 
 /* Answers the addresses of the card's pictures. */

@@ -191,6 +191,7 @@ static void put_preview(const struct trial *trial, struct html *html)
     const struct turn *turn = trial->wizard->turn;
     const struct preview_card card = {
         .previews = turn->counter->previews,
+        .order = turn->request->preview,
         .member = turn->member.id,
         .request = {.station = trial->station,
                     .copy = trial->made.content,

@@ -143,6 +143,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
     struct studio_view view = {
         .studio = sitting->studio,
         .previews = turn->counter->previews,
+        .preview_order = turn->request->preview,
         .member = turn->member.id,
         .page = &page,
         .outline = studio_outline(&page),
