@@ -11,8 +11,8 @@
  *   recap    its event   words                      It has no sentence.
  *   session  its id      words                      It stays called off, for a neutral reason.
  *
- * The log keeps what was never encrypted. The pages are strike[/WHAT], which lists the public
- * texts, strike/step/TICKET, and strike/WHAT/REF/PART, which asks once more. */
+ * The log keeps what was never encrypted. The pages are strike[/WHAT[/YEAR]], which lists the
+ * public texts, strike/step/TICKET, and strike/WHAT/REF/PART, which asks once more. */
 #ifndef FEATURES_MODERATION_STRIKE_H
 #define FEATURES_MODERATION_STRIKE_H
 
@@ -41,10 +41,17 @@ const char *strike_what_word(enum strike_what what);
 /* -1: the word is none of them. */
 int strike_what_parse(const char *word);
 
-/* Hub: what can be struck at this station, the newest first. Steps are those of `ticket`; the other
- * kinds do not read it. Ready-made sentences are left out. */
-size_t strike_list(struct store *store, enum strike_what what, const char *station,
-                   const char *ticket, struct arena *arena, struct strike_target **out);
+/* Hub: what can be struck at this station, the newest first. `ref` is a ticket or an id, as above.
+ * Ready-made sentences are left out. */
+size_t strike_list(struct store *store, enum strike_what what, const char *station, const char *ref,
+                   struct arena *arena, struct strike_target **out);
+/* The same for all public texts from the first day until before the second. */
+size_t strike_list_between(struct store *store, enum strike_what what, const char *station,
+                           day_number from, day_number until, struct arena *arena,
+                           struct strike_target **out);
+/* Returns the last day before this one that may have such a public text, or -1. */
+day_number strike_find_earlier(struct store *store, enum strike_what what, const char *station,
+                               day_number day);
 /* False: there is none such, or not any more. */
 bool strike_find(struct store *store, enum strike_what what, const char *station, const char *ref,
                  const char *part, struct arena *arena, struct strike_target *out);

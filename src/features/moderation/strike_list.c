@@ -8,9 +8,21 @@
 #include "features/wall/pages.h"
 #include "lib/db/rehearsal.h"
 
+/* The rows of each kind at the station ?1. A session's station is known only from the content. */
+#define CONCERNS                                                                                   \
+    " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.words <> ''"
+#define POSTINGS " FROM posting WHERE station = ?1"
+#define OFFERS " FROM offer WHERE station = ?1"
+#define RECAPS " FROM recap WHERE station = ?1 AND words <> ''"
+#define SESSIONS " FROM session_off WHERE op = 0 AND is_off <> 0 AND ?1 <> ''"
+/* ?2 is a ref, or "" for the rows of the time from ?3 until ?4. */
+#define SOUGHT(ref, at) " AND (" ref " = ?2 OR " at " >= ?3 AND " at " < ?4)"
+#define LATEST(at, rows) "SELECT max(" at ")" rows " AND " at " < ?2"
+
 struct search {
     struct store *store;
-    const char *station, *ticket;
+    const char *station, *ref;
+    int64_t from, until; /* instants, or days for recaps */
     struct arena *arena;
     struct buf found;
 };
@@ -26,6 +38,12 @@ static void add(struct search *search, struct strike_target target)
     buf_append(&search->found, &target, sizeof target);
 }
 
+static struct query *select_sought(const struct search *search, const char *sql)
+{
+    return db_query(search->store->db, sql, "ssii", search->station, search->ref, search->from,
+                    search->until);
+}
+
 /* The query answers with the ref, the words and the time. */
 static void add_rows(struct search *search, struct query *query)
 {
@@ -37,11 +55,8 @@ static void add_rows(struct search *search, struct query *query)
 
 static void list_concerns(struct search *search)
 {
-    add_rows(search,
-             db_query(search->store->db,
-                      "SELECT r.ticket, c.words, r.filed_at FROM concern c JOIN request r"
-                      " ON r.op = c.op WHERE c.station = ?1 AND c.words <> '' ORDER BY c.op DESC",
-                      "s", search->station));
+    add_rows(search, select_sought(search, "SELECT r.ticket, c.words, r.filed_at" CONCERNS SOUGHT(
+                                               "r.ticket", "r.filed_at") " ORDER BY c.op DESC"));
 }
 
 /* Only a ready phrase has English words. */
@@ -56,9 +71,8 @@ static void add_of_posting(struct search *search, const struct posting *posting,
 static void list_postings(struct search *search)
 {
     struct posting posting;
-    struct query *query = db_query(
-        search->store->db, "SELECT id FROM posting WHERE station = ?1 ORDER BY posted_at DESC, id",
-        "s", search->station);
+    struct query *query = select_sought(
+        search, "SELECT id" POSTINGS SOUGHT("id", "posted_at") " ORDER BY posted_at DESC, id");
     for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
         (void)posting_find(search->store, query_text(query, 0), search->arena, &posting);
     }
@@ -79,10 +93,9 @@ static void list_postings(struct search *search)
 static void list_offers(struct search *search)
 {
     static const char *const parts[] = {"what", "employer", "place", "pay"};
-    struct query *query = db_query(search->store->db,
-                                   "SELECT id, checked_at, what, employer, place, pay FROM offer"
-                                   " WHERE station = ?1 ORDER BY until DESC, id",
-                                   "s", search->station);
+    struct query *query =
+        select_sought(search, "SELECT id, checked_at, what, employer, place, pay" OFFERS SOUGHT(
+                                  "id", "checked_at") " ORDER BY until DESC, id");
     while (query_next(query)) {
         for (int i = 0; i < (int)(sizeof parts / sizeof parts[0]); i++) {
             add(search,
@@ -94,10 +107,8 @@ static void list_offers(struct search *search)
 
 static void list_recaps(struct search *search)
 {
-    struct query *query = db_query(search->store->db,
-                                   "SELECT event, words, day FROM recap WHERE station = ?1"
-                                   " AND words <> '' ORDER BY day DESC, event",
-                                   "s", search->station);
+    struct query *query = select_sought(search, "SELECT event, words, day" RECAPS SOUGHT(
+                                                    "event", "day") " ORDER BY day DESC, event");
     while (query_next(query)) {
         add(search,
             (struct strike_target){query_text(query, 0), STRIKE_WHOLE, query_text(query, 1),
@@ -110,10 +121,9 @@ static void list_sessions(struct search *search)
 {
     struct session_ref ref;
     const struct catalogue *catalogue = store_catalogue_locked(search->store);
-    struct query *query = db_query(search->store->db,
-                                   "SELECT session, zh, ends_at FROM session_off WHERE op = 0"
-                                   " AND is_off <> 0 ORDER BY ends_at DESC, session",
-                                   "");
+    struct query *query =
+        select_sought(search, "SELECT session, zh, ends_at" SESSIONS SOUGHT(
+                                  "session", "ends_at") " ORDER BY ends_at DESC, session");
     while (query_next(query)) {
         const struct series *series = session_id_parse(query_text(query, 0), &ref)
                                           ? catalogue_find_bookable(catalogue, ref.bookable)
@@ -130,7 +140,7 @@ static void list_sessions(struct search *search)
 static void list_steps(struct search *search)
 {
     char station[KIOSK_ID_SIZE];
-    if (!strike_find_station(search->store, search->ticket, station) ||
+    if (!strike_find_station(search->store, search->ref, station) ||
         !str_equal(station, search->station)) {
         return;
     }
@@ -147,9 +157,9 @@ static void list_steps(struct search *search)
         "   WHERE v.ticket = ?1 AND w.kind IN('post','posting_step') AND w.body ->> 'zh' <> ''"
         "   AND instr(v.note, w.body ->> 'zh') > 0)"
         " AND o.kind <> 'open' AND o.code = 'accepted' ORDER BY o.n DESC",
-        "s", search->ticket);
+        "s", search->ref);
     while (query_next(query)) {
-        add(search, (struct strike_target){search->ticket, query_text(query, 0), "",
+        add(search, (struct strike_target){search->ref, query_text(query, 0), "",
                                            query_int(query, 1), query_int(query, 2)});
     }
 }
@@ -157,10 +167,14 @@ static void list_steps(struct search *search)
 static const struct {
     const char *word;
     void (*list)(struct search *search);
+    const char *latest;
 } kinds[STRIKE_WHAT_COUNT] = {
-    [STRIKE_CONCERN] = {"concern", list_concerns}, [STRIKE_POSTING] = {"posting", list_postings},
-    [STRIKE_OFFER] = {"offer", list_offers},       [STRIKE_RECAP] = {"recap", list_recaps},
-    [STRIKE_SESSION] = {"session", list_sessions}, [STRIKE_STEP] = {"step", list_steps},
+    [STRIKE_CONCERN] = {"concern", list_concerns, LATEST("r.filed_at", CONCERNS)},
+    [STRIKE_POSTING] = {"posting", list_postings, LATEST("posted_at", POSTINGS)},
+    [STRIKE_OFFER] = {"offer", list_offers, LATEST("checked_at", OFFERS)},
+    [STRIKE_RECAP] = {"recap", list_recaps, LATEST("day", RECAPS)},
+    [STRIKE_SESSION] = {"session", list_sessions, LATEST("ends_at", SESSIONS)},
+    [STRIKE_STEP] = {"step", list_steps, NULL},
 };
 
 const char *strike_what_word(enum strike_what what)
@@ -178,18 +192,43 @@ int strike_what_parse(const char *word)
     return -1;
 }
 
-size_t strike_list(struct store *store, enum strike_what what, const char *station,
-                   const char *ticket, struct arena *arena, struct strike_target **out)
+static size_t run_search(struct search search, enum strike_what what, struct strike_target **out)
 {
-    struct search search = {store, station, ticket, arena, {0}};
     kinds[what].list(&search);
     size_t n = search.found.len / sizeof **out;
-    *out = arena_array(arena, n + 1, sizeof **out);
+    *out = arena_array(search.arena, n + 1, sizeof **out);
     if (n > 0) {
         memcpy(*out, search.found.data, search.found.len);
     }
     buf_fini(&search.found);
     return n;
+}
+
+size_t strike_list(struct store *store, enum strike_what what, const char *station, const char *ref,
+                   struct arena *arena, struct strike_target **out)
+{
+    return run_search((struct search){store, station, ref, .arena = arena}, what, out);
+}
+
+static int64_t bound_of(enum strike_what what, day_number day)
+{
+    return what == STRIKE_RECAP ? day : instant_of_day(day, 0);
+}
+
+size_t strike_list_between(struct store *store, enum strike_what what, const char *station,
+                           day_number from, day_number until, struct arena *arena,
+                           struct strike_target **out)
+{
+    struct search search = {store,         station, "", bound_of(what, from), bound_of(what, until),
+                            .arena = arena};
+    return run_search(search, what, out);
+}
+
+day_number strike_find_earlier(struct store *store, enum strike_what what, const char *station,
+                               day_number day)
+{
+    int64_t at = db_int(store->db, -1, kinds[what].latest, "si", station, bound_of(what, day));
+    return at < 0 || what == STRIKE_RECAP ? (day_number)at : day_of_instant(at);
 }
 
 bool strike_find(struct store *store, enum strike_what what, const char *station, const char *ref,

@@ -11,6 +11,7 @@
 #include "features/requests/photos.h"
 
 enum { ARG_WHAT, ARG_REF, ARG_PART };
+enum { YEAR_MIN = 1970, YEAR_MAX = 9999 };
 
 /* ---- describing ---- */
 
@@ -97,17 +98,25 @@ static struct outline_part describe(struct ledger_call *call, const struct strik
 
 /* ---- the pages ---- */
 
-static const char *list_path(struct ledger_call *call, enum strike_what what)
+/* The first list has this year and the last. Each earlier year has a list of its own. */
+static int first_recent_year(const struct ledger_call *call)
 {
-    return what == STRIKE_STEP ? LP(call, "strike/step/%s", call->args[ARG_REF])
-                               : LP(call, "strike/%s", strike_what_word(what));
+    return date_of_day(day_of_instant(call->now)).year - 1;
 }
 
-static void add_targets(struct ledger_call *call, enum strike_what what, enum msg if_none)
+static const char *list_path(struct ledger_call *call, enum strike_what what, day_number day)
 {
-    struct strike_target *all = NULL;
-    size_t n =
-        strike_list(call->store, what, call->station, call->args[ARG_REF], call->arena, &all);
+    int year = date_of_day(day).year;
+    if (what == STRIKE_STEP) {
+        return LP(call, "strike/step/%s", call->args[ARG_REF]);
+    }
+    return year < first_recent_year(call) ? LP(call, "strike/%s/%d", strike_what_word(what), year)
+                                          : LP(call, "strike/%s", strike_what_word(what));
+}
+
+static void add_targets(struct ledger_call *call, enum strike_what what,
+                        const struct strike_target *all, size_t n)
+{
     for (size_t i = 0; i < n; i++) {
         struct outline_part row = describe(call, &all[i]);
         row.id = LP(call, "text.%zu", i + 1);
@@ -115,7 +124,29 @@ static void add_targets(struct ledger_call *call, enum strike_what what, enum ms
         ledger_add(call, row);
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, if_none), NULL);
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, what == STRIKE_STEP ? MSG_STRIKE_NOTHING : MSG_STRIKE_NONE), NULL);
+    }
+}
+
+static void add_year(struct ledger_call *call, enum strike_what what)
+{
+    int64_t asked = 0;
+    bool is_old = str_to_int(call->args[ARG_REF], YEAR_MIN, first_recent_year(call) - 1, &asked);
+    int year = is_old ? (int)asked : first_recent_year(call);
+    day_number from = day_of_date((struct date){year, 1, 1});
+    day_number until = day_of_date((struct date){is_old ? year + 1 : YEAR_MAX, 1, 1});
+    day_number earlier = strike_find_earlier(call->store, what, call->station, from);
+    struct strike_target *all = NULL;
+    size_t n =
+        strike_list_between(call->store, what, call->station, from, until, call->arena, &all);
+    add_targets(call, what, all, n);
+    if (earlier >= 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "texts.earlier",
+                                               .icon = "calendar",
+                                               .label = LT(call, MSG_RECAP_EARLIER),
+                                               .go = list_path(call, what, earlier)});
     }
 }
 
@@ -132,7 +163,7 @@ static void show_public(struct ledger_call *call, enum strike_what shown)
                                                                            : OUTLINE_PLAIN,
                                                .go = LP(call, "strike/%s", word)});
     }
-    add_targets(call, shown, MSG_STRIKE_NONE);
+    add_year(call, shown);
 }
 
 static void show_steps(struct ledger_call *call)
@@ -141,7 +172,9 @@ static void show_steps(struct ledger_call *call)
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
     ledger_title(call, LT(call, MSG_STRIKE_WHICH),
                  is_confidential(call, ticket) ? LT(call, MSG_STRIKE_CONFIDENTIAL) : NULL);
-    add_targets(call, STRIKE_STEP, MSG_STRIKE_NOTHING);
+    struct strike_target *all = NULL;
+    size_t n = strike_list(call->store, STRIKE_STEP, call->station, ticket, call->arena, &all);
+    add_targets(call, STRIKE_STEP, all, n);
 }
 
 static bool ask_once_more(struct ledger_call *call, enum strike_what what)
@@ -153,7 +186,7 @@ static bool ask_once_more(struct ledger_call *call, enum strike_what what)
     }
     json_t *body = json_pack("{ss ss ss ss}", "station", call->station, "what",
                              strike_what_word(what), "ref", target.ref, "part", target.part);
-    call->page.up = list_path(call, what);
+    call->page.up = list_path(call, what, day_of_instant(target.at));
     ledger_title(call, LT(call, MSG_STRIKE_TITLE), NULL);
     ledger_add(call, describe(call, &target));
     ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STRIKE_SURE), LT(call, MSG_STRIKE_SURE_LINE));

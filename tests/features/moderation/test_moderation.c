@@ -126,9 +126,29 @@ static void press(struct stage *stage, const struct clerk *clerk, struct ledger_
     }
 }
 
+/* Years later the words have left the first list, and one link leads to them. */
+static void check_found_later(struct stage *stage, const char *list, const char *words)
+{
+    instant now = stage->world.clock.wall;
+    stage->world.clock.wall += (instant)DAY_S * 4 * 365;
+    struct ledger_page page = look(stage, &stage->head, list, NULL);
+    const struct outline_part *earlier = ledger_page_part(&page, "texts.earlier");
+    CHECK(earlier != NULL && find_part(page, words) == NULL);
+    if (earlier != NULL) {
+        page = look(stage, &stage->head, earlier->go, NULL);
+        const struct outline_part *row = find_part(page, words);
+        CHECK(!offers(page, "texts.earlier"));
+        CHECK(row != NULL && str_equal(look(stage, &stage->head, row->go, NULL).up, earlier->go));
+    }
+    stage->world.clock.wall = now;
+}
+
 /* Finds these words in the list, and strikes them. */
 static void strike(struct stage *stage, const char *list, const char *words)
 {
+    if (!str_starts(list, "strike/step/")) {
+        check_found_later(stage, list, words);
+    }
     CHECK(find_part(look(stage, &stage->officer, list, NULL), words) == NULL);
     const struct outline_part *row = find_part(look(stage, &stage->head, list, NULL), words);
     CHECK(row != NULL);

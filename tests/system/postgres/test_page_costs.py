@@ -26,8 +26,6 @@ MEDIAN_MAX, LARGEST_MAX = 20, 50
 # The start page asks some thirty features different questions. It keeps to LARGEST_MAX after an
 # op, but not with an empty cache.
 TODAY, TODAY_UNCACHED_MAX = "/counter", 85
-# This page is the list of all published texts, so its rows grow with the history.
-ARCHIVE = "/counter/ledger/strike"
 MOMENT = MORNING.replace(minute=20, second=1)
 # The tables that grow with the years, and their rows that are over.
 SETTLED = "ticket IN(SELECT ticket FROM request WHERE state IN('confirmed', 'refused'))"
@@ -200,7 +198,7 @@ class PageCosts(unittest.TestCase):
         self.assertEqual(int(psql(self.url, "SELECT count(*) FROM care_entry")), 10 * entries)
         for path, before in costs.items():
             self.measure(path, lambda found: len(found) <= len(before)
-                         and (path == ARCHIVE or count_rows(found) <= count_rows(before)))
+                         and count_rows(found) <= count_rows(before))
         self.check_today_after_an_op()
 
 
