@@ -519,6 +519,7 @@ const struct catalogue *store_catalogue_locked(struct store *store)
         return store->catalogue;
     }
     int64_t failures = store_failures(store);
+    struct rehearsal_pause pause = db_pause_rehearsal(store->db);
     /* Before the rows: what another connection brings meanwhile is then noticed. */
     int64_t revision = revision_in_force(store), edition = store_edition(store);
     struct content_row *rows = NULL;
@@ -548,6 +549,7 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     }
     catalogue->edition = store_failures(store) == failures ? edition : STORE_EDITION_TORN;
     store->catalogue = catalogue;
+    db_resume_rehearsal(store->db, pause);
     return catalogue;
 }
 

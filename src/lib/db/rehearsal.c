@@ -30,6 +30,19 @@ bool db_is_rehearsing(const struct db *db)
     return db->is_rehearsing;
 }
 
+struct rehearsal_pause db_pause_rehearsal(struct db *db)
+{
+    struct rehearsal_pause pause = {db->is_rehearsing, db->has_missed};
+    db->is_rehearsing = db->has_missed = false;
+    return pause;
+}
+
+void db_resume_rehearsal(struct db *db, struct rehearsal_pause pause)
+{
+    db->is_rehearsing = pause.was_rehearsing;
+    db->has_missed = pause.had_missed;
+}
+
 static void seek(const struct rehearsal *self, int row)
 {
     if (self->query != NULL) {

@@ -33,4 +33,11 @@ bool rehearsal_next(struct rehearsal *rehearsal);
 /* For code that must not draw conclusions from a missing row, or that can skip costly work. */
 bool db_is_rehearsing(const struct db *db);
 
+/* Queries between these two calls get their real rows, so their results may be remembered. */
+struct rehearsal_pause {
+    bool was_rehearsing, had_missed;
+};
+struct rehearsal_pause db_pause_rehearsal(struct db *db);
+void db_resume_rehearsal(struct db *db, struct rehearsal_pause pause);
+
 #endif

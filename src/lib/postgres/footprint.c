@@ -88,7 +88,7 @@ static void scan_read(const char *at, const char *const *unknown_tables, struct 
     bool is_in_from[DEPTH_MAX] = {false}, expects_table = false;
     for (size_t depth = 0; at[0] != '\0' && !out->is_unknown; at = next_token(at)) {
         add_name(&out->columns, at);
-        out->has_every_column = out->has_every_column || selects_all(at);
+        out->has_every_column = out->has_every_column || selects_all(at) || is_word(at, "NATURAL");
         out->is_unknown = starts_with_any(at, about_server) || depth + 2 == DEPTH_MAX;
         if (at[0] == '(') {
             is_in_from[++depth] = expects_table;

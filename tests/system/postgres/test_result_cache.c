@@ -1,7 +1,9 @@
 /* The results that a hub's connections share always equal the server's, and save it work. */
 #include <assert.h>
 
+#include "core/content/catalogue/catalogue.h"
 #include "core/store/location.h"
+#include "lib/db/rehearsal.h"
 #include "lib/postgres/lease.h"
 #include "lib/postgres/postgres.h"
 #include "service/registry/features.h"
@@ -49,6 +51,7 @@ static void test_every_write_shows(const struct scene *scene)
         "SELECT sum(width) FROM box a JOIN box b ON (a.id = b.id), yizhan.shelf",
         "SELECT sum(width) FROM (SELECT n FROM box ORDER BY n) AS boxes, shelf",
         "SELECT sum(width) FROM (shelf JOIN box USING(id))",
+        "SELECT count(*) FROM shelf NATURAL JOIN box",
         "SELECT sum(n) FROM box WHERE EXISTS (SELECT 1 FROM shelf WHERE width = 10)",
         "WITH renamed(a, b, c) AS (SELECT * FROM shelf) SELECT sum(b) FROM renamed",
         "SELECT n FROM box UNION SELECT -width FROM shelf ORDER BY 1",
@@ -60,6 +63,8 @@ static void test_every_write_shows(const struct scene *scene)
         "UPDATE shelf SET seen = (SELECT n FROM box WHERE id = 1), width = 7 WHERE id = 1",
         "UPDATE shelf SET (seen, width) = (1, 2)",
         "UPDATE box SET shelf = 2",
+        "UPDATE box SET id = id + 5",
+        "BEGIN IMMEDIATE; UPDATE box SET n = 1; SAVEPOINT s; DELETE FROM box; ROLLBACK TO s; COMMIT",
         "WITH one AS (SELECT 1) UPDATE shelf SET width = 1",
         "TRUNCATE shelf",
     };
@@ -71,7 +76,7 @@ static void test_every_write_shows(const struct scene *scene)
             CHECK(!check_read(scene, 1, reads[k]));
         }
         struct db *db = i < WRITES ? scene->writer : scene->outsider;
-        db_run(db, writes[i % WRITES], "");
+        db_script(db, writes[i % WRITES]);
         CHECK_INT(db_status(db), OK);
         if (i % 2 == 0) { /* The writer's next commit must not hide an outsider's. */
             db_run(scene->writer, "UPDATE box SET n = n WHERE id = 0", "");
@@ -175,6 +180,24 @@ static void test_schema_has_no_hidden_changes(struct db *db)
     }
 }
 
+/* The store keeps the content, so it must be whole even if a rehearsal is the first to need it. */
+static void test_a_rehearsal_loads_the_whole_content(const struct scene *scene, struct store *store)
+{
+    struct db *db = store_db(store);
+    db_script(scene->writer,
+              "INSERT INTO content(kind, id, body) VALUES('page', 'p',"
+              " '{\"id\":\"p\",\"station\":\"demo\",\"name\":\"P\",\"icon\":\"board\"}')");
+    CHECK_INT(db_status(scene->writer), OK);
+    store_hold(store);
+    for (struct rehearsal r = db_rehearse(db, 2); rehearsal_next(&r);) {
+        (void)read_total(db, 100 + (int64_t)r.i);
+        (void)store_catalogue(store);
+        CHECK(db_is_rehearsing(db));
+    }
+    CHECK_INT(store_catalogue(store)->pages_len, 1);
+    store_let_go(store);
+}
+
 int main(void)
 {
     enum { WRITER, READER, OTHER_READER, OUTSIDER, STORES };
@@ -212,6 +235,7 @@ int main(void)
     test_uncommitted_rows_stay_with_the_writer(&scene);
     test_memory_is_bounded(&scene);
     test_never_kept(&scene);
+    test_a_rehearsal_loads_the_whole_content(&scene, stores[READER]);
     test_schema_has_no_hidden_changes(scene.outsider);
     for (int i = 0; i < STORES; i++) {
         store_close(stores[i]);
