@@ -14,5 +14,5 @@ set_tests_properties(building_labels PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_
 yizhan_long_tests(building_labels)
 
 add_test(NAME people_village COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_village.py)
-set_tests_properties(people_village PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+set_tests_properties(people_village PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(people_village)

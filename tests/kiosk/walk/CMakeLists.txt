@@ -42,7 +42,7 @@ foreach(walk ${walks})
   set(program ${YIZHAN_OPTIMISED}/walk)
   set(seconds 10)
   if(name IN_LIST sanitized_walks)
-    set(program walk)
+    set(program ${YIZHAN_JOURNEYS}/walk)
     set(seconds 35)
   endif()
   add_test(NAME walk_${name}

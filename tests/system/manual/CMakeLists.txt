@@ -2,7 +2,7 @@
 add_test(NAME manual_editors
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editors.py)
 set_tests_properties(manual_editors PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 
 add_test(NAME manual_commands
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_commands.py)

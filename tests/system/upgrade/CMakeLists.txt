@@ -21,8 +21,7 @@ yizhan_test(test_later_keys SOURCES test_later_keys.c LINKS store_fixture)
 function(kept_test name script release)
   add_test(NAME ${name} COMMAND ${ARGN} python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}
     ${CMAKE_CURRENT_BINARY_DIR}/${release})
-  set_tests_properties(${name} PROPERTIES
-    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 endfunction()
 
 kept_test(kept_programs test_programs.py 6ec1134)
