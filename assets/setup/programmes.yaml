@@ -180,7 +180,7 @@ content:
         - {id: book, with: series, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
         - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
-        - {id: request, icon: megaphone, name: {zh: 意见建议, en: Feedback}, line: {zh: 有事跟我们说, en: Ask us for help}, target: requests, ref: voice}
+        - {id: request, icon: megaphone, name: {zh: 意见建议, en: Feedback}, line: {zh: 有事跟我们说, en: Have your say}, target: requests, ref: voice}
         - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 按小时预约, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}

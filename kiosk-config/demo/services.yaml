@@ -216,7 +216,7 @@ services:
     audiences: [elder]
     name: {zh: 让家里更安全, en: A safer home}
     line: {zh: 扶手、防滑、浴室，上门看, en: "Handrails, floors, bathroom"}
-    found_by: {zh: 适老化改造 防摔, en: falls grab rails}
+    found_by: {zh: 适老化改造 防摔 家里安不安全, en: falls grab rails}
     whom: {zh: 家里有老人的, en: Households with older people}
     when: {zh: 工作日上门，来之前先联系您, en: "On a working day; we get in touch first"}
     where: {zh: 您家里, en: Your home}
@@ -377,7 +377,7 @@ services:
     target: page
     ref: jobs
   - id: volunteer-join
-    category: daily
+    category: spaces
     icon: raise
     name: {zh: 我能帮忙, en: I can help}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}

@@ -128,6 +128,8 @@ static const struct {
     {"demo", LANG_ZH, "救命", "urgent-help"},
     {"demo", LANG_ZH, "摔倒", "urgent-help"},
     {"demo", LANG_ZH, "暴雨", "shelters"},
+    {"demo", LANG_ZH, "家里安不安全", "elder-fit"},
+    {"demo", LANG_ZH, "jialianbuanquan", "elder-fit"},
     {"demo", LANG_ZH, "志愿者", "volunteer-join"},
     {"demo", LANG_ZH, "志愿时长", "volunteer-ask"},
     {"demo", LANG_ZH, "豫剧", "opera-group"},
@@ -185,6 +187,17 @@ static void test_plan_opens(struct world *world)
     world_type(world, "ditu", 200);
     CHECK(world_tap(world, "#found.plan.demo-plan"));
     CHECK_STR(app_screen_name(&world->app), "plan");
+}
+
+static void test_volunteering_is_no_help_at_home(struct world *world)
+{
+    app_home(&world->app);
+    CHECK(world_tap(world, "#menu.services"));
+    CHECK(world_tap(world, "#kind.daily"));
+    CHECK(draw_find_id(app_frame(&world->app), "item.bath-home") != NULL);
+    CHECK(draw_find_id(app_frame(&world->app), "item.volunteer-join") == NULL);
+    CHECK(world_tap(world, "#kind.spaces"));
+    CHECK(world_tap(world, "#item.volunteer-join"));
 }
 
 /* A list that is too long to be shown whole says how many more there are. */
@@ -291,6 +304,7 @@ int main(void)
     test_plan_opens(&world);
     test_station(&world, "riverside");
     test_long_list(&world);
+    test_volunteering_is_no_help_at_home(&world);
     test_notice_opens(&world);
     test_not_here(&world);
     test_own_controls(&world);

@@ -16,6 +16,8 @@ static const struct renaming {
     const char *path; /* how the page's path begins */
     const char *now, *former;
 } renamings[] = {
+    {"", "search.all", "search.services"},
+
     {"care/assess/", "ability.*", "ability.#"},
     {"care/assess/", "needs.*", "need.#"},
     {"care/enter/", "field.words", "care.words"},

@@ -189,15 +189,12 @@ static void put_empty(const struct canvas *canvas, struct column *column)
 static void put_ways_on(const struct canvas *canvas, struct column *column)
 {
     const struct chip ways[] = {
-        {{.id = "search.services", .action = {ACT_GO, SCREEN_SERVICES, ""}},
-         T(canvas, MSG_CATALOGUE_TITLE),
+        {{.id = "search.requests", .action = {ACT_GO, SCREEN_REQUESTS, ""}},
+         T(canvas, MSG_REQUESTS_TITLE),
          "list"},
         {{.id = "search.activities", .action = {ACT_GO, SCREEN_ACTIVITIES, ""}},
          T(canvas, MSG_ACTIVITIES_TITLE),
          "calendar"},
-        {{.id = "search.requests", .action = {ACT_GO, SCREEN_REQUESTS, ""}},
-         T(canvas, MSG_REQUESTS_TITLE),
-         "doc"},
     };
     struct chip ask[2];
     size_t n = ask_chips(canvas, ask);
