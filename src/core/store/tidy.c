@@ -13,6 +13,8 @@ enum {
     STAFF_REACH_S = 365 * DAY_S,
     /* Rows looked at in one transaction, for requests wait behind it. */
     ROUND_MAX = 4000,
+    /* On a database server each row costs a round trip, so the time ends a round sooner. */
+    ROUND_MS = 40,
 };
 
 #define DUE_KIND "tidy"
@@ -67,28 +69,37 @@ static bool is_over(struct store *store, const char *table, const char *key, ins
 /* One round over the feed; returns whether there is more. */
 static bool run_feed(struct store *store, instant now)
 {
-    struct dirty_row *rows = xalloc(ROUND_MAX * sizeof *rows);
+    struct {
+        struct dirty_row row;
+        int64_t seq;
+        bool is_deleted;
+    } *rows = xalloc(ROUND_MAX * sizeof *rows);
     int64_t after = store_meta_int(store, META_AFTER, 0);
-    size_t n = 0;
+    size_t n = 0, done = 0;
     struct query *query =
         db_query(store->db,
-                 "SELECT tbl, key, seq FROM feed WHERE seq > ?1 AND seq < ?2 ORDER BY seq LIMIT ?3",
+                 "SELECT tbl, key, seq, deleted FROM feed WHERE seq > ?1 AND seq < ?2"
+                 " ORDER BY seq LIMIT ?3",
                  "iii", after, store_meta_int(store, META_FLOOR, 0), (int64_t)ROUND_MAX);
     while (n < ROUND_MAX && query_next(query)) {
-        str_copy(rows[n].table, sizeof rows[n].table, query_text(query, 0));
-        str_copy(rows[n++].key, sizeof rows[0].key, query_text(query, 1));
-        after = query_int(query, 2);
+        str_copy(rows[n].row.table, sizeof rows[n].row.table, query_text(query, 0));
+        str_copy(rows[n].row.key, sizeof rows[n].row.key, query_text(query, 1));
+        rows[n].seq = query_int(query, 2);
+        rows[n++].is_deleted = query_int(query, 3) != 0;
     }
     query_end(query);
-    for (size_t i = 0; i < n; i++) {
-        db_run(store->db,
-               "DELETE FROM feed WHERE tbl = ?1 AND key = ?2 AND (deleted = 1 OR ?3 <> 0)", "ssi",
-               rows[i].table, rows[i].key,
-               (int64_t)is_over(store, rows[i].table, rows[i].key, now - FEED_REACH_S));
+    int64_t until_ms = store->env->mono_ms(store->env->ctx) + ROUND_MS;
+    for (; done < n && (done == 0 || store->env->mono_ms(store->env->ctx) < until_ms); done++) {
+        const struct dirty_row *row = &rows[done].row;
+        if (rows[done].is_deleted || is_over(store, row->table, row->key, now - FEED_REACH_S)) {
+            db_run(store->db, "DELETE FROM feed WHERE tbl = ?1 AND key = ?2", "ss", row->table,
+                   row->key);
+        }
+        after = rows[done].seq;
     }
     free(rows);
     store_meta_int_set(store, META_AFTER, after);
-    return n == ROUND_MAX;
+    return done < n || n == ROUND_MAX;
 }
 
 static void run_tidy(struct store *store, const struct due_row *due, instant now)

@@ -161,6 +161,38 @@ static void test_leap(void)
     world_stop(&world);
 }
 
+static int64_t read_slow_clock(void *ctx)
+{
+    struct test_clock *clock = ctx;
+    return clock->mono_ms += 10;
+}
+
+/* Kiosks wait behind a round of tidying, so a slow database does less in each. */
+static void test_tidying_on_a_slow_database(void)
+{
+    enum { ROWS = 20 };
+    static const char left[] = "SELECT count(*) FROM feed WHERE tbl = 'gone'";
+    struct world world;
+    instant next = 0;
+    world_start(&world, 1);
+    struct store *store = world.hub.store;
+    for (int64_t seq = -ROWS; seq < 0; seq++) {
+        const char key[] = {(char)('a' - seq), 0};
+        db_run(store_db(store),
+               "INSERT INTO feed(tbl, key, seq, deleted, scope, body)"
+               " VALUES('gone', ?1, ?2, 1, '', '')",
+               "si", key, seq);
+    }
+    db_run(store_db(store), "UPDATE meta SET value = '-100' WHERE key = 'feed_tidied'", "");
+    db_run(store_db(store), "INSERT INTO due(kind, key, at) VALUES('tidy', 'feed', 1)", "");
+    world.hub.env.mono_ms = read_slow_clock;
+    for (int64_t expected = ROWS - 4; expected >= 0; expected -= 4) {
+        CHECK_INT(store_run_due(store, ++world.clock.wall, &next), OK);
+        CHECK_INT(world_int(store, left), expected);
+    }
+    world_stop(&world);
+}
+
 /* What a later release has to do by time does not keep this one from its own. */
 static void test_unknown_due(void)
 {
@@ -211,6 +243,7 @@ int main(void)
 {
     test_renumbering();
     test_leap();
+    test_tidying_on_a_slow_database();
     test_unknown_due();
     test_ten_weeks();
     test_without_a_clock();
