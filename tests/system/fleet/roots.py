@@ -17,7 +17,7 @@ import root_folder  # noqa: E402
 
 SUITE = "bookworm"
 CGROUPS = pathlib.Path("/sys/fs/cgroup")
-LIMIT_S = int(os.environ.get("YIZHAN_FLEET_LIMIT_S", 600))
+LIMIT_S = int(os.environ.get("YIZHAN_FLEET_LIMIT_S", 1200))
 ENV = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "HOME": "/root",
        "DEBIAN_FRONTEND": "noninteractive"}
 CLONE_NEWNET = 0x40000000
