@@ -26,6 +26,7 @@ void session_ensure(struct store *store, const char *id, const struct session_pl
            (int64_t)plan->series->bookable.capacity);
     due_set(store, "miss", id, session_miss_at(plan));
     session_keep_place(store, id, plan);
+    feed_mark(store, "session", id);
 }
 
 void session_keep_place(struct store *store, const char *id, const struct session_plan *plan)
