@@ -401,15 +401,17 @@ static void find_follow_ups(const struct search *search, const struct request_ki
 static void find_calls(const struct search *search, struct entries *found)
 {
     find_bad_ratings(search, found);
+    if (search->catalogue == NULL) {
+        return;
+    }
     struct entries unused = {.n = 0};
-    for (struct rehearsal r = db_rehearse(
-             search->db, search->catalogue != NULL ? search->catalogue->requests_len : 0);
+    for (struct rehearsal r = db_rehearse(search->db, search->catalogue->requests_len);
          rehearsal_next(&r);) {
         if (search->catalogue->requests[r.i].follow_up_days > 0) {
             find_follow_ups(search, &search->catalogue->requests[r.i], &unused);
         }
     }
-    for (size_t i = 0; search->catalogue != NULL && i < search->catalogue->requests_len; i++) {
+    for (size_t i = 0; i < search->catalogue->requests_len; i++) {
         if (search->catalogue->requests[i].follow_up_days > 0) {
             find_follow_ups(search, &search->catalogue->requests[i], found);
         }
@@ -489,7 +491,7 @@ static void cut_page(const struct search *search, struct entries *entries, enum 
     list->has_next = n > offset + limit;
     size_t rest = n > offset ? n - offset : 0;
     for (struct rehearsal r = db_rehearse(search->db, rest < limit ? rest : limit);
-         rehearsal_next(&r);) {
+         rest > 0 && rehearsal_next(&r);) {
         query_end(select_ticket(search, &entries->items[offset + r.i]));
     }
     for (size_t i = offset; i < n && list->n < limit; i++) {
