@@ -273,8 +273,9 @@ static bool has_one_rhythm(const struct catalogue *catalogue, const char *id)
     return has;
 }
 
-bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
-                            const struct session_ref *ref, struct session_plan *out)
+/* Leaves out the changes of the content from `horizon` on. */
+static bool plan_until(const struct catalogue *catalogue, const struct series *series,
+                       const struct session_ref *ref, instant horizon, struct session_plan *out)
 {
     struct question question = {.catalogue = catalogue, .series = series, .ref = ref};
     if (ref->start_s >= DAY_S || !date_is_valid(date_of_day(ref->day))) {
@@ -297,7 +298,7 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
         instant next = next_boundary(question.of_programme, at, end);
         next = next_boundary(question.of_calendar, at, next);
         next = next_boundary(question.of_session, at, next);
-        if (next >= end) {
+        if (next >= end || next >= horizon) {
             break;
         }
         at = next;
@@ -313,6 +314,12 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
     plan->is_withdrawn = plan->user != NULL || plan->notice != NULL;
     *out = *plan;
     return true;
+}
+
+bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
+                            const struct session_ref *ref, struct session_plan *out)
+{
+    return plan_until(catalogue, series, ref, INT64_MAX, out);
 }
 
 /* ---- by ids ---- */
@@ -458,7 +465,7 @@ struct session_walk timetable_walk(const struct catalogue *catalogue, const stru
     return walk;
 }
 
-bool timetable_next(struct session_walk *walk)
+static bool walk_until(struct session_walk *walk, instant horizon)
 {
     const struct catalogue *catalogue = walk->catalogue;
     const struct bookable *usual = &walk->series->bookable;
@@ -471,7 +478,7 @@ bool timetable_next(struct session_walk *walk)
         walk->ref.day = walk->day;
         walk->ref.start_s = walk->next_s;
         step(walk);
-        if (catalogue_plan_session(catalogue, walk->series, &walk->ref, &walk->plan) &&
+        if (plan_until(catalogue, walk->series, &walk->ref, horizon, &walk->plan) &&
             is_within(walk, day_of_instant(walk->plan.starts_at))) {
             return true;
         }
@@ -481,7 +488,7 @@ bool timetable_next(struct session_walk *walk)
         if (change != NULL && is_within(walk, day_of_instant(change->starts_at)) &&
             session_id_parse(change->session, &walk->ref) && !is_within(walk, walk->ref.day) &&
             str_equal(walk->ref.bookable, walk->series->id) &&
-            catalogue_plan_session(catalogue, walk->series, &walk->ref, &walk->plan) &&
+            plan_until(catalogue, walk->series, &walk->ref, horizon, &walk->plan) &&
             walk->plan.change == change) {
             return true;
         }
@@ -489,8 +496,14 @@ bool timetable_next(struct session_walk *walk)
     return false;
 }
 
+bool timetable_next(struct session_walk *walk)
+{
+    return walk_until(walk, INT64_MAX);
+}
+
 /* ---- rooms that activities need ---- */
 
+/* A session that is moved or called off halfway has still used the room until then. */
 static bool needs_room(const struct catalogue *catalogue, const struct series *series,
                        const char *room, instant from, instant until)
 {
@@ -499,7 +512,7 @@ static bool needs_room(const struct catalogue *catalogue, const struct series *s
     }
     struct session_walk walk =
         timetable_walk(catalogue, series, day_of_instant(from) - 1, day_of_instant(until));
-    while (timetable_next(&walk)) {
+    while (walk_until(&walk, until)) {
         if (!walk.plan.is_withdrawn && walk.plan.starts_at < until && from < walk.plan.ends_at &&
             str_equal(walk.plan.room, room)) {
             return true;
