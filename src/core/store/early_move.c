@@ -48,6 +48,9 @@ bool early_move_hold(struct application *a)
         return false;
     }
     staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
+    if ((a->kind == OP_REOPEN || a->kind == OP_REDO) && a->verdict.is_danger) {
+        due_set(a->store, DUE_HELD_DANGER, a->body.ticket, a->context->arrived_at);
+    }
     return true;
 }
 

@@ -13,6 +13,9 @@ enum { TURN_STEP = 1024 };
 /* The values of op.waits. A rebuild gives an effect only to ops that wait for nothing. */
 enum op_wait { WAIT_NONE, WAIT_FOR_TICKET, WAIT_FOR_STEP };
 
+/* This timer, with a ticket as its key, says that a waiting step had raised an alarm. */
+#define DUE_HELD_DANGER "held_danger"
+
 /* Whether this op has to wait for an earlier step. If so, it is put on the list for staff. */
 bool early_move_hold(struct application *application);
 /* The row of the oldest waiting step that this request now allows, or 0. The step is taken off the

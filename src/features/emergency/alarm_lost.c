@@ -7,6 +7,7 @@
 /* Older ops are in every backup that an operator would restore. */
 enum { LOST_DAYS = 30 };
 
+/* A reopening may have to wait for a lost step, so the hub decides again whether it rings. */
 static void drop_without_op(struct store *store)
 {
     struct query *query =
@@ -19,8 +20,8 @@ static void drop_without_op(struct store *store)
         char hex[ALARM_ID_SIZE];
         if (str_copy(hex, sizeof hex, query_text(query, 0)) &&
             hex_decode(hex, id.bytes, sizeof id.bytes) &&
-            db_int(store->db, 0, "SELECT 1 FROM op WHERE id = ?1", "b", id.bytes,
-                   sizeof id.bytes) == 0) {
+            db_int(store->db, 0, "SELECT 1 FROM op WHERE id = ?1 AND kind NOT IN('reopen', 'redo')",
+                   "b", id.bytes, sizeof id.bytes) == 0) {
             db_run(store->db, "DELETE FROM alarm WHERE id = ?1", "s", hex);
         }
     }

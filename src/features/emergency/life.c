@@ -8,6 +8,7 @@
 #include "core/content/catalogue/inferred.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
+#include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
@@ -282,6 +283,47 @@ static void raise_on_merge(struct application *a, struct arena *arena)
     }
 }
 
+static void raise_by_timer(struct store *store, const struct op *op,
+                           const struct life_report *report, instant now)
+{
+    struct alarm alarm = make_alarm(store, op, report, now, 0);
+    if (retired_is_discreet(store, true, report->kind)) {
+        life_words_hide(&alarm);
+    }
+    alarm_raise_ahead(store, &alarm, now);
+}
+
+/* A restored hub holds a reopening until it has the lost "done". The danger cannot wait for that.
+ */
+static void run_held(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    struct alarm *known = NULL;
+    struct life_report report = {0};
+    struct op op = {.body = "{}"};
+    size_t len = 0;
+    struct query *held =
+        db_query(store->db,
+                 "SELECT id, kiosk FROM op WHERE ticket = ?1 AND kind IN('reopen', 'redo')"
+                 " AND waits = 2 ORDER BY judged_at DESC LIMIT 1",
+                 "s", due->key);
+    const void *id = query_next(held) ? query_blob(held, 0, &len) : NULL;
+    bool is_held = id != NULL && len == sizeof op.id.bytes;
+    if (is_held) {
+        memcpy(op.id.bytes, id, len);
+        TAKE(op.kiosk, query_text(held, 1));
+    }
+    query_end(held);
+    if (is_held && (life_list(store, due->key, &arena, &known) == 0 || known[0].closed_at != 0) &&
+        read_report(
+            db_query(store->db, REPORT_ROW "r.ticket = ?1 AND " REQUEST_IS_AWAITED, "s", due->key),
+            &arena, &report)) {
+        raise_by_timer(store, &op, &report, now);
+    }
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    arena_fini(&arena);
+}
+
 static void raise_after_upgrade(struct store *store, const char *lead, struct arena *arena,
                                 instant now)
 {
@@ -292,11 +334,7 @@ static void raise_after_upgrade(struct store *store, const char *lead, struct ar
     struct op op = {.body = report.body};
     op_id_of_due(store->env, DUE_UPGRADE, report.ticket, 0, &op.id);
     TAKE(op.kiosk, report.kiosk);
-    struct alarm alarm = make_alarm(store, &op, &report, now, 0);
-    if (retired_is_discreet(store, true, report.kind)) {
-        life_words_hide(&alarm);
-    }
-    alarm_raise_ahead(store, &alarm, now);
+    raise_by_timer(store, &op, &report, now);
 }
 
 /* Nobody is rung for a request that a member has in hand, or that is more than a day old. */
@@ -528,7 +566,8 @@ static void describe_request(struct store *store, const char *ticket,
     arena_fini(&arena);
 }
 
-static const struct due_kind due[] = {{DUE_UPGRADE, run_upgrade, due_run_by}, {0}};
+static const struct due_kind due[] = {
+    {DUE_UPGRADE, run_upgrade, due_run_by}, {DUE_HELD_DANGER, run_held, due_run_by}, {0}};
 const struct mechanism mechanism_life = {.due = due,
                                          .vet = mark_verdict,
                                          .made = raise_at_kiosk,

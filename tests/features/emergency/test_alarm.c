@@ -414,6 +414,47 @@ static void test_a_kiosk_keeps_its_taking_and_forgets_a_lost_arrival(void)
     world_stop(&world);
 }
 
+/* The backup lacks the "done" that the reopening followed. Exactly one alarm rings everywhere. */
+static void test_a_reopened_danger_after_a_restore(bool was_closed)
+{
+    struct world world = {0};
+    struct clerk wang = {0};
+    struct alarm first = {0};
+    char ticket[TICKET_SIZE];
+    world_start_with(
+        &world, 2,
+        "[\"request\",\"gas\",{\"id\":\"gas\",\"name\":\"G\",\"urgencies\":[{\"id\":\"urgent\","
+        "\"name\":\"U\",\"danger_to_life\":true,\"within\":{\"unit\":\"hours\",\"n\":1}}]}]");
+    struct test_kiosk *kiosk = &world.kiosks[0];
+    hire(&world, "wang", MEMBER_HEAD, "demo", &wang);
+    (void)link_file(kiosk, "gas", 1, ticket);
+    world_settle(&world);
+    CHECK_INT(alarm_list(kiosk->store, "demo", 0, &first, 1), 1);
+    if (was_closed) {
+        CHECK_INT(move(kiosk, &wang, OP_ALARM_CLOSE, first.id, ALARM_SETTLED), REASON_NONE);
+        world_settle(&world);
+    }
+    world_copy(&world, "hub");
+    const char *by = ",\"by\":\"wang\",\"note\":\"N\"";
+    (void)world_do(world.hub.store, &world.hub.env, OP_TAKE, ticket, by, PROOF_NONE);
+    (void)world_do(world.hub.store, &world.hub.env, OP_DONE, ticket, by, PROOF_NONE);
+    world.clock.wall += MINUTE_S;
+    world_settle(&world);
+    CHECK_INT(ringing(kiosk->store, "demo"), 0);
+    (void)world_do(kiosk->store, &kiosk->env, OP_REOPEN, ticket, "", PROOF_NONE);
+    world_settle(&world);
+    CHECK_INT(ringing(world.hub.store, "demo"), 1);
+    link_hub_stop(&world.hub);
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    world_settle(&world);
+    CHECK_INT(world_staff(&world, "excess", ticket), 1);
+    CHECK_INT(ringing(world.hub.store, "demo"), 1);
+    CHECK_INT(ringing(kiosk->store, "demo"), 1);
+    CHECK_INT(ringing(world.kiosks[1].store, "demo"), 1);
+    world_stop(&world);
+}
+
 static void test_an_alarm_that_kiosk_and_hub_both_lost_stops_ringing(void)
 {
     struct world world;
@@ -477,6 +518,8 @@ int main(void)
 {
     test_an_alarm_that_kiosk_and_hub_both_lost_stops_ringing();
     test_neighbours_hear_and_help();
+    test_a_reopened_danger_after_a_restore(false);
+    test_a_reopened_danger_after_a_restore(true);
     test_it_goes_first();
     test_a_taking_by_link_lapses_unless_confirmed();
     test_nothing_lapses_after_a_member_acted();
