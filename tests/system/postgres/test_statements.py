@@ -16,13 +16,16 @@ OTHER_FILES = re.compile(r"_sqlite\.c$|^lib/|^core/migrations/|^core/store/rebui
                          r"|^core/store/transfer\.c$")
 # The types of statements that are written away from their call. In other files they take the time.
 TYPES_BY_FILE = {"measure.c": "sii", "pages.c": "sii", "correction.c": "b"}
+TYPES_BY_FILE_AND_COUNT = {("strike_list.c", 2): "si", ("strike_list.c", 4): "ssii",
+                           ("request_list.c", 2): "ii"}
 
 
 def types_of(statement):
     if statement.types is not None:
         return statement.types
     count = max(map(int, re.findall(r"\?(\d+)", statement.sql)), default=0)
-    return TYPES_BY_FILE.get(Path(statement.file).name, "i")[:count]
+    name = Path(statement.file).name
+    return TYPES_BY_FILE_AND_COUNT.get((name, count), TYPES_BY_FILE.get(name, "i")[:count])
 
 
 def complaints(found):
