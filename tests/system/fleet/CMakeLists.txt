@@ -23,3 +23,6 @@ set_tests_properties(installed PROPERTIES
 yizhan_long_tests(fleet_images fleet fleet_updates fleet_images_removed installed)
 yizhan_test_seconds(300 fleet_images fleet fleet_updates)
 yizhan_test_seconds(30 installed)
+
+# In CI, the test fleet installs one update.
+yizhan_extra_tests(fleet_updates)

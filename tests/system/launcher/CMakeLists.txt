@@ -20,4 +20,4 @@ yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts
 yizhan_test_seconds(30 launcher launcher_browser launcher_demo)
 
 # In CI, demo_page shows the demo in a browser.
-yizhan_extra_tests(launcher_browser)
+yizhan_extra_tests(launcher_browser launcher_demo)
