@@ -8,5 +8,5 @@ yizhan_test_seconds(30 register_pages)
 add_test(NAME register_round_trip
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_round_trip.py)
 set_tests_properties(register_round_trip PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_long_tests(register_round_trip)

@@ -14,5 +14,5 @@ yizhan_long_programs(import_tables)
 add_test(NAME report_round_trip
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_round_trip.py)
 set_tests_properties(report_round_trip PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_long_tests(report_round_trip)
