@@ -135,8 +135,8 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     CHECK(revision_read_load(bench->store, 0, &arena, &load) && load.is_setup);
     arena_fini(&arena);
     CHECK_INT(store_catalogue(bench->store)->series_len, 1);
-    /* No report was ticked, so the tiles are those for events, requests and tickets. */
-    CHECK_INT(store_catalogue(bench->store)->menus[0].items_len, 3);
+    /* No report was ticked, so the tiles are those for events, services, feedback and tickets. */
+    CHECK_INT(store_catalogue(bench->store)->menus[0].items_len, 4);
     end(bench);
 }
 
