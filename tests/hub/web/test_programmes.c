@@ -166,6 +166,10 @@ static void tap(const json_t *content, json_t *reached, const json_t *tile)
             reach_all(content, reached, lists[i][1], lists[i][2], json_word(tile, "ref"));
         }
     }
+    /* The whole catalogue lists the request forms too. */
+    if (str_equal(json_word(tile, "target"), "services") && json_word(tile, "ref")[0] == '\0') {
+        reach_all(content, reached, "request", "", "");
+    }
     reach(content, reached, json_word(tile, "target"), json_word(tile, "ref"));
 }
 
