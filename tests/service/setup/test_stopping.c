@@ -212,13 +212,15 @@ static void set_word(struct thing thing, const char *word)
 
 static void test_a_poster_goes_with_its_activity(void)
 {
-    const char *photo = json_word(json_array_get(copy_list(content, "photo"), 0), "id");
+    json_t *photos = copy_list(content, "photo");
+    const char *photo = json_word(json_array_get(photos, 0), "id");
     set_word((struct thing){"notice", "icy-roads", "", "photo"}, photo);
     set_word((struct thing){"notice", "icy-roads", "", "series"}, "choir");
     (void)turn(STOP, "series.choir");
     CHECK(!copy_object(content, "notice", "icy-roads") && copy_object(content, "photo", photo));
     (void)turn(START, "series.choir");
     CHECK_STR(json_word(copy_object(content, "notice", "icy-roads"), "series"), "choir");
+    json_decref(photos);
     reset();
 }
 
