@@ -75,6 +75,11 @@ static int64_t a_run(const json_t *counters, size_t which)
 
 static int64_t allow_more(struct db *db, const char *sql)
 {
+    if (strstr(sql, "min(programme) FROM booking") !=
+        NULL) { /* It seeks once for each programme. */
+        return STEPS_MORE +
+               STEPS_A_PERSON * db_int(db, 0, "SELECT count(DISTINCT programme) FROM booking", "");
+    }
     const char *people =
         strstr(sql, "FROM care_file ")   ? "SELECT count(*) FROM care_file WHERE station = ?1"
         : strstr(sql, "FROM volunteer ") ? "SELECT count(*) FROM volunteer WHERE station = ?1"
