@@ -109,7 +109,8 @@ int64_t updates_count(const struct turn *turn, const json_t *marks)
 
 void updates_put_reminders(const struct turn *turn, struct html *html)
 {
-    /* On a hub with many stations, each request looks at a few more of them. */
+    /* On a hub with many stations, a click waits only for the first few. Each refresh of the open
+     * page looks at a few more. */
     enum { STATIONS_MAX = 3 };
     const struct catalogue *catalogue = store_catalogue(turn->store);
     if (catalogue == NULL || turn->member.role != MEMBER_HEAD) {
@@ -117,18 +118,19 @@ void updates_put_reminders(const struct turn *turn, struct html *html)
     }
     bool names_station = turn->member.station[0] == '\0' && catalogue->stations_len > 1;
     int64_t revision = revision_in_force(turn->store);
-    size_t made = 0, shown = 0;
+    size_t seen = 0, made = 0, shown = 0;
     for (size_t i = 0; i < catalogue->stations_len && made < STATIONS_MAX && shown < STATIONS_MAX;
          i++) {
         const struct station *station = &catalogue->stations[i];
         if (!publication_may(turn->store, &turn->member, station->id)) {
             continue;
         }
+        bool may_wait = seen++ < STATIONS_MAX || turn->request->is_by_itself;
         json_t *marks = read_cached(turn, station->id);
         if (row_int(marks, "revision") != revision) {
             json_decref(marks);
-            marks = updates_read_marks(turn, station->id);
-            made++;
+            marks = may_wait ? updates_read_marks(turn, station->id) : NULL;
+            made += may_wait;
         }
         int64_t n = shown == 0 || row_int(marks, "own") > 0 ? updates_count(turn, marks) : 0;
         if (n > 0) {
