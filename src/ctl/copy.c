@@ -1,6 +1,7 @@
 /* restore: puts a copy in the place of the database. */
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -172,6 +173,10 @@ static int check_sealed(struct restoring *r, const char *recorded)
                         "start with it",
                         here, recorded, r->place.db);
     }
+    /* A hub that was set up and never started has a recovery code, but no keys and no journal. */
+    r->is_stranger |= here[0] == '\0' && r->first != 0 && access(r->journal, F_OK) != 0;
+    r->has_others |= r->is_stranger;
+    r->sealed.replaces_lock = !str_equal(here, recorded);
     return EXIT_SUCCESS;
 }
 
@@ -514,7 +519,7 @@ static int restore(struct restoring *r, const char *code)
     return exit_status;
 }
 
-/* A backup is two files side by side, and either may be named. */
+/* A backup is several files in a folder, and the wrong one may be named. */
 static int check_name(const struct program *program, const char *copy)
 {
     static const char ending[] = ".key.sealed";
@@ -524,6 +529,16 @@ static int check_name(const struct program *program, const char *copy)
                         "%s holds only the keys; give the database copy, %.*s, instead, and the "
                         "keys next to it will be found. Nothing was changed",
                         copy, (int)(len - ending_len), copy);
+    }
+    struct stat info;
+    if (stat(copy, &info) != 0 || access(copy, R_OK) != 0) {
+        return ctl_fail(program, "%s cannot be read: %s", copy, strerror(errno));
+    }
+    if (S_ISDIR(info.st_mode) || fnmatch("*" RESTORING_PART_PATTERN, copy, 0) == 0) {
+        return ctl_fail(program,
+                        "%s is a folder or a part of the journal; give the database copy, such as "
+                        "hub-DATE.db. Nothing was changed",
+                        copy);
     }
     return EXIT_SUCCESS;
 }

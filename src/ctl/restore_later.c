@@ -19,6 +19,7 @@ struct later {
     bool has_all_of_live; /* The replaced database continued the copy, and nothing else went on. */
     bool has_journal;     /* The journal on this machine continued it. */
     bool has_parts;       /* Files of the journal's off-site copy were beside it. */
+    bool undoes_restore;  /* The copy has all that the last restore counted as lost. */
 };
 
 static instant later_of(instant a, instant b)
@@ -45,11 +46,11 @@ static int replay(struct restoring *r, struct store *store, const char *path, co
     return EXIT_SUCCESS;
 }
 
-static int replay_journal(struct restoring *r, struct store *store)
+static int replay_journal(struct restoring *r, struct store *store, const struct later *later)
 {
     struct journal_replayed replayed = {0};
     int exit_status = replay(r, store, r->journal, r->journal, &replayed);
-    if (replayed.has_gap) {
+    if (replayed.has_gap && !later->undoes_restore) {
         buf_puts(&r->said,
                  "the journal starts after the copy was made: staff changes in between may be "
                  "missing\n");
@@ -115,11 +116,10 @@ static int replay_all(struct restoring *r, struct store *store, struct later *la
     int exit_status = EXIT_SUCCESS;
     later->has_journal = uses_journal && journal_continues(store, r->journal);
     if (later->has_journal) {
-        exit_status = replay_journal(r, store);
+        exit_status = replay_journal(r, store, later);
     }
     if (!r->skips_parts) {
-        find_files(r->copy, strlen(r->copy), JOURNAL_PART_INFIX "[0-9][0-9][0-9][0-9][0-9][0-9]",
-                   &parts);
+        find_files(r->copy, strlen(r->copy), RESTORING_PART_PATTERN, &parts);
     }
     later->has_parts = parts.gl_pathc > 0;
     if (exit_status == EXIT_SUCCESS && parts.gl_pathc > 0) {
@@ -133,7 +133,7 @@ static int replay_all(struct restoring *r, struct store *store, struct later *la
     globfree(&parts);
     if (exit_status == EXIT_SUCCESS && uses_journal && !later->has_journal) {
         later->has_journal = journal_continues(store, r->journal);
-        exit_status = replay_journal(r, store);
+        exit_status = replay_journal(r, store, later);
     }
     return exit_status;
 }
@@ -303,7 +303,12 @@ int restoring_replay_later(struct restoring *r, struct store *store, const char 
 {
     struct later later = {.whole_until = journal_last_at(store),
                           .has_all_of_live = live != NULL && journal_continues(store, live)};
-    if (r->is_stranger || r->earlier_loss.restored_at == 0) {
+    /* Such a copy and the replaced database together have everything. */
+    later.undoes_restore = live != NULL && !later.has_all_of_live && r->earlier_loss.is_counted &&
+                           later.whole_until >= r->earlier_loss.to &&
+                           later.whole_until <= r->earlier_loss.restored_at;
+    later.has_all_of_live |= later.undoes_restore;
+    if (r->is_stranger || r->earlier_loss.restored_at == 0 || later.undoes_restore) {
         struct restore_loss own;
         r->earlier_loss = restore_loss_read(store, now, &own) ? own : (struct restore_loss){0};
     }

@@ -5,7 +5,10 @@
 
 #include "base/buf.h"
 #include "core/fleet/safekeeping.h"
+#include "core/store/journal_part.h"
 #include "ctl/sealed.h"
+
+#define RESTORING_PART_PATTERN JOURNAL_PART_INFIX "[0-9][0-9][0-9][0-9][0-9][0-9]"
 
 struct restoring {
     struct hub_place place;

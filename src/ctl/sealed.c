@@ -396,6 +396,24 @@ static int restore_formers(const struct hub_place *place, const struct sealed *s
     return exit_status;
 }
 
+static void say_which_code(const struct hub_place *place, const struct sealed *sealed)
+{
+    char path[PATH_MAX];
+    struct arena arena = {0};
+    char *lock = NULL;
+    size_t len = 0;
+    name_part(place, SEALED_LOCK, path);
+    if (file_read(&arena, path, PART_MAX, &lock, &len) == OK &&
+        str_equal(lock, sealed->texts[SEALED_LOCK])) {
+        ctl_say("later backups need the recovery code that you typed; if you had replaced it, "
+                "replace it again: yizhanctl recovery --anew\n");
+    } else {
+        ctl_say("later backups need this machine's recovery code, NOT the one that you typed; if "
+                "you do not have it, run: yizhanctl recovery --anew\n");
+    }
+    arena_fini(&arena);
+}
+
 /* The keys come last: until then no hub starts, and the same command goes on where this stopped. */
 int sealed_commit(const struct hub_place *place, const struct sealed *sealed)
 {
@@ -414,7 +432,8 @@ int sealed_commit(const struct hub_place *place, const struct sealed *sealed)
     for (int i = SEALED_PARTS - 1; i >= 0; i--) {
         name_staged(place, i, from);
         name_part(place, i, to);
-        if (sealed->texts[i][0] != '\0' && !is_there(to) && file_move(from, to) != OK) {
+        bool is_wanted = !is_there(to) || (i == SEALED_LOCK && sealed->replaces_lock);
+        if (sealed->texts[i][0] != '\0' && is_wanted && file_move(from, to) != OK) {
             return ctl_fail(place->program,
                             "%s cannot be put in place: check the disk and restore again", to);
         }
@@ -424,6 +443,7 @@ int sealed_commit(const struct hub_place *place, const struct sealed *sealed)
                 "automatically\n",
                 place->key, sealed->path);
     }
+    say_which_code(place, sealed);
     return EXIT_SUCCESS;
 }
 

@@ -46,6 +46,7 @@ struct sealed {
     const char *formers;             /* the texts of former addresses, as in sealed.c */
     size_t formers_len;
     char hub[HUB_KEY_HEX_SIZE]; /* whose they are, once they are staged */
+    bool replaces_lock; /* Nothing shows that the recovery code in use here is this hub's. */
 };
 
 /* code "-": the first line of stdin. Writes nothing. */
@@ -55,7 +56,7 @@ int sealed_open(const struct program *program, const char *copy, const char *cod
 int sealed_stage(const struct hub_place *place, struct sealed *sealed);
 /* Gives the key file that is in their place, or all these files, names that begin with `aside`. */
 int sealed_set_aside(const struct hub_place *place, const char *aside, bool is_all);
-/* Puts in place those that are not there. */
+/* Puts in place those that are not there, and says which code opens later backups. */
 int sealed_commit(const struct hub_place *place, const struct sealed *sealed);
 /* Wipes it, and removes what is still staged unless place is NULL. */
 void sealed_close(const struct hub_place *place, struct sealed *sealed);

@@ -326,6 +326,29 @@ class Sqlite(Scene):
         self.assertIn("an earlier restore may have lost", self.hub.ctl("restore", "copy.db"))
         self.assertEqual(self.loss()[3:6], [1, 2, 0])
 
+        # Restoring what was set aside takes the mistake back, and keeps what was done since.
+        self.hub.start().stop()
+        self.hub.ctl("staff", "add", "--id", "since", "--name", "小张", "--role", "head")
+        aside = sorted(self.folder.glob("*.replaced-*[0-9]"))[1]
+        self.assertNotRegex(self.hub.ctl("restore", str(aside)), "LOST|earlier restore|missing")
+        self.assertEqual((self.booked(), self.loss()), (2, [0] * 7))
+        self.assertIn("since", self.hub.ctl("staff", "list"))
+
+    def test_a_restore_says_which_code_opens_later_backups(self):
+        self.hub.ctl("backup", "copy.db")
+        new = self.add_hub("new")
+        new.ctl("setup", "--name", "王站长", "--address", new.url)
+        said = new.ctl("restore", "copy.db", "--recovery", self.code)
+        self.assertEqual(*(Path(hub.db + ".recovery").read_bytes() for hub in (new, self.hub)))
+        self.assertIn("need the recovery code that you typed", said)
+        self.assertNotIn("replaced database", said)
+        new.ctl("recovery", "--anew")
+        self.assertIn("NOT the one", new.ctl("restore", "copy.db", "--recovery", self.code))
+
+        (self.folder / "copy.db.journal-000001").touch()
+        for wrong in ".", "copy.db.journal-000001":
+            self.assertIn("give the database copy", new.ctl("restore", wrong, check=False).stderr)
+
     def test_the_kiosks_after_a_lost_machine(self):
         kiosk = self.stage.start_kiosk(content=str(self.content))
         self.finish(self.start_backup(self.hub))
