@@ -124,7 +124,9 @@ static const char *say_state(const struct message_context *context, const struct
 {
     struct member member;
     if (incident->state == INCIDENT_CLOSED) {
-        return text_get(LANG_ZH, MSG_FOLLOW_STATE_CLOSED);
+        return text_get(LANG_ZH, message_count_alike(context, incident) > 0
+                                     ? MSG_FOLLOW_STATE_ONE_CLOSED
+                                     : MSG_FOLLOW_STATE_CLOSED);
     }
     if (member_find(context->store, incident->staff, &member)) {
         const char *named = text_fmt(context->arena, LANG_ZH, MSG_FOLLOW_STATE_TAKEN, member.name);

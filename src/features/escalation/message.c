@@ -8,6 +8,7 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/pages.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
@@ -265,6 +266,22 @@ static const char *say_outcome(const struct message_context *context,
     return FILL(context, is_alarm ? MSG_ALARM_GOING : MSG_ESCALATION_TAKEN_BY, member.name);
 }
 
+int64_t message_count_alike(const struct message_context *context, const struct incident *incident)
+{
+    const struct alarm *own = incident->alarm;
+    struct alarm *open = NULL;
+    int64_t n = 0;
+    if (own == NULL || incident->is_confidential) {
+        return 0;
+    }
+    for (size_t i = alarm_list_all(context->store, own->station, 0, context->arena, &open);
+         i-- > 0;) {
+        n += !str_equal(open[i].id, own->id) && str_equal(open[i].station, own->station) &&
+             str_equal(open[i].what[LANG_ZH], own->what[LANG_ZH]);
+    }
+    return n;
+}
+
 /* ---- JSON ---- */
 
 static void set_text(json_t *data, const char *key, struct text text)
@@ -388,6 +405,13 @@ struct message message_of_end(const struct message_context *context,
         say_head(context, is_closed ? MSG_ESCALATION_TAG_CLOSED : MSG_ESCALATION_TAG_TAKEN);
     text = append(context, text, "\n", say_what(context, incident, PLACE_WITH_ESTATE));
     text = append(context, text, "\n", say_outcome(context, incident, round));
+    int64_t alike = message_count_alike(context, incident);
+    if (alike > 0) {
+        text =
+            append(context, text, "\n",
+                   FILL(context, MSG_ESCALATION_ONLY_THIS, say_time(context, incident->raised_at),
+                        text_number(context->arena, alike)));
+    }
     if (str_equal(incident->topic, REACH_REQUEST) && !incident->is_confidential) {
         text = append(context, text, "\n",
                       job_standing_say(context->store, incident->ref, context->settings->lang,

@@ -73,5 +73,7 @@ const char *message_line_with_estate(const struct message_context *context,
 struct json_t *message_data(const struct message_context *context, const struct incident *incident);
 /* Releases the value. */
 const char *message_dump(const struct message_context *context, struct json_t *value);
+/* How many other open alarms of the station a reader could mistake for this one. */
+int64_t message_count_alike(const struct message_context *context, const struct incident *incident);
 
 #endif

@@ -257,6 +257,26 @@ static void test_everybody_who_was_woken_gets_one_text(void)
     stage_stop(&stage);
 }
 
+static void test_the_end_of_one_of_two_alarms_is_no_all_clear(void)
+{
+    struct stage stage;
+    char ids[2][ALARM_ID_SIZE];
+    start(&stage);
+    for (size_t i = 0; i < 2; i++) {
+        raise_sos(&stage, ids[i]);
+        move(&stage, &stage.liu, OP_ALARM_TAKE, ids[i]);
+        stage_pass(&stage, 2 * MINUTE_S);
+    }
+    stage_clear(&stage);
+    move(&stage, NULL, OP_SOS_OFF, ids[0]);
+    CHECK(stage_has_said(&stage, "23:00 发出的那一起。同样的警报还有 1 起"));
+    CHECK(stage_has_said(&stage, "state=只结束了一起"));
+    stage_clear(&stage);
+    move(&stage, NULL, OP_SOS_OFF, ids[1]);
+    CHECK(stage_has_said(&stage, "state=已经结束了") && !stage_has_said(&stage, "那一起"));
+    stage_stop(&stage);
+}
+
 static void test_a_danger_is_taken_at_night_and_left(void)
 {
     struct stage stage;
@@ -426,6 +446,7 @@ int main(void)
     test_the_hub_is_restored();
     test_the_clock_is_set_back();
     test_everybody_who_was_woken_gets_one_text();
+    test_the_end_of_one_of_two_alarms_is_no_all_clear();
     test_a_danger_is_taken_at_night_and_left();
     test_an_alarm_from_before_the_first_channel();
     test_a_door_is_not_answered();
