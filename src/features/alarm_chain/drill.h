@@ -61,6 +61,8 @@ const char *drill_refusal_word(enum drill_refusal refusal);
 bool drill_find(struct store *store, const char *id, struct drill *out);
 /* A station has at most one drill that is planned or running. */
 bool drill_find_open(struct store *store, const char *station, struct drill *out);
+/* The station's own running drill, or else another's that has reached it as a neighbour. */
+bool drill_find_calling(struct store *store, const char *station, struct drill *out);
 /* The last one that passed or failed. */
 bool drill_find_decided(struct store *store, const char *station, struct drill *out);
 /* The newest comes first. */

@@ -5,11 +5,14 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "features/emergency/alarm.h"
 #include "features/notifications/notification.h"
 
 #define COLUMNS                                                                                    \
     "id, station, planned_by, taken_by, state, planned_at, starts_at, next_at, ended_at, round,"   \
     " has_neighbours"
+
+enum { RUNNING_MAX = 64 };
 
 static size_t read_rows(struct query *query, struct drill *out, size_t max)
 {
@@ -51,6 +54,24 @@ static size_t list(struct store *store, const char *station, enum drill_state fi
 bool drill_find_open(struct store *store, const char *station, struct drill *out)
 {
     return list(store, station, DRILL_PLANNED, DRILL_RUNNING, out, 1) == 1;
+}
+
+bool drill_find_calling(struct store *store, const char *station, struct drill *out)
+{
+    struct drill all[RUNNING_MAX];
+    size_t n =
+        read_rows(db_query(store->db,
+                           "SELECT " COLUMNS " FROM drill WHERE state = ?2"
+                           " AND (station = ?1 OR has_neighbours <> 0) ORDER BY station <> ?1, id",
+                           "si", station, (int64_t)DRILL_RUNNING),
+                  all, RUNNING_MAX);
+    for (size_t i = 0; i < n; i++) {
+        if (alarm_concerns(store, all[i].station, station)) {
+            *out = all[i];
+            return true;
+        }
+    }
+    return false;
 }
 
 bool drill_find_decided(struct store *store, const char *station, struct drill *out)

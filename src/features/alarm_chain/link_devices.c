@@ -6,6 +6,7 @@
 #include "features/escalation/on_duty.h"
 #include "features/sensors/content.h"
 #include "features/sensors/device.h"
+#include "features/sensors/stray.h"
 
 static struct health judge_health(const struct chain_question *question, unsigned parts)
 {
@@ -128,6 +129,14 @@ struct chain_link link_judge_sensors(const struct chain_question *question)
     struct chain_link link = {CHAIN_UNUSED, CHAIN_SAY(question, MSG_CHAIN_SENSORS_NONE),
                               "",           REMEDY_SENSOR,
                               "",           CHAIN_SAY(question, MSG_CHAIN_SEE_SENSORS)};
+    struct sensor_stray *strays = NULL;
+    size_t loose = n > 0 ? 0
+                         : sensor_stray_list(question->store, question->catalogue,
+                                             question->station, question->arena, &strays);
+    if (loose > 0) {
+        link.state = CHAIN_WEAK;
+        link.finding = CHAIN_FILL(question, MSG_SENSOR_STRAYS_N, CHAIN_COUNT(question, loose));
+    }
     if (n > 0 && sensor_station_is_deaf(question->store, question->station)) {
         link.state = CHAIN_BROKEN;
         link.finding = CHAIN_SAY(question, MSG_CHAIN_SENSORS_DEAF);

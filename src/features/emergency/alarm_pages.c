@@ -3,7 +3,7 @@
  *   alarm                              what is open, what to raise, the last month's
  *   alarm/one/ID                       one of them, with its moves
  *   alarm/one/ID/RESULT                asks before it is closed with that result
- *   alarm/new/KIND[/AREA[/SPOT[/MINUTES]]]   AREA: here, e.ESTATE or r.ROAD */
+ *   alarm/new/KIND[/AREA[/SPOT[/MINUTES]]]   AREA: here, other, e.ESTATE or r.ROAD */
 #include <string.h>
 
 #include <jansson.h>
@@ -429,6 +429,7 @@ static void put_areas(struct ledger_call *call)
             put_choice(call, LP(call, "r.%s", road->id), text_in(road->name, call->lang));
         }
     }
+    put_choice(call, "other", LT(call, MSG_ALARM_ELSEWHERE));
 }
 
 static struct text joined(struct ledger_call *call, struct text area, const char *zh,
@@ -526,6 +527,10 @@ static bool show_new(struct ledger_call *call, const struct alarm_kind *kind)
     }
     if (estate != NULL || road != NULL) {
         where = spot_of(call, estate, road, call->args[3]);
+    } else if (str_equal(area, "other")) {
+        where = (struct text){text_get(LANG_ZH, MSG_ALARM_ASK_PLACE),
+                              text_get(LANG_EN, MSG_ALARM_ASK_PLACE)};
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ALARM_TELL_PLACE), NULL);
     } else if (!str_equal(area, "here")) {
         return false;
     }

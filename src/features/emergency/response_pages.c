@@ -136,9 +136,13 @@ static struct person_details details_of(struct ledger_call *call, const struct p
     return details;
 }
 
-static const char *escape_words(struct ledger_call *call, const struct ward *ward)
+static const char *escape_words(struct ledger_call *call, const struct ward *ward,
+                                const struct person_details *details)
 {
-    return LT(call, ward->escape == CARE_CARRY ? MSG_RESPONSE_CARRY : MSG_RESPONSE_CALL);
+    bool has_phone = details->phone[0] != '\0' || details->contact_phone[0] != '\0';
+    return LT(call, ward->escape == CARE_CARRY ? MSG_RESPONSE_CARRY
+                    : has_phone                ? MSG_RESPONSE_CALL
+                                               : MSG_RESPONSE_KNOCK);
 }
 
 /* Returns its lines on paper. */
@@ -154,22 +158,23 @@ static const char *put_ward(struct ledger_call *call, const struct ward *ward, s
     const char *phone = text_phone(call->arena, details.phone);
     const char *tag = text_word(call->lang, "response_word", ward->said.word);
     ledger_add(call,
-               (struct outline_part){
-                   .kind = OUTLINE_ROW,
-                   .id = LP(call, "ward.%zu", number),
-                   .icon = ward->escape == CARE_CARRY ? "wheelchair" : "phone",
-                   .label = details.name,
-                   .line = care_join(call, escape_words(call, ward), care_join(call, door, phone)),
-                   .tag = tag,
-                   .tone = is_safe(ward) ? OUTLINE_GOOD : OUTLINE_CAUTION,
-                   .is_personal = true,
-                   .go = LP(call, "response/one/%s", ward->person->id)});
+               (struct outline_part){.kind = OUTLINE_ROW,
+                                     .id = LP(call, "ward.%zu", number),
+                                     .icon = ward->escape == CARE_CARRY ? "wheelchair" : "phone",
+                                     .label = details.name,
+                                     .line = care_join(call, escape_words(call, ward, &details),
+                                                       care_join(call, door, phone)),
+                                     .tag = tag,
+                                     .tone = is_safe(ward) ? OUTLINE_GOOD : OUTLINE_CAUTION,
+                                     .is_personal = true,
+                                     .go = LP(call, "response/one/%s", ward->person->id)});
     const char *other =
         care_join(call, details.contact, text_phone(call->arena, details.contact_phone));
-    return LP(call, "%s\n%s%s%s\n%s",
-              care_join(call, care_join(call, details.name, door), escape_words(call, ward)), phone,
-              phone[0] != '\0' && other[0] != '\0' ? " / " : "", other,
-              tag != NULL && is_safe(ward) ? tag : LT(call, MSG_RESPONSE_BOXES));
+    return LP(
+        call, "%s\n%s%s%s\n%s",
+        care_join(call, care_join(call, details.name, door), escape_words(call, ward, &details)),
+        phone, phone[0] != '\0' && other[0] != '\0' ? " / " : "", other,
+        tag != NULL && is_safe(ward) ? tag : LT(call, MSG_RESPONSE_BOXES));
 }
 
 static bool is_of_all(const struct ledger_call *call)
@@ -270,7 +275,7 @@ static bool show_one(struct ledger_call *call)
     struct ward ward = ward_of(call, person);
     struct person_details details = details_of(call, person);
     call->page.up = LP(call, "response/who/_/%d", (int)person->number);
-    ledger_title(call, LT(call, MSG_RESPONSE_WHO), escape_words(call, &ward));
+    ledger_title(call, LT(call, MSG_RESPONSE_WHO), escape_words(call, &ward, &details));
     ledger_fact(call, LT(call, MSG_RESPONSE_NAME), care_join(call, details.name, ward.absence));
     ledger_fact(call, LT(call, MSG_RESPONSE_HOME),
                 care_join(call,
@@ -379,9 +384,14 @@ static bool show_switch(struct ledger_call *call, const struct response *respons
     if (response == NULL || !ledger_may(call, RIGHT_CALL_OFF, "")) {
         return false;
     }
-    bool is_on = response == response_on(call);
+    const struct response *on = response_on(call);
+    bool is_on = response == on;
     ledger_title(call, words(call, response->name),
                  LT(call, is_on ? MSG_RESPONSE_SHOWN : MSG_RESPONSE_WILL_SHOW));
+    if (on != NULL && !is_on) {
+        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_RESPONSE_REPLACES, words(call, on->name)),
+                    LF(call, MSG_RESPONSE_REPLACES_HINT, LN(call, REACHED_BEFORE_S / HOUR_S)));
+    }
     for (size_t i = 0; i < response->steps_len; i++) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .label = words(call, response->steps[i])});

@@ -57,13 +57,19 @@ static void put_device(struct ledger_call *call, const struct sensor_device *dev
 
 static void put_types(struct ledger_call *call, enum outline_part_kind kind, const char *rest)
 {
+    bool has_type = false;
     for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_SENSOR); i++) {
         const struct sensor_type *type = &catalogue_sensor_types(call->catalogue)[i];
         if (catalogue_is_for(type->station, call->station)) {
             add_link(call, kind, LP(call, "type.%s", type->id),
                      LF(call, MSG_SENSOR_ADD, text_in(type->name, call->lang)),
                      LP(call, "sensors/new/%s%s", type->id, rest));
+            has_type = true;
         }
+    }
+    if (!has_type) {
+        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_NO_TYPES),
+                    LT(call, MSG_SENSOR_NO_TYPES_HINT));
     }
 }
 
@@ -182,7 +188,13 @@ static void put_stray(struct ledger_call *call, const struct alarm *alarm, const
         }
     }
     ledger_fact(call, LT(call, MSG_SENSOR_OTHER_STRAYS), others);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_LOOK_UP), NULL);
+    struct sensor_device device; /* Staff may have attached it since. */
+    if (sensor_device_find_attached(call->store, source, code, &device) &&
+        str_equal(device.station, alarm->station)) {
+        put_door(call, &device, true);
+    } else {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_LOOK_UP), NULL);
+    }
 }
 
 void sensor_describe_alarm(struct ledger_call *call, const char *alarm)

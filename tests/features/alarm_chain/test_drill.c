@@ -94,7 +94,12 @@ static void test_a_planned_one_fails_by_itself(void)
     CHECK_STR(stage_take_routes(&stage), "");
     stage_pass(&stage, 30);
     CHECK_STR(stage_take_routes(&stage), FIRST_ROUND);
+    struct drill drill = {0};
+    CHECK(drill_find_calling(stage.world.hub.store, "demo", &drill));
+    CHECK(!drill_find_calling(stage.world.hub.store, "next", &drill));
     stage_pass(&stage, 16 * MINUTE_S - 30);
+    CHECK(drill_find_calling(stage.world.hub.store, "next", &drill));
+    CHECK(!drill_find_calling(stage.world.hub.store, "far", &drill));
     const char *routes = stage_take_routes(&stage);
     CHECK(strstr(routes, "call " HEAD_MOBILE) != NULL &&
           strstr(routes, "call " NEXT_MOBILE) != NULL);

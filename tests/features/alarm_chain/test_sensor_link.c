@@ -28,6 +28,19 @@ int main(void)
     CHECK(push(&stage, "\"other\":2", 0));
     CHECK_INT(judge(&stage).state, CHAIN_GOOD);
 
+    /* A device that is not attached is still a sensor. Attaching it gives its alarm a door. */
+    const char *id = select_text(&stage, "SELECT id FROM sensor_device");
+    CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_DETACH,
+                  arena_printf(&stage.arena, ",\"op\":\"%s\"", id)),
+              REASON_NONE);
+    CHECK_INT(judge(&stage).state, CHAIN_UNUSED);
+    CHECK(!push(&stage, "\"smoke\":1", 0));
+    CHECK_INT(judge(&stage).state, CHAIN_WEAK);
+    const char *page = select_text(&stage, "SELECT 'alarm/one/' || id FROM alarm");
+    CHECK(!shows(&stage, &stage.greeter, page, "9Z9"));
+    CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH, DEVICE), REASON_NONE);
+    CHECK(shows(&stage, &stage.greeter, page, "9Z9"));
+
     CHECK_INT(sensor_source_revoke(stage.hub, "aep"), OK);
     CHECK_INT(judge(&stage).state, CHAIN_BROKEN);
     stop(&stage);

@@ -384,6 +384,7 @@ static void test_many(void)
                   number < 120 ? 60 : 10);
         CHECK_INT(count_rows(&stage, "response/who/_", number, "\"ward."), number < 120 ? 60 : 10);
     }
+    CHECK(count_rows(&stage, "response/who/_", 130, "No phone: visit") >= 10);
     world_stop(&stage.world);
 }
 

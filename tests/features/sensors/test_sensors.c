@@ -488,6 +488,9 @@ static void test_a_removed_type_dangles(void)
                                           store_catalogue(bare.hub.store), LANG_EN, &stage.arena);
     CHECK(text != NULL && strstr(text, "Devices of this type: 1") != NULL);
     world_stop(&bare);
+    CHECK(!shows(&stage, &stage.manager, "sensors", "no sensor type"));
+    fixture_publish_changed(stage.hub, 9, NULL, NULL, "");
+    CHECK(shows(&stage, &stage.manager, "sensors", "no sensor type"));
     stop(&stage);
 }
 

@@ -243,7 +243,7 @@ const char *alarm_chain_put_banners(const struct turn *turn, struct html *html)
         channel_list(turn->store, question.station, turn->arena, &channels) == 0) {
         return "";
     }
-    if (drill_find_open(turn->store, question.station, &drill) && drill.state == DRILL_RUNNING) {
+    if (drill_find_calling(turn->store, question.station, &drill)) {
         size_t mark = html_mark(html);
         html_write(html, "<p class=\"grow\"><b>%s</b> %s</p>", html_say(html, MSG_DRILL_MARK),
                    html_say(html, MSG_DRILL_PRESS));
