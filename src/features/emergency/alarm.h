@@ -87,7 +87,7 @@ bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
 /* Whether other terminals and the counter can know of it. */
 bool alarm_is_told(struct store *store, const struct alarm *alarm);
 
-/* False if its words give no more than a grid, and only its request can say where to go. */
+/* False if its words give no more than a grid, or say that the place must be found out. */
 bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue);
 
 /* When the member who has taken it must have arrived. */

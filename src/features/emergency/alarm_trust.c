@@ -2,6 +2,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "core/staff/former_post.h"
@@ -31,11 +33,16 @@ bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
 bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue)
 {
     const char *where = alarm->where[LANG_ZH];
+    if (alarm->ticket[0] == '\0') {
+        const char *unknown = text_get(LANG_ZH, MSG_SENSOR_PLACE_UNKNOWN); /* ends with a source */
+        return !str_equal(where, text_get(LANG_ZH, MSG_ALARM_ASK_PLACE)) &&
+               strncmp(where, unknown, strcspn(unknown, "{")) != 0;
+    }
     bool is_vague = str_equal(where, text_get(LANG_ZH, MSG_DANGER_SEE_PLACE));
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         is_vague = is_vague || str_equal(where, text_in(catalogue->grids[i].name, LANG_ZH));
     }
-    return alarm->ticket[0] == '\0' || !is_vague;
+    return !is_vague;
 }
 
 instant alarm_arrive_by(const struct alarm *alarm)

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "features/alarm_chain/chain.h"
+#include "features/emergency/alarm.h"
 #include "features/sensors/stage.h"
 #include "support/check.h"
 
@@ -36,6 +37,9 @@ int main(void)
     CHECK_INT(judge(&stage).state, CHAIN_UNUSED);
     CHECK(!push(&stage, "\"smoke\":1", 0));
     CHECK_INT(judge(&stage).state, CHAIN_WEAK);
+    struct alarm alarm = {0};
+    CHECK_INT(alarm_list(stage.hub, "demo", 0, &alarm, 1), 1);
+    CHECK(!alarm_has_place(&alarm, store_catalogue(stage.hub)));
     const char *page = select_text(&stage, "SELECT 'alarm/one/' || id FROM alarm");
     CHECK(!shows(&stage, &stage.greeter, page, "9Z9"));
     CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH, DEVICE), REASON_NONE);
