@@ -109,9 +109,8 @@ const struct away_item *away_list_reports(struct store *store, const char *stati
         " AND h.thing <> '' AND h.act = 'lent' ORDER BY h.at, h.op LIMIT 1), ''), t.station, 1,"
         " t.at, t.act, t.op FROM thing_act t"
         " WHERE t.station IN (SELECT id FROM content WHERE kind = 'station')"
-        " AND t.grp IN (SELECT grp FROM stock) AND t.at > ?1 AND (t.act = 'lost'"
-        " OR (t.act = 'broken' AND t.thing = '') OR (" IS_STILL_BROKEN
-        ")) ORDER BY t.at DESC, t.op DESC",
+        " AND t.grp IN (SELECT grp FROM stock) AND t.at > ?1"
+        " AND ((" AWAITS_COUNT ") OR (" IS_STILL_BROKEN ")) ORDER BY t.at DESC, t.op DESC",
         "i", since);
     while (query_next(query)) {
         struct away_item item = read_item(query, arena);

@@ -8,11 +8,16 @@
 #include "base/buf.h"
 #include "features/lending/thing.h"
 
+/* SQL: nobody has scanned the item since the act t. That always holds if it has no code. */
+#define IS_LAST_ACT                                                                                \
+    "NOT EXISTS (SELECT 1 FROM thing_act l"                                                        \
+    " WHERE l.thing = t.thing AND l.thing <> '' AND (l.at, l.op) > (t.at, t.op))"
+/* SQL: the act t is a report that the next count ends. A lost item may turn up before that. */
+#define AWAITS_COUNT "(t.act = 'lost' OR (t.act = 'broken' AND t.thing = '')) AND " IS_LAST_ACT
 /* SQL: the act t reported its coded item broken, and nobody has scanned the item since. A count of
  * an earlier release also ended that (features/lending/thing.h). */
 #define IS_STILL_BROKEN                                                                            \
-    "t.act = 'broken' AND t.thing <> '' AND NOT EXISTS (SELECT 1 FROM thing_act l"                 \
-    " WHERE l.thing = t.thing AND l.thing <> '' AND (l.at, l.op) > (t.at, t.op))"                  \
+    "t.act = 'broken' AND t.thing <> '' AND " IS_LAST_ACT                                          \
     " AND NOT EXISTS (SELECT 1 FROM thing_act c JOIN op o ON o.n = c.op"                           \
     " WHERE c.station = t.station AND c.grp = t.grp AND c.at >= t.at AND c.act = 'counted'"        \
     " AND (o.body ->> 'settles') IS NULL)"

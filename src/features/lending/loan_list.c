@@ -14,8 +14,7 @@
     " AND s.grp = l.grp), 0))"
 /* Naming the groups lets the index find the time. */
 #define ACTS_SINCE                                                                                 \
-    " FROM thing_act WHERE station = ?1 AND grp IN (SELECT s.grp FROM stock s"                     \
-    " WHERE s.station = ?1) AND at >= ?2"
+    " FROM thing_act WHERE station = ?1 AND grp IN (SELECT s.grp FROM stock s) AND at >= ?2"
 
 static bool read_next(struct query *query, struct loan_row *out)
 {
@@ -112,14 +111,16 @@ struct loan_day loan_list_today(struct store *store, const char *station, instan
     size_t room =
         (size_t)db_int(store->db, 0, "SELECT count(*)" ACTS_SINCE, "si", station, midnight);
     struct loan_day day = {.returns = arena_array(arena, room + 1, sizeof *day.returns)};
-    struct query *query =
-        db_query(store->db,
-                 "SELECT grp, thing, at, CASE act WHEN 'back' THEN delta ELSE 1 END" ACTS_SINCE
-                 " AND ((act = 'back' AND delta > 0) OR (act = 'broken' AND thing <> ''"
-                 "  AND (SELECT p.act FROM thing_act p WHERE p.thing = thing_act.thing"
-                 "  AND p.thing <> '' AND (p.at, p.op) < (thing_act.at, thing_act.op)"
-                 "  ORDER BY p.at DESC, p.op DESC LIMIT 1) = 'lent')) ORDER BY at DESC, op DESC",
-                 "si", station, midnight);
+    /* Mending an item or carrying it home also adds to the stock, but ends no loan. */
+    struct query *query = db_query(
+        store->db,
+        "SELECT grp, thing, at, CASE act WHEN 'back' THEN delta ELSE 1 END" ACTS_SINCE
+        " AND ((act = 'back' AND delta > 0) OR (act = 'broken' AND spare = 0))"
+        " AND (thing = '' OR (SELECT p.act FROM thing_act p WHERE p.thing = thing_act.thing"
+        "  AND p.thing <> '' AND (p.at, p.op) < (thing_act.at, thing_act.op)"
+        "  ORDER BY p.at DESC, p.op DESC LIMIT 1) IN('lent','lost'))"
+        " ORDER BY at DESC, op DESC",
+        "si", station, midnight);
     while (day.returns_len < room && query_next(query)) {
         struct loan_event *event = &day.returns[day.returns_len++];
         *event = (struct loan_event){.at = query_int(query, 2), .n = query_int(query, 3)};

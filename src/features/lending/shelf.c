@@ -129,8 +129,7 @@ static void add_wrongs(const struct look *look)
     struct query *query = db_query(
         store_db(look->asker->store),
         "SELECT act, thing, at FROM thing_act t WHERE station = ?1 AND grp = ?2 AND at > ?3"
-        "  AND ((" IS_STILL_BROKEN ") OR ((at, op) > (?4, ?5)"
-        "  AND (act = 'lost' OR (act = 'broken' AND thing = ''))))"
+        "  AND ((" IS_STILL_BROKEN ") OR ((at, op) > (?4, ?5) AND " AWAITS_COUNT "))"
         " UNION ALL SELECT i.kind, CAST(h.number AS TEXT), h.at FROM staff_item i JOIN hand_out h"
         "  ON h.op = CAST(i.detail AS INTEGER) WHERE i.kind IN(?6, ?7) AND i.ref = ?1 || '/' || ?2"
         "  AND i.at > ?3 AND h.op > ?5"

@@ -352,6 +352,7 @@ static void test_items_find_their_way_home(struct scene *s)
     press(li, "back", "");
     CHECK(says(li, "轮椅 1 号：到本站了") && strstr(li->html, "现在放在") == NULL);
     CHECK(left(s, "chair", 4) == 4 && stock_left(s->hub, "far", "chair", 4) == 4);
+    CHECK(says(li, "今天借出 2 件，还回 0 件"));
     press(li, "undo", "");
     CHECK(says(li, "现在放在远站"));
     CHECK(left(s, "chair", 4) == 3 && stock_left(s->hub, "far", "chair", 4) == 5);
@@ -388,8 +389,22 @@ static void test_reports_at_a_station_that_lends_none(struct scene *s)
     CHECK(says(&sun, "在远站报的") && says(&sun, "yellow\">2<"));
     post(li, "/shelf", "move=count&group=coat&n=3");
     look(&sun, "/shelf?view=wrong");
-    CHECK(says(&sun, "没有还没核实的"));
+    CHECK(says(&sun, "没有还没核实的") && says(&sun, "还回 2 件"));
     close_browser(&sun);
+}
+
+static void test_a_lost_item_turns_up(struct scene *s)
+{
+    struct browser *li = &s->li;
+    lend(li, CHAIR_1, "phone=13800000048");
+    const char *moves[] = {"lost", "broken", "back"};
+    const char *reports[] = {"清点后不再提醒", "修好后请扫一下", "没有还没核实的"};
+    for (int i = 0; i < 3; i++) {
+        look(li, "/shelf?code=CHAIR0001");
+        press(li, moves[i], "");
+        look(li, "/shelf?view=wrong");
+        CHECK(says(li, reports[i]) && says(li, i == 0 ? "还回 0 件" : "还回 1 件"));
+    }
 }
 
 static void test_a_count_says_what_is_missing(struct scene *s)
@@ -498,6 +513,7 @@ int main(void)
                                                     test_stations,
                                                     test_items_find_their_way_home,
                                                     test_reports_at_a_station_that_lends_none,
+                                                    test_a_lost_item_turns_up,
                                                     test_a_count_says_what_is_missing,
                                                     test_a_slip_names_its_own_station,
                                                     test_labels,
