@@ -171,8 +171,8 @@ static int revoke_key(struct command *command, const char *id)
     ctl_say("Key %s of %s is revoked.\n", key.id, key.name);
     int64_t open = api_key_count_open(store, &key);
     if (open > 0) {
-        ctl_say("Open requests that this system has: %lld. Unless it has another key, a station "
-                "manager must pass them on.\n",
+        ctl_say("Open requests that this system has: %lld. Unless it has another key within "
+                "an hour, they go back to the station.\n",
                 (long long)open);
     }
     return EXIT_SUCCESS;

@@ -6,9 +6,10 @@
 #include <stddef.h>
 
 #include "base/str.h"
+#include "core/domain/agreed_visit.h"
 #include "core/domain/calendar.h"
 
-enum { RATING_MAX = 5, AGREE_AHEAD_DAYS = 60 };
+enum { RATING_MAX = 5 };
 
 static const char *const state_words[] = {
     [REQUEST_FILED] = "filed",         [REQUEST_TAKEN] = "taken",

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/phone_lookup.h"
+#include "core/domain/agreed_visit.h"
 #include "core/domain/request_sql.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
@@ -91,24 +92,37 @@ static void take_party(const json_t *object, struct arena *arena, struct ticket_
     view->party_comes_at = member_int(object, "party_comes_at");
 }
 
+/* A visit that was on hold does not come back once its time is over. */
+static bool is_visit_off(const struct ticket_view *view)
+{
+    bool is_passed_on = false, is_taken_late = false;
+    for (size_t i = 0; i < view->events_len; i++) {
+        const struct ticket_event *event = &view->events[i];
+        if (str_equal(event->kind, "agree")) {
+            is_passed_on = is_taken_late = false;
+        }
+        is_passed_on |= str_equal(event->kind, "transfer") || str_equal(event->kind, "carried_on");
+        is_taken_late |= str_equal(event->kind, "take") && event->at >= view->agreed_until;
+    }
+    return is_passed_on && (agreed_visit_is_on_hold(&view->status) ||
+                            (is_taken_late && !agreed_visit_has_party(&view->status)));
+}
+
 /* What its history says of its session: the last word on whether it takes place, the first time on
  * when it was to be. */
 static void follow_events(struct ticket_view *view)
 {
-    bool is_called_off = false, has_lapsed = false, is_passed_on = false;
+    bool is_called_off = false, has_lapsed = false;
     for (size_t i = 0; i < view->events_len; i++) {
         const struct ticket_event *event = &view->events[i];
         is_called_off = str_equal(event->kind, "called_off");
         has_lapsed = str_equal(event->kind, "lapse");
-        is_passed_on = str_equal(event->kind, "transfer") ||
-                       (is_passed_on && !str_equal(event->kind, "agree"));
         bool is_moved = str_equal(event->kind, "moved") || str_equal(event->kind, "rebook");
         if (view->was_at == 0 && is_moved && !minute_read(event->note, &view->was_at)) {
             view->was_at = 0;
         }
     }
-    /* Until a colleague takes the request, nobody is going to come at the agreed time. */
-    if (is_passed_on && request_is_untaken(view->status.state)) {
+    if (is_visit_off(view)) {
         view->agreed_at = view->agreed_until = 0;
     }
     if ((is_called_off || has_lapsed) && str_equal(view->state, "cancelled")) {

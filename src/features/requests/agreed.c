@@ -1,9 +1,12 @@
 #include "features/requests/agreed.h"
 
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 
@@ -13,6 +16,24 @@ static bool take(const json_t *body, struct agreed *out)
     return take_text(body, "word", out->word, sizeof out->word) && out->word[0] != '\0';
 }
 
+#define RECEIVER "(CASE o.kind WHEN 'take' THEN o.body ->> 'by' ELSE o.body ->> 'to' END)"
+
+/* When a system last lost the request after this op, or 0. It reads the word from the event `got`,
+ * which makes it the owner, until the next change of owner. */
+static instant find_system_loss(struct store *store, const char *ticket, int64_t op)
+{
+    return db_int(store->db, 0,
+                  "SELECT max(lost.at) FROM ticket_event got CROSS JOIN op o ON o.n = got.turn / ?3"
+                  " CROSS JOIN ticket_event lost ON lost.ticket = got.ticket AND lost.turn ="
+                  " (SELECT min(e.turn) FROM ticket_event e WHERE e.ticket = got.ticket"
+                  "  AND e.turn > got.turn AND e.kind IN('take', 'transfer'))"
+                  " WHERE got.ticket IN (" REQUEST_GROUP_TICKETS ")"
+                  " AND got.kind IN('take', 'transfer') AND lost.turn > ?2"
+                  " AND " RECEIVER " LIKE '%" PASSED_SYSTEM_ENDING "'"
+                  " AND " RECEIVER " <> (SELECT owner FROM request WHERE ticket = ?1)",
+                  "sii", ticket, op * TURN_STEP, (int64_t)TURN_STEP);
+}
+
 instant agreed_find_leak(struct store *store, const char *ticket)
 {
     struct agreed agreed;
@@ -20,12 +41,15 @@ instant agreed_find_leak(struct store *store, const char *ticket)
     if (agreed.word[0] == '\0') {
         return 0;
     }
-    return db_int(store->db, 0,
-                  "SELECT ended_at FROM job WHERE ticket IN (" REQUEST_GROUP_TICKETS ")"
-                  " AND accepted_at <> 0 AND state IN('declined', 'recalled', 'stopped')"
-                  " AND ended_at >= coalesce((SELECT arrived_at FROM op WHERE n = ?2), 0)"
-                  " ORDER BY ended_at DESC LIMIT 1",
-                  "si", ticket, typed_find_op(store, agreed.word));
+    int64_t op = typed_find_op(store, agreed.word);
+    instant ended_at =
+        db_int(store->db, 0,
+               "SELECT ended_at FROM job WHERE ticket IN (" REQUEST_GROUP_TICKETS ")"
+               " AND accepted_at <> 0 AND state IN('declined', 'recalled', 'stopped', 'ended')"
+               " AND ended_at >= coalesce((SELECT arrived_at FROM op WHERE n = ?2), 0)"
+               " ORDER BY ended_at DESC LIMIT 1",
+               "si", ticket, op);
+    return ended_at != 0 ? ended_at : find_system_loss(store, ticket, op);
 }
 
 void agreed_judge(struct application *a)
@@ -116,6 +140,21 @@ void agreed_read(struct store *store, const char *ticket, struct agreed *out)
     if (!is_hub(store)) {
         follow_waiting(store, ticket, out);
     }
+}
+
+void agreed_mark_chosen_days(struct store *store, const char *ticket, day_number first,
+                             bool out[AGREE_AHEAD_DAYS])
+{
+    struct query *row = db_query(
+        store->db, "SELECT o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1", "s",
+        ticket);
+    const char *body = query_next(row) ? query_text(row, 0) : "";
+    for (int i = 0; i < AGREE_AHEAD_DAYS; i++) {
+        char date[DATE_TEXT_SIZE];
+        date_write(first + i, date);
+        out[i] = strstr(body, date) != NULL;
+    }
+    query_end(row);
 }
 
 void agreed_put(const struct agreed *agreed, struct buf *out)

@@ -10,6 +10,8 @@
 
 #include "base/buf.h"
 #include "base/instant.h"
+#include "core/domain/agreed_visit.h"
+#include "core/domain/calendar.h"
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/store/store.h"
@@ -23,9 +25,13 @@ struct agreed {
     char word[DOOR_WORD_SIZE]; /* as it is stored (core/store/typed.h) */
 };
 
-/* Hub: when a party that could read the present word lost the job, or 0. The next `agree` has this
- * time in its verdict's `until`, and then replaces the word. */
+/* Hub: when a party or system that could read the present word lost the work, or 0. The next
+ * `agree` has this time in its verdict's `until`, and then replaces the word. */
 instant agreed_find_leak(struct store *store, const char *ticket);
+
+/* Hub: which of the days from `first` on are named in the request's open answers. */
+void agreed_mark_chosen_days(struct store *store, const char *ticket, day_number first,
+                             bool out[AGREE_AHEAD_DAYS]);
 
 /* Of an op that the rule for moves has accepted: whether its times and its word will do. */
 void agreed_judge(struct application *application);

@@ -1,4 +1,4 @@
-/* Open work does not stay with a colleague who has left.
+/* Open work does not stay with a colleague who has left, or with a system that has lost its keys.
  *
  * Ending a staff account frees the work that is open at that moment (core/staff/owner.h). Work can
  * still reach that person later: a settled request is reopened, an offline kiosk delivers an op
@@ -8,11 +8,13 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/api_keys/api_key.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
 
@@ -32,6 +34,29 @@ static bool has_left(struct store *store, const char *id)
     return staff != NULL && staff->is_retired;
 }
 
+/* Whether the owner is a system whose last key for moving this request has been revoked. */
+static bool is_locked_out(struct store *store, const char *ticket, const char *owner)
+{
+    if (passed_measure_system(owner) == 0) {
+        return false;
+    }
+    struct arena arena = {0};
+    struct query *row = db_query(
+        store->db,
+        "SELECT k.station FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
+        " AND ?2 IN (SELECT name || '" PASSED_SYSTEM_ENDING "' FROM api_key WHERE revoked_at <> 0)",
+        "ss", ticket, owner);
+    bool is_out = query_next(row);
+    const char **handlers = NULL;
+    size_t n = is_out ? api_key_list_handlers(store, query_text(row, 0), &arena, &handlers) : 0;
+    query_end(row);
+    for (size_t i = 0; i < n; i++) {
+        is_out = is_out && !str_equal(handlers[i], owner);
+    }
+    arena_fini(&arena);
+    return is_out;
+}
+
 /* Whether the request is open and its owner has left, works elsewhere now, or may not read it. */
 static bool is_stranded(struct store *store, const char *ticket, char owner[CONTENT_ID_SIZE])
 {
@@ -41,8 +66,9 @@ static bool is_stranded(struct store *store, const char *ticket, char owner[CONT
                  "s", ticket);
     str_copy(owner, CONTENT_ID_SIZE, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
-    return has_left(store, owner) || (member_find(store, owner, &member) &&
-                                      right_to_have(store, ticket, &member) != REASON_NONE);
+    return has_left(store, owner) || is_locked_out(store, ticket, owner) ||
+           (member_find(store, owner, &member) &&
+            right_to_have(store, ticket, &member) != REASON_NONE);
 }
 
 /* Finds the first open request after row *op whose owner has left. */
@@ -58,7 +84,7 @@ static bool find_abandoned(struct store *store, int64_t *op, char ticket[TICKET_
         *op = query_int(query, 0);
         str_copy(ticket, TICKET_SIZE, query_text(query, 1));
         str_copy(owner, CONTENT_ID_SIZE, query_text(query, 2));
-        is_found = has_left(store, owner);
+        is_found = has_left(store, owner) || is_locked_out(store, ticket, owner);
     }
     query_end(query);
     return is_found;
@@ -135,7 +161,12 @@ static void after_live_apply(struct application *a)
         a->kind == OP_RELEASE) {
         mark_boards(a->store);
     }
-    if ((a->kind == OP_REOPEN || a->kind == OP_REDO || a->kind == OP_RECLASSIFY) &&
+    /* The operator may be about to add a new key. */
+    while (a->kind == OP_API_KEY_REVOKE && find_abandoned(a->store, &op, ticket, owner)) {
+        due_set(a->store, DUE_RELEASE, ticket, a->context->arrived_at + HOUR_S);
+    }
+    bool is_to_system = a->kind == OP_TRANSFER && passed_measure_system(a->body.to) > 0;
+    if ((a->kind == OP_REOPEN || a->kind == OP_REDO || a->kind == OP_RECLASSIFY || is_to_system) &&
         is_stranded(a->store, a->body.ticket, owner)) {
         due_set(a->store, DUE_RELEASE, a->body.ticket, a->context->arrived_at);
     } else if (has_left(a->store, a->body.by) || has_left(a->store, a->body.to) ||

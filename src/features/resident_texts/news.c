@@ -7,12 +7,15 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/agreed_visit.h"
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
+#include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/request_status.h"
 #include "core/store/retired.h"
 #include "features/booking/heard.h"
+#include "features/duplicates/merged.h"
 #include "features/lending/loan_list.h"
 #include "features/notifications/notification.h"
 #include "lib/messaging/variable.h"
@@ -155,6 +158,15 @@ static bool begins_job(const struct gathering *g, const struct asked *r, const c
                 "si", r->subject.ticket, at) != 0);
 }
 
+/* When the lead of merged requests withdraws, her job ends and the others wait again. */
+static bool loses_handler(const struct gathering *g, const char *kind, int64_t turn)
+{
+    return str_equal(kind, "transfer") ||
+           (str_equal(kind, MERGED_EVENT_CARRIED_ON) &&
+            db_int(g->store->db, 0, "SELECT 1 FROM job_step WHERE op = ?1", "i",
+                   turn / TURN_STEP) != 0);
+}
+
 static void read_steps(const struct gathering *g, struct asked *r)
 {
     struct query *query = db_query(
@@ -173,7 +185,7 @@ static void read_steps(const struct gathering *g, struct asked *r)
             bool ends_visit = r->agreed.turn > r->delayed.turn && r->agreed.turn > r->closed.turn;
             r->visit_off = ends_visit ? step : r->visit_off;
             r->delayed = step;
-        } else if (str_equal(kind, "transfer") && r->taken.turn > r->passed.turn) {
+        } else if (loses_handler(g, kind, step.turn) && r->taken.turn > r->passed.turn) {
             r->passed = step; /* Passing on what nobody has changes nothing for the resident. */
         } else if (str_equal(kind, "done") || str_equal(kind, "refuse")) {
             r->closed = step;
@@ -219,9 +231,9 @@ static struct news news_of_waiting(const struct gathering *g, const struct asked
         return news;
     }
     if (r->from != 0 && r->until > r->passed.at) {
-        bool has_party = r->status.passed != PASSED_NO && !r->status.has_system;
-        news = has_party ? news_of(g, r, NEWS_VISIT_AGREED, "agreed", r->agreed.at)
-                         : news_of(g, r, NEWS_VISIT_OFF, "passed", r->passed.at);
+        news = agreed_visit_has_party(&r->status)
+                   ? news_of(g, r, NEWS_VISIT_AGREED, "agreed", r->agreed.at)
+                   : news_of(g, r, NEWS_VISIT_OFF, "passed", r->passed.at);
         news.useful_until = r->until;
     } else if (believes_it_is_taken(g, r)) {
         news = news_of(g, r, NEWS_REQUEST_PASSED, "passed", r->passed.at);

@@ -1,5 +1,7 @@
 /* The texts that residents get after staff have merged their requests, or changed the kind. */
+#include "core/store/query.h"
 #include "features/jobs/job.h"
+#include "features/requests/agreed.h"
 #include "features/resident_texts/stage.h"
 #include "support/check.h"
 
@@ -93,6 +95,34 @@ static void test_another_kind_is_announced(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " neutral_news");
 }
 
+static bool slip_shows_visit(struct stage *s, const char *ticket)
+{
+    struct buf json = {0};
+    struct ticket_view view = {0};
+    CHECK(query_ticket_json(s->store, ticket, &json, NULL));
+    CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
+    buf_fini(&json);
+    return view.agreed_at != 0;
+}
+
+static void test_a_withdrawn_job_calls_off_the_neighbours_visit(struct stage *s)
+{
+    struct pair pair = merge_two(s);
+    act(s, OP_JOB_PASS, pair.lead, ",\"desk\":\"Waterworks\"");
+    act_on_job(s, OP_JOB_ACCEPT, pair.lead);
+    act(s, OP_AGREE, pair.other,
+        arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
+                     (long long)at(1, 14), (long long)at(1, 16)));
+    CHECK(strstr(send_now(s), "visit_agreed") != NULL);
+    s->world.clock.wall += 10L * MINUTE_S;
+    act(s, OP_WITHDRAW, pair.lead, "");
+    CHECK_STR(send_now(s), "text " NEIGHBOUR " visit_off 报修");
+    CHECK(!slip_shows_visit(s, pair.other) && agreed_find_leak(s->store, pair.other) != 0);
+    s->world.clock.wall = at(1, 17);
+    act(s, OP_TAKE, pair.other, "");
+    CHECK(!slip_shows_visit(s, pair.other));
+}
+
 static void test_another_clerk_does_not_call_off_the_repairer(struct stage *s)
 {
     const char *ticket = request(s, "repair", MOBILE, "");
@@ -105,6 +135,7 @@ static void test_another_clerk_does_not_call_off_the_repairer(struct stage *s)
     s->world.clock.wall += 10L * MINUTE_S;
     act(s, OP_TRANSFER, ticket, ",\"note\":\"Off duty\"");
     CHECK_STR(send_now(s), "");
+    CHECK(slip_shows_visit(s, ticket));
     act_on_job(s, OP_JOB_RECALL, ticket);
     CHECK_STR(send_now(s), "text " MOBILE " visit_off 报修");
 }
@@ -115,6 +146,7 @@ int main(void)
                                  s) = {test_a_step_on_either_is_told_to_both,
                                        test_both_hear_that_it_is_referred,
                                        test_another_clerk_does_not_call_off_the_repairer,
+                                       test_a_withdrawn_job_calls_off_the_neighbours_visit,
                                        test_only_the_lead_is_asked_about_a_finished_job,
                                        test_she_who_has_withdrawn_hears_no_more,
                                        test_a_kind_that_becomes_confidential_is_not_named,

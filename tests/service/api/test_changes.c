@@ -6,6 +6,7 @@
 #include "core/domain/number.h"
 #include "core/store/journal.h"
 #include "features/jobs/job.h"
+#include "features/requests/agreed.h"
 #include "lib/sqlite/db.h"
 #include "service/api/changes.h"
 #include "support/hire.h"
@@ -206,6 +207,11 @@ static void test_only_the_system_that_comes_gets_the_words(struct scene *s, stru
     step(s, mirror, OP_TRANSFER, ticket, ",\"to\":\"城运 (API)\",\"note\":\"Yours\"");
     expect_course(s, ticket, "filed", "passed", "城运");
     EXPECT(s, "door_words", "A B");
+    CHECK_INT(scene_move(s, ticket, "{'move':'take'}"), 200);
+    CHECK_INT(agreed_find_leak(s->world.hub.store, ticket), 0);
+    CHECK_INT(scene_move(s, ticket, "{'move':'give_back','note':'No'}"), 200);
+    CHECK(agreed_find_leak(s->world.hub.store, ticket) != 0);
+    catch_up(s, mirror);
 }
 
 static void test_merged_requests_end(struct scene *s, struct mirror *mirror)

@@ -1,6 +1,7 @@
 /* Filing and moving requests, and sending such a call twice. */
 #include "base/str.h"
 #include "core/store/query.h"
+#include "features/requests/agreed.h"
 #include "service/staff_api/requests/request_timeline.h"
 #include "support/hire.h"
 
@@ -216,6 +217,31 @@ static void revoke_the_key(struct scene *s)
     CHECK_INT(api_key_revoke(s->world.hub.store, key.id), OK);
 }
 
+static void test_a_system_without_a_key_loses_its_requests(struct scene *s)
+{
+    const char *ticket = scene_file(s, A_LAMP), *first_key = s->authorization;
+    const char *ids[] = {scene_add_key(s, "Power", "demo", "read move"),
+                         scene_add_key(s, "Power", "demo", "read move")};
+    CHECK_INT(scene_move(s, ticket, "{'move':'take'}"), 200);
+    s->authorization = first_key;
+    for (int i = 0; i < 2; i++) {
+        CHECK_INT(api_key_revoke(s->world.hub.store, ids[i]), OK);
+        s->world.clock.wall += HOUR_S;
+        world_hub_time(&s->world);
+        CHECK_INT(scene_get(s, "/requests/%s", ticket), 200);
+        EXPECT(s, "handler", i == 0 ? "Power (API)" : "-");
+    }
+}
+
+static void test_a_chosen_day_can_be_agreed(struct scene *s)
+{
+    bool is_chosen[AGREE_AHEAD_DAYS];
+    agreed_mark_chosen_days(s->world.hub.store,
+                            scene_file(s, REPAIR("['2026-11-26.am']", ",'room':101")),
+                            day_of_date((struct date){2026, 11, 25}), is_chosen);
+    CHECK(!is_chosen[0] && is_chosen[1] && !is_chosen[2]);
+}
+
 static void test_a_removed_kind_and_a_late_revocation(struct scene *s)
 {
     const char *ticket = scene_file(s, A_LAMP), *other = scene_file(s, A_LAMP);
@@ -272,6 +298,8 @@ int main(void)
     test_idempotency(&scene);
     scene.idempotency_key = NULL;
     test_the_habits_of_ordinary_clients(&scene);
+    test_a_chosen_day_can_be_agreed(&scene);
+    test_a_system_without_a_key_loses_its_requests(&scene);
     test_a_removed_kind_and_a_late_revocation(&scene);
     scene_end(&scene);
     return check_done();

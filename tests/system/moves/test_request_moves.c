@@ -169,6 +169,12 @@ static void compare(struct walk *walk, int slip)
         {"an open request has a rating", WHERE("r.closed_at IS NULL AND r.rating IS NOT NULL")},
     };
     check_words(walk, slip);
+    struct agreed agreed;
+    agreed_read(walk->hub, walk->tickets[slip], &agreed);
+    if (agreed.at == walk_read_slip(walk, walk->hub, slip).agreed_at &&
+        strstr(walk_read(walk, ON_WEB, slip), "上门先不算数") != NULL) {
+        walk_fail(walk, slip, "the staff web page", "it calls off a visit that the slip shows");
+    }
     if ((agreed_find_leak(walk->hub, walk->tickets[slip]) != 0) !=
         (strstr(walk_read(walk, ON_WEB, slip), "还知道这个口令") != NULL)) {
         walk_fail(walk, slip, "the staff web page", "it is wrong about who knows the door words");

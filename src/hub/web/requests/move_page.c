@@ -5,6 +5,7 @@
 #include "core/staff/right.h"
 #include "features/api_keys/api_key.h"
 #include "features/matching/need.h"
+#include "features/requests/agreed.h"
 #include "features/requests/times.h"
 #include "features/wall/posting.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -139,12 +140,17 @@ static void put_delays(const struct request_view *view, const struct web_draft *
     end_choices(html);
 }
 
-static void put_visit(struct html *html, const struct web_draft *draft)
+static void put_visit(struct html *html, const char *ticket, const struct web_draft *draft)
 {
     day_number today = day_of_instant(html->now);
+    bool is_chosen[AGREE_AHEAD_DAYS];
+    agreed_mark_chosen_days(html->store, ticket, today, is_chosen);
     bool is_today_over = times_coming(today, COMING_TIMES - 1).until <= html->now;
     begin_choices(html, MSG_COUNTER_DAY);
-    for (int i = is_today_over; i < COMING_DAYS; i++) {
+    for (int i = is_today_over; i < AGREE_AHEAD_DAYS; i++) {
+        if (i >= COMING_DAYS && !is_chosen[i]) {
+            continue;
+        }
         put_number(
             html, draft, "day", today + i, -1,
             text_day_near(html->arena, html->lang, html->now + i * (instant)DAY_S, html->now));
@@ -211,7 +217,7 @@ static void put_fields(const struct request_view *view, enum op_kind kind,
     if (request_job_has_page(kind)) {
         request_put_job_fields(view, kind, draft);
     } else if (kind == OP_AGREE) {
-        put_visit(html, draft);
+        put_visit(html, view->summary.ticket, draft);
     } else if (kind == OP_TRANSFER) {
         put_colleagues(view, draft);
         request_put_parties(view, draft);

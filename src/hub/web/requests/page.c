@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/agreed_visit.h"
 #include "core/domain/number.h"
 #include "core/i18n/door.h"
 #include "core/i18n/ready.h"
@@ -249,6 +250,10 @@ static void put_facts(const struct request_view *view)
     put_line(html, MSG_STAFF_PROMISED,
              row_text(details, html->lang == LANG_EN ? "promise_en" : "promise"));
     html_write(html, "</dl>");
+    if (row_int(details, "agreed_until") > html->now && !summary->is_discreet &&
+        agreed_visit_is_on_hold(&summary->status)) {
+        html_notice(html, "warn", html_say(html, MSG_PASSED_VISIT_ON_HOLD));
+    }
     if (row_text(details, "door_word")[0] != '\0' &&
         agreed_find_leak(html->store, summary->ticket) != 0) {
         html_notice(html, "warn", html_say(html, MSG_PASSED_WORD_KNOWN));
