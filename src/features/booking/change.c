@@ -312,6 +312,7 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
         " e.contact IS NOT NULL, b.seats, b.is_offered, b.answer_by, b.session, b.ends_at,"
         " (SELECT r.detail FROM staff_item r WHERE r.kind = '" EVENT_RELOCATED "'"
         "  AND r.ref = b.ticket ORDER BY r.n LIMIT 1) <> p.place, " BOOKING_IS_RESIZED
+        ", CASE WHEN b.state = 'booked' THEN b.turn_s ELSE 0 END"
         " FROM staff_item i CROSS JOIN booking b ON b.ticket = i.ref"
         " LEFT JOIN session_place p ON p.session = b.session"
         " LEFT JOIN envelope e ON e.op = b.op WHERE i.kind = ?2 AND b.ends_at > ?1"
@@ -332,6 +333,7 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
     while (n < max && query_next(query)) {
         struct change_row row = {.starts_at = query_int(query, 3),
                                  .ends_at = query_int(query, 10),
+                                 .turn_s = (int32_t)query_int(query, 13),
                                  .is_called_off = query_int(query, 4) != 0,
                                  .is_relocated = query_int(query, 11) != 0,
                                  .is_resized = query_int(query, 12) != 0,

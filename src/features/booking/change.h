@@ -23,6 +23,7 @@ struct change_row {
     char programme[CONTENT_ID_SIZE], session[CONTENT_ID_SIZE];
     instant was_at; /* as their slip says */
     instant starts_at, ends_at;
+    int32_t turn_s; /* If positive, their own time is so long after the start. */
     bool is_called_off;
     bool is_relocated; /* Their slip has another place. */
     bool is_resized;   /* Its length has changed. */

@@ -199,6 +199,7 @@ static bool read_concerned(struct store *store, const struct change_row *row, in
         .was_at = is_promoted ? 0 : known_at,
         .starts_at = row->starts_at,
         .ends_at = row->ends_at,
+        .turn_at = row->turn_s > 0 ? row->starts_at + row->turn_s : 0,
         .lacks_place = heard.lacks_place && !row->is_called_off,
         .lacks_end =
             !row->is_called_off && (heard.lacks_end || (is_promoted && row->starts_at <= now)),

@@ -57,6 +57,7 @@ struct concerned_row {
      * off, and 0 if they waited for a place and have one now. */
     instant was_at;
     instant starts_at, ends_at; /* as it is now */
+    instant turn_at;            /* their own time, if it is later than the start; else 0 */
     bool lacks_end;             /* They expect another end, or got their place after the start. */
     bool lacks_place;           /* They would go to another place. */
     bool is_over;               /* The session has passed, and so has the time that they know. */

@@ -74,8 +74,9 @@ void new_activity_put_elsewhere(struct maker *maker);
 bool timetable_is_edited(const struct studio *studio);
 /* If so, asks for the dates of the new timetable. */
 void timetable_put_question(struct maker *maker);
-/* Whether the publication ends before a session that this notice or move is about. */
-bool timetable_ends_too_soon(const struct studio *studio, const json_t *object);
+/* Returns a day outside the publication's dates on which the draft of this object moves, closes or
+ * adds a session, or 0. */
+day_number timetable_find_missed_day(const struct studio *studio, const struct thing *thing);
 /* Leads to the page that closes a room, if the station has one. */
 void timetable_put_close_link(struct maker *maker);
 /* Names the colleague who changed it last. A change that came from files has no known author. */

@@ -5,6 +5,8 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
+#include "core/content/catalogue/unkept.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
@@ -379,17 +381,27 @@ static void put_main(struct maker *maker)
                                            .deed = DEED(maker, .run = publish)});
 }
 
-static bool moves_nothing(const struct studio *studio, const struct edit *edit)
+/* Returns a warning about the move of this session, or NULL. */
+static const char *doubt_move(struct maker *maker, const char *session)
 {
+    const struct studio *studio = maker->studio;
+    const struct catalogue *catalogue = &studio->catalogue;
     struct session_ref ref;
-    if (thing_kind(&edit->thing) != CONTENT_CHANGE ||
-        !session_id_parse(json_word(edit->now, "session"), &ref)) {
-        return false;
-    }
     struct session_plan plan;
-    return catalogue_find_session(&studio->catalogue, json_word(edit->now, "session"), &plan) &&
-           plan.change != NULL && !plan.is_elsewhere && plan.was_at == 0 &&
-           plan.ends_at == instant_of_day(ref.day, plan.series->bookable.ends_s);
+    if (!session_id_parse(session, &ref) || !catalogue_find_session(catalogue, session, &plan) ||
+        plan.change == NULL) {
+        return NULL;
+    }
+    if (json_integer_value(json_object_get(studio->seats, session)) < 0) {
+        return T(maker, MSG_TIMETABLE_STAYS_OFF);
+    }
+    if (plan.was_at == 0 && plan.ends_at == instant_of_day(ref.day, plan.series->bookable.ends_s)) {
+        return plan.is_elsewhere ? NULL : T(maker, MSG_STUDIO_SAME_TIME);
+    }
+    return timetable_has_overlap(catalogue, session, &plan) ? T(maker, MSG_SESSIONS_TWICE)
+           : unkept_is_shut(catalogue, studio->station, plan.starts_at, plan.ends_at)
+               ? T(maker, MSG_SESSIONS_SHUT)
+               : NULL;
 }
 
 /* Why nobody would see anything of its object's edits; NULL: somebody would. */
@@ -409,12 +421,16 @@ static const char *why_in_vain(struct maker *maker, const struct edit *edit)
                       words_of_day(&maker->wording, shown->until));
         }
     }
-    if (timetable_ends_too_soon(studio, object)) {
-        return T(maker, MSG_TIMETABLE_ENDS_BEFORE);
+    day_number missed = timetable_find_missed_day(studio, &edit->thing);
+    if (missed != 0) {
+        return T(maker, missed < start ? MSG_TIMETABLE_STARTS_AFTER : MSG_TIMETABLE_ENDS_BEFORE);
     }
-    return until >= studio_today(studio) && until < start ? T(maker, MSG_STUDIO_OVER_BEFORE)
-           : moves_nothing(studio, edit)                  ? T(maker, MSG_STUDIO_SAME_TIME)
-                                                          : NULL;
+    if (studio->last != 0 && json_day(json_object_get(object, "from")) > studio->last) {
+        return T(maker, MSG_STUDIO_BEGINS_AFTER);
+    }
+    return until >= studio_today(studio) && until < start
+               ? T(maker, MSG_STUDIO_OVER_BEFORE)
+               : doubt_move(maker, json_word(object, "session"));
 }
 
 static void put_dangling(struct maker *maker)

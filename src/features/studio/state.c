@@ -540,6 +540,17 @@ void studio_note_seats(struct studio *studio, const char *session, int seats, bo
     json_object_set_new(studio->seats, session, json_integer(is_off ? -1 : seats));
 }
 
+void studio_reset_seats(struct studio *studio, const struct catalogue *in_force)
+{
+    json_object_clear(studio->seats);
+    for (size_t i = 0; in_force != NULL && i < in_force->notices_len; i++) {
+        const struct notice *notice = &in_force->notices[i];
+        for (size_t k = 0; notice->is_sudden && k < notice->sessions_len; k++) {
+            studio_note_seats(studio, notice->sessions[k], 0, true);
+        }
+    }
+}
+
 void studio_open(const struct studio_world *world, const struct member *member, const char *station,
                  struct studio **out)
 {

@@ -92,6 +92,8 @@ void studio_close(struct studio *studio);
 void studio_follow(struct studio *studio, const struct studio_world *world);
 /* How many have booked a session, for whoever moves it. */
 void studio_note_seats(struct studio *studio, const char *session, int seats, bool is_off);
+/* Forgets those notes, and notes the sessions of any date that staff have called off. */
+void studio_reset_seats(struct studio *studio, const struct catalogue *in_force);
 /* The path of what this audience sees on home today. */
 const char *studio_path_of(const struct studio *studio, enum visitor visitor, struct arena *arena);
 /* From one preview to what that audience sees on the same day. */

@@ -96,23 +96,41 @@ void timetable_put_question(struct maker *maker)
     }
 }
 
-static bool is_after(const json_t *session, day_number last)
+/* The value is a date or a session's id. Returns its day if the publication misses it, or 0. */
+static day_number find_missed(const struct studio *studio, const json_t *value)
 {
     struct session_ref ref;
-    return json_is_string(session) && session_id_parse(json_string_value(session), &ref) &&
-           ref.day > last;
+    day_number day = json_is_string(value) && session_id_parse(json_string_value(value), &ref)
+                         ? ref.day
+                         : json_day(value);
+    bool is_outside = day < studio->first || (studio->last != 0 && day > studio->last);
+    return day >= studio_today(studio) && is_outside ? day : 0;
 }
 
-bool timetable_ends_too_soon(const struct studio *studio, const json_t *object)
+day_number timetable_find_missed_day(const struct studio *studio, const struct thing *thing)
 {
-    const json_t *sessions = json_object_get(object, "sessions");
-    day_number moved_to = json_day(json_object_get(object, "date"));
-    bool does = moved_to != 0 ? moved_to > studio->last
-                              : is_after(json_object_get(object, "session"), studio->last);
-    for (size_t i = 0; i < json_array_size(sessions); i++) {
-        does = does || is_after(json_array_get(sessions, i), studio->last);
+    static const char *const lists[] = {"sessions", "also", "except", "dates"};
+    const json_t *now = copy_object(studio->copy, thing->kind, thing->id);
+    const json_t *was =
+        json_object_get(copy_object(studio->base, thing->kind, thing->id), "repeat");
+    const json_t *date = json_object_get(now, "date");
+    day_number day = find_missed(studio, json_object_get(now, "session"));
+    /* A move must begin by the old day, and last until the new one. */
+    if (date != NULL && (day == 0 || day >= studio->first)) {
+        day = find_missed(studio, date);
     }
-    return studio->last != 0 && does;
+    for (size_t k = 0; k < sizeof lists / sizeof lists[0]; k++) {
+        const json_t *list =
+            json_object_get(k == 0 ? now : json_object_get(now, "repeat"), lists[k]);
+        for (size_t i = 0; day == 0 && i < json_array_size(list); i++) {
+            const json_t *one = json_array_get(list, i);
+            if (json_is_string(one) &&
+                json_place(json_object_get(was, lists[k]), json_string_value(one)) < 0) {
+                day = find_missed(studio, one);
+            }
+        }
+    }
+    return day;
 }
 
 /* ---- closing a room ---- */

@@ -373,7 +373,7 @@ static const char *say_place(const struct desk *desk, const struct concerned_row
                : text_fmt(arena, lang, MSG_SESSIONS_TITLE_ELSEWHERE, name);
 }
 
-/* A new end and a new place are parts of the title, so that kiosks of every release show them. */
+/* A turn, a new end and a new place are in the title, so that kiosks of all releases show them. */
 static void put_title_with_news(const struct desk *desk, const struct concerned_row *row,
                                 struct buf *out)
 {
@@ -384,7 +384,10 @@ static void put_title_with_news(const struct desk *desk, const struct concerned_
     for (size_t i = 0; i < 2; i++) {
         enum lang lang = langs[i];
         const char *name = text_in(title, lang);
-        if (row->lacks_end) {
+        if (row->turn_at != 0) {
+            name = text_fmt(&arena, lang, MSG_SESSIONS_TITLE_TURN, name,
+                            text_clock(&arena, row->turn_at));
+        } else if (row->lacks_end) {
             name = text_fmt(&arena, lang, MSG_SESSIONS_TITLE_ENDS_AT, name,
                             text_clock(&arena, row->ends_at));
         }
@@ -409,7 +412,7 @@ void guests_put_concerned(const struct desk *desk, struct buf *out)
     for (size_t i = 0; i < shown; i++) {
         buf_puts(out, i > 0 ? ",{\"ticket\":" : "{\"ticket\":");
         buf_put_json(out, rows[i].ticket);
-        if (rows[i].lacks_place || rows[i].lacks_end) {
+        if (rows[i].lacks_place || rows[i].lacks_end || rows[i].turn_at != 0) {
             put_title_with_news(desk, &rows[i], out);
         } else {
             put_title(desk, rows[i].programme, false, out);

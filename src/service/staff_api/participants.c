@@ -33,12 +33,14 @@ static bool read_session(struct store *store, const char *id, struct arena *aren
     struct query *query = db_query(
         store_db(store),
         "SELECT coalesce(sum(CASE WHEN state IN('booked', 'checked_in') THEN seats END), 0),"
-        " coalesce(sum(CASE WHEN state = 'waiting' THEN seats END), 0)"
+        " coalesce(sum(CASE WHEN state = 'waiting' THEN seats END), 0),"
+        " coalesce(max(CASE WHEN state IN('booked', 'checked_in') THEN ends_at END), 0)"
         " FROM booking WHERE session = ?1",
         "s", id);
     if (query_next(query)) {
         out->booked = (int32_t)query_int(query, 0);
         out->waiting = (int32_t)query_int(query, 1);
+        out->booked_until = query_int(query, 2);
         query_end(query);
     }
     return true;

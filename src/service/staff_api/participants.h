@@ -10,6 +10,7 @@ struct listed_session {
     const char *id;
     struct session_plan plan;
     int32_t booked, waiting; /* places */
+    instant booked_until;    /* A room's booking can go on into later slots. */
 };
 
 /* Whether the member may read who has booked its sessions. */

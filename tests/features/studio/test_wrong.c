@@ -69,7 +69,12 @@ static const struct wrong {
     {ROOMS "key.name =空间 review last day.2026-11-25 first day.2026-11-27", OUTLINE_WRONG,
      "最后一天"},
     {"notices new =停水 today review first day.2026-11-27", OUTLINE_CAUTION, "请改日期"},
+    {NOTICE "key.from day.2026-11-27 review last day.2026-11-25", OUTLINE_CAUTION, "它的第一天"},
     /* sessions */
+    {"@list/series item.rider-tea day.2026-11-26 review last day.2026-11-25", OUTLINE_CAUTION,
+     "之前就结束了"},
+    {"@list/series item.rider-tea day.2026-11-26 review first day.2026-11-27", OUTLINE_CAUTION,
+     "之后才生效"},
     {MOVE "key.starts =2345", OUTLINE_WRONG, "请把结束时间改到 23:45 以后"},
     {MOVE "key.ends =1430", OUTLINE_WRONG, "请把结束时间改到 14:30 以后"},
     {MOVE "review", OUTLINE_CAUTION, "和原来一样"},

@@ -51,6 +51,7 @@ class Sessions(Station):
         self.it_goes_back_to_its_usual_time_and_place()
         self.a_session_in_half_a_year_is_called_off()
         self.a_session_asks_before_it_takes_its_room_back()
+        self.two_editors_change_a_session_with_turns()
         self.hub.ctl("rebuild")
 
     def after(self, days):
@@ -80,7 +81,7 @@ class Sessions(Station):
             self.assertEqual(any("/move/" in one or "/off/" in one for one in links), may)
 
     def only_bookings_are_disguised(self):
-        manager = self.hire("zhang", "head")
+        manager = self.manager = self.hire("zhang", "head")
         page = manager.get(LIST + "?of=law-thursday")
         self.assertIn("法律咨询日", words(page))
         self.assertNotIn("约个时间", words(page))
@@ -96,6 +97,7 @@ class Sessions(Station):
         for values, said in (({}, "还没有改"), ({"date": self.after(-30)}, "已经过了"),
                              ({"date": self.after(400)}, "一年以内"), ({"date": "x"}, "一年以内"),
                              ({"day": self.after(1), "note": "打 13800000021"}, "不要写电话"),
+                             ({"date": self.after(7)}, "已经有一场了"),
                              ({"text": "长" * 21}, "太长了")):
             self.assertIn(said, words(self.change("move", self.old_page, **values)))
         token = re.search(r'name="token" value="(\w+)"', text(self.greeter.get(LIST)))[1]
@@ -202,6 +204,7 @@ class Sessions(Station):
         submit(self.greeter, self.greeter.get("/counter/slip/" + ticket), "/rebook",
                {"session": earlier, "ends_at": str(ends_at)})
         self.assertRegex(words(self.greeter.get("/T/" + ticket)), "18:00–20:00")
+        self.assertIn("连着约到 20:00", words(self.greeter.get(LIST)))
 
     def a_session_asks_before_it_takes_its_room_back(self):
         self.change("place", place="dance")
@@ -219,6 +222,24 @@ class Sessions(Station):
         self.inspect(self.browser, "call-on")
         self.browser.follow(".opened .primary")
         wait_until(lambda: self.room_booking()["state"] == "cancelled", "the room to be taken back")
+
+    def two_editors_change_a_session_with_turns(self):
+        manager = self.manager
+        for phone in "13800000041", "13800000042":
+            self.book(manager, "law-thursday", {"phone": phone, "f.name": "吴"}, 1)
+        session = self.room_booking()["session"]
+        move, off = (manager.get("%s/%s/%s" % (LIST, one, session)) for one in ("move", "off"))
+        submit(manager, move, "/sessions", {"sheet": "move"}, starts=str(13 * 3600))
+        wait_until(lambda: "排在 13:20" in words(manager.get("/counter/tell")), "the second turn")
+        self.assertIn("排在 13:20", words(manager.get(LIST + "/tell/" + session)))
+
+        dates = "/counter/studio/demo/move/series/law-thursday"
+        off = submit(manager, off, "/session", {"move": "session_off"}, why="1")
+        self.assertIn("还没有取消", words(off))
+        self.assertIn("13:00", words(manager.get(dates)))
+        submit(manager, off, "/session", {"move": "session_off"}, why="1")
+        self.assertNotIn("13:00", words(manager.get(dates)))
+        self.assertIn("别人刚取消了", words(submit(manager, move, "/sessions", {"sheet": "move"})))
 
 
 if __name__ == "__main__":

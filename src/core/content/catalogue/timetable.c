@@ -552,3 +552,19 @@ const struct series *catalogue_room_user(const struct catalogue *catalogue, cons
     }
     return NULL;
 }
+
+bool timetable_has_overlap(const struct catalogue *catalogue, const char *session,
+                           const struct session_plan *plan)
+{
+    struct session_ref own;
+    struct session_walk walk =
+        timetable_walk(catalogue, plan->series, day_of_instant(plan->starts_at) - 1,
+                       day_of_instant(plan->ends_at));
+    while (session_id_parse(session, &own) && timetable_next(&walk)) {
+        if (walk.ref.day != own.day && !walk.plan.is_withdrawn &&
+            walk.plan.starts_at < plan->ends_at && plan->starts_at < walk.plan.ends_at) {
+            return true;
+        }
+    }
+    return false;
+}

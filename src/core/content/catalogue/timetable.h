@@ -71,5 +71,8 @@ struct session_walk {
 struct session_walk timetable_walk(const struct catalogue *catalogue, const struct series *series,
                                    day_number first, day_number last);
 bool timetable_next(struct session_walk *walk);
+/* Whether the programme holds another session than this one at the plan's time. */
+bool timetable_has_overlap(const struct catalogue *catalogue, const char *session,
+                           const struct session_plan *plan);
 
 #endif

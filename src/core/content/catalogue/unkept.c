@@ -48,3 +48,15 @@ instant unkept_find_session(const struct opening_week *week, const struct calend
     }
     return 0;
 }
+
+bool unkept_is_shut(const struct catalogue *catalogue, const char *station, instant from,
+                    instant until)
+{
+    const struct station *found = catalogue_find_station(catalogue, station);
+    day_number day = day_of_instant(from);
+    return found != NULL && found->week != NULL &&
+           !opening_day_covers(
+               opening_find_day(found->week, &catalogue->calendar, day, OPENING_OPEN),
+               second_of_instant(from),
+               day_of_instant(until) > day ? DAY_S : second_of_instant(until));
+}

@@ -14,5 +14,8 @@ const char *unkept_say(const struct catalogue *catalogue, const struct station *
  * time, or 0. The week may be NULL. */
 instant unkept_find_session(const struct opening_week *week, const struct calendar *calendar,
                             const struct bookable *times, instant now);
+/* Whether the station's door is shut for a part of that time, up to midnight. */
+bool unkept_is_shut(const struct catalogue *catalogue, const char *station, instant from,
+                    instant until);
 
 #endif

@@ -71,7 +71,8 @@ static const char *words_of_session(const struct wording *wording, const char *s
     }
     const json_t *series = copy_object(wording->copy, "series", ref.bookable);
     return SAY(wording, MSG_EDIT_OF_CHANGE,
-               series != NULL ? name_of(wording, series, "name") : ref.bookable,
+               series != NULL ? name_of(wording, series, "name")
+                              : text_get(wording->lang, MSG_EDIT_REMOVED_EVENT),
                words_of_day(wording, ref.day));
 }
 

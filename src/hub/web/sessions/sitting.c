@@ -53,6 +53,7 @@ void sitting_note_seats(struct sitting *sitting, const struct studio_world *worl
     struct arena arena = {0};
     struct coming_session *all = NULL;
     size_t n = session_off_coming(world->store, sitting->station, world->now, &arena, &all);
+    studio_reset_seats(sitting->studio, store_catalogue(world->store));
     for (size_t i = 0; i < n; i++) {
         if (!all[i].is_partial || all[i].is_off) {
             studio_note_seats(sitting->studio, all[i].id, all[i].seats, all[i].is_off);

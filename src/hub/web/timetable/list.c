@@ -75,6 +75,11 @@ static void put_state(struct timetable *page, const struct listed_session *sessi
             html_some(html, "<small>%s</small> ",
                       text_in(catalogue_session_why(page->catalogue, session->id), html->lang)));
     }
+    if (plan->series->is_room && session->booked_until > plan->ends_at) {
+        html_write(html, "<small>%s</small> ",
+                   html_say(html, MSG_SESSIONS_BOOKED_UNTIL,
+                            text_clock(html->arena, session->booked_until)));
+    }
     if (session->waiting > 0) {
         html_write(html, "<small>%s</small> ",
                    html_say(html, MSG_PARTICIPANTS_WAITING, session->waiting));
@@ -134,6 +139,9 @@ static void put_sheet(struct timetable *page, const struct listed_session *sessi
     bool is_held = !session->plan.is_withdrawn;
     html_write(html, "<tr class=\"opened\"><td colspan=\"7\">");
     page_outcome(html, page->turn->session, NULL);
+    if (page->sent != NULL && (page->sheet == SHEET_OFF || page->sheet == SHEET_TELL)) {
+        html_outcome(html, "bad", page->sent->error);
+    }
     if (page->sheet == SHEET_OFF && is_held && may_call_off(page, session)) {
         timetable_put_call_off(page, session);
     } else if ((page->sheet == SHEET_MOVE || page->sheet == SHEET_PLACE) &&
@@ -383,6 +391,16 @@ enum counter_next timetable_answer(struct turn *turn, enum timetable_sheet sheet
         free(page.changed);
     }
     return frame_end(turn, &page.html);
+}
+
+enum counter_next timetable_refuse(struct turn *turn, enum timetable_sheet sheet,
+                                   const struct listed_session *session, enum msg why)
+{
+    if (session->plan.series->station[0] != '\0') {
+        (void)str_copy(turn->station, sizeof turn->station, session->plan.series->station);
+    }
+    return timetable_answer(turn, sheet, session->id,
+                            &(struct move_form){.error = text_get(turn->lang, why)});
 }
 
 enum counter_next timetable_show(struct turn *turn)

@@ -48,6 +48,9 @@ struct timetable {
 /* list.c: makes the page the answer. */
 enum counter_next timetable_answer(struct turn *turn, enum timetable_sheet sheet,
                                    const char *session, const struct move_form *sent);
+/* The same for SHEET_OFF or SHEET_TELL, with the reason why a form was not saved. */
+enum counter_next timetable_refuse(struct turn *turn, enum timetable_sheet sheet,
+                                   const struct listed_session *session, enum msg why);
 
 /* sheet_move.c */
 bool timetable_may_move(const struct turn *turn, const struct session_plan *plan);

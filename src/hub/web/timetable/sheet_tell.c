@@ -112,8 +112,23 @@ static const char *find_clash_on(struct turn *turn, const char *session)
 }
 
 /* The answer carries the warning that it was given for. */
+/* Only the form that calls a session off has a version. */
+static bool has_changed_since(struct turn *turn, struct listed_session *session)
+{
+    char id[CONTENT_ID_SIZE], seen[1024];
+    return form_take(turn->request->form, "version", seen, sizeof seen) && seen[0] != '\0' &&
+           form_take(turn->request->form, "session", id, sizeof id) &&
+           participants_find_session(residents_make_desk(turn), id, turn->arena, session) &&
+           !session->plan.is_withdrawn &&
+           !str_equal(seen, timetable_make_version(turn->arena, &session->plan));
+}
+
 enum counter_next timetable_take_session(struct turn *turn)
 {
+    struct listed_session changed = {0};
+    if (has_changed_since(turn, &changed)) {
+        return timetable_refuse(turn, SHEET_OFF, &changed, MSG_SESSIONS_STALE_HELD);
+    }
     const char *form = turn->request->form;
     char session[CONTENT_ID_SIZE], move[OP_KIND_SIZE], answered[1024];
     bool is_on = form_take(form, "session", session, sizeof session) &&
@@ -154,6 +169,7 @@ void timetable_put_call_off(struct timetable *page, const struct listed_session 
     const char *note = draft_field(&draft, "note", html->arena);
     const char *hint = html_say(html, MSG_COUNTER_OFF_OWN_HINT);
     begin_form(html, session->id, "session_off", "card");
+    html_hidden(html, "version", timetable_make_version(html->arena, &session->plan));
     draft_put_permit(html, &draft);
     html_write(html,
                "<div class=\"sides\"><div class=\"stack close\"><fieldset><legend>%s</legend>"
@@ -231,7 +247,9 @@ static void put_call(struct html *html, const struct participants *list,
         html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
         page_say_news(html, row->was_at, row->starts_at, row->is_called_off),
         html_some(html, " · %s",
-                  row->lacks_end
+                  row->turn_at != 0
+                      ? html_say(html, MSG_SESSIONS_TURN, text_clock(html->arena, row->turn_at))
+                  : row->lacks_end
                       ? html_say(html, MSG_SESSIONS_ENDS_AT, text_clock(html->arena, row->ends_at))
                       : NULL),
         html_some(html, " · %s", place),

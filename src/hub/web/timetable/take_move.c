@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/timetable.h"
+#include "core/content/catalogue/unkept.h"
 #include "core/content/diff/edit.h"
 #include "core/domain/public_words.h"
 #include "core/store/internal.h"
@@ -139,7 +141,7 @@ static const struct series *find_user(const struct move *move)
                                is_own && !is_later ? old->starts_at : plan->ends_at);
 }
 
-static const char *find_clash(const struct move *move)
+static const char *find_room_clash(const struct move *move)
 {
     struct arena *arena = move->turn->arena;
     enum lang lang = move->turn->lang;
@@ -155,6 +157,22 @@ static const char *find_clash(const struct move *move)
     return user != NULL ? text_fmt(arena, lang, MSG_SESSIONS_ROOM_USED, text_in(room->name, lang),
                                    text_in(user->name, lang))
                         : NULL;
+}
+
+/* One tick overrules all warnings, so they are shown together. */
+static const char *find_clash(const struct move *move)
+{
+    const struct session_plan *plan = &move->wanted;
+    const char *clash = find_room_clash(move);
+    bool is_twice = timetable_has_overlap(move->catalogue, move->session.id, plan);
+    if (plan->starts_at == move->session.plan.starts_at ||
+        !(is_twice ||
+          unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at))) {
+        return clash;
+    }
+    const char *more =
+        text_get(move->turn->lang, is_twice ? MSG_SESSIONS_TWICE : MSG_SESSIONS_SHUT);
+    return clash != NULL ? arena_printf(move->turn->arena, "%s %s", clash, more) : more;
 }
 
 /* The tick carries the warning that it was given for. */
@@ -252,6 +270,9 @@ enum counter_next timetable_take_move(struct turn *turn)
     if (!participants_find_session(desk, take(turn, "session"), turn->arena, &move.session)) {
         counter_refuse(turn, 404, MSG_REASON_UNKNOWN_SESSION);
         return COUNTER_ANSWERS;
+    }
+    if (move.session.plan.is_withdrawn) {
+        return timetable_refuse(turn, SHEET_TELL, &move.session, MSG_SESSIONS_STALE_OFF);
     }
     if (!timetable_may_move(turn, &move.session.plan)) {
         counter_refuse(turn, 409, MSG_REASON_NOT_ALLOWED_NOW);
