@@ -145,11 +145,21 @@ struct counting {
     struct buf lines;
 };
 
+/* Nobody entered these, and the hub makes them again when they are due. */
+static bool is_automatic(int kind)
+{
+    return kind == OP_GRANT || kind == OP_MISS || kind == OP_LAPSE || kind == OP_POSTING_LAPSE ||
+           kind == OP_ALARM_LINK_LAPSE || kind == OP_EDIT_BEGIN || kind == OP_EDIT_END;
+}
+
 static void count_lost(void *ctx, const struct journal_lost *lost)
 {
     struct counting *counting = ctx;
     struct restore_loss *loss = &counting->loss;
     int kind = op_kind_parse(lost->kind);
+    if (is_automatic(kind)) {
+        return;
+    }
     loss->bookings += kind == OP_BOOK ? lost->n : 0;
     loss->requests += kind == OP_FILE ? lost->n : 0;
     loss->others += kind != OP_BOOK && kind != OP_FILE ? lost->n : 0;

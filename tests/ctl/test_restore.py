@@ -394,6 +394,13 @@ class Sqlite(Scene):
                                 lambda tree: "请重新预约" in tree.text())
         self.assertFalse(tree.has("ticket.cancel"))
 
+        # The places that the hub has lent this kiosk are nobody's entries.
+        self.hub.wait_report("op", kind="grant")
+        self.hub.stop()
+        said = self.hub.ctl("restore", str(self.far / BACKUP), "--no-journal")
+        self.assertIn("1 bookings by phone", said)
+        self.assertNotIn(" grant", said)
+
 
 if __name__ == "__main__":
     ending.main()
