@@ -20,6 +20,7 @@ class UpdatePagesTest(KeptTest, PageTest):
         self.clerk = Clerk(self.hub, "qin", "head", None)
         self.manager = Manager(self.hub, (self.clerk.badge, self.clerk.pin), "demo")
         self.others_may_not()
+        self.tiles_are_named()
         self.a_stale_page_is_shown_again()
         self.it_is_declined()
         self.a_promise_needs_approval()
@@ -36,6 +37,11 @@ class UpdatePagesTest(KeptTest, PageTest):
         self.assertNotIn("/counter/updates", text(expect(officer.get("/counter"), "<h1>今天")))
         local = Manager(self.hub, self.hire("head", "ma"), "riverside")
         self.assertEqual(local.open().status, 403)
+
+    def tiles_are_named(self):
+        for menu, words in (("resident", "我要办事 · 打开什么"), ("family", "其他图标")):
+            page = expect(self.manager.open("menu.demo-" + menu), words)
+            self.assertNotRegex(text(page), "已经删掉|· ref|>items<")
 
     def a_stale_page_is_shown_again(self):
         page = self.manager.open(KEY)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/offer.h"
 #include "core/content/load/check.h"
 #include "core/content/load/week.h"
 #include "core/i18n/opening_words.h"
@@ -68,6 +69,12 @@ static const char *name_entry(const struct wording *wording, const json_t *entry
                           : words_of_span(wording, entry);
 }
 
+const char *describe_icon(const struct wording *wording, const char *icon)
+{
+    const char *name = text_word(wording->lang, "icon", icon);
+    return name != NULL ? name : text_get(wording->lang, MSG_EDIT_OTHER_ICON);
+}
+
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value);
 
 static const char *say_parts(const struct wording *wording, struct slot slot, const json_t *value)
@@ -110,7 +117,7 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
     case VALUE_WORD:
         return arena_strdup(wording->arena, content_key_word(&key, wording->lang, word));
     case VALUE_ICON:
-        return text_word(wording->lang, "icon", word);
+        return describe_icon(wording, word);
     case VALUE_REF:
         return name_target(wording, slot.rule->refs, word);
     case VALUE_ID:
@@ -236,7 +243,7 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
                            : SAY(wording, MSG_EDIT_SET, label, from, to);
 }
 
-static const char *say_week(const struct wording *wording, const json_t *json)
+const char *describe_week(const struct wording *wording, const json_t *json)
 {
     struct opening_week week;
     if (!week_read_json(json, &week)) {
@@ -251,7 +258,7 @@ static const char *say_week(const struct wording *wording, const json_t *json)
 static const char *say_week_change(const struct wording *wording, const char *label,
                                    const json_t *was, const json_t *now)
 {
-    const char *from = say_week(wording, was), *to = say_week(wording, now);
+    const char *from = describe_week(wording, was), *to = describe_week(wording, now);
     return was == NULL   ? SAY(wording, MSG_EDIT_SET_NEW, label, to)
            : now == NULL ? SAY(wording, MSG_EDIT_TAKEN, label, from)
                          : SAY(wording, MSG_EDIT_SET, label, from, to);
@@ -296,6 +303,18 @@ static void add_contrast(struct contrasting *to, const char *place, const char *
     to->tail = &(*to->tail)->next;
 }
 
+/* A tile's "target" and "ref" are one fact, and only together name what it opens. */
+static bool is_tile_key(struct slot slot, const char *key)
+{
+    return str_equal(slot.shape->word, "menu_item") && str_equal(slot.key, key);
+}
+
+static const char *say_opened(const struct wording *wording, const json_t *tile)
+{
+    return words_of_value(wording, &(struct thing){"menu", "", json_word(tile, "id"), KEY_TARGET},
+                          tile);
+}
+
 /* Unlike say_value, this shortens no text and names every member of an entry. */
 static const char *say_in_full(const struct wording *wording, struct slot slot, const json_t *value)
 {
@@ -319,7 +338,10 @@ static const char *say_in_full(const struct wording *wording, struct slot slot, 
     const char *name = name_entry(wording, value);
     for (size_t i = 0; i < shape->len; i++) {
         struct slot inner = {shape, shape->rules[i].key, &shape->rules[i]};
-        const char *one = say_in_full(wording, inner, json_object_get(value, inner.key));
+        const char *one = is_tile_key(inner, KEY_TARGET) ? say_opened(wording, value)
+                          : is_tile_key(inner, "ref")
+                              ? ""
+                              : say_in_full(wording, inner, json_object_get(value, inner.key));
         if (one[0] != '\0' && !str_equal(one, name)) {
             words = join(wording, words,
                          SAY(wording, MSG_CONTENT_UPDATE_MEMBER, label_of(wording, inner), one));
@@ -394,7 +416,12 @@ static void contrast_members(struct contrasting *to, const char *place, const st
     for (size_t i = 0; i < shape->len; i++) {
         struct slot slot = {shape, shape->rules[i].key, &shape->rules[i]};
         const json_t *a = json_object_get(was, slot.key), *b = json_object_get(now, slot.key);
-        if (a == b || json_equal(a, b) || str_equal(slot.key, "id")) {
+        if (is_tile_key(slot, KEY_TARGET) && !offer_is_of(was, now)) {
+            add_contrast(to, extend(to->wording, place, label_of(to->wording, slot)),
+                         say_opened(to->wording, was), say_opened(to->wording, now));
+            continue;
+        }
+        if (a == b || json_equal(a, b) || str_equal(slot.key, "id") || is_tile_key(slot, "ref")) {
             continue;
         }
         if (slot.rule->type == VALUE_LIST && slot.rule->item->shape != NULL) {

@@ -8,6 +8,10 @@
 
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,
                           const struct edit *edit);
+/* Returns "" if the value is not a station's week. */
+const char *describe_week(const struct wording *wording, const json_t *json);
+/* Only the icons that the editors offer have names of their own. */
+const char *describe_icon(const struct wording *wording, const char *icon);
 
 /* One place at which two values differ. A value that is absent is "". */
 struct contrast {
