@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/load/key_forms.h"
+#include "core/parse/spans.h"
 #include "features/studio/emoji.h"
 #include "service/setup/rhythm_codes.h"
 
@@ -174,46 +175,45 @@ static const char *read_hours(struct slot slot)
                               rhythm_say_clock(slot.arena, times.ends_s));
 }
 
-static bool split_hours(const char *typed, struct arena *arena, const char *parts[2])
+/* There is only one span, so a space separates nothing. */
+static const char *read_span(struct slot slot, const char *typed, struct opening_span *out)
 {
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        const char *dash = NULL;
-        for (int i = 0; (dash = rhythm_pick_word(arena, lang, MSG_QUESTIONS_DASHES, i))[0] != '\0';
-             i++) {
-            const char *at = strstr(typed, dash);
-            if (at != NULL) {
-                parts[0] = arena_strndup(arena, typed, (size_t)(at - typed));
-                parts[1] = at + strlen(dash);
-                return true;
-            }
-        }
+    char *joined = arena_strdup(slot.arena, typed), *end = joined;
+    for (; *typed != '\0'; typed++) {
+        *end = *typed;
+        end += *typed != ' ';
     }
-    return false;
+    *end = '\0';
+    struct opening_day day = {0};
+    const char *problem = spans_read(joined, slot.lang, &day);
+    *out = day.spans[0];
+    if (problem == text_get(slot.lang, MSG_HOURS_BACKWARDS)) {
+        return text_get(slot.lang, MSG_QUESTIONS_BACKWARDS);
+    }
+    return day.n == 1 || problem == text_get(slot.lang, MSG_HOURS_AMBIGUOUS)
+               ? problem
+               : text_get(slot.lang, MSG_QUESTIONS_HOURS);
+}
+
+static json_t *make_clock(int32_t second)
+{
+    return json_sprintf("%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
 }
 
 static const char *write_hours(struct slot slot, const char *typed)
 {
-    static const char *const keys[] = {"starts", "ends"};
-    const char *parts[2], *problem = NULL;
-    if (!split_hours(typed, slot.arena, parts)) {
-        return text_get(slot.lang, MSG_QUESTIONS_HOURS);
+    struct opening_span span = {0};
+    const char *problem = read_span(slot, typed, &span);
+    if (problem != NULL) {
+        return problem;
     }
-    for (size_t i = 0; i < 2 && problem == NULL; i++) {
-        const struct rule rule = {.key = keys[i], .type = VALUE_CLOCK};
-        json_object_set_new(slot.holder, keys[i],
-                            content_key_read(&rule, parts[i], 0, slot.lang, slot.arena, &problem));
-    }
-    const struct bookable times = stated_read_times(slot.holder, slot.arena);
-    json_int_t minutes = (times.ends_s - times.starts_s) / MINUTE_S,
-               part = get_number(slot.holder, "slot_minutes");
+    json_object_set_new(slot.holder, "starts", make_clock(span.from_s));
+    json_object_set_new(slot.holder, "ends", make_clock(span.until_s));
     json_object_del(slot.holder, "overnight");
-    if (problem == NULL && minutes <= 0) {
-        problem = text_get(slot.lang, MSG_QUESTIONS_BACKWARDS);
-    } else if (problem == NULL && part > 0 && minutes % part != 0) {
-        problem =
-            text_fmt(slot.arena, slot.lang, MSG_QUESTIONS_SLOTS, text_number(slot.arena, part));
-    }
-    return problem;
+    json_int_t part = get_number(slot.holder, "slot_minutes");
+    return part > 0 && (span.until_s - span.from_s) / MINUTE_S % part != 0
+               ? text_fmt(slot.arena, slot.lang, MSG_QUESTIONS_SLOTS, text_number(slot.arena, part))
+               : NULL;
 }
 
 /* ---- time limits and loan periods ---- */

@@ -288,7 +288,7 @@ bool sheet_choices_follow(const struct rule *rule)
 
 const char *sheet_fit_words(const struct sheet *sheet, struct level level, const char *words)
 {
-    if (!str_equal(level.shape->word, "within")) {
+    if (!key_list_has("within urgency field", level.shape->word)) {
         return words;
     }
     return opening_say_promise(

@@ -24,7 +24,7 @@ const char *sheet_label(const struct sheet *sheet, struct level level, const str
 {
     struct content_key key = content_key_of(level.shape, rule->key);
     const char *label = content_key_label(&key, sheet->lang);
-    return label != NULL ? label : rule->key;
+    return label != NULL ? sheet_fit_words(sheet, level, label) : rule->key;
 }
 
 static bool concerns(const struct sheet_problem *problem, const char *path, bool with_inner)
@@ -365,6 +365,10 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     }
     if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
         box.hint = sheet_fit_words(sheet, level, content_key_hint(&key, sheet->lang));
+    }
+    const char *day = text_get(sheet->lang, MSG_HOURS_WORKING_DAY);
+    if (str_equal(rule->key, "promise") && !str_equal(sheet_fit_words(sheet, level, day), day)) {
+        box.hint = text_get(sheet->lang, MSG_HOURS_PROMISE_FITTED);
     }
     if (control == CONTROL_TEXTS || control == CONTROL_LINES) {
         box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);

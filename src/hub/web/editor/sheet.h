@@ -154,7 +154,7 @@ struct choices {
 };
 struct choices sheet_choices(const struct sheet *sheet, struct level level,
                              const struct rule *rule);
-/* At a part-time station, the words about a time limit name staffed days. They may be NULL. */
+/* At a part-time station, the words about a form's days name staffed days. They may be NULL. */
 const char *sheet_fit_words(const struct sheet *sheet, struct level level, const char *words);
 /* Whether the key's choices follow other fields, so that the form must be sent to renew them. */
 bool sheet_choices_follow(const struct rule *rule);

@@ -2,6 +2,7 @@
 
 #include "core/content/catalogue/staffing.h"
 #include "core/i18n/opening_words.h"
+#include "hub/html/components.h"
 
 enum { WEEK_S = 7 * DAY_S, STEP_S = 30 * MINUTE_S, FIRST_S = 11 * HOUR_S };
 
@@ -44,6 +45,28 @@ static void put_quote(struct html *html, const char *when, const char *title, co
                title, line);
 }
 
+/* This is only a warning, because a night watch may sit behind a locked door. */
+static void warn_of_shut_door(struct html *html, const struct opening_week *week)
+{
+    const char *days[OPENING_ROWS] = {0};
+    size_t n = 0;
+    for (int row = 0; row < OPENING_ROWS; row++) {
+        const struct opening_day *staffed = &week->days[row][OPENING_STAFFED];
+        for (int32_t i = 0; i < staffed->n; i++) {
+            if (!opening_day_covers(&week->days[row][OPENING_OPEN], staffed->spans[i].from_s,
+                                    staffed->spans[i].until_s)) {
+                days[n++] = opening_say_row(html->lang, row);
+                break;
+            }
+        }
+    }
+    if (n > 0) {
+        html_notice(html, "warn",
+                    html_say(html, MSG_HOURS_STAFFED_WHILE_SHUT,
+                             text_join(html->arena, html->lang, days, n)));
+    }
+}
+
 void hours_put_sentences(struct html *html, const struct opening_week *week,
                          const char *night_phone)
 {
@@ -53,6 +76,7 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
         .station = {.id = "", .week = week},
         .start = instant_of_day(today - (day_number)weekday_of_day(today), FIRST_S)};
     instant staffed = find_visit(&example, true), empty = find_visit(&example, false);
+    warn_of_shut_door(html, week);
     put_quote(html, html_say(html, MSG_HOURS_OPENING),
               opening_say_fully(html->arena, html->lang, week, OPENING_OPEN),
               opening_say_fully(html->arena, html->lang, week, OPENING_STAFFED));

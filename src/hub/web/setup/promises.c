@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/week_json.h"
-#include "core/content/diff/words.h"
+#include "core/content/diff/describe.h"
 #include "core/content/load/key_forms.h"
 #include "core/i18n/opening_words.h"
 
@@ -67,6 +67,16 @@ static const char *name_target(const struct wording *wording, uint64_t kinds, co
     return "";
 }
 
+/* A form's days are counted in staffed days. The copy has one station. */
+static const char *fit_to_week(const struct wording *wording, const char *words)
+{
+    struct opening_week week;
+    json_t *stations = copy_list(wording->copy, "station");
+    bool has_week = week_read_json(json_object_get(json_array_get(stations, 0), "week"), &week);
+    json_decref(stations);
+    return opening_say_promise(wording->arena, has_week ? &week : NULL, words);
+}
+
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value);
 
 static const char *say_members(const struct wording *wording, const struct shape *shape,
@@ -88,6 +98,7 @@ static const char *say_members(const struct wording *wording, const struct shape
                               : "";
         if (one[0] != '\0' && rule->type == VALUE_FLAG) {
             one = find_label(wording, slot);
+            one = str_equal(shape->word, "field") ? fit_to_week(wording, one) : one;
         } else if (one[0] != '\0' && rule->type != VALUE_TEXT && rule->type != VALUE_BODY) {
             one = text_fmt(arena, wording->lang, MSG_OBJECTS_ELSEWHERE, find_label(wording, slot),
                            one);
@@ -131,7 +142,9 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
     case VALUE_REF:
         return name_target(wording, slot.rule->refs, word);
     case VALUE_OBJECT:
-        return say_members(wording, slot.rule->shape, value);
+        return str_equal(slot.rule->shape->word, "week")
+                   ? describe_week(wording, value)
+                   : say_members(wording, slot.rule->shape, value);
     case VALUE_LIST:
         return say_entries(wording, slot, value);
     case VALUE_ID:
@@ -152,17 +165,12 @@ static bool has_entry(const json_t *list, const json_t *entry)
     return has;
 }
 
-/* A form's time limits are counted in staffed days. The copy has one station. */
-static const char *fit_to_week(const struct wording *wording, struct slot slot, const char *words)
+static const char *fit_promise(const struct wording *wording, struct slot slot, const char *words)
 {
-    struct opening_week week;
-    json_t *stations = key_list_has("request service", slot.shape->word) &&
-                               !str_equal(slot.key, "repeat") && !str_equal(slot.key, "fields")
-                           ? copy_list(wording->copy, "station")
-                           : NULL;
-    bool has_week = week_read_json(json_object_get(json_array_get(stations, 0), "week"), &week);
-    json_decref(stations);
-    return opening_say_promise(wording->arena, has_week ? &week : NULL, words);
+    return key_list_has("request service", slot.shape->word) &&
+                   !key_list_has("repeat fields", slot.key)
+               ? fit_to_week(wording, words)
+               : words;
 }
 
 static void put_key(struct html *html, const struct wording *wording, struct slot slot,
@@ -171,14 +179,14 @@ static void put_key(struct html *html, const struct wording *wording, struct slo
     const struct rule *item = slot.rule->item;
     if (item == NULL || item->type != VALUE_OBJECT) {
         html_fact(html, find_label(wording, slot),
-                  fit_to_week(wording, slot, say_value(wording, slot, now)));
+                  fit_promise(wording, slot, say_value(wording, slot, now)));
         return;
     }
     size_t mark = html_mark(html);
     for (size_t i = 0; i < json_array_size(now); i++) {
         const json_t *entry = json_array_get(now, i);
         const char *line = has_entry(was, entry) ? "" : say_members(wording, item->shape, entry);
-        html_write(html, "%s", html_some(html, "<li>%s</li>", fit_to_week(wording, slot, line)));
+        html_write(html, "%s", html_some(html, "<li>%s</li>", fit_promise(wording, slot, line)));
     }
     struct markup lines = html_cut(html, mark);
     if (!markup_is_empty(lines)) {
