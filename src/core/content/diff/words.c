@@ -246,7 +246,6 @@ const char *words_of_value(const struct wording *wording, const struct thing *th
     if (str_equal(key.name, KEY_TARGET)) {
         return words_of_target(wording, value);
     }
-    const char *icon = key.type == VALUE_ICON ? text_word(wording->lang, "icon", word) : NULL;
     switch (key.type) {
     case VALUE_TEXT:
     case VALUE_BODY:
@@ -257,8 +256,10 @@ const char *words_of_value(const struct wording *wording, const struct thing *th
         return arena_strdup(wording->arena, content_key_word(&key, wording->lang, word));
     case VALUE_LIST:
         return words_of_list(wording, thing, value, NULL);
+    case VALUE_ICON:
+        return describe_icon(wording, word);
     default:
-        return icon != NULL ? icon : arena_strdup(wording->arena, word);
+        return arena_strdup(wording->arena, word);
     }
 }
 
