@@ -11,6 +11,19 @@
 
 /* ---- what stands ---- */
 
+/* From when on the visitor has waited in vain, for an answer or for whoever answered. */
+static instant find_overdue_at(const struct call *call)
+{
+    return (call->last.answered_at != 0 ? call->last.answered_at : call->last.called_at) +
+           CALL_PATIENCE_S;
+}
+
+static bool is_waiting(const struct app *app)
+{
+    enum call_state state = call_state_of(app);
+    return state == CALL_TOLD || state == CALL_COMING;
+}
+
 void call_load(struct app *app)
 {
     char kiosk[META_VALUE_MAX];
@@ -25,9 +38,7 @@ void call_load(struct app *app)
     call->has_last = call->has_last && op_id_equal(&call->awaited, &call->last.id);
     staff_read_name(app, app->visit.call.has_last ? app->visit.call.last.by : "",
                     app->visit.call.by_name);
-    app->visit.call.is_unanswered =
-        call_state_of(app) == CALL_TOLD &&
-        app->setup.now - app->visit.call.last.called_at >= CALL_PATIENCE_S;
+    call->is_unanswered = is_waiting(app) && app->setup.now >= find_overdue_at(call);
 }
 
 static bool is_recent(const struct app *app)
@@ -65,11 +76,9 @@ enum call_state call_state_of(const struct app *app)
 int64_t call_deadline_ms(const struct app *app)
 {
     const struct call *call = &app->visit.call;
-    bool waits = app_location(app)->screen == SCREEN_CALL && call_state_of(app) == CALL_TOLD &&
-                 !call->is_unanswered;
-    return waits
-               ? app->setup.at_ms + (call->last.called_at + CALL_PATIENCE_S - app->setup.now) * 1000
-               : INT64_MAX;
+    bool waits =
+        app_location(app)->screen == SCREEN_CALL && is_waiting(app) && !call->is_unanswered;
+    return waits ? app->setup.at_ms + (find_overdue_at(call) - app->setup.now) * 1000 : INT64_MAX;
 }
 
 void call_time(struct app *app)
@@ -99,8 +108,7 @@ void call_desk(struct app *app, const char *screen, struct effects *effects)
 {
     enum call_state state = call_state_of(app);
     /* The next visitor may have walked up before the last one's visit ended. */
-    bool is_on_the_way =
-        state == CALL_COMING && app->setup.now - app->visit.call.last.answered_at < CALL_PATIENCE_S;
+    bool is_on_the_way = state == CALL_COMING && app->setup.now < find_overdue_at(&app->visit.call);
     bool stands = state == CALL_SENDING || state == CALL_TOLD || is_on_the_way ||
                   (state == CALL_UNTOLD && !app->visit.call.has_failed) || app->link.is_refused;
     if (stands) {
@@ -136,7 +144,7 @@ void call_take_back(struct app *app, struct effects *effects)
 
 void call_again(struct app *app, struct effects *effects)
 {
-    if (call_state_of(app) == CALL_TOLD) {
+    if (is_waiting(app)) {
         call_take_back(app, effects);
         app->visit.call.is_again = true;
     }

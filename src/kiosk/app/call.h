@@ -23,7 +23,7 @@ struct call {
     bool has_failed; /* the last one could not even be stored */
     bool is_again;   /* it is taken back to be made anew */
     struct intent intent;
-    bool is_unanswered; /* the desk knows, and for CALL_PATIENCE_S nobody has said anything */
+    bool is_unanswered; /* the desk knows, and for CALL_PATIENCE_S nothing more has happened */
     bool has_last;      /* screen “call”: this terminal's last call */
     struct call_row last;
     struct op_id awaited;           /* the call that this visitor has made or found unanswered */

@@ -52,7 +52,9 @@ static struct page_hero hero_of(const struct canvas *canvas)
                                   .icon_kind = HERO_SEAL};
     case CALL_COMING:
         return (struct page_hero){.title = coming_words(canvas),
-                                  .line = TF(canvas, MSG_CALL_TOLD_HINT, at),
+                                  .line = app->visit.call.is_unanswered
+                                              ? T(canvas, MSG_CALL_COMING_LATE)
+                                              : TF(canvas, MSG_CALL_TOLD_HINT, at),
                                   .icon = "user",
                                   .icon_kind = HERO_SEAL};
     case CALL_OVER:
@@ -207,7 +209,7 @@ static void view(const struct app *app, struct canvas *canvas)
                                      .icon = "bell",
                                      .kind = BUTTON_FILLED};
     }
-    if (state == CALL_TOLD && app->visit.call.is_unanswered && app->link.state == LINK_ONLINE) {
+    if (can_take_back && app->visit.call.is_unanswered && app->link.state == LINK_ONLINE) {
         mains[n++] = (struct button){.tap = {.id = "call.once_more", .action = {.kind = ACT_NEXT}},
                                      .label = T(canvas, MSG_CALL_ONCE_MORE),
                                      .kind = BUTTON_FILLED};
