@@ -74,6 +74,16 @@ static bool is_digits(const char *text)
     return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
 }
 
+/* Children come by themselves, and need not have the surname of whoever booked. */
+static bool has_child(const struct guest *guest, const char *text)
+{
+    const char *names = row_text(guest->person, "children");
+    while (names[0] != '\0' && !str_starts(names, text)) {
+        (void)party_split_name(names, &names);
+    }
+    return names[0] != '\0';
+}
+
 /* By the phone number's end whoever says it is found; by name only where that may be read. */
 static bool fits(const struct guest *guest, const char *text)
 {
@@ -89,7 +99,7 @@ static bool fits(const struct guest *guest, const char *text)
         return len >= compared && phone_len >= compared &&
                str_equal(phone + phone_len - compared, text + len - compared);
     }
-    return len == 0 || (guest->is_known && str_starts(name, text));
+    return len == 0 || (guest->is_known && (str_starts(name, text) || has_child(guest, text)));
 }
 
 /* The children and who may collect them. */

@@ -84,6 +84,7 @@ class Intake(Station):
         self.a_room_is_booked_for_hours()
         self.every_form_opens_within_the_rights()
         self.staff_of_all_stations_choose_one()
+        self.the_booked_day_comes()
         self.assertEqual(find_in_clear(self.stage.folder, PHONE, "燃气味很重", "乐乐"), [])
         self.hub.ctl("rebuild")
 
@@ -207,8 +208,9 @@ class Intake(Station):
         self.assertEqual(self.hub.rows("SELECT ends_at - starts_at AS s, guests FROM booking"
                                        " WHERE programme = 'parlour'"), [{"s": 7200, "guests": 5}])
         for guests in "12":
-            self.assertIn("候补中", text(send(self.clerk, form, {**values, "f.slots": "1",
-                                                              "f.guests": guests})))
+            page = send(self.clerk, form, {**values, "f.slots": "1", "f.guests": guests})
+            self.assertRegex(text(page), "(?s)候补中.*还没有位子")
+            self.assertNotIn("就能签到", text(page))
         self.assertEqual(self.count("form_draft"), drafts)
         self.assertEqual(errors(send(self.clerk, form, {**values, "f.slots": "1"})), {"f.session"})
 
@@ -237,6 +239,23 @@ class Intake(Station):
         self.assertEqual(("还没有登记驿站机" in text(page), offered(page, "what")), (True, ["路灯"]))
         self.assertIn("记下了", text(send(client, with_kiosk, values)))
         self.assertEqual(self.last_request()["urgency"], "soon")
+
+    def the_booked_day_comes(self):
+        def move_to(moment, clerk):
+            self.stage.clocks.pass_s(max(0, moment - self.stage.clocks.now().timestamp()))
+            return self.hire(clerk, "greeter")
+
+        row = self.hub.rows("SELECT * FROM booking WHERE programme = 'half-past-four'")[0]
+        clerk, slip = move_to(row["starts_at"], "qian"), "/counter/slip/" + row["ticket"]
+        form, = (one for one in clerk.get("/counter/guests").forms if "/guests" in one.action)
+        for name, is_found in (("悠悠", True), ("乐", True), ("欢", False)):
+            page = clerk.submit(form, {**form.shown, "find": name})
+            self.assertEqual(slip in page.links, is_found, name)
+        clerk.fill(clerk.get(slip), "party")
+        self.assertIn("点错了，撤销", text(clerk.get(slip)))
+        row = self.hub.rows("SELECT * FROM booking WHERE state = 'waiting'")[0]
+        page = move_to(row["ends_at"] + 1, "zhou").get("/counter/slip/" + row["ticket"])
+        self.assertIn("已结束", text(page))
 
 
 if __name__ == "__main__":

@@ -97,6 +97,14 @@ static void put_party(struct html *html, const json_t *guest, bool may_correct)
     }
 }
 
+static void put_undo(struct html *html, const json_t *guest)
+{
+    html_write(html,
+               "<a class=\"aside\" href=\"" COUNTER_ROOT COUNTER_LEDGER "/" CORRECTION_CHECK_IN_PATH
+               "%s\">%s</a>",
+               row_text(guest, "ticket"), html_say(html, MSG_CORRECTION_LINK));
+}
+
 /* A button for who can be let in now, else a word for why not. */
 void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
 {
@@ -118,6 +126,9 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
     }
     if (has_children && row_int(guest, "is_out") == 0) {
         put_collectors(html, guest);
+        if (may_correct) {
+            put_undo(html, guest);
+        }
         return;
     }
     if (row_int(guest, "may_have_scanned") != 0) {
@@ -133,17 +144,15 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
         return;
     }
     if (facts.state == BOOKING_CHECKED_IN && !has_children) {
-        html_write(html,
-                   "<a class=\"aside\" href=\"" COUNTER_ROOT COUNTER_LEDGER
-                   "/" CORRECTION_CHECK_IN_PATH "%s\">%s</a>",
-                   row_text(guest, "ticket"), html_say(html, MSG_CORRECTION_LINK));
+        put_undo(html, guest);
     }
+    bool is_over = verdict.reason == REASON_CLOSED ||
+                   (str_equal(state, "waiting") && html->now >= facts.ends_at);
     const char *why = has_children ? html_say(html, MSG_EVENT_COLLECT)
                       : verdict.reason == REASON_NOT_OPEN
                           ? html_say(html, MSG_STAFF_IN_FROM,
                                      text_moment(html->arena, html->lang, verdict.until, html->now))
-                          : html_say_word(html, "booking_state",
-                                          verdict.reason == REASON_CLOSED ? "over" : state);
+                          : html_say_word(html, "booking_state", is_over ? "over" : state);
     html_write(html, "<span class=\"tag%s\">%s</span>",
                facts.state == BOOKING_CHECKED_IN ? " green" : "", why);
 }

@@ -146,7 +146,7 @@ enum counter_next intake_show_booked(struct turn *turn)
     (void)told_put_facts(html, &view);
     html_fact(html, html_say(html, MSG_INTAKE_NUMBER), number);
     html_write(html, "</dl><p class=\"small\">%s</p></div><footer>",
-               html_say(html, MSG_INTAKE_READ_OUT));
+               html_say(html, view.rank > 0 ? MSG_INTAKE_READ_OUT_WAITING : MSG_INTAKE_READ_OUT));
     html_button(html,
                 (struct web_button){html_say(html, MSG_INTAKE_BOOK_ANOTHER), .classes = "primary",
                                     .href = intake_link(&intake, "/new/book")});
