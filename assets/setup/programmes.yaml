@@ -442,8 +442,8 @@ content:
     - {id: dance, line: {zh: 跳舞、排练, en: For dancing and rehearsals}}
     - {id: rehearsal, line: {zh: 排节目, en: For rehearsals}, not_done: ""}
   queues:
-    - {id: counter, line: {zh: 取个号，坐着等, en: Take a number and a seat}}
-    - {id: [bones, eyes, herbs, knives], line: {zh: 大集当天取号, en: On the day of the fair}}
+    - {id: counter, line: {zh: 就在驿站里, en: Inside the station}}
+    - {id: [bones, eyes, herbs, knives], line: {zh: 大集的摊位上, en: At its stall at the fair}}
   amenities:
     - {id: water, line: {zh: 免费，自己接, en: Help yourself}}
     - {id: [toilet, seats, phone-charge, battery, microwave, warm, nursing], line: {zh: 谁来都能用, en: For everyone}, places: "", minutes: "", percent: ""}

@@ -87,7 +87,8 @@ const char *reference_describe_dangling(const struct reference *reference,
                                         const struct catalogue *after, enum lang lang,
                                         struct arena *arena)
 {
-    struct reference_target target = {before, reference->station, reference->id, lang, arena};
+    struct reference_target target = {before, reference->station, reference->id, lang, arena,
+                                      before};
     const char *name = reference->row->find(&target);
     target.catalogue = after;
     if (name == NULL || name[0] == '\0' || reference->row->find(&target) != NULL) {

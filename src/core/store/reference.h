@@ -13,6 +13,7 @@ struct reference_target {
     const char *station, *id;
     enum lang lang;
     struct arena *arena;
+    const struct catalogue *before; /* the one in force before the change */
 };
 
 /* A row of a feature's `references`; an empty row ends the list. */

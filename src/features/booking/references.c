@@ -1,4 +1,5 @@
 /* How today's queue numbers refer to the content (core/store/reference.h). */
+#include "base/str.h"
 #include "core/store/reference.h"
 
 static const char *find_queue(const struct reference_target *target)
@@ -7,11 +8,23 @@ static const char *find_queue(const struct reference_target *target)
     return found != NULL ? text_in(found->name, target->lang) : NULL;
 }
 
+/* A slip bears the letter that its queue had when it was printed. */
+static const char *find_letter(const struct reference_target *target)
+{
+    const struct queue *was = catalogue_find_queue(target->before, target->id);
+    const struct queue *found = catalogue_find_queue(target->catalogue, target->id);
+    if (was == NULL || found == NULL) {
+        return "";
+    }
+    return str_equal(was->letter, found->letter) ? find_queue(target) : NULL;
+}
+
+static const char waiting_sql[] =
+    "SELECT station, queue, count(*), '' FROM queue_number WHERE called_at = 0"
+    " AND (at + 28800) / 86400 = (?1 + 28800) / 86400 GROUP BY 1, 2";
 static const struct reference_row references[] = {
-    {KIND(QUEUE),
-     "SELECT station, queue, count(*), '' FROM queue_number WHERE called_at = 0"
-     " AND (at + 28800) / 86400 = (?1 + 28800) / 86400 GROUP BY 1, 2",
-     find_queue, MSG_DANGLING_QUEUE},
+    {KIND(QUEUE), waiting_sql, find_queue, MSG_DANGLING_QUEUE},
+    {KIND(QUEUE), waiting_sql, find_letter, MSG_DANGLING_QUEUE_LETTER},
     {0},
 };
 const struct mechanism mechanism_queue_references = {.references = references};

@@ -278,6 +278,16 @@ static void check_retirement(struct story *story, const json_t *copy, enum conte
     }
 }
 
+static void check_new_letter(struct story *story, const json_t *copy)
+{
+    json_t *after = json_deep_copy(copy);
+    CHECK_STR(list_warnings(story, CONTENT_QUEUE, after), "");
+    json_t *queue = json_object_get(after, "queue/counter");
+    CHECK_INT(json_object_set_new(queue, "letter", json_string("Z")), 0);
+    check_has("queues", list_warnings(story, CONTENT_QUEUE, after), "1 个号没叫到。换了字母");
+    json_decref(after);
+}
+
 /* ---- the last date ---- */
 
 struct look {
@@ -445,6 +455,9 @@ static void check_section(struct story *story, const json_t *copy,
                           const struct listed_section *section)
 {
     size_t rows = 0, dated_rows = 0;
+    if (section->kind == CONTENT_QUEUE) {
+        check_new_letter(story, copy);
+    }
     for (size_t i = 0; i < sizeof retirements / sizeof retirements[0]; i++) {
         if (str_equal(retirements[i].section, section->key)) {
             check_retirement(story, copy, section->kind, &retirements[i]);

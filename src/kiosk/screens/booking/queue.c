@@ -214,14 +214,17 @@ static void body_number(const struct canvas *canvas, struct column *column)
     if (is_unstaffed(canvas->app)) {
         written_put_desk(canvas, column);
     }
-    bool has_paper =
-        submission->job_state != PRINTER_JOB_FAILED && submission->job_state != PRINTER_JOB_WAITING;
-    column_banner(
-        column, &(struct banner){has_paper && !is_cut_off(canvas->app) ? TONE_GOOD : TONE_YELLOW,
-                                 "print", T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
-                                 T(canvas, is_cut_off(canvas->app)        ? MSG_QUEUE_TELL_STAFF
-                                           : canvas->app->setup.can_speak ? MSG_QUEUE_LISTEN
-                                                                          : MSG_QUEUE_WATCH)});
+    enum printer_job_state job = submission->job_state;
+    enum msg paper = job == PRINTER_JOB_FAILED || job == PRINTER_JOB_WAITING ? MSG_QUEUE_NO_SLIP
+                     : job == PRINTER_JOB_UNCONFIRMED ? MSG_PRINT_UNKNOWN_HINT
+                                                      : MSG_QUEUE_SLIP;
+    enum msg next = is_cut_off(canvas->app)        ? MSG_QUEUE_TELL_STAFF
+                    : is_unstaffed(canvas->app)    ? MSG_QUEUE_TODAY
+                    : canvas->app->setup.can_speak ? MSG_QUEUE_LISTEN
+                                                   : MSG_QUEUE_WATCH;
+    bool is_well = paper == MSG_QUEUE_SLIP && !is_cut_off(canvas->app);
+    column_banner(column, &(struct banner){is_well ? TONE_GOOD : TONE_YELLOW, "print",
+                                           T(canvas, paper), T(canvas, next)});
 }
 
 static void view_number(const struct app *app, struct canvas *canvas)
@@ -380,7 +383,8 @@ static void body_calling(const struct canvas *canvas, struct column *column)
     for (size_t i = 0; i < catalogue->queues_len; i++) {
         const struct queue *queue = &catalogue->queues[i];
         const struct queue_state *state = &app->model.queues[i];
-        if (!is_here(app, queue) || (!is_open(app, queue) && state->waiting == 0)) {
+        bool is_used = state->waiting > 0 || state->called[0].number > 0;
+        if (!is_here(app, queue) || (!is_open(app, queue) && !is_used)) {
             continue;
         }
         rows[n] = (struct row){.icon = queue->icon,
