@@ -115,6 +115,9 @@ static void test_smoke_inside(struct world *world, struct arena *arena)
     const char *id = set_off(world, "Smoke", "", arena);
     CHECK_STR(app_screen_name(&world->app), "response");
     CHECK(shows(world, MSG_DANGER_LEAVE) && says_to_leave(world));
+    CHECK(world_tap(world, "#nav.sos"));
+    CHECK(shows(world, MSG_DANGER_LEAVE));
+    CHECK(world_tap(world, "#nav.back"));
     CHECK(world_tap(world, "#nav.back"));
     CHECK_STR(app_screen_name(&world->app), before);
     CHECK(shows(world, MSG_DANGER_LEAVE));
@@ -129,6 +132,24 @@ static void test_smoke_inside(struct world *world, struct arena *arena)
 
     close_alarm(world, id, arena);
     CHECK(shows(world, MSG_ALARM_BAR) && !shows(world, MSG_DANGER_LEAVE));
+}
+
+static void test_staff_are_told_at_once(struct world *world, struct arena *arena)
+{
+    world_type(world, world_badge, 5);
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = '\n'});
+    world_type(world, world_pin, 200);
+    world_wait(world, 1000);
+    CHECK_STR(app_screen_name(&world->app), "desk");
+    const char *id = set_off(world, "Smoke", "", arena);
+    world_wait(world, 200);
+    CHECK(shows(world, MSG_DANGER_LEAVE));
+    CHECK(world_tap(world, "#alarm.1"));
+    CHECK(shows(world, MSG_DANGER_LEAVE));
+    close_alarm(world, id, arena);
+    CHECK(world_end(world));
+    world_end_speech(world);
+    buf_fini(&world->heard);
 }
 
 static void test_a_forgotten_alarm(struct world *world, struct arena *arena)
@@ -148,6 +169,7 @@ int main(void)
     world_open(world, content_dir, &world_measure, 1080, 1920);
     world_hire(world, "officer", "Liu", MEMBER_OFFICER);
     world_publish_changed(world, content_dir, "sensor", "detector", detector);
+    test_staff_are_told_at_once(world, &arena);
     test_other_alarms_only_ring(world, &arena);
     test_smoke_inside(world, &arena);
     test_a_forgotten_alarm(world, &arena);

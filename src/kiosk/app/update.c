@@ -1,5 +1,6 @@
 #include <string.h>
 
+#include "base/hash.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/glance.h"
 #include "kiosk/app/keys.h"
@@ -122,6 +123,12 @@ static void follow_answer(struct app *app, const struct event *event, struct eff
     }
 }
 
+static uint64_t hash_ringing(const struct app *app)
+{
+    const struct alarm *ringing = app->model.alert.ringing;
+    return ringing != NULL ? hash_text(HASH_BEGIN, ringing->id) : 0;
+}
+
 static void follow_data(struct app *app, const struct event *event, struct effects *effects)
 {
     visit_watch_staff(app, effects);
@@ -129,7 +136,12 @@ static void follow_data(struct app *app, const struct event *event, struct effec
     submission_follow(app, effects);
     lookup_follow(app, effects);
     if (event->kind == EVENT_DATA) {
+        uint64_t before = hash_ringing(app);
         app_load(app);
+        /* The desk's list is otherwise renewed once a minute, and alarms are taken from it. */
+        if (hash_ringing(app) != before && app_location(app)->screen == SCREEN_DESK) {
+            staff_follow(app, effects);
+        }
     }
 }
 

@@ -73,13 +73,6 @@ static struct bar alert_bar(const struct canvas *canvas)
     if (shows_alerts(screen) || !has_room_for_alert(&canvas->app->style, screen)) {
         return (struct bar){0};
     }
-    if (canvas->app->model.evacuation != NULL) {
-        return (struct bar){.text = T(canvas, MSG_DANGER_LEAVE),
-                            .button = T(canvas, MSG_RESPONSE_LOOK),
-                            .icon = "alert",
-                            .role = ROLE_ALERT,
-                            .alert = SCREEN_RESPONSE};
-    }
     if (needs_alarm_numbers(canvas->app)) {
         return (struct bar){.text = own_alarm_words(canvas),
                             .button = T(canvas, MSG_RESPONSE_LOOK),
@@ -114,6 +107,15 @@ static bool shows_card(const struct canvas *canvas)
            has_room_for_alert(&app->style, screen) && alert_bar(canvas).text == NULL;
 }
 
+/* Staff must leave too, so this comes before a helper's name and is also on their own pages. */
+static bool tells_to_leave(const struct app *app)
+{
+    enum screen_id screen = app_location(app)->screen;
+    return app->model.evacuation != NULL && app->visit.badge == BADGE_QUIET &&
+           screen != SCREEN_SOS && screen != SCREEN_RESPONSE &&
+           has_room_for_alert(&app->style, screen);
+}
+
 static struct bar bar_of(const struct canvas *canvas)
 {
     static const enum msg notices[] = {[BADGE_UNKNOWN] = MSG_HELP_UNKNOWN,
@@ -129,6 +131,13 @@ static struct bar bar_of(const struct canvas *canvas)
                             ROLE_TEXT,
                             true,
                             SCREEN_HOME};
+    }
+    if (tells_to_leave(app)) {
+        return (struct bar){.text = T(canvas, MSG_DANGER_LEAVE),
+                            .button = T(canvas, MSG_RESPONSE_LOOK),
+                            .icon = "alert",
+                            .role = ROLE_ALERT,
+                            .alert = SCREEN_RESPONSE};
     }
     if (shows_card(canvas)) {
         bool must_type = app->visit.rider.parts != 0 && app->link.state == LINK_OFFLINE &&

@@ -150,6 +150,22 @@ static bool is_asking(const struct app *app)
     return is_mine(app) && app_location(app)->arg == ASKS_TO_CANCEL;
 }
 
+/* Nobody may wait for staff in a burning room, so the state of the call comes second. */
+static struct banner leave_message(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct alarm *fire = app->model.evacuation, *own = app->model.alert.own;
+    const char *news = canvas_text(canvas, (struct text){fire->what[LANG_ZH], fire->what[LANG_EN]});
+    if (app->visit.sos.has_failed) {
+        news = T(canvas, MSG_SOS_UNREACHED);
+    } else if (own != NULL && own->closed_at == 0 && !is_overdue(app, own)) {
+        news = tell_state(canvas).title;
+    }
+    return (struct banner){.tone = TONE_RED,
+                           .title = T(canvas, MSG_DANGER_LEAVE),
+                           .line = TF(canvas, MSG_DANGER_LEAVE_HOW, news)};
+}
+
 static struct banner find_message(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
@@ -157,6 +173,9 @@ static struct banner find_message(const struct canvas *canvas)
         return (struct banner){.tone = TONE_YELLOW,
                                .title = T(canvas, MSG_SOS_SURE),
                                .line = T(canvas, MSG_SOS_SURE_HINT)};
+    }
+    if (app->model.evacuation != NULL) {
+        return leave_message(canvas);
     }
     if (app->visit.sos.has_failed || !is_possible(app)) {
         return (struct banner){
