@@ -137,6 +137,12 @@ static bool is_old_end(struct store *store, const struct incident *incident,
                               alarm->closed_at <= restored_at));
 }
 
+static const char *topic_of_end(const struct message_context *context,
+                                const struct incident *incident)
+{
+    return arena_printf(context->arena, "%s_end", incident->topic);
+}
+
 /* Its topic is another, so that it is not withdrawn and does not count as reaching anybody. */
 static void send_end(const struct message_context *context, const struct incident *incident,
                      const struct ladder *ladder)
@@ -151,7 +157,7 @@ static void send_end(const struct message_context *context, const struct inciden
             : arena_printf(context->arena, "%s%s", start,
                            incident->state == INCIDENT_UNCONFIRMED ? incident->staff : "");
     struct notification end = {.key = key,
-                               .topic = arena_printf(context->arena, "%s_end", incident->topic),
+                               .topic = topic_of_end(context, incident),
                                .ref = incident->ref,
                                .priority = NOTIFICATION_ROUTINE,
                                .audience =
@@ -257,7 +263,11 @@ static void begin(const struct message_context *context, const struct incident *
         ladder->step = STEP_ASKED;
         ladder->next_at = incident->due_at;
     }
+    /* A delayed "somebody is on the way" would arrive after the new round, and call it off. */
     follow_phones_withdraw_all_clear(context, incident);
+    notification_supersede(context->store, topic_of_end(context, incident), incident->ref,
+                           arena_printf(context->arena, "%s/%s/%" PRId64 "/", incident->topic,
+                                        incident->ref, ladder->at.began_at));
 }
 
 static void begin_reminding(const struct message_context *context, struct ladder *ladder)

@@ -257,6 +257,27 @@ static void test_everybody_who_was_woken_gets_one_text(void)
     stage_stop(&stage);
 }
 
+static void test_a_delayed_taking_does_not_follow_the_new_round(void)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start(&stage);
+    raise_sos(&stage, id);
+    stage.failing = "robot";
+    stage.is_unreachable = true;
+    move(&stage, &stage.liu, OP_ALARM_TAKE, id);
+    stage_pass(&stage, 1);
+    hire_end(&stage.world, "liu");
+    stage_sync(&stage);
+    stage_clear(&stage);
+    stage.failing = NULL;
+    stage_pass(&stage, 2 * MINUTE_S);
+    const char *routes = stage_take_routes(&stage);
+    CHECK(strstr(routes, "robot alarm.escalated") != NULL);
+    CHECK(strstr(routes, "alarm.taken") == NULL);
+    stage_stop(&stage);
+}
+
 static void test_the_end_of_one_of_two_alarms_is_no_all_clear(void)
 {
     struct stage stage;
@@ -446,6 +467,7 @@ int main(void)
     test_the_hub_is_restored();
     test_the_clock_is_set_back();
     test_everybody_who_was_woken_gets_one_text();
+    test_a_delayed_taking_does_not_follow_the_new_round();
     test_the_end_of_one_of_two_alarms_is_no_all_clear();
     test_a_danger_is_taken_at_night_and_left();
     test_an_alarm_from_before_the_first_channel();
