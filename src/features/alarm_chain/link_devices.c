@@ -114,9 +114,11 @@ static enum chain_state judge_device(const struct chain_question *question,
     if (type != NULL && sensor_device_is_silent(question->store, device, type, question->now)) {
         return CHAIN_BROKEN;
     }
-    /* Without regular reports, a dead device looks like one that has nothing to say. */
-    bool is_unproven = (type == NULL || type->silent_hours == 0) &&
-                       device->heard_at < question->now - CHAIN_PROOF_S;
+    /* Without regular reports, a dead device looks like one that has nothing to say.
+     * A gap of the hub's excuses a silence, but does not show that the device works. */
+    instant proof_s = type != NULL && type->silent_hours > 0 ? type->silent_hours * (instant)HOUR_S
+                                                             : CHAIN_PROOF_S;
+    bool is_unproven = device->heard_at < question->now - proof_s;
     return device->heard_at == 0 || is_unproven ? CHAIN_UNTRIED : CHAIN_GOOD;
 }
 

@@ -29,6 +29,10 @@ int main(void)
     CHECK(push(&stage, "\"other\":2", 0));
     CHECK_INT(judge(&stage).state, CHAIN_GOOD);
 
+    /* The hub was off, so nobody knows whether the device still reports. */
+    leap(&stage, 4 * (instant)DAY_S);
+    CHECK_INT(judge(&stage).state, CHAIN_UNTRIED);
+
     /* A device that is not attached is still a sensor. Attaching it gives its alarm a door. */
     const char *id = select_text(&stage, "SELECT id FROM sensor_device");
     CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_DETACH,
