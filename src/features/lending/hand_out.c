@@ -63,13 +63,14 @@ static struct supply_facts gather(struct application *a, const struct supply *su
         bool is_own = is_confirmed || memcmp(holder.keys[i], a->envelope->contact, HASH_SIZE) == 0;
         struct query *query = db_query(
             a->store->db,
-            "SELECT h.at, h.number FROM envelope e JOIN hand_out h ON h.op = e.op"
+            "SELECT h.at, h.number, h.station FROM envelope e JOIN hand_out h ON h.op = e.op"
             " WHERE e.contact = ?1 AND h.grp = ?2 AND h.at >= ?3 AND h.at < ?4 ORDER BY e.op",
             "bsii", holder.keys[i], (size_t)HASH_SIZE, article->group,
             instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
         while (query_next(query)) {
             facts.taken++;
-            if (is_own && day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {
+            if (is_own && str_equal(query_text(query, 2), article->station) &&
+                day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {
                 facts.number = (int32_t)query_int(query, 1);
             }
         }

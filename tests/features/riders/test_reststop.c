@@ -19,6 +19,7 @@
 #include "features/riders/concern.h"
 #include "features/riders/confirmation.h"
 #include "features/riders/sighting.h"
+#include "lib/db/db.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -143,6 +144,10 @@ static void test_number_stays_with_its_card(struct world *world)
     CHECK_INT(ask_for_number(world, 1, 'b'), 0);
     CHECK_INT(card_confirm_number(world->hub.store, second, phone, world->clock.wall), OK);
     CHECK_INT(ask_for_number(world, 1, 'b'), number);
+    /* Another station's number collects nothing here. */
+    db_run(store_db(world->hub.store), "UPDATE hand_out SET station = 'far'", "");
+    CHECK_INT(ask_for_number(world, 1, 'b'), 0);
+    db_run(store_db(world->hub.store), "UPDATE hand_out SET station = 'demo'", "");
 }
 
 /* Whoever was left waiting keeps their share. */

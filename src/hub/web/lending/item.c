@@ -265,6 +265,9 @@ static void put_condition(struct lending_place *place, const struct lending_item
             html, "<p>%s</p>",
             html_say(html, MSG_SHELF_LINE_FOREIGN, lending_name_station(place, where->home)));
     }
+    if (!item->lies_elsewhere && !item->is_broken) {
+        html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_LOAN_DESK_UNHEARD));
+    }
     begin_item_form(place, item, "");
     html_button(html, button);
     html_write(html, "</form>\n");

@@ -59,6 +59,7 @@ static void put_given(const struct canvas *canvas, struct column *column,
                                         .value = TN(canvas, supply_number(&submission->answer.op)),
                                         .type = TYPE_CODE});
     }
+    supply_put_empty_desk(canvas, column, supply);
     column_banner(column,
                   &(struct banner){TONE_GOOD, "pin", canvas_text(canvas, supply->article.line),
                                    has_slip ? T(canvas, MSG_SUPPLY_SAY_NUMBER) : NULL});

@@ -40,6 +40,9 @@ void thing_put_none(const struct canvas *canvas, struct column *column,
 bool supplies_are_offered(const struct app *app);
 /* “每人每天 1 次” */
 const char *supply_quota(const struct canvas *canvas, const struct supply *supply);
+/* Says when staff are back, if it must be signed for and nobody is there. */
+void supply_put_empty_desk(const struct canvas *canvas, struct column *column,
+                           const struct supply *supply);
 /* 领取单, for what was just handed out. */
 void given_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
 

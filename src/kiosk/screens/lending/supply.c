@@ -6,6 +6,7 @@
 #include "features/lending/content.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/layout/written.h"
 #include "kiosk/screens/lending/lending.h"
 
 /* A terminal that has lost the time sends nobody away for the season. */
@@ -148,6 +149,15 @@ static void put_who(const struct canvas *canvas, struct column *column)
                                  T(canvas, has_card ? MSG_SUPPLY_BY_CARD : MSG_SUPPLY_WHO), NULL});
 }
 
+void supply_put_empty_desk(const struct canvas *canvas, struct column *column,
+                           const struct supply *supply)
+{
+    if (supply->is_signed && written_find_desk(canvas->app) == DESK_EMPTY) {
+        struct banner desk = written_tell_desk(canvas);
+        column_banner(column, &desk);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct supply *supply = supply_of(canvas->app);
@@ -168,6 +178,7 @@ static void body(const struct canvas *canvas, struct column *column)
     } else if (!is_in_stock(canvas->app, supply)) {
         thing_put_none(canvas, column, &supply->article);
     } else {
+        supply_put_empty_desk(canvas, column, supply);
         column_facts(column, FACTS_BESIDE, facts, text_is_empty(supply->whom) ? 2 : 3);
         if (supply->terms.times > 0) {
             put_who(canvas, column);

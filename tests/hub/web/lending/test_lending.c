@@ -396,6 +396,8 @@ static void test_reports_at_a_station_that_lends_none(struct scene *s)
 static void test_a_lost_item_turns_up(struct scene *s)
 {
     struct browser *li = &s->li;
+    look(li, "/shelf?code=CHAIR0001");
+    CHECK(says(li, "请到驿站机上扫码还"));
     lend(li, CHAIR_1, "phone=13800000048");
     const char *moves[] = {"lost", "broken", "back"};
     const char *reports[] = {"清点后不再提醒", "修好后请扫一下", "没有还没核实的"};
