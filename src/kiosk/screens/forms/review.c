@@ -317,7 +317,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
         lines[n++] = TF(canvas, MSG_REVIEW_STEP_DISGUISED, canvas_text(canvas, shown));
     }
     if (kind) {
-        if (app->link.state == LINK_OFFLINE) {
+        if (app->link.state == LINK_OFFLINE && !desk_phone(app).is_unanswered) {
             lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
         } else if (!promise_holds(app, draft_urgency(&app->visit.draft, kind))) {
             lines[n++] = promise_text_warning(canvas);
