@@ -116,7 +116,7 @@ static void put_name(struct text name, struct buf *out)
     terms_fold_text(name.zh, out);
 }
 
-/* People type the estate and the label without a space. False: the building has no label. */
+/* False: the building has no label. */
 static bool put_label(struct builder *builder, const json_t *place)
 {
     const struct estate *estate = catalogue_find_estate(
@@ -124,9 +124,11 @@ static bool put_label(struct builder *builder, const json_t *place)
     int64_t number = row_int(place, "building");
     const char *label = building_find_label(estate, number, LANG_ZH);
     if (label != NULL) {
-        put_name((struct text){arena_printf(&builder->arena, "%s%s", estate->name.zh, label),
-                               building_find_label(estate, number, LANG_EN)},
-                 &builder->block->text);
+        const char *english = building_find_label(estate, number, LANG_EN);
+        if (!str_equal(english, label)) {
+            terms_fold_text(english, &builder->block->text);
+        }
+        terms_fold_label(estate->name.zh, label, &builder->arena, &builder->block->text);
     }
     return label != NULL;
 }
@@ -322,7 +324,7 @@ static void put_resident(struct builder *builder, int64_t op, const json_t *body
     terms_fold_text(details.name, out);
     put_name(estate, out);
     if (!put_label(builder, body)) {
-        buf_printf(out, "<%" PRId64 ">#", row_int(body, "building"));
+        buf_printf(out, "<%" PRId64 ">" TERMS_BUILDING, row_int(body, "building"));
     }
     terms_fold_text(people_door_words(&details, LANG_ZH, arena), out);
     terms_fold_text(details.contact, out);

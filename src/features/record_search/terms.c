@@ -1,6 +1,9 @@
 #include "features/record_search/terms.h"
 
+#include <ctype.h>
+#include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/hash.h"
 #include "base/str.h"
@@ -8,19 +11,25 @@
 #include "core/crypto/keys.h"
 #include "core/domain/phone.h"
 #include "core/i18n/text.h"
+#include "core/parse/numerals.h"
+#include "core/parse/sign.h"
 
 #define DIGITS "0123456789"
+/* It begins another reading of the text before it. */
+#define AGAIN '~'
 
 /* Raise it with every change to the folding, or to what block.c writes. */
-enum { TERMS_FORM = 2 };
+enum { TERMS_FORM = 3 };
 enum { PHONE_END = 4, PHONE_SPACED_LEAST = 10 };
 
 /* The words that may follow a number in an address, and the mark that each leaves. */
 static const struct {
     enum msg words;
     const char *mark;
-} suffixes[] = {
-    {MSG_FIND_AFTER_BUILDING, "#"}, {MSG_FIND_AFTER_UNIT, "%"}, {MSG_FIND_AFTER_ROOM, ""}};
+} suffixes[] = {{MSG_FIND_AFTER_BUILDING, TERMS_BUILDING},
+                {MSG_FIND_AFTER_UNIT, "%"},
+                {MSG_BUILDING_GROUP, "@"},
+                {MSG_FIND_AFTER_ROOM, ""}};
 enum { SUFFIXES = sizeof suffixes / sizeof suffixes[0] };
 
 int64_t terms_version(void)
@@ -28,6 +37,12 @@ int64_t terms_version(void)
     uint64_t hash = hash_word(HASH_BEGIN, TERMS_FORM);
     for (size_t i = 0; i < SUFFIXES; i++) {
         hash = hash_part(hash, text_get(LANG_ZH, suffixes[i].words));
+    }
+    static const enum msg others[] = {MSG_BUILDING_BEFORE, MSG_BUILDING_AFTER, MSG_BUILDING_MARKS,
+                                      MSG_FIND_WITHIN_BUILDING};
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        hash =
+            hash_part(hash_part(hash, text_get(LANG_ZH, others[i])), text_get(LANG_EN, others[i]));
     }
     return (int64_t)(hash >> 1);
 }
@@ -50,23 +65,126 @@ static uint32_t peek(const char *text, size_t *bytes)
     return is_sign && !is_digit(point) && (point < 'a' || point > 'z') ? ' ' : point;
 }
 
-/* Appends the mark of the suffix at `text`, and returns what follows that suffix. */
-static const char *fold_suffix(const char *text, struct buf *out)
+/* Moves past the longest of the words, and the spaces before it. */
+static bool take_word(const char **text, enum lang lang, enum msg words)
 {
-    const char *at = text + strspn(text, " ");
+    const char *from = *text + strspn(*text, " "), *before = *text;
+    for (const char *word = text_get(lang, words); *word != '\0'; word += strspn(word, " ;")) {
+        size_t len = strcspn(word, " ;");
+        if (strncasecmp(from, word, len) == 0 && from + len > *text) {
+            *text = from + len;
+        }
+        word += len;
+    }
+    return *text != before;
+}
+
+/* Returns its mark, or NULL if there is no suffix. */
+static const char *take_suffix(const char **text)
+{
     for (size_t i = 0; i < SUFFIXES; i++) {
-        const char *word = text_get(LANG_ZH, suffixes[i].words);
-        for (; *word != '\0'; word += strspn(word, " ")) {
-            size_t len = strcspn(word, " ");
-            if (strncmp(at, word, len) == 0) {
-                buf_puts(out, suffixes[i].mark);
-                return at + len;
-            }
-            word += len;
+        if (take_word(text, LANG_ZH, suffixes[i].words)) {
+            return suffixes[i].mark;
         }
     }
-    return text;
+    return NULL;
 }
+
+/* ---- parts of an address ---- */
+
+enum { NAME_MOST = 7, UNIT_MOST = 2, NAME_SIZE = 32 };
+
+struct address_part {
+    char name[NAME_SIZE];
+    const char *mark;
+    const char *end; /* NULL: the text begins with no such part. */
+};
+
+static bool is_alphanumeric(uint32_t point)
+{
+    return point < 0x80 && isalnum((int)point);
+}
+
+static bool take_dash(const char **at)
+{
+    size_t bytes = 0;
+    bool is_dash = **at != '\0' && sign_meant(utf8_next(*at, strnlen(*at, 4), &bytes)) == '-';
+    *at += is_dash ? bytes : 0;
+    return is_dash;
+}
+
+/* Appends a number in numerals, or a few digits with at most one letter: 三, 12, A, A1. */
+static bool take_name(const char **text, char name[NAME_SIZE])
+{
+    const char *at = *text;
+    char own[NAME_SIZE] = "";
+    size_t len = 0, letters = 0, bytes = 0;
+    for (; *at != '\0' && len <= NAME_MOST && is_alphanumeric(peek(at, &bytes)); at += bytes) {
+        own[len++] = (char)peek(at, &bytes);
+        letters += !is_digit(peek(at, &bytes));
+    }
+    int number = len == 0 ? numerals_take(&at) : 0;
+    if (number < 0 || len > NAME_MOST || letters > 1) {
+        return false;
+    }
+    if (len == 0) {
+        (void)snprintf(own, sizeof own, "%d", number);
+    }
+    len = strlen(name);
+    (void)snprintf(name + len, NAME_SIZE - len, "%s%.12s", len > 0 ? "-" : "", own);
+    *text = at;
+    return true;
+}
+
+/* Whether a unit and a room follow, as they do in A-1-101. */
+static bool is_before_door(const char *at)
+{
+    char unit[NAME_SIZE] = "";
+    return take_dash(&at) && take_name(&at, unit) && take_dash(&at) && isdigit((unsigned char)*at);
+}
+
+/* Reads 3栋, A座, 1-3栋, 8号之一, Block A, 二单元 or 第三组. */
+static struct address_part read_part(const char *at, bool has_prefix)
+{
+    struct address_part part = {.mark = TERMS_BUILDING};
+    bool is_announced = take_word(&at, LANG_EN, MSG_BUILDING_BEFORE);
+    if (is_announced && *at++ != ' ') {
+        return part;
+    }
+    (void)take_word(&at, LANG_ZH, MSG_BUILDING_BEFORE);
+    size_t bytes = 0;
+    bool is_numeral = *at != '\0' && !is_alphanumeric(peek(at, &bytes));
+    if (!take_name(&at, part.name)) {
+        return part;
+    }
+    struct address_part longer = part;
+    longer.end = at;
+    if (take_dash(&longer.end) && take_name(&longer.end, longer.name) &&
+        (take_word(&longer.end, LANG_ZH, MSG_FIND_AFTER_BUILDING) || is_announced)) {
+        return longer;
+    }
+    bool is_letter = isalpha((unsigned char)part.name[0]);
+    if (((is_letter || has_prefix) && is_before_door(at)) ||
+        (is_letter && part.name[1] == '\0' && take_word(&at, LANG_ZH, MSG_BUILDING_AFTER))) {
+        part.end = at;
+        return part;
+    }
+    /* 张三 社保 names no group, and 501 门锁 no unit. */
+    const char *mark = is_numeral && *at == ' ' ? NULL : take_suffix(&at), *rest = at;
+    if (mark != NULL && strpbrk(mark, "@%") != NULL && strlen(part.name) > UNIT_MOST) {
+        return part;
+    }
+    if (mark != NULL && take_word(&rest, LANG_ZH, MSG_FIND_WITHIN_BUILDING) &&
+        take_name(&rest, part.name)) {
+        part.end = rest;
+    } else if (is_announced || (mark != NULL && mark[0] != '\0')) {
+        part.mark = is_announced ? part.mark : mark;
+        part.end = at;
+    }
+    return part;
+}
+
+/* ---- texts ---- */
 
 static const char *fold_number(const char *text, struct buf *out)
 {
@@ -75,44 +193,100 @@ static const char *fold_number(const char *text, struct buf *out)
     for (; *text != '\0' && is_digit(peek(text, &bytes)); text += bytes) {
         buf_putc(out, (char)peek(text, &bytes));
     }
-    buf_putc(out, '>');
-    text = fold_suffix(text, out);
-    buf_putc(out, ' ');
+    buf_puts(out, "> ");
     return text;
 }
 
-/* With `joins`, a gap between two Chinese characters is dropped: registers pad short names. */
-static void fold(const char *text, bool joins, struct buf *out)
+enum folding { AS_WRITTEN, AS_ADDRESS, AS_SOUGHT };
+
+/* In a record, a gap between two Chinese characters is dropped: registers pad short names.
+ * Returns whether the text has a part of an address. */
+static bool fold(const char *text, enum folding how, struct buf *out)
 {
     uint32_t last = 0;
-    bool has_gap = false;
+    bool has_gap = false, has_part = false;
+    const char *after_prefix = NULL;
     while (*text != '\0') {
         size_t bytes = 0;
         char encoded[4];
         uint32_t point = peek(text, &bytes);
-        if (is_digit(point)) {
-            text = fold_number(text, out);
+        bool is_in_word = !has_gap && is_alphanumeric(last) && point >= 'a' && point <= 'z';
+        struct address_part part = point == ' ' || is_in_word
+                                       ? (struct address_part){0}
+                                       : read_part(text, text == after_prefix);
+        has_part = has_part || part.end != NULL;
+        if (part.end != NULL && how != AS_WRITTEN) {
+            /* 甲3号楼 gets half the mark, so that 3号楼 does not find it. */
+            buf_printf(out, " <%s>%.*s ", part.name, text == after_prefix ? 1 : 2, part.mark);
+            text = part.end;
             last = 0;
             continue;
+        }
+        if (is_digit(point)) {
+            text = fold_number(text, out);
+            if (how != AS_WRITTEN) {
+                (void)take_suffix(&text);
+            }
+            last = 0;
+            continue;
+        }
+        const char *next = text;
+        if ((how == AS_SOUGHT || last == 0 || has_gap) &&
+            take_word(&next, LANG_ZH, MSG_BUILDING_MARKS)) {
+            after_prefix = next;
         }
         text += bytes;
         if (point == ' ') {
             has_gap = true;
             continue;
         }
-        if (has_gap && last != 0 && !(joins && utf8_is_chinese(last) && utf8_is_chinese(point))) {
+        if (has_gap && last != 0 &&
+            !(how != AS_SOUGHT && utf8_is_chinese(last) && utf8_is_chinese(point))) {
             buf_putc(out, ' ');
         }
         buf_append(out, encoded, utf8_put(point, encoded));
         last = point;
         has_gap = false;
     }
+    return has_part;
 }
 
 void terms_fold_text(const char *text, struct buf *out)
 {
-    fold(text, true, out);
+    if (fold(text, AS_WRITTEN, out)) {
+        buf_putc(out, TERMS_TEXT_END);
+        buf_putc(out, AGAIN);
+        (void)fold(text, AS_ADDRESS, out);
+    }
     buf_putc(out, TERMS_TEXT_END);
+}
+
+void terms_fold_label(const char *estate, const char *label, struct arena *arena, struct buf *out)
+{
+    /* People type the estate and the label without a space, and folding drops one only in Chinese.
+     */
+    bool joins = (unsigned char)label[0] < 0x80 && estate[0] != '\0' &&
+                 (unsigned char)estate[strlen(estate) - 1] >= 0x80;
+    const char *text = arena_printf(arena, "%s%s%s", estate, joins ? "" : " ", label);
+    terms_fold_text(text, out);
+    if (read_part(label, false).end != NULL) {
+        return;
+    }
+    /* A1 is also called A1栋, and 东楼 东座. */
+    const char *end = text;
+    for (const char *rest = end; *end != '\0'; rest = ++end) {
+        if (take_word(&rest, LANG_ZH, MSG_BUILDING_AFTER) && *rest == '\0') {
+            break;
+        }
+    }
+    for (const char *word = text_get(LANG_ZH, MSG_FIND_AFTER_BUILDING); *word != '\0';) {
+        int len = (int)strcspn(word, " ");
+        buf_putc(out, AGAIN);
+        (void)fold(arena_printf(arena, "%.*s%.*s", (int)(end - text), text, len, word), AS_ADDRESS,
+                   out);
+        buf_putc(out, TERMS_TEXT_END);
+        word += len + (word[len] == ' ');
+    }
 }
 
 void terms_fold_phone(const char *phone, struct buf *out)
@@ -167,18 +341,24 @@ static struct sought_term make_term(const char *text, struct arena *arena)
     return (struct sought_term){.text = text, .phone = arena_printf(arena, "%s;", compared)};
 }
 
-/* 3-2-301 is a building, a unit and a room. */
+/* 3-2-301 is a building, a unit and a room. In 1-3-2-301, the building may be 1 or 1-3. */
 static void mark_door(const char *typed, struct terms *terms, struct arena *arena)
 {
     const char *dash = strchr(typed, '-');
-    if (dash == NULL || dash[1 + strspn(dash + 1, DIGITS)] != '-') {
+    int dashes = 0;
+    for (; dash != NULL && *dash == '-'; dash += 1 + strspn(dash + 1, DIGITS)) {
+        dashes++;
+    }
+    if (dashes != 2) {
         return;
     }
     for (size_t i = 0; i + 2 < terms->n; i++) {
         struct sought_term *three = &terms->all[i];
         if (three[0].text[0] == '<' && three[1].text[0] == '<' && three[2].text[0] == '<' &&
-            strpbrk(three[0].text, "#%") == NULL && strpbrk(three[1].text, "#%") == NULL) {
-            three[0] = (struct sought_term){.text = arena_printf(arena, "%s#", three[0].text)};
+            strpbrk(three[0].text, "@%") == NULL && strpbrk(three[1].text, "@#%") == NULL) {
+            const char *mark = strchr(three[0].text, '#') == NULL ? TERMS_BUILDING : "";
+            three[0] =
+                (struct sought_term){.text = arena_printf(arena, "%s%s", three[0].text, mark)};
             three[1] = (struct sought_term){.text = arena_printf(arena, "%s%%", three[1].text)};
             return;
         }
@@ -205,8 +385,8 @@ struct terms terms_parse(const char *typed, struct arena *arena)
     char *text = arena_strdup(arena, typed);
     utf8_tidy_typed(text);
     join_phones(text);
-    buf_reserve(&folded, 5 * strlen(text) + 1);
-    fold(text, false, &folded);
+    buf_reserve(&folded, 8 * strlen(text) + 2);
+    (void)fold(text, AS_SOUGHT, &folded);
     buf_putc(&folded, ' ');
     struct terms terms = {.all = arena_array(arena, folded.len, sizeof *terms.all)};
     for (const char *at = folded.data + strspn(folded.data, " "); *at != '\0';) {
@@ -215,12 +395,31 @@ struct terms terms_parse(const char *typed, struct arena *arena)
         at += len + strspn(at + len, " ");
     }
     buf_wipe(&folded);
+    terms.first_word = arena_strndup(arena, text, strcspn(text, " "));
     mark_door(text, &terms, arena);
     terms.needle = find_needle(&terms, arena);
     return terms;
 }
 
 /* ---- comparing ---- */
+
+/* Finds a number from `from` on. Unless that is the record's start, a bare number is not taken from
+ * another reading, where it would count twice. */
+static const char *find_number(const char *folded, const char *from, const char *number)
+{
+    const char *at = strstr(from, number);
+    for (; at != NULL && from != folded && strpbrk(number, "@#%") == NULL;
+         at = strstr(at + 1, number)) {
+        const char *start = at;
+        while (start > from && *start != AGAIN && *start != TERMS_TEXT_END) {
+            start--;
+        }
+        if (*start != AGAIN) {
+            break;
+        }
+    }
+    return at;
+}
 
 bool terms_match(const struct terms *terms, const char *folded)
 {
@@ -231,7 +430,8 @@ bool terms_match(const struct terms *terms, const char *folded)
             continue;
         }
         bool is_number = term->text[0] == '<';
-        const char *at = strstr(is_number ? numbers : folded, term->text);
+        const char *at =
+            is_number ? find_number(folded, numbers, term->text) : strstr(folded, term->text);
         if (at == NULL && (term->spelt == NULL || !spelt_is_in(term->spelt, folded))) {
             return false;
         }
@@ -250,9 +450,14 @@ bool terms_match_any(const struct terms *terms, const char *folded)
     return false;
 }
 
+static bool is_first_text(const char *folded, const char *word)
+{
+    return str_starts(folded, word) && folded[strlen(word)] == TERMS_TEXT_END;
+}
+
 bool terms_begin(const struct terms *terms, const char *folded)
 {
     const struct sought_term *first = &terms->all[0];
-    return (str_starts(folded, first->text) && folded[strlen(first->text)] == TERMS_TEXT_END) ||
+    return is_first_text(folded, first->text) || is_first_text(folded, terms->first_word) ||
            (first->spelt != NULL && spelt_is_whole(first->spelt, folded, TERMS_TEXT_END));
 }

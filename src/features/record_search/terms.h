@@ -1,8 +1,10 @@
 /* How typed words are compared with a record. Both are first folded into one form:
  *
  * - Letters are lower case, wide forms are ASCII, and punctuation is a space.
- * - A number is written as <3>, so that it matches only as a whole. The number of a building is
- *   followed by #, and that of a unit by %, in whatever words the address said so.
+ * - A number is written as <3>, so that it matches only as a whole.
+ * - So is the name of a building, such as <a> or <1-3>. It is followed by ##, a unit by % and a
+ *   village's group by @, in whatever words or numerals the address said so. A record's text with
+ *   such a part is also kept as written, because 王一栋 may be a name.
  * - A word of letters also matches the Chinese that it spells (spelt.h).
  * - A phone number is written as =DIGITS; and matches only by its last four digits or as a whole.
  *   If each further digit narrowed the search, ten tries a digit would reveal a number. */
@@ -18,9 +20,12 @@
 #include "features/record_search/spelt.h"
 
 #define TERMS_TEXT_END '|'
+#define TERMS_BUILDING "##"
 
 /* Appends one text of a record, and TERMS_TEXT_END. */
 void terms_fold_text(const char *text, struct buf *out);
+/* The same for the Chinese names of an estate and of one of its buildings. */
+void terms_fold_label(const char *estate, const char *label, struct arena *arena, struct buf *out);
 /* Appends nothing if there are no digits. */
 void terms_fold_phone(const char *phone, struct buf *out);
 /* It changes when texts would be folded differently than before. */
@@ -33,7 +38,8 @@ struct terms {
         const struct spelt *spelt; /* NULL: it is no pinyin */
     } * all;
     size_t n;
-    const char *needle; /* Every record that matches contains this. It may be empty. */
+    const char *first_word; /* as typed */
+    const char *needle;     /* Every record that matches contains this. It may be empty. */
 };
 
 /* n is 0 if nothing but punctuation was typed. */

@@ -10,6 +10,7 @@
 #include "core/staff/envelope.h"
 #include "core/store/search_block.h"
 #include "features/record_search/find.h"
+#include "features/record_search/terms.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -542,9 +543,72 @@ static void test_catching_up(void)
     end(&stage);
 }
 
+static void test_buildings(void)
+{
+    static const char *const labels[] = {"A栋",  "A1栋",    "1-3栋", "1栋",  "3栋",    "甲3号楼",
+                                         "三组", "8号之一", "B2",    "东楼", "Block C"};
+    /* What is typed, and the labels that it finds. */
+    static const char *const sought[][2] = {{"A座", "A栋"},
+                                            {"翠湖ａ 幢201", "A栋"},
+                                            {"A楼", "A栋"},
+                                            {"翠湖苑A-2-201", "A栋"},
+                                            {"A-1-201", ""},
+                                            {"Block A", "A栋"},
+                                            {"C座", "Block C"},
+                                            {"翠湖苑A", "A栋A1栋"},
+                                            {"A1座", "A1栋"},
+                                            {"1－3号楼", "1-3栋"},
+                                            {"1-3", "1-3栋"},
+                                            {"1-3-2-201", "1-3栋"},
+                                            {"1栋", "1栋"},
+                                            {"三栋二单元", "3栋"},
+                                            {"3-2-201", "3栋"},
+                                            {"chy3栋", "3栋"},
+                                            {"3栋 3", ""},
+                                            {"201 2", ""},
+                                            {"翠湖苑甲三栋", "甲3号楼"},
+                                            {"甲3-2-201", "甲3号楼"},
+                                            {"第3组", "三组"},
+                                            {"sanzu", "三组"},
+                                            {"8号之1", "8号之一"},
+                                            {"8号", "8号之一"},
+                                            {"B2座", "B2"},
+                                            {"翠湖苑东座", "东楼"}};
+    struct arena arena = {0};
+    for (size_t i = 0; i < sizeof sought / sizeof sought[0]; i++) {
+        struct terms terms = terms_parse(sought[i][0], &arena);
+        const char *found = sought[i][0];
+        for (size_t k = 0; k < sizeof labels / sizeof labels[0]; k++) {
+            struct buf text = {0};
+            terms_fold_text("Green Lake", &text);
+            terms_fold_label("翠湖苑", labels[k], &arena, &text);
+            terms_fold_text("2单元201", &text);
+            found = arena_printf(&arena, "%s%s", found,
+                                 terms_match(&terms, text.data) ? labels[k] : "");
+            buf_fini(&text);
+        }
+        CHECK_STR(found, arena_printf(&arena, "%s%s", sought[i][0], sought[i][1]));
+    }
+    struct buf name = {0};
+    struct terms terms = terms_parse("王一栋", &arena);
+    terms_fold_text("王一栋", &name);
+    CHECK(terms_match(&terms, name.data) && terms_begin(&terms, name.data));
+    terms_fold_phone("13800000021", &name);
+    terms_fold_text("张三问社保，501 的门锁坏了", &name);
+    static const char *const no_addresses[] = {"张三 社保", "张三 门", "0021社保", "0021 门锁",
+                                               "501 门锁"};
+    for (size_t i = 0; i < sizeof no_addresses / sizeof no_addresses[0]; i++) {
+        terms = terms_parse(no_addresses[i], &arena);
+        CHECK(terms_match(&terms, name.data));
+    }
+    buf_fini(&name);
+    arena_fini(&arena);
+}
+
 int main(void)
 {
     test_words();
+    test_buildings();
     test_numbers();
     test_item_codes();
     test_erasing();

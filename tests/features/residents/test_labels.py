@@ -118,7 +118,7 @@ class Labels(StageTest):
         self.assertEqual([row["building"] for row in rows], [1, 13, 14])
         for path in ("/ledger/people", "/ledger/people/new/fangji/1", "/new/request/property"):
             self.assertTrue("甲3号楼" in self.read(path), path)
-        wait_until(lambda: "王伟" in self.search("纺机新村ａ栋"), "the resident of A栋")
+        wait_until(lambda: "王伟" in self.search("纺机新村ａ座"), "the resident of A栋")
         self.assertNotIn("王伟", self.search("1栋"))
 
     def the_kiosk_shows_labels(self):
