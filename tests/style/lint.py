@@ -1,13 +1,15 @@
 """Runs the linters on the files that were added after a release.
 
-usage: lint.py [--recent] ROOT BUILD [COMMIT]
+usage: lint.py [--recent] [--warnings] ROOT BUILD [COMMIT]
 
 C files go to clang-tidy, Python to flake8, Python outside the tests also to mypy, and shell scripts
 to shellcheck. Files that the release already had are exempt, also after they were moved. BUILD is a
 configured build folder, whose compile_commands.json tells clang-tidy how each file is compiled.
 clang-tidy's static analyser takes over nine tenths of the time. With --recent, it sees only the C
-files that were changed last; the other checks still see every new file.
+files that were changed last; the other checks still see every new file. With --warnings,
+every C file of the build, old or new, must also be free of clang's warnings.
 """
+import json
 import os
 import re
 import subprocess
@@ -18,7 +20,8 @@ from pathlib import Path
 from lint_cache import LintCache
 
 RELEASE = "9652cf89"
-RECENT_FILES = 50
+RECENT_FILES = 25
+BATCH_FILES = 30  # Starting clang-tidy takes as long as checking a file.
 DEBIAN_PYTHON = "/usr/bin/python3"  # the one that has Debian's flake8 and mypy
 
 
@@ -76,14 +79,48 @@ def recent_files(root, release, paths):
     return [path for path in dict.fromkeys(newest_first) if path in paths][:RECENT_FILES]
 
 
-def commands(files, analysed, build):
-    # A new header is checked by itself, so the findings in included headers are left out. Some
-    # checks look for faults that need a signed char.
-    found = [["clang-tidy", "--quiet", "--header-filter=^$", "--extra-arg=-fsigned-char",
-              "-p", build, path]
-             + ["--checks=-clang-analyzer-*"] * (path not in analysed)
-             + ["--extra-arg=-Wno-unused-function", "--extra-arg=-Wno-empty-translation-unit"]
-             * path.endswith(".h") for path in files["c"]]
+def write_distinct_commands(build, folder):
+    """clang-tidy would check a file again for each program that has it. This keeps one command for
+    each set of macros, and returns the files."""
+    distinct = {}
+    for entry in json.loads((build / "compile_commands.json").read_bytes()):
+        macros = frozenset(re.findall(r" -D(\w+)", entry["command"]))
+        distinct.setdefault((Path(entry["directory"], entry["file"]).resolve(), macros), entry)
+    folder.mkdir(exist_ok=True)
+    (folder / "compile_commands.json").write_text(
+        json.dumps(list(distinct.values()), ensure_ascii=False), encoding="utf-8")
+    return {file for file, _ in distinct}
+
+
+def c_checks(new, analysed, compiled, database):
+    """Yields each command, its files, and how many of them one process takes."""
+    # A new header is checked by itself, so the findings in included headers are left out.
+    tidy = ["clang-tidy", "--quiet", "--header-filter=^$", "-p", database]
+    alone = ["--extra-arg=-Wno-unused-function", "--extra-arg=-Wno-empty-translation-unit"]
+    for suffix, options in ((".c", []), (".h", alone)):
+        # Some checks look for faults that need a signed char.
+        command = [*tidy, "--extra-arg=-fsigned-char", *options]
+        paths = [path for path in new if path.endswith(suffix)]
+        yield command, [path for path in paths if path in analysed], 1
+        yield ([*command, "--checks=-clang-analyzer-*"],
+               [path for path in paths if path not in analysed], BATCH_FILES)
+    # This only parses. clang-tidy demands a check, so it gets one that does not apply to C.
+    yield ([*tidy, "--extra-arg=-Werror", "--checks=-*,clang-diagnostic-*,bugprone-use-after-move"],
+           compiled, BATCH_FILES)
+
+
+def c_jobs(checks, cache):
+    """Yields commands for the files that have not passed before, with the marks of their passing."""
+    for command, paths, size in checks:
+        marks = {path: cache.find_mark([*command, path], path) for path in paths}
+        due = [path for path in paths if not marks[path].exists()]
+        for first in range(0, len(due), size):
+            batch = due[first:first + size]
+            yield command + batch, [marks[path] for path in batch]
+
+
+def script_commands(files, build):
+    found = []
     if files["python"]:
         found.append([DEBIAN_PYTHON, "-m", "flake8", *files["python"]])
     if files["shell"]:
@@ -97,26 +134,28 @@ def commands(files, analysed, build):
     return found
 
 
-def main(is_recent, root, build, release=RELEASE):
+def main(options, root, build, release=RELEASE):
     root, build = Path(root).resolve(), Path(build).resolve()
-    files = new_files(root, release)
-    analysed = recent_files(root, release, files["c"]) if is_recent else files["c"]
-    cache = LintCache(root, build, list_files(root))
+    files, paths, database = new_files(root, release), list_files(root), build / "tidy"
+    analysed = recent_files(root, release, files["c"]) if "--recent" in options else files["c"]
+    built = write_distinct_commands(build, database)
+    compiled = [path for path in paths
+                if "--warnings" in options and path.endswith(".c") and root / path in built]
+    cache = LintCache(root, build, paths)
+    jobs = [(command, []) for command in script_commands(files, build)]
+    jobs += c_jobs(c_checks(files["c"], analysed, compiled, database), cache)
 
-    def run(command):
-        path = next((word for word in command if word in files["c"]), None)
-        mark = cache.find_mark(command, path) if path else None
-        if mark and mark.exists():
-            return subprocess.CompletedProcess(command, 0)
+    def run(job):
+        command, marks = job
         done = subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               encoding="utf-8", errors="replace")
-        if mark and done.returncode == 0:
-            cache.keep(mark)
+        if done.returncode == 0:
+            for mark in marks:
+                cache.keep(mark)
         return done
 
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        failed = [done for done in pool.map(run, commands(files, analysed, build))
-                  if done.returncode != 0]
+        failed = [done for done in pool.map(run, jobs) if done.returncode != 0]
     for done in failed:
         print(done.stdout)
     print(f"lint: {len(files['c'])} C, {len(files['python'])} Python and {len(files['shell'])} "
@@ -126,7 +165,7 @@ def main(is_recent, root, build, release=RELEASE):
 
 
 if __name__ == "__main__":
-    words = [word for word in sys.argv[1:] if word != "--recent"]
+    words = [word for word in sys.argv[1:] if word not in ("--recent", "--warnings")]
     if len(words) not in (2, 3):
         sys.exit(__doc__)
-    sys.exit(main("--recent" in sys.argv, *words))
+    sys.exit(main(sys.argv[1:], *words))

@@ -91,6 +91,16 @@ class LintTest(unittest.TestCase):
         self.commit()
         self.assertIn("NullDereference", self.lint("--recent")[1])
 
+    def test_a_warning_fails_also_in_an_old_header(self):
+        (self.root / "src/a.c").write_text('#include "b.h"\n')
+        (self.root / "src/b.h").write_text("char small = 1;\n")
+        self.release()
+        self.assertEqual(self.lint("--warnings")[0], 0)
+        (self.root / "src/b.h").write_text("char small = 1000;\n")
+        status, said = self.lint("--warnings")
+        self.assertEqual(status, 1, said)
+        self.assertIn("constant-conversion", said)
+
     def test_a_test_needs_no_types(self):
         self.release()
         (self.root / "tests/d.py").write_text(FINDINGS["src/d.py"][0])
