@@ -17,10 +17,17 @@ function(yizhan_long_tests)
   endforeach()
 endfunction()
 
-# These repeat a quick or long test with more looks, seeds, days or network speeds.
+# These repeat a quick or long test with more looks, seeds, days or network speeds, or as a journey.
 function(yizhan_extra_tests)
   yizhan_long_tests(${ARGN})
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS extra)
+endfunction()
+
+# yizhan_sample(TEST CASE…): `./yizhan test --long` runs only the methods test_CASE of this Python
+# test, which must use ending.main. Call it after setting the test's environment.
+function(yizhan_sample test)
+  list(JOIN ARGN " " cases)
+  set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT "YIZHAN_SAMPLE_CASES=${cases}")
 endfunction()
 
 # The quick tests are run without building these targets.

@@ -77,9 +77,19 @@ static void add_ns(struct timespec *time, int64_t ns)
     time->tv_nsec = (long)(sum % ns_a_second);
 }
 
+/* The C library reads the clock without a system call. It is not looked up at the first use,
+ * because that may be inside an allocator, which dlsym would call again. */
+static _Atomic(__typeof__(&clock_gettime)) read_clock;
+
+__attribute__((constructor)) static void find_clock(void)
+{
+    read_clock = (__typeof__(&clock_gettime))dlsym(RTLD_NEXT, "clock_gettime");
+}
+
 int clock_gettime(clockid_t clock, struct timespec *out)
 {
-    int result = (int)syscall(SYS_clock_gettime, clock, out);
+    int result =
+        read_clock != NULL ? read_clock(clock, out) : (int)syscall(SYS_clock_gettime, clock, out);
     if (result == 0) {
         add_ns(out, offset_ns(clock));
     }

@@ -13,6 +13,11 @@ import time
 OPTIONS = """--headless=new --no-sandbox --disable-gpu --disable-quic --no-first-run
     --disable-background-networking --disable-component-update --disable-sync --disable-dev-shm-usage
     --hide-scrollbars --remote-debugging-pipe""".split()
+# A test's pages live too briefly to repay more processes or optimised scripts.
+THRIFT = ["--in-process-gpu", "--enable-features=NetworkServiceInProcess2",
+          "--disable-features=AudioServiceOutOfProcess,SpareRendererForSitePerProcess",
+          "--disable-software-rasterizer",
+          "--js-flags=--no-maglev --no-turbofan --single-threaded-gc --min-semi-space-size=16"]
 LAST_WORDS_S = 5  # A tab that shows a dialog does not answer.
 
 
@@ -47,7 +52,7 @@ class Chromium:
         self.resize(size)
 
     def command(self, is_whole):
-        return ["chromium" if is_whole else "chromium-headless-shell", *OPTIONS]
+        return ["chromium", *OPTIONS] if is_whole else ["chromium-headless-shell", *OPTIONS, *THRIFT]
 
     def tabs(self):
         return [target["targetId"] for target in self.ask("Target.getTargets")["targetInfos"]

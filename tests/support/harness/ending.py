@@ -3,6 +3,8 @@
 import sys
 import unittest
 
+import sampling
+
 
 def reason(trace):
     """The exception's own line, which is the first below the places it came by."""
@@ -13,7 +15,7 @@ def reason(trace):
 
 
 def main():
-    result = unittest.main(exit=False).result
+    result = unittest.main(exit=False, testLoader=sampling.Loader()).result
     wrong = result.failures + result.errors
     if wrong:
         test, trace = wrong[0]

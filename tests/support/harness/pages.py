@@ -18,12 +18,16 @@ import urllib.parse
 import urllib.request
 
 from chromium import Chromium
+from sampling import IS_SAMPLE
 from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until
 
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 SIZES = ((1366, 768), (1920, 1080))
 X509_V_FLAG_NO_CHECK_TIME = 0x200000  # OpenSSL has it, but the ssl module has no name for it
 AXE = pathlib.Path(ROOT, "build", "axe", "node_modules", "axe-core", "axe.min.js")
+# A check by axe-core costs as much as loading four pages. With an odd stride, a sample still has
+# both of two sizes or languages that alternate.
+AXE_STRIDE = 5 if IS_SAMPLE else 1
 
 
 # Returns the middle of an element. A live page may move the element before the click arrives, for
@@ -48,6 +52,7 @@ AIM = """(selector => {
 
 class Browser(Chromium):
     clicks = 0
+    checks = 0
 
     def wait(self, expression):
         """Until this holds on a page that has loaded."""
@@ -258,7 +263,9 @@ class PageTest(StageTest):
         self.check_with_axe(browser, name)
 
     def check_with_axe(self, browser, name):
-        self.assertEqual(browser.find_axe_faults(), [], name)
+        if browser.checks % AXE_STRIDE == 0:
+            self.assertEqual(browser.find_axe_faults(), [], name)
+        browser.checks += 1
 
     def book_for_today(self, content):
         """A visitor does, at a terminal, and leaves a phone number where content wants one."""

@@ -1,0 +1,20 @@
+"""`./yizhan test --long` runs a sample of some tests. Started in any other way, they run in full."""
+
+import os
+import unittest
+
+IS_SAMPLE = os.environ.get("YIZHAN_SAMPLE") == "1"
+
+
+class Loader(unittest.TestLoader):
+    """For a sample, loads only the cases that yizhan_sample names in the test's CMakeLists.txt."""
+
+    def loadTestsFromModule(self, module, **options):
+        classes = super().loadTestsFromModule(module, **options)
+        names = os.environ.get("YIZHAN_SAMPLE_CASES", "").split()
+        if not IS_SAMPLE or not names:
+            return classes
+        cases = {case.id().rpartition(".test_")[2]: case for suite in classes for case in suite}
+        if unknown := set(names) - set(cases):
+            raise LookupError("yizhan_sample names cases that do not exist: %s" % sorted(unknown))
+        return unittest.TestSuite(cases[name] for name in names)
