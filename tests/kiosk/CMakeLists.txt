@@ -73,3 +73,6 @@ yizhan_long_programs(score_crisis score_pinyin score_search)
 yizhan_long_tests(crisis_queries search_queries)
 yizhan_long_tests(pinyin_phrases test_crisis test_discreet test_finder test_home test_missed test_receipts
   test_search_demo test_site_map test_typing test_writing)
+yizhan_long_tests(test_panels test_card test_answer_limits test_forms test_new_content test_wide
+  test_listing test_own_bookings test_lookup test_promise test_places test_network test_access
+  test_station_voice test_entrance test_glance)

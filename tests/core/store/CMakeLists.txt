@@ -22,3 +22,4 @@ list(TRANSFORM folders PREPEND ${PROJECT_SOURCE_DIR}/src/)
 add_test(NAME test_sql COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_sql.py
   $<TARGET_FILE:make_store> ${folders})
 yizhan_long_tests(test_erasure test_files test_growth test_journal test_ops test_repair test_undo)
+yizhan_long_tests(test_sql test_ended_account test_time test_periods)

@@ -5,3 +5,4 @@ add_test(NAME care_move_pages COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_S
 set_tests_properties(care_move_pages PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(care_move_pages)
 yizhan_test_seconds(15 care_move_pages)
+yizhan_long_tests(test_care)

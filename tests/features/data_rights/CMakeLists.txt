@@ -11,3 +11,4 @@ add_test(NAME rights_devices
 set_tests_properties(rights_devices PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(rights_devices)
 yizhan_test_seconds(15 rights_devices)
+yizhan_long_tests(test_rights_records)

@@ -1,4 +1,4 @@
-yizhan_test(test_editors_cases SOURCES test_cases.c LINKS objects_fixture)
+yizhan_test(test_editors_cases REPEATS SOURCES test_cases.c LINKS objects_fixture)
 yizhan_test(test_editors_histories REPEATS
   SOURCES test_histories.c ../../system/sim/rng.c LINKS objects_fixture)
 yizhan_test(test_editors_order SOURCES test_order.c ../../system/sim/rng.c LINKS objects_fixture)

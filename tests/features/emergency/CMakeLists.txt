@@ -3,8 +3,8 @@ yizhan_test(test_alarm SOURCES test_alarm.c LINKS store_fixture)
 yizhan_test(test_life SOURCES test_life.c life_scene.c ../escalation/stage.c LINKS store_fixture)
 yizhan_long_tests(test_life)
 
-# The whole table runs on the example's content, and a part of it on that of each release, which
-# tests/system/upgrade unpacks. The extra tests have the whole table there too.
+# The table runs on the example's content, and on that of each release, which tests/system/upgrade
+# unpacks.
 function(life_table name content stride)
   add_test(NAME ${name} COMMAND ${YIZHAN_OPTIMISED}/test_life ${content} ${stride}
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -17,3 +17,6 @@ foreach(archive ${releases})
   set(content ${PROJECT_BINARY_DIR}/tests/system/upgrade/${release}/content)
   life_table(life_table_${release} ${content} 1)
 endforeach()
+
+# CI has the first and the latest release.
+yizhan_extra_tests(life_table_9652cf89 life_table_78d5200c)

@@ -19,3 +19,4 @@ add_test(NAME care_ordinary_month COMMAND test_care_follow --month
 yizhan_long_tests(care_ordinary_month)
 yizhan_test(test_care_absence SOURCES test_care_absence.c stage.c LINKS store_fixture)
 yizhan_long_tests(test_care_follow test_care_absence)
+yizhan_long_tests(test_staff_news test_care_content test_absent_staff)

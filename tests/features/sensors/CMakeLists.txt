@@ -4,3 +4,4 @@ yizhan_test(test_sensor_clocks SOURCES test_clocks.c stage.c LINKS store_fixture
 yizhan_long_tests(test_sensor_clocks)
 yizhan_test(test_vault SOURCES test_vault.c stage.c LINKS store_fixture)
 target_compile_definitions(test_vault PRIVATE _GNU_SOURCE)
+yizhan_long_tests(test_sensors test_vault)

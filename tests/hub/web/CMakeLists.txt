@@ -11,7 +11,7 @@ yizhan_test(test_counter_limits SOURCES test_limits.c browser.c LINKS store_fixt
 yizhan_test(test_counter_logins SOURCES test_logins.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_pulses SOURCES test_pulses.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_phone SOURCES test_phone.c browser.c LINKS store_fixture hub)
-yizhan_test(test_counter_programmes SOURCES test_programmes.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_programmes REPEATS SOURCES test_programmes.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_requests SOURCES test_requests.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_setup SOURCES test_setup.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
@@ -33,3 +33,12 @@ yizhan_test_seconds(100 counter_day counter_page)
 yizhan_long_programs(counter-visitor)
 yizhan_long_tests(test_counter_jot test_counter_logins test_counter_requests test_counter_setup
   test_counter_programmes test_counter_stead test_counter_twins test_counter_warden)
+yizhan_long_tests(test_counter_admin test_counter_phone test_counter_studio test_remote_help)
+
+# In CI, tests without a browser have these subjects.
+yizhan_extra_tests(counter_admin counter_facts counter_intake_browser counter_jobs counter_posts
+  counter_rebook counter_shelf counter_studio counter_warden)
+
+yizhan_sample(counter_day who_comes a_line_that_breaks)
+yizhan_sample(counter_page from_the_call_to_the_follow_up keyboard_alone
+  nothing_is_wrong_with_the_pages forms_and_sessions behind_a_proxy)

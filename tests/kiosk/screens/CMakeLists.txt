@@ -62,3 +62,5 @@ target_compile_definitions(yizhan-gallery PRIVATE
 yizhan_long_programs(yizhan-gallery)
 yizhan_long_tests(screens_errands_by_keys screens_search screens_tour_en-large screens_tour_zh-large
   screens_tour_zh-normal)
+yizhan_long_tests(screens_jot screens_my-data screens_pass screens_pinyin screens_reach
+  screens_speech)

@@ -12,3 +12,5 @@ add_test(NAME demo_setup
 set_tests_properties(demo_setup PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_long_tests(demo_setup)
 yizhan_test_seconds(20 demo_setup)
+
+yizhan_sample(demo_page the_five_things)

@@ -15,6 +15,7 @@ from demo_browser import LAPTOP, DemoBrowserTest
 
 import ending
 from clocks import BEIJING
+from sampling import IS_SAMPLE
 
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
 # The English test begins on a Saturday night that is the first day of the Spring Festival.
@@ -336,7 +337,7 @@ class PageTest(DemoBrowserTest):
 
     def check_looks(self):
         """In both languages and at each size, nothing is cut off and axe-core finds no fault."""
-        for lang in ("zh-CN", "en"):
+        for lang, sampled in (("zh-CN", "laptop"), ("en", "phone")):
             self.assertEqual(self.browser.value("document.documentElement.lang"), lang)
             for name, size in SIZES.items():
                 self.browser.resize(size)
@@ -344,7 +345,8 @@ class PageTest(DemoBrowserTest):
                                   " <= document.querySelector('#glass').offsetWidth")
                 self.keep_picture("%s-%s" % (name, lang))
                 self.assertEqual(self.browser.value(TOO_WIDE), [], (name, lang))
-                self.assertEqual(self.browser.find_axe_faults(preload=False), [], (name, lang))
+                if name == sampled or not IS_SAMPLE:
+                    self.assertEqual(self.browser.find_axe_faults(preload=False), [], (name, lang))
             self.browser.click("#lang")
 
     def check_other_language(self):

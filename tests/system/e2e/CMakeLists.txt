@@ -7,11 +7,12 @@ function(add_e2e_command name file)
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endfunction()
 
-# These three are run by default: one journey for each kind of user.
+# One journey with sanitizers for each kind of user.
 add_e2e_command(journey_resident booking BookingTest.test_one_booking)
 add_e2e_command(journey_rider riders RidersTest.test_first_and_second_visit)
 add_e2e_command(journey_staff staff StaffTest.test_with_a_network)
 yizhan_test_seconds(20 e2e_journey_resident e2e_journey_rider e2e_journey_staff)
+yizhan_long_tests(e2e_journey_rider)
 
 # yizhan_e2e_test(NAME): a long test that runs all of test_NAME.py. NAME may end in _long.
 function(yizhan_e2e_test name)
@@ -87,13 +88,12 @@ yizhan_test_seconds(80 e2e_afternoon_bookings e2e_booking e2e_boxes_long e2e_lin
 
 add_e2e_command(line line LineTest.test_a_note_holds_up_nothing LineTest.test_a_new_plan_holds_up_nothing)
 add_e2e_command(line_long line LineTest.test_a_new_terminal_gets_its_content WorstLineTest)
-yizhan_long_tests(e2e_line)
-yizhan_extra_tests(e2e_line_long)
+yizhan_extra_tests(e2e_line e2e_line_long)
 yizhan_test_seconds(300 e2e_line_long)
 yizhan_test_seconds(80 e2e_line e2e_day e2e_desk e2e_programs e2e_route e2e_staff)
 
 # These reach code for devices, the network or bad input, so they always have the sanitizers.
-foreach(name devices export home keyboard link monkey note programs remote_help speech update_download
+foreach(name devices home link monkey note programs remote_help speech update_download
     voice)
   set_tests_properties(e2e_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
@@ -101,3 +101,24 @@ endforeach()
 
 # In CI, the test `monkey` gives random input.
 yizhan_extra_tests(e2e_monkey)
+
+# In CI, the features' own tests, the screens' scripts and test_line have these subjects.
+yizhan_extra_tests(e2e_afternoon_requests e2e_boxes_long e2e_check_in e2e_day e2e_missed_words
+  e2e_offers e2e_plan e2e_rebook e2e_riders e2e_search e2e_session_off e2e_two_stations)
+
+yizhan_sample(e2e_afternoon_bookings a_room_and_a_lost_slip)
+yizhan_sample(e2e_call the_desk_answers)
+yizhan_sample(e2e_desk settled_without_a_network)
+yizhan_sample(e2e_link tokens a_portal_is_no_hub)
+yizhan_sample(e2e_machine a_technician_looks_round)
+yizhan_sample(e2e_note said_and_sealed)
+yizhan_sample(e2e_orders each_of_them power_fails_while_it_prints)
+yizhan_sample(e2e_programs help_and_version bad_options keys_stay_private backup_and_journal
+  a_newer_database_and_no_database broken_content_never_replaces_good)
+yizhan_sample(e2e_recordings it_reaches_a_terminal_without_files what_an_earlier_release_loaded)
+yizhan_sample(e2e_request filed_done_rated nothing_personal_in_clear an_ended_visit_leaves_nothing)
+yizhan_sample(e2e_reststop the_last_pair_without_a_line)
+yizhan_sample(e2e_route a_scan_is_all_it_takes a_hub_that_moves)
+yizhan_sample(e2e_speech the_screen_is_read_and_stops an_alarm_rings_on_after_a_power_cut)
+yizhan_sample(e2e_staff without_a_network)
+yizhan_sample(e2e_writing a_text_and_a_name)

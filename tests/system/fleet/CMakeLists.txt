@@ -20,9 +20,9 @@ add_test(NAME installed
 set_tests_properties(installed PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-yizhan_long_tests(fleet_images fleet fleet_updates fleet_images_removed installed)
+yizhan_long_tests(installed)
 yizhan_test_seconds(300 fleet_images fleet fleet_updates)
 yizhan_test_seconds(30 installed)
 
-# In CI, the test fleet installs one update.
-yizhan_extra_tests(fleet_updates)
+# CI builds the packages for lintian, and runs the installed programs and the packages' scripts.
+yizhan_extra_tests(fleet_images fleet fleet_updates fleet_images_removed)

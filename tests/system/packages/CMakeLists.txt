@@ -7,7 +7,7 @@ endforeach()
 add_test(NAME network_helper
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_network_helper.py)
 yizhan_long_tests(network_helper)
-yizhan_long_tests(package_history lintian)
+yizhan_long_tests(package_history package_screen lintian)
 
 # The self-contained package. The launcher makes the packages for the tests whose names begin with debian11_.
 add_test(NAME package_bundle

@@ -11,7 +11,7 @@ target_link_libraries(life PRIVATE flags service PUBLIC store_fixture life_engin
 add_executable(yizhan-life main.c)
 target_link_libraries(yizhan-life PRIVATE flags life)
 add_test(NAME programme.recount COMMAND ${Python3_EXECUTABLE} -B
-  ${CMAKE_CURRENT_SOURCE_DIR}/test_recount.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  ${CMAKE_CURRENT_SOURCE_DIR}/test_recount.py ${YIZHAN_JOURNEYS})
 yizhan_long_tests(programme.recount)
 yizhan_test_seconds(30 programme.recount)
 

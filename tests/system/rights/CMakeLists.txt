@@ -17,3 +17,4 @@ set_tests_properties(web_escaping PROPERTIES
 yizhan_test_seconds(10 web_escaping)
 yizhan_long_programs(marked-hub)
 yizhan_long_tests(test_op_rights test_op_bystanders test_op_sequences web_escaping)
+yizhan_long_tests(test_personal_pages)

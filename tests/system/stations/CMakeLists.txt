@@ -25,9 +25,9 @@ foreach(part RestStop Growing Others OpenWork InBrowser)
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
   yizhan_test_seconds(20 ${name})
 endforeach()
-yizhan_long_tests(stations_programmes_reststop stations_programmes_openwork
-  stations_programmes_inbrowser stations_programmes_growing)
-yizhan_extra_tests(stations_programmes_others)
+yizhan_long_tests(stations_programmes_reststop stations_programmes_openwork)
+yizhan_extra_tests(stations_programmes_growing stations_programmes_inbrowser
+  stations_programmes_others)
 
 add_test(NAME stations_first_week
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_first_week.py

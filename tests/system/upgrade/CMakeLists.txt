@@ -79,3 +79,7 @@ yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d52
 # On PostgreSQL, CI opens only the latest release's data.
 yizhan_extra_tests(kept_programs_78d5200c_postgres kept_features_78d5200c_postgres
   kept_held_78d5200c_postgres kept_care_78d5200c_postgres)
+
+# For these subjects, CI has the oldest and the latest release.
+yizhan_extra_tests(kept_timetable_9652cf89 kept_timetable_78d5200c kept_publications_78d5200c
+  kept_care_78d5200c)

@@ -1,4 +1,4 @@
-yizhan_test(test_care_months
+yizhan_test(test_care_months REPEATS
   SOURCES main.c checks.c elders.c model.c staff.c ../../escalation/stage.c ../../../system/sim/rng.c
   LINKS store_fixture)
 yizhan_long_tests(test_care_months)

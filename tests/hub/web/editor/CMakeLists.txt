@@ -36,3 +36,8 @@ yizhan_long_tests(counter_planned_timetable)
 yizhan_test(test_editor_defaults SOURCES test_defaults.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
 yizhan_long_tests(test_editor_defaults)
+
+# In CI, counter_planned_timetable changes a timetable without a browser.
+yizhan_extra_tests(counter_timetable)
+
+yizhan_sample(counter_editor a_point_is_marked_on_the_plan)

@@ -6,3 +6,4 @@ set_tests_properties(counter_figures PROPERTIES ENVIRONMENT
   "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_figures)
 yizhan_test_seconds(20 counter_figures)
+yizhan_long_tests(test_counter_figures)
