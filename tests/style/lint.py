@@ -110,7 +110,7 @@ def c_checks(new, analysed, compiled, database):
 
 
 def c_jobs(checks, cache):
-    """Yields commands for the files that have not passed before, with the marks of their passing."""
+    """Yields commands for the files that have not passed before, each with its marks."""
     for command, paths, size in checks:
         marks = {path: cache.find_mark([*command, path], path) for path in paths}
         due = [path for path in paths if not marks[path].exists()]

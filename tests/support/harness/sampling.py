@@ -1,4 +1,4 @@
-"""`./yizhan test --long` runs a sample of some tests. Started in any other way, they run in full."""
+"""`./yizhan test --long` runs a sample of some tests. Otherwise they run in full."""
 
 import os
 import unittest
