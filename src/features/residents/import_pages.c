@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
@@ -77,7 +78,9 @@ static struct outline_part kept_row(struct ledger_call *call, struct query *quer
                         people_building_words(call->catalogue, call->lang, person.estate,
                                               person.building, call->arena));
         part.go = LP(call, PEOPLE_PERSON "/%s", person.id);
-        if (person.op == query_int(query, 3)) {
+        if (erasure_bars_person(call->store, person.id)) {
+            part.line = LT(call, MSG_RIGHTS_STATE_ERASED);
+        } else if (person.op == query_int(query, 3)) {
             part.line =
                 LT(call, str_equal(kind, "new") ? MSG_IMPORTS_KEPT_USED : MSG_IMPORTS_KEPT_LATE);
         }

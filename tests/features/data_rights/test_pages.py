@@ -246,7 +246,9 @@ class Rights(Station):
 
     def an_import_does_not_bring_her_back(self):
         latest = self.hub.rows("SELECT id FROM import_run ORDER BY last_op DESC")[0]["id"]
-        self.hub.ctl("import", "--undo", latest, "--station", "demo", "--yes")
+        said = self.hub.ctl("import", "--undo", latest, "--station", "demo", "--yes",
+                            "--lang", "zh")
+        self.assertIn("已应要求删除", said)
         self.assertNotIn("赵二", text(self.manager.get("/counter/resident/" + self.far)))
         self.assertEqual(len(self.import_residents(REGISTER)), 3)
         self.check_that_she_is_gone()
