@@ -157,6 +157,18 @@ enum status kiosk_rename(struct store *store, const struct member *by, const cha
     return admin_submit(store, by, OP_KIOSK_NAME, &body);
 }
 
+enum status kiosk_make_name_unique(struct store *store, const struct kiosk_row *kiosk)
+{
+    char given[KIOSK_NAME_SIZE];
+    enum admin_refusal refusal = ADMIN_ALLOWED;
+    kiosk_name_read(store, kiosk->id, given);
+    if (!is_name_taken(store, kiosk, given)) {
+        return db_status(store->db);
+    }
+    return kiosk_rename(store, NULL, kiosk->id, is_name_taken(store, kiosk, "") ? kiosk->id : "",
+                        &refusal);
+}
+
 enum status kiosk_retire(struct store *store, const struct member *by, const char *id,
                          enum admin_refusal *refusal)
 {

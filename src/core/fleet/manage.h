@@ -28,6 +28,9 @@ enum admin_refusal kiosk_check_name(struct store *store, const struct member *by
                                     const char *name);
 enum status kiosk_rename(struct store *store, const struct member *by, const char *id,
                          const char *name, enum admin_refusal *refusal) MUST_CHECK;
+/* After an enrolment. If another kiosk of its station has its name, it goes by its number again,
+ * or by its id if that name is taken too. */
+enum status kiosk_make_name_unique(struct store *store, const struct kiosk_row *kiosk) MUST_CHECK;
 enum status kiosk_retire(struct store *store, const struct member *by, const char *id,
                          enum admin_refusal *refusal) MUST_CHECK;
 

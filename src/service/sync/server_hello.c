@@ -4,6 +4,7 @@
 
 #include "base/base32.h"
 #include "base/str.h"
+#include "core/fleet/manage.h"
 #include "core/store/fleet.h"
 #include "service/sync/certificate.h"
 #include "service/sync/server_private.h"
@@ -94,6 +95,9 @@ void server_enroll(struct handling *h)
     struct kiosk_row kiosk = {0};
     enum status status = fleet_enroll(server->store, hash, key, has_claim ? &claim : NULL,
                                       server_now(h), &state, &kiosk);
+    if (status == OK && state == TOKEN_GOOD) {
+        status = kiosk_make_name_unique(server->store, &kiosk);
+    }
     if (status != OK) {
         server_answer_error(h, 503, status_text(status));
         return;

@@ -406,6 +406,17 @@ static void test_kiosks(void)
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Lobby");
     post(head, "/admin/name/demo-1", "name=");
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Kiosk 1");
+    struct kiosk_row returned = {0};
+    CHECK(query_kiosk(stage.hub, second, &returned));
+    static const char *const names[][2] = {
+        {"Door", "Lobby"}, {"Lobby", "Kiosk 2"}, {"2 号机", "demo-2"}, {"", "demo-2"}};
+    post(head, "/admin/name/demo-2", "name=Lobby");
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        CHECK_INT(kiosk_name_write(stage.hub, "demo-1", names[i][0]), OK);
+        CHECK_INT(kiosk_make_name_unique(stage.hub, &returned), OK);
+        CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, second), names[i][1]);
+    }
+    post(head, "/admin/name/demo-2", "name=");
     post(head, "/admin/retire/demo-2", "");
     follow(head);
     CHECK(says(head, "1 台驿站机") && says(head, "不再用的驿站机"));
