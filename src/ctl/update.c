@@ -47,6 +47,25 @@ struct job {
 #define SAY(job, ...) text_fmt(&(job)->arena, (job)->lang, __VA_ARGS__)
 #define FAIL(job, ...) ctl_fail(&program, "%s", SAY(job, __VA_ARGS__))
 
+struct tally {
+    struct store *store;
+    const struct update *update;
+    int chosen, installed;
+};
+
+static void count_kiosk(void *ctx, const struct fleet_status *status)
+{
+    struct tally *tally = ctx;
+    struct vitals vitals;
+    struct update offered;
+    if (status->kiosk.is_active && vitals_read(tally->store, status->kiosk.id, &vitals) &&
+        update_find_for(tally->store, status->kiosk.id, vitals.platform, &offered) &&
+        str_equal(offered.id, tally->update->id)) {
+        tally->chosen++;
+        tally->installed += update_find_state(&offered, &vitals) == UPDATE_INSTALLED;
+    }
+}
+
 /* ---- list ---- */
 
 static void print_kiosk(void *ctx, const struct fleet_status *status)
@@ -69,8 +88,12 @@ static int list(struct job *job)
     struct update *updates = NULL;
     size_t n = update_list(job->ctl.store, &job->arena, &updates);
     for (size_t i = 0; i < n; i++) {
+        struct tally tally = {.store = job->ctl.store, .update = &updates[i]};
+        fleet_each(job->ctl.store, count_kiosk, &tally);
         puts(updates[i].is_for_all
                  ? SAY(job, MSG_UPDATE_FOR_ALL, updates[i].version, updates[i].platform)
+             : tally.chosen == 0
+                 ? SAY(job, MSG_UPDATE_FOR_NOBODY, updates[i].version, updates[i].platform)
                  : SAY(job, MSG_UPDATE_FOR_FIRST, updates[i].version, updates[i].platform));
     }
     if (n == 0) {
@@ -161,25 +184,6 @@ static int add(struct job *job)
 }
 
 /* ---- release and withdraw ---- */
-
-struct tally {
-    struct store *store;
-    const struct update *update;
-    int chosen, installed;
-};
-
-static void count_kiosk(void *ctx, const struct fleet_status *status)
-{
-    struct tally *tally = ctx;
-    struct vitals vitals;
-    struct update offered;
-    if (status->kiosk.is_active && vitals_read(tally->store, status->kiosk.id, &vitals) &&
-        update_find_for(tally->store, status->kiosk.id, tally->update->platform, &offered) &&
-        str_equal(offered.id, tally->update->id)) {
-        tally->chosen++;
-        tally->installed += update_find_state(&offered, &vitals) == UPDATE_INSTALLED;
-    }
-}
 
 static int release(struct job *job)
 {

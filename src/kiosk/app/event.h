@@ -85,6 +85,7 @@ struct link_news {
     enum link_state state;
     int problem; /* enum sync_problem */
     bool has_token;
+    bool is_token_refused;      /* see sync_client_is_token_refused */
     bool is_refused;            /* its hub takes nothing from it: nothing is promised */
     bool is_enrolled;           /* false: screen enroll */
     bool has_content;           /* the first sync is done */

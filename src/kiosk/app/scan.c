@@ -306,6 +306,7 @@ static void take_enrolment(struct app *app, const char *text, const struct enrol
     if (news != SCAN_HUB) {
         return;
     }
+    app->link.is_token_refused = false;
     if (!app->link.has_content &&
         !app->link.is_refused) { /* its first page says at once that it tries */
         app->link.has_token = app->is_stale = true;

@@ -62,6 +62,16 @@ static const struct amenity *amenity_told(const struct app *app)
     return NULL;
 }
 
+static void put_enrolment(const struct link_news *link, const struct canvas *canvas,
+                          struct page_dialog *dialog)
+{
+    dialog->title =
+        T(canvas, link->is_token_refused ? MSG_SCAN_HUB_REFUSED_TITLE : MSG_SCAN_HUB_TITLE);
+    dialog->line = T(canvas, link->is_token_refused       ? MSG_SCAN_HUB_REFUSED_LINE
+                             : link->state == LINK_ONLINE ? MSG_SCAN_HUB_REACHED
+                                                          : MSG_SCAN_HUB_LINE);
+}
+
 static void put_words(const struct app *app, const struct canvas *canvas,
                       struct page_dialog *dialog)
 {
@@ -91,8 +101,7 @@ static void put_words(const struct app *app, const struct canvas *canvas,
         dialog->line = T(canvas, MSG_SCAN_EXPIRED_LINE);
         break;
     case SCAN_HUB:
-        dialog->title = T(canvas, MSG_SCAN_HUB_TITLE);
-        dialog->line = T(canvas, MSG_SCAN_HUB_LINE);
+        put_enrolment(&app->link, canvas, dialog);
         break;
     case SCAN_HUB_NEEDLESS:
         dialog->title = T(canvas, MSG_SCAN_NO_NEED_TITLE);

@@ -92,6 +92,7 @@ static struct link_news news_now(struct link *self, bool is_under_way)
         .state = state == SYNC_ONLINE ? LINK_ONLINE : LINK_OFFLINE,
         .problem = (int)problem_now(self),
         .has_token = self->route.token != NULL,
+        .is_token_refused = sync_client_is_token_refused(self->client),
         .is_refused = state == SYNC_REFUSED,
         .is_enrolled = state != SYNC_ENROLLING,
         .has_content = has_content(self),
@@ -111,7 +112,8 @@ static bool news_equal(const struct link_news *a, const struct link_news *b)
     return a->state == b->state && a->problem == b->problem && a->is_refused == b->is_refused &&
            a->is_enrolled == b->is_enrolled && a->has_content == b->has_content &&
            a->is_busy == b->is_busy && a->pending == b->pending && a->has_token == b->has_token &&
-           a->failure == b->failure && str_equal(a->address, b->address);
+           a->is_token_refused == b->is_token_refused && a->failure == b->failure &&
+           str_equal(a->address, b->address);
 }
 
 static void tell(struct link *self, bool is_under_way)

@@ -397,6 +397,11 @@ enum sync_problem sync_client_problem(const struct sync_client *client)
     return client->state == SYNC_REFUSED ? sync_refusal(client->store) : client->problem;
 }
 
+bool sync_client_is_token_refused(const struct sync_client *client)
+{
+    return client->state == SYNC_REFUSED && client->is_token_refused;
+}
+
 bool sync_client_ask(struct sync_client *client, const char *body)
 {
     if (client->state != SYNC_ONLINE || client->is_ask_waiting || client->awaited == EXCHANGE_ASK) {

@@ -94,6 +94,8 @@ void sync_client_doubt(struct sync_client *client);
 
 enum sync_state sync_client_state(const struct sync_client *client);
 enum sync_problem sync_client_problem(const struct sync_client *client);
+/* The hub refuses this kiosk, and also the token with which it tried to come back. */
+bool sync_client_is_token_refused(const struct sync_client *client);
 
 /* A question the hub answers now, to be shown and forgotten. Only while
  * online; body is the question's JSON, the answer lands in *answer (NULL until then) of the

@@ -145,6 +145,7 @@ bool exchange_enroll_answer(struct sync_client *client, int http_status, const j
             standing_refuse(client, error);
         } else {
             log_token(error);
+            client->is_token_refused = true;
         }
         return false;
     }

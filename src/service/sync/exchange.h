@@ -32,8 +32,9 @@ struct sync_client {
     enum sync_problem problem;
     bool is_final_problem; /* trying again would not help */
 
-    bool is_token_spent; /* the hub that refuses has answered it */
-    bool must_enroll;    /* it has just refused, and there is a token to show */
+    bool is_token_spent;   /* the hub that refuses has answered it */
+    bool is_token_refused; /* and has not taken it */
+    bool must_enroll;      /* it has just refused, and there is a token to show */
 
     enum exchange_kind awaited;
     int64_t sent_ms;

@@ -129,6 +129,10 @@ class UpdateDownloadTest(StageTest):
         self.assertEqual(self.count_stored(), 1)
         kiosk.wait_quiet()
 
+        self.assertIn("offered to the first", self.update("add", file, "--first", "demo-1"))
+        self.hub.ctl("retire", "demo-1")
+        self.assertIn("No kiosk is trying 2", self.update())
+
 
 if __name__ == "__main__":
     ending.main()
