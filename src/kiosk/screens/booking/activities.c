@@ -489,7 +489,13 @@ static void body_series(const struct canvas *canvas, struct column *column)
     series_put_ways(canvas, column, series->id, NULL);
     struct listing listing = listing_make(canvas);
     for (size_t i = 0; i < app->model.agenda.n && i < SERIES_DATES; i++) {
-        listing_add(canvas, &listing, &app->model.agenda.items[i], LEAD_DAY_ONLY);
+        const struct session_info *info = &app->model.agenda.items[i];
+        listing_add(canvas, &listing, info, LEAD_DAY_ONLY);
+        if (info->mark != SESSION_WITHDRAWN && !text_is_empty(info->where) &&
+            !str_equal(info->where.zh, series->facts.where.zh)) {
+            listing.rows[i].line2 =
+                TF(canvas, MSG_SESSIONS_RELOCATED, canvas_text(canvas, info->where));
+        }
     }
     if (listing.n == 0) {
         column_banner(column, &(struct banner){TONE_BLUE, "info",
