@@ -188,7 +188,7 @@ content:
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
-        - {id: policy, icon: book, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、医保、养老, en: What you can claim}, target: page, ref: policies}
+        - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、医保、养老, en: What you can claim}, target: page, ref: policies}
         - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
     - id: demo-rider
       items:
@@ -202,7 +202,7 @@ content:
         - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有事跟我们说, en: Ask us for help}, target: request, ref: message}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 按小时预约, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
-        - {id: policy, icon: book, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、医保、养老, en: What you can claim}, target: page, ref: policies}
+        - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、医保、养老, en: What you can claim}, target: page, ref: policies}
         - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
     - id: demo-elder
       items.services.line: ""
