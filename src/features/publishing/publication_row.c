@@ -227,6 +227,7 @@ size_t publication_list_since(struct store *store, instant since, struct arena *
         store->db,
         "SELECT " COLUMNS " FROM publication WHERE (changed_at >= ?1 OR " PUBLICATION_IS_LIVE ")"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC,"
+        " (SELECT max(p.revision) FROM publication p WHERE p.op = publication.op) DESC,"
         " op, station <> origin, station",
         "i", since));
     return list_rows(rows, arena, out);

@@ -6,6 +6,14 @@
 
 /* ---- seasons ---- */
 
+/* Whether the edit only hides a tile until a day on which the season has not yet begun. */
+static bool is_over_before(const struct edit *edit, const json_t *season)
+{
+    day_number first = json_day(json_object_get(season, "from"));
+    return str_equal(edit->thing.key, "from") && json_day(edit->was) <= first &&
+           json_day(edit->now) <= first;
+}
+
 /* Returns the draft's content after its edits of the usual menu are also made in the season. A part
  * in which the season differs on purpose stays. The caller owns the result. */
 static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
@@ -16,7 +24,7 @@ static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
         if (thing_kind(&edit.thing) == CONTENT_MENU && str_equal(edit.thing.id, usual) &&
-            !edit_is_whole(&edit)) {
+            !edit_is_whole(&edit) && !is_over_before(&edit, season)) {
             edit.thing.kind = "season";
             edit.thing.id = json_word(season, "id");
             edit_append(edits, &edit);

@@ -262,6 +262,34 @@ static void note_shut_sessions(struct survey *survey)
     }
 }
 
+/* A changed session has hours of its own, even if staff chose only another day or place for it. */
+static void note_kept_hours(struct survey *survey)
+{
+    const char *names = NULL;
+    for (size_t i = 0; i < survey->after->changes_len; i++) {
+        const char *session = survey->after->changes[i].session;
+        struct session_plan was, now;
+        if (!catalogue_find_session(survey->before, session, &was) ||
+            !catalogue_find_session(survey->after, session, &now) || was.is_withdrawn ||
+            now.starts_at <= survey->studio->now || now.starts_at != was.starts_at ||
+            now.ends_at != was.ends_at) {
+            continue;
+        }
+        const struct bookable *old = &was.series->bookable, *usual = &now.series->bookable;
+        if (old->starts_s != usual->starts_s || old->ends_s != usual->ends_s) {
+            names = join(survey, names,
+                         arena_printf(survey->arena, "%s %s %s",
+                                      text_in(now.series->name, survey->lang),
+                                      text_day(survey->arena, survey->lang, now.starts_at),
+                                      text_span(survey->arena, now.starts_at, now.ends_at)));
+        }
+    }
+    if (names != NULL) {
+        add_note(survey, SAY(survey, MSG_STUDIO_HOURS_KEPT, names),
+                 text_get(survey->lang, MSG_STUDIO_HOURS_KEPT_LINE));
+    }
+}
+
 /* ---- tiles ---- */
 
 static const struct request_kind *find_form(const struct catalogue *catalogue,
@@ -429,6 +457,7 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         if ((kinds & (KIND(STATION) | KIND(SERIES) | KIND(ROOM))) != 0 &&
             studio->problems[survey.lang].errors == 0) {
             note_shut_sessions(&survey);
+            note_kept_hours(&survey);
         }
         if ((kinds & KIND(ESTATE)) != 0 && studio->problems[survey.lang].errors == 0) {
             note_buildings(&survey);

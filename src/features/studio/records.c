@@ -478,7 +478,7 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
                                                                             : MSG_STUDIO_RECORD);
     const char *state = standing.tone == OUTLINE_CAUTION && count_silent(record) > 0 &&
                                 standing.line != NULL && publication->left_out == 0
-                            ? standing.line
+                            ? FORMAT(maker, "%s · %s", standing.label, standing.line)
                             : standing.label;
     maker_put(maker, (struct outline_part){
                          .kind = OUTLINE_ROW,

@@ -301,34 +301,41 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
     return next;
 }
 
-static const char *join_reminders(const char *own, const char *left, enum lang lang,
+static const char *join_reminders(const char *first, const char *next, enum lang lang,
                                   struct arena *arena)
 {
-    return left != NULL ? text_fmt(arena, lang, MSG_LEFTOVER_AFTER_OWN, own, left) : own;
+    return first == NULL  ? next
+           : next == NULL ? first
+                          : text_fmt(arena, lang, MSG_LEFTOVER_AFTER_OWN, first, next);
 }
 
 const char *studio_reminder(struct store *store, const struct member *member, const char *station,
                             enum lang lang, struct arena *arena)
 {
     const struct unpublished *drafts = NULL;
-    const char *left = leftovers_remind(store, member, station, lang, arena), *said = NULL;
+    const char *said = leftovers_remind(store, member, station, lang, arena);
+    const char *own = NULL, *other = NULL;
     for (size_t i = unpublished_list(store, station, arena, &drafts); i-- > 0;) {
         const struct unpublished *draft = &drafts[i];
-        bool is_here = draft->kiosk[0] == '\0';
-        if (is_here && str_equal(draft->member, member->id)) {
-            said =
+        bool is_here = draft->kiosk[0] == '\0', is_own = str_equal(draft->member, member->id);
+        const char *words = text_fmt(arena, lang, MSG_STUDIO_DRAFT_OF, draft->name,
+                                     is_here ? text_get(lang, MSG_STUDIO_HERE)
+                                             : kiosk_name(store, arena, lang, draft->kiosk));
+        if (is_here && is_own) {
+            own =
                 text_get(lang, draft->was_refused ? MSG_STUDIO_OWN_REFUSED : MSG_STUDIO_OWN_DRAFT);
-            return join_reminders(said, left, lang, arena);
+        } else if (!is_here && (is_own || member->role == MEMBER_HEAD)) {
+            /* It may be a refused publication, which its author believes to be in force. */
+            said = join_reminders(words, said, lang, arena);
+        } else {
+            other = words;
         }
-        said = text_fmt(arena, lang, MSG_STUDIO_DRAFT_OF, draft->name,
-                        is_here ? text_get(lang, MSG_STUDIO_HERE)
-                                : kiosk_name(store, arena, lang, draft->kiosk));
     }
     const char *retired = unpublished_find_lost(store, station, member->id, arena);
-    if (retired != NULL) {
-        said = text_fmt(arena, lang, MSG_DRAFTS_OF_OTHERS_LOST,
-                        kiosk_name(store, arena, lang, retired));
-        return join_reminders(said, left, lang, arena);
+    if (own == NULL && retired != NULL) {
+        own = text_fmt(arena, lang, MSG_DRAFTS_OF_OTHERS_LOST,
+                       kiosk_name(store, arena, lang, retired));
     }
-    return left != NULL ? left : said;
+    said = join_reminders(own, said, lang, arena);
+    return said != NULL ? said : other;
 }

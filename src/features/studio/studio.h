@@ -138,7 +138,7 @@ bool studio_take_draft(struct studio *studio, struct buf *out);
 /* It could not be kept: the next page says so. */
 void studio_lost_draft(struct studio *studio, enum lang lang);
 
-/* For the desk's own page: one sentence on what is unpublished at the station, in the arena, the
+/* For the desk's own page: a reminder of what is unpublished at the station, in the arena, the
  * member's own first; NULL: nothing is. */
 const char *studio_reminder(struct store *store, const struct member *member, const char *station,
                             enum lang lang, struct arena *arena);

@@ -205,6 +205,16 @@ static bool is_over(const struct maker *maker, const char *kind, const json_t *o
     return last != 0 && last < studio_today(maker->studio);
 }
 
+/* Whether it is cancelled, or the timetable no longer has it. */
+static bool is_off(const struct studio *studio, const char *session)
+{
+    struct session_plan plan;
+    if (!catalogue_find_session(&studio->catalogue, session, &plan)) {
+        return studio->problems[LANG_ZH].errors == 0;
+    }
+    return plan.is_withdrawn || json_integer_value(json_object_get(studio->seats, session)) < 0;
+}
+
 static const char *line_of(struct maker *maker, const struct thing *thing, const json_t *object)
 {
     day_number broken = json_day(json_object_get(object, "broken_until"));
@@ -223,7 +233,10 @@ static const char *line_of(struct maker *maker, const struct thing *thing, const
                    ? TF(maker, MSG_AMENITY_OUT_UNTIL, words_of_day(&maker->wording, broken))
                    : maker_keep(maker, json_text(json_object_get(object, "line"), maker->lang));
     case CONTENT_CHANGE:
-        return words_of_edit(&maker->wording, &(struct edit){.thing = *thing, .now = object}).what;
+        return is_off(maker->studio, json_word(object, "session"))
+                   ? T(maker, MSG_STUDIO_MOVED_IS_OFF)
+                   : words_of_edit(&maker->wording, &(struct edit){.thing = *thing, .now = object})
+                         .what;
     default:
         return span_of(maker, object);
     }

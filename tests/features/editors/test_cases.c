@@ -193,7 +193,9 @@ static void test_seasons(struct office *office)
     editor_do(wang, "@seasons ready.3 @review publish");
     CHECK(strstr(dump_season(office), "看政策") != NULL &&
           strstr(dump_season(office), "写错了") != NULL);
-    editor_do(li, "@tiles/menu/resident/about more delete review");
+    editor_do(li, "@tiles/menu/resident/about hide tomorrow review");
+    CHECK(!editor_reads(li, "菜单里还是老样子"));
+    editor_do(li, "drop-all @tiles/menu/resident/about more delete review");
     CHECK(editor_reads(li, "菜单里还是老样子"));
     editor_do(li, "also-season.*");
     CHECK(!editor_reads(li, "菜单里还是老样子"));
@@ -330,6 +332,43 @@ static void test_draft_of_a_leaver(struct office *office)
     pass_days(office, 0);
 }
 
+static void change_tea(struct office *office, const char *key, json_t *value)
+{
+    json_t *object = office_get(office, &office->head, CONTENT_SERIES, "rider-tea");
+    json_object_set_new(object, key, value);
+    struct object_change change = {.kind = CONTENT_SERIES, .id = "rider-tea", .object = object};
+    CHECK_INT(office_put(office, &office->head, change).errors, 0);
+}
+
+static void test_moved_session_in_a_new_timetable(struct office *office)
+{
+    struct editor *wang = &office->head;
+    editor_do(wang,
+              "@list/change new item.rider-tea later session.* key.starts =14 @review publish");
+    change_tea(office, "ends", json_string("15:30"));
+    editor_do(wang, "@review");
+    CHECK(editor_reads(wang, "钟点不会跟着变：骑手茶话会"));
+    editor_do(wang, "@list/change");
+    CHECK(!editor_reads(wang, "已经取消了"));
+    change_tea(office, "repeat", json_pack("{s:s, s:[s]}", "every", "week", "weekdays", "thu"));
+    editor_do(wang, "@review publish @list/change");
+    CHECK(editor_reads(wang, "已经取消了"));
+}
+
+static void test_no_reminder_hides_a_refusal(struct office *office, struct editor *at_kiosk)
+{
+    struct editor *both[] = {&office->officer, &office->head};
+    pass_days(office, 0);
+    editor_do(at_kiosk, "@tiles/menu/resident greeting =早上好 review publish");
+    editor_do(&office->head, "@tiles/menu/resident greeting =您好 review publish");
+    pass_days(office, 0);
+    for (size_t i = 0; i < 2; i++) {
+        editor_do(both[i], "@tiles/menu/resident greeting =欢迎");
+        CHECK(strstr(remind(office, both[i]), "1 号机") != NULL);
+        editor_do(both[i], "@review drop-all");
+    }
+}
+
 int main(void)
 {
     struct office office;
@@ -350,6 +389,8 @@ int main(void)
     test_clash_late_in_a_text(&office);
     test_old_plan_of_a_season(&office);
     test_draft_of_a_manager(&office);
+    test_moved_session_in_a_new_timetable(&office);
+    test_no_reminder_hides_a_refusal(&office, &at_kiosk);
     test_draft_of_a_leaver(&office);
     editor_close(&at_kiosk);
     office_close(&office);
