@@ -74,6 +74,35 @@ static void remind_of_helpers(struct ledger_call *call)
     }
 }
 
+/* Completing a giver's request can list an offer without a kind, which fits no need. */
+static void remind_of_offers(struct ledger_call *call)
+{
+    enum { ID, SORT, WHAT, KINDS, UNTIL };
+    int64_t n = 0;
+    bool has_asked = false; /* One at a time, because a kiosk has room for few reminders. */
+    struct query *row =
+        db_query(call->store->db,
+                 "SELECT id, sort, what, kinds, until FROM offer WHERE station = ?1 AND until > ?2"
+                 " AND is_ended = 0 ORDER BY until, id",
+                 "si", call->station, call->now);
+    while (query_next(row)) {
+        struct offer offer = {.id = query_text(row, ID)};
+        n += query_int(row, UNTIL) <= call->now + OFFER_REMIND_S;
+        if (!has_asked && query_text(row, KINDS)[0] == '\0' &&
+            offer_sort_parse(query_text(row, SORT), &offer.sort) && offer.sort != OFFER_JOB) {
+            has_asked = true;
+            matching_add_link(call, "matching.unsorted", "puzzle",
+                              LF(call, MSG_MATCHING_UNSORTED, query_text(row, WHAT)),
+                              LT(call, MSG_MATCHING_UNSORTED_LINE),
+                              matching_entry_path(call, &offer));
+        }
+    }
+    if (n > 0) {
+        matching_add_link(call, "matching.confirm", "briefcase", LT(call, MSG_MATCHING_TO_CONFIRM),
+                          LF(call, MSG_MATCHING_TO_CONFIRM_N, LN(call, n)), "matching/confirm");
+    }
+}
+
 static void remind(struct ledger_call *call)
 {
     remind_of_helpers(call);
@@ -87,14 +116,7 @@ static void remind(struct ledger_call *call)
         matching_add_link(call, "matching.incoming", "raise", LT(call, MSG_MATCHING_INCOMING),
                           LF(call, MSG_MATCHING_INCOMING_N, LN(call, n)), "matching/incoming");
     }
-    n = db_int(call->store->db, 0,
-               "SELECT count(*) FROM offer WHERE station = ?1 AND until > ?2 AND until <= ?3"
-               " AND is_ended = 0",
-               "sii", call->station, call->now, call->now + OFFER_REMIND_S);
-    if (n > 0) {
-        matching_add_link(call, "matching.confirm", "briefcase", LT(call, MSG_MATCHING_TO_CONFIRM),
-                          LF(call, MSG_MATCHING_TO_CONFIRM_N, LN(call, n)), "matching/confirm");
-    }
+    remind_of_offers(call);
     const struct series *council = catalogue_find_series(call->catalogue, matching->series);
     instant at = council != NULL ? catalogue_next_start(call->catalogue, council, call->now) : 0;
     if (at != 0 && at <= call->now + COUNCIL_REMIND_S) {

@@ -23,6 +23,7 @@ struct answer {
     const struct field *field;
     const struct option *option; /* or NULL */
     const char *value;           /* without a detail or a half of the day */
+    bool has_kind;
 };
 struct answers {
     struct answer all[64];
@@ -43,7 +44,8 @@ static void answers_read(const struct request_kind *kind, const json_t *fields, 
                 json_string_value(json_is_array(said) ? json_array_get(said, k) : said);
             if (text != NULL) {
                 text = arena_strndup(arena, text, strcspn(text, "."));
-                out->all[out->len++] = (struct answer){field, field_find_option(field, text), text};
+                out->all[out->len++] =
+                    (struct answer){field, field_find_option(field, text), text, false};
             }
         }
     }
@@ -105,6 +107,18 @@ static void add_where_and_when(const struct need_reader *reader, const struct an
     }
 }
 
+/* A giver offers all that they ticked in a question, also what the station has no kind of help for.
+ * If nothing has a kind, the first question says what is offered. */
+static bool is_offered(const struct answers *answers, const struct answer *one,
+                       const struct need *need)
+{
+    bool is_asked = need->kinds[0] == '\0' && one->field == answers->all[0].field;
+    for (size_t i = 0; i < answers->len; i++) {
+        is_asked |= answers->all[i].has_kind && answers->all[i].field == one->field;
+    }
+    return is_asked && one->option != NULL;
+}
+
 static void read_meaning(const struct need_reader *reader, const char *filed, struct need *need)
 {
     struct answers answers = {0};
@@ -117,16 +131,15 @@ static void read_meaning(const struct need_reader *reader, const char *filed, st
     add_kinds(reader, is_offering, NULL, need);
     for (size_t i = 0; i < answers.len; i++) {
         add_where_and_when(reader, &answers.all[i], need);
-        if (add_kinds(reader, is_offering, &answers.all[i], need)) {
+        answers.all[i].has_kind = add_kinds(reader, is_offering, &answers.all[i], need);
+    }
+    for (size_t i = 0; i < answers.len; i++) {
+        if (is_offering ? is_offered(&answers, &answers.all[i], need) : answers.all[i].has_kind) {
             zh[n] = text_in(answers.all[i].option->name, LANG_ZH);
             en[n++] = text_in(answers.all[i].option->name, LANG_EN);
         }
     }
     need->count = answers.count;
-    if (is_offering && need->kinds[0] == '\0' && answers.len > 0 && answers.all[0].option != NULL) {
-        zh[n] = text_in(answers.all[0].option->name, LANG_ZH);
-        en[n++] = text_in(answers.all[0].option->name, LANG_EN);
-    }
     need->what = n == 0 ? need->request->name
                         : (struct text){text_join(reader->arena, LANG_ZH, zh, n),
                                         text_join(reader->arena, LANG_EN, en, n)};

@@ -21,7 +21,8 @@ static const struct {
 static bool passes(struct ledger_call *call, const struct view *view, const char *kinds,
                    const char *grids, const char *times)
 {
-    return id_sets_meet(call->arena, view->filters[KIND], kinds) &&
+    return (view->filters[KIND][0] == '\0' || kinds[0] != '\0') &&
+           id_sets_meet(call->arena, view->filters[KIND], kinds) &&
            id_sets_meet(call->arena, view->filters[GRID], grids) &&
            id_sets_meet(call->arena, view->filters[TIME], times);
 }

@@ -110,8 +110,23 @@ static int64_t count_minutes(struct db *db, const struct list *list, const char 
                         "ss", id, list->event->event);
 }
 
+/* Only names are kept, so namesakes are told apart by their hours. */
+static const char *describe_namesake(struct ledger_call *call, const char *id)
+{
+    struct query *row = db_query(
+        call->store->db, "SELECT min(day), sum(minutes) FROM volunteer_hours WHERE volunteer = ?1",
+        "s", id);
+    const char *words =
+        query_next(row) && query_int(row, 1) > 0
+            ? LF(call, MSG_VOLUNTEER_NAMESAKE, teams_day(call, (day_number)query_int(row, 0)),
+                 teams_hours(call, query_int(row, 1)))
+            : LT(call, MSG_VOLUNTEER_NAMESAKE_NEW);
+    query_end(row);
+    return words;
+}
+
 static void put_row(struct ledger_call *call, const struct list *list, const struct volunteer *one,
-                    size_t number)
+                    size_t number, bool has_namesake)
 {
     struct db *db = call->store->db;
     struct outline_part row = {.kind = OUTLINE_ROW,
@@ -120,6 +135,9 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
                                .line = one->is_student ? LT(call, MSG_VOLUNTEER_STUDENT) : NULL,
                                .is_personal = true};
     const char *kind = LT(call, one->is_student ? MSG_VOLUNTEER_STUDENT : MSG_VOLUNTEER_ONE);
+    if (has_namesake) {
+        row.line = kind = LP(call, "%s · %s", kind, describe_namesake(call, one->id));
+    }
     if (number == 1) {
         ROW_HEADS(call, MSG_VOLUNTEER_NAME, MSG_MATCHING_KIND,
                   list->event == NULL ? MSG_VOLUNTEER_SUM : MSG_VOLUNTEER_HOW_LONG);
@@ -151,8 +169,9 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
 }
 
 /* The newest first: an order that no tick changes under the finger. */
-static void put_rows(struct ledger_call *call, const struct list *list)
+static void put_rows(struct ledger_call *call, const struct list *list, size_t most)
 {
+    struct volunteer *all = arena_array(call->arena, most + 1, sizeof *all);
     struct volunteer one;
     size_t n = 0;
     struct query *query =
@@ -161,14 +180,22 @@ static void put_rows(struct ledger_call *call, const struct list *list)
     for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
         (void)read_volunteer(call, query, &one);
         (void)count_minutes(call->store->db, list, one.id);
+        (void)describe_namesake(call, one.id);
     }
-    while (query_next(query)) {
+    while (n < most && query_next(query)) {
         if (!read_volunteer(call, query, &one) || strstr(one.name, list->sought) == NULL) {
             continue;
         }
-        put_row(call, list, &one, ++n);
+        all[n++] = one;
     }
     query_end(query);
+    for (size_t i = 0; i < n; i++) {
+        size_t same = 0;
+        for (size_t k = 0; k < n; k++) {
+            same += str_equal(all[i].name, all[k].name);
+        }
+        put_row(call, list, &all[i], i + 1, same > 1);
+    }
     if (n == 0) {
         ledger_note(
             call, OUTLINE_INFO,
@@ -192,8 +219,9 @@ static void show_list(struct ledger_call *call, struct list *list)
                     LT(call, MSG_VOLUNTEER_OFFLINE_DO));
         return;
     }
-    if (db_int(call->store->db, 0, "SELECT count(*)" VOLUNTEER_NAMED, "s", call->station) >=
-        FOUND_FROM) {
+    int64_t count =
+        db_int(call->store->db, 0, "SELECT count(*)" VOLUNTEER_NAMED, "s", call->station);
+    if (count >= FOUND_FROM) {
         list->sought = ledger_search(call, LT(call, MSG_VOLUNTEER_FIND));
     }
     ledger_add(call,
@@ -203,7 +231,7 @@ static void show_list(struct ledger_call *call, struct list *list)
                                      .label = LT(call, MSG_VOLUNTEER_ADD),
                                      .go = LP(call, "%s/name", list->path),
                                      .opens_here = true});
-    put_rows(call, list);
+    put_rows(call, list, (size_t)count);
     if (list->event != NULL) {
         teams_lead(call, OUTLINE_MAIN, "volunteers.done", MSG_RECAP_CHOSEN,
                    LP(call, "events/one/%s", list->event->event));

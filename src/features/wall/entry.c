@@ -88,6 +88,15 @@ static const char *caution(struct ledger_call *call, const struct entry *entry)
                                                      : MSG_WALL_DESK_PUBLIC);
 }
 
+/* Returns what else changes when the posting is taken down, or NULL. */
+static const char *warn_of_removal(struct ledger_call *call, const struct entry *entry)
+{
+    if (posting_reached(entry->posting, entry->wall) + 1 == entry->wall->steps_len) {
+        return LT(call, MSG_WALL_DESK_REMOVE_UNCOUNTS);
+    }
+    return entry->posting->source[0] != '\0' ? LT(call, MSG_WALL_DESK_REMOVE_REFUSES) : NULL;
+}
+
 static void add_undo(struct ledger_call *call, const struct entry *entry,
                      enum outline_part_kind kind, enum msg label)
 {
@@ -246,7 +255,7 @@ static void show_form(struct ledger_call *call, const struct entry *entry)
         (entry->posting->source[0] != '\0' || entry->posting->claim[0] != '\0')) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_WALL_DESK_CLOSES), NULL);
     } else if (is_removal) {
-        ledger_note(call, OUTLINE_CAUTION, caution(call, entry), NULL);
+        ledger_note(call, OUTLINE_CAUTION, caution(call, entry), warn_of_removal(call, entry));
     } else if (!is_post && entry->posting->is_removed) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_WALL_DESK_OUTCOME_LINE), NULL);
     }

@@ -242,6 +242,7 @@ static void add_steps(struct ledger_call *call, const struct wall *wall,
     for (size_t i = 0; i < wall->steps_len; i++) {
         struct posting_step step = posting_step(posting, wall, i);
         bool is_claim = wall->manner == WALL_CLAIM && i == WALL_STEP_CLAIM;
+        bool is_ahead = i > posting_reached(posting, wall) && !posting->is_removed;
         struct outline_part row = make_edit(
             call, can_note(wall, posting, i),
             (struct outline_part){
@@ -250,7 +251,8 @@ static void add_steps(struct ledger_call *call, const struct wall *wall,
                 .line = is_claim && posting->claim_until != 0
                             ? LF(call, claim_until, day_words(call, posting->claim_until))
                             : words_in(call, step.words),
-                .tag = step.at != 0 ? day_words(call, step.at) : LT(call, MSG_WALL_NOT_YET),
+                .tag = step.at != 0 ? day_words(call, step.at)
+                                    : LT(call, is_ahead ? MSG_WALL_NOT_YET : MSG_WALL_DESK_UNNOTED),
                 .tone = step.at != 0 ? OUTLINE_GOOD : OUTLINE_INFO},
             LP(call, WALL_OF_STEP "%s", step.id));
         ROW_ADD(call, row, row.line);

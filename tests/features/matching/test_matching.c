@@ -17,11 +17,16 @@
 static const char content[] = REQUEST("give", "") REQUEST(
     "secret",
     "'confidential':true,'shown':'N',") "['help','fix',{'id':'fix','station':'demo','name':'F','needs':[{'request':'hazard'},"
-                                        "{'request':'secret'}],'offered':[{'request':'give'}]}],"
+                                        "{'request':'secret'}],'offered':[{'request':'give'},"
+                                        "{'request':'can','answers':['s.a']}]}],"
                                         "['partner','firm',{'id':'firm','station':'demo','name':'Firm','offers':["
                                         "{'id':'van','name':'Van','kind_of':'fix'}]}],"
+                                        "['request','can',{'id':'can','station':'demo','name':'Can','fields':[{'id':'s','label':'S',"
+                                        "'kind':'choices','options':[{'id':'a','name':'Taps'},{'id':'b','name':'Hair'},{'id':'c','name':'Law'}]}],"
+                                        "'urgencies':[{'id':'urgent','name':'U','within':{'unit':'hours','n':2}}]}],"
                                         "['matching','m',{'id':'m','station':'demo','page':'p','days':100,"
-                                        "'forms':[{'request':'give'}],'jobs':{'page':'j','days':14}}]";
+                                        "'forms':[{'request':'give'},{'request':'can'}],"
+                                        "'jobs':{'page':'j','days':14}}]";
 #define SKILL "'station':'demo','sort':'skill','what':'Locks','kinds':'fix'"
 #define JOB "'station':'demo','sort':'job','what':'Cook','employer':'E','place':'P','pay':'150'"
 #define PERSON "{\"name\":\"Zhao\",\"phone\":\"13900002222\"}"
@@ -251,6 +256,42 @@ static void test_handed_in(struct stage *s)
     CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, TEXT(SKILL ",'ticket':'%s'", ticket)), REASON_TAKEN);
 }
 
+static bool asks_for_a_kind(struct stage *s)
+{
+    struct buf json = {0};
+    ledger_put_reminders(&(struct ledger_asker){s->world.hub.store, &s->world.hub.keys,
+                                                &s->li.member, s->world.clock.wall, LANG_EN},
+                         "demo", &json);
+    bool asks = strstr(json.data, "matching.unsorted") != NULL;
+    buf_fini(&json);
+    return asks;
+}
+
+static void list_skills(struct stage *s, const char *ticked)
+{
+    char ticket[TICKET_SIZE];
+    struct test_kiosk *kiosk = &s->world.kiosks[0];
+    number_make(1, (uint32_t)world_int(s->world.hub.store, "SELECT count(*) FROM op"), ticket);
+    world_do(kiosk->store, &kiosk->env, OP_FILE, ticket,
+             quoted(s, TEXT(",'request':'can','grid':'g1','urgency':'urgent','fields':{'s':[%s]}",
+                            ticked)),
+             PROOF_NONE);
+    world_settle(&s->world);
+    work(&s->world, &s->li, OP_TAKE, ticket, "");
+    work(&s->world, &s->li, OP_DONE, ticket, "Thanks");
+}
+
+static void test_skills_without_a_kind(struct stage *s)
+{
+    list_skills(s, "'a','b'");
+    CHECK(shows(s, &s->li, "matching/list/resource/_kind.fix", "Taps, Hair"));
+    CHECK(!asks_for_a_kind(s));
+    list_skills(s, "'b','c'");
+    CHECK(shows(s, &s->li, "matching/list/resource", "Hair, Law"));
+    CHECK(!shows(s, &s->li, "matching/list/resource/_kind.fix", "Hair, Law"));
+    CHECK(asks_for_a_kind(s));
+}
+
 /* In a browser, one click takes a need that nobody has, and gives it to the helper. */
 static void check_pairing(struct stage *s, const char *ticket)
 {
@@ -445,6 +486,7 @@ int main(void)
                                              test_a_job,
                                              test_ended_meanwhile,
                                              test_handed_in,
+                                             test_skills_without_a_kind,
                                              test_orders,
                                              test_only_one_party_does_it,
                                              test_a_system_takes_what_a_helper_has,
