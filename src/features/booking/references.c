@@ -1,5 +1,6 @@
 /* How today's queue numbers refer to the content (core/store/reference.h). */
 #include "base/str.h"
+#include "core/store/internal.h"
 #include "core/store/reference.h"
 
 static const char *find_queue(const struct reference_target *target)
@@ -27,4 +28,20 @@ static const struct reference_row references[] = {
     {KIND(QUEUE), waiting_sql, find_letter, MSG_DANGLING_QUEUE_LETTER},
     {0},
 };
-const struct mechanism mechanism_queue_references = {.references = references};
+
+/* A queue keeps its letter while somebody waits with a slip. */
+static void judge_load(struct application *a, const struct catalogue *next)
+{
+    struct reference_target target = {.catalogue = next,
+                                      .before = store_catalogue_locked(a->store)};
+    struct query *query = db_query(a->store->db, waiting_sql, "i", a->judged_at);
+    while (query_next(query)) {
+        target.id = query_text(query, 1);
+        if (find_letter(&target) == NULL) {
+            verdict_set(a, VERDICT_REFUSED, REASON_OTHERS_WAIT);
+        }
+    }
+}
+
+const struct mechanism mechanism_queue_references = {.references = references,
+                                                     .judge_load = judge_load};

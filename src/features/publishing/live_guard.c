@@ -10,7 +10,7 @@ static bool can_matter(const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        const uint64_t guarded = KIND(CARE) | KIND(SENSOR) | KIND(STATION);
+        const uint64_t guarded = KIND(CARE) | KIND(QUEUE) | KIND(SENSOR) | KIND(STATION);
         if ((guarded >> thing_kind(&edit.thing) & 1U) != 0) {
             return true;
         }

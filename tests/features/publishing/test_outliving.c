@@ -16,6 +16,7 @@
 #include "core/store/revision.h"
 #include "features/lending/receipts.h"
 #include "features/lending/thing.h"
+#include "features/publishing/live_guard.h"
 #include "features/publishing/section_list.h"
 #include "features/riders/amenity.h"
 #include "features/teams/content.h"
@@ -285,6 +286,12 @@ static void check_new_letter(struct story *story, const json_t *copy)
     json_t *queue = json_object_get(after, "queue/counter");
     CHECK_INT(json_object_set_new(queue, "letter", json_string("Z")), 0);
     check_has("queues", list_warnings(story, CONTENT_QUEUE, after), "1 个号没叫到。换了字母");
+    struct store *store = story->data.store;
+    json_t *edits = edits_between(mechanisms, copy, after);
+    instant now = db_int(store_db(store), 0, "SELECT max(at) FROM queue_number", "");
+    CHECK_INT(live_guard_judge(store, edits, now), REASON_OTHERS_WAIT);
+    CHECK_INT(live_guard_judge(store, edits, now + DAY_S), REASON_NONE);
+    json_decref(edits);
     json_decref(after);
 }
 
