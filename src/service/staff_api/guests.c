@@ -74,18 +74,38 @@ static bool is_digits(const char *text)
     return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
 }
 
+static bool has_added_child(const struct desk *desk, const struct guest_row *row, const char *text)
+{
+    const struct series *series =
+        catalogue_find_bookable(store_catalogue(desk->store), row->programme);
+    if (series == NULL || !series->is_collected) {
+        return false;
+    }
+    struct arena arena = {0};
+    struct named_row named[NAMED_MAX];
+    size_t n = collect_named(desk->store, row->ticket, &arena, named);
+    bool is_found = false;
+    for (size_t i = 0; !is_found && i < n; i++) {
+        json_t *person = envelope_open_box(desk->keys, named[i].box, named[i].box_len);
+        is_found = named[i].is_child && str_starts(row_text(person, "name"), text);
+        json_decref(person);
+    }
+    arena_fini(&arena);
+    return is_found;
+}
+
 /* Children come by themselves, and need not have the surname of whoever booked. */
-static bool has_child(const struct guest *guest, const char *text)
+static bool has_child(const struct desk *desk, const struct guest *guest, const char *text)
 {
     const char *names = row_text(guest->person, "children");
     while (names[0] != '\0' && !str_starts(names, text)) {
         (void)party_split_name(names, &names);
     }
-    return names[0] != '\0';
+    return names[0] != '\0' || has_added_child(desk, guest->row, text);
 }
 
 /* By the phone number's end whoever says it is found; by name only where that may be read. */
-static bool fits(const struct guest *guest, const char *text)
+static bool fits(const struct desk *desk, const struct guest *guest, const char *text)
 {
     const char *name = row_text(guest->person, "name"), *phone = row_text(guest->person, "phone");
     size_t len = strlen(text), phone_len = strlen(phone);
@@ -99,7 +119,8 @@ static bool fits(const struct guest *guest, const char *text)
         return len >= compared && phone_len >= compared &&
                str_equal(phone + phone_len - compared, text + len - compared);
     }
-    return len == 0 || (guest->is_known && (str_starts(name, text) || has_child(guest, text)));
+    return len == 0 ||
+           (guest->is_known && (str_starts(name, text) || has_child(desk, guest, text)));
 }
 
 /* The children and who may collect them. */
@@ -236,6 +257,11 @@ static size_t put_guests(const struct desk *desk, const struct guest_row *rows, 
 {
     size_t found = 0;
     rehearse_guests(desk, rows, n, text[0] == '\0' ? max : 0);
+    bool is_name = text[0] != '\0' && !is_digits(text);
+    for (struct rehearsal r = db_rehearse(store_db(desk->store), is_name ? n : 0);
+         rehearsal_next(&r);) {
+        (void)has_added_child(desk, &rows[r.i], text);
+    }
     buf_putc(out, '[');
     for (size_t i = 0; i < n; i++) {
         struct guest guest;
@@ -243,7 +269,7 @@ static size_t put_guests(const struct desk *desk, const struct guest_row *rows, 
             continue; /* nobody is offered what would be refused */
         }
         open_guest(desk, &rows[i], &guest);
-        if (fits(&guest, text) && found++ < max) {
+        if (fits(desk, &guest, text) && found++ < max) {
             buf_puts(out, found > 1 ? "," : "");
             put_guest(desk, &guest, shown, out);
             buf_putc(out, '}');

@@ -246,9 +246,11 @@ class Intake(Station):
             return self.hire(clerk, "greeter")
 
         row = self.hub.rows("SELECT * FROM booking WHERE programme = 'half-past-four'")[0]
-        clerk, slip = move_to(row["starts_at"], "qian"), "/counter/slip/" + row["ticket"]
+        slip = "/counter/slip/" + row["ticket"]
+        self.clerk.fill(self.clerk.get(slip), "child.3", **{"child.3": "安安"})
+        clerk = move_to(row["starts_at"], "qian")
         form, = (one for one in clerk.get("/counter/guests").forms if "/guests" in one.action)
-        for name, is_found in (("悠悠", True), ("乐", True), ("欢", False)):
+        for name, is_found in (("悠悠", True), ("乐", True), ("安", True), ("欢", False)):
             page = clerk.submit(form, {**form.shown, "find": name})
             self.assertEqual(slip in page.links, is_found, name)
         clerk.fill(clerk.get(slip), "party")
