@@ -7,6 +7,7 @@
 #include "core/staff/member.h"
 #include "core/store/repair_report.h"
 #include "features/booking/by_phone.h"
+#include "features/booking/extent.h"
 #include "features/booking/places.h"
 #include "lib/db/read_ahead.h"
 
@@ -106,6 +107,7 @@ static void book_judge(struct application *a)
                                   .is_sharer = facts_is_sharer(a),
                                   .limits = store_catalogue_locked(a->store)->limits};
     struct session_plan session;
+    instant turn_at = 0;
     /* Only what its owner accepted stands drawn on a kiosk's pool, and that comes recorded; the hub
      * judges anything else on its own pool. */
     const char *pool = is_hub(a->store) ? "hub" : a->body.pool;
@@ -126,6 +128,10 @@ static void book_judge(struct application *a)
                              &facts); /* before what it decides about */
         facts.kiosk_recent = recent_of_kiosk(a, &facts);
         slots_gather(a, &session, &facts);
+        if (facts.is_there && is_hub(a->store)) {
+            turn_at = extent_fit_walk_in(a->store, a->body.session, &session.series->bookable,
+                                         a->body.seats, a->judged_at, &facts);
+        }
         if (is_by_phone(a)) {
             by_phone_gather(a->store, &session.series->bookable, a->body.session, &facts);
         }
@@ -137,6 +143,7 @@ static void book_judge(struct application *a)
     }
     if (a->verdict.code == VERDICT_ACCEPTED) {
         str_copy(a->verdict.pool, sizeof a->verdict.pool, pool);
+        a->verdict.turn_at = turn_at;
     }
     if (a->verdict.code == VERDICT_REFUSED && a->verdict.reason == REASON_FULL &&
         a->body.slots <= 1) {

@@ -1,5 +1,7 @@
 /* What a booking holds beside places in its session: the hours of a room that follow the first one,
  * and a turn within a session. */
+#include "features/booking/extent.h"
+
 #include <string.h>
 
 #include "base/str.h"
@@ -224,17 +226,38 @@ void slots_set(struct application *a, const char *ticket, struct booking_row *ro
 
 /* ---- turns ---- */
 
-static void read_turns(struct application *a, const char *ticket, const char *session,
+static void read_turns(struct store *store, const char *ticket, const char *session,
                        struct turns *turns)
 {
     struct query *query =
-        db_query(a->store->db,
+        db_query(store->db,
                  "SELECT turn_s, seats FROM booking WHERE session = ?1 AND ticket <> ?2"
                  " AND turn_s >= 0 AND state IN('booked','checked_in') ORDER BY turn_s, op",
                  "ss", session, ticket);
     while (query_next(query)) {
         turns_take(turns, (int32_t)query_int(query, 0), (int32_t)query_int(query, 1));
     }
+}
+
+instant extent_fit_walk_in(struct store *store, const char *session,
+                           const struct bookable *bookable, int32_t seats, instant now,
+                           struct booking_facts *facts)
+{
+    if (bookable->turn_s == 0 || now <= facts->starts_at || now >= facts->ends_at) {
+        return 0;
+    }
+    struct turns turns;
+    turns_begin(&turns, bookable, (int32_t)(facts->ends_at - facts->starts_at));
+    read_turns(store, "", session, &turns);
+    int32_t late_s = (int32_t)(now - facts->starts_at), left = 0;
+    int32_t current = late_s / turns.turn_s < turns.n ? late_s / turns.turn_s : turns.n - 1;
+    for (int32_t turn = current; turn < turns.n; turn++) {
+        left += turns.load[turn] < turns.at_once ? turns.at_once - turns.load[turn] : 0;
+    }
+    facts->pool_left = left < facts->pool_left ? left : facts->pool_left;
+    bool fits_only_now = turns_choose(&turns, seats, TURN_NONE, late_s) == TURN_NONE &&
+                         turns_choose(&turns, seats, late_s, late_s) != TURN_NONE;
+    return fits_only_now ? facts->starts_at + (instant)current * turns.turn_s : 0;
 }
 
 /* A party that does not fit has no turn, and the verdict records that. Promotions record no turns,
@@ -246,7 +269,7 @@ static int32_t turn_find(struct application *a, const char *ticket, const struct
     instant late_s = a->judged_at - plan->starts_at;
     int32_t earliest_s = late_s > 0 && late_s < DAY_S ? (int32_t)late_s : 0;
     turns_begin(&turns, &plan->series->bookable, (int32_t)(plan->ends_at - plan->starts_at));
-    read_turns(a, ticket, row->session, &turns);
+    read_turns(a->store, ticket, row->session, &turns);
     int32_t turn_s = turns_choose(&turns, row->seats, row->turn_s, earliest_s);
     if (turn_s != TURN_NONE) {
         return turn_s;

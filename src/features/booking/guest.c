@@ -29,12 +29,21 @@ enum { UNTOLD_KEPT_S = 7 * DAY_S };
     "SELECT 1, r.ticket, r.kind, r.state, r.filed_at, 0, 0, e.box, '', -1, 0, ''"                  \
     " FROM request r LEFT JOIN envelope e ON e.op = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
 
+static bool is_unsent_walk_in(struct store *store, const struct guest_row *row)
+{
+    return booking_state_parse(row->state) == BOOKING_PROVISIONAL &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM op WHERE ticket = ?1 AND body ->> 'there' IS NOT NULL", "s",
+                  row->ticket) != 0;
+}
+
 /* What was done at this terminal is so for who stands at it. */
 static void tell_done_here(struct store *store, struct guest_row *row)
 {
     char kind[OP_KIND_SIZE];
     query_pending_move(store, row->ticket, kind);
-    if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
+    if (str_equal(kind, op_kind_word(OP_CHECK_IN)) ||
+        (kind[0] == '\0' && is_unsent_walk_in(store, row))) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CHECKED_IN));
     } else if (str_equal(kind, op_kind_word(OP_CHECK_IN_UNDO))) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_BOOKED));

@@ -7,6 +7,7 @@
 #include "core/domain/booking.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
+#include "features/booking/extent.h"
 #include "features/booking/session_off.h"
 #include "lib/db/rehearsal.h"
 
@@ -26,6 +27,7 @@ static struct booking_offer offer_of(const struct desk *desk, const struct serie
                                   .waiting_parties = counts.waiting_parties,
                                   .waiting_seats = counts.waiting_seats};
     booking_facts_of_session(&series->bookable, session->starts_at, session->ends_at, &facts);
+    (void)extent_fit_walk_in(desk->store, session->id, &series->bookable, 1, desk->now, &facts);
     return booking_offer(&facts, desk->now);
 }
 

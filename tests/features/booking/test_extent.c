@@ -162,6 +162,20 @@ static void test_turns(void)
     world_stop(&world);
 }
 
+static void test_walk_ins_get_no_past_turn(void)
+{
+    static const char there[] = ",\"there\":1,\"helper\":\"wang\"";
+    struct world world;
+    char ticket[TICKET_SIZE];
+    start(&world);
+    instant starts_at = book(&world, hair, 1, 1, "", ticket).turn_at;
+    pass(&world, starts_at + 21 * MINUTE_S);
+    CHECK_INT(book(&world, hair, 2, 2, there, ticket).turn_at, starts_at + 40 * MINUTE_S);
+    CHECK_INT(book(&world, hair, 2, 3, there, ticket).turn_at, starts_at + 20 * MINUTE_S);
+    CHECK_INT(book(&world, hair, 1, 4, there, ticket).reason, REASON_FULL);
+    world_stop(&world);
+}
+
 /* Two places are free, but not in a row. A party that books them, or moves up into them, gets no
  * turn, because either time would run into another party's. */
 static void test_turns_never_overlap(void)
@@ -300,6 +314,7 @@ int main(void)
     test_hours_are_all_or_none();
     test_an_event_needs_the_room();
     test_turns();
+    test_walk_ins_get_no_past_turn();
     test_turns_never_overlap();
     test_old_verdicts_replay_by_the_old_rule();
     test_other_lengths();

@@ -84,6 +84,9 @@ static const char *kept_words(const struct canvas *canvas)
 static const char *done_words(const struct canvas *canvas)
 {
     const struct intent *move = &canvas->app->visit.staff.move;
+    if (move->kind == OP_BOOK && canvas->app->visit.staff.verdict.code == VERDICT_PROVISIONAL) {
+        return T(canvas, MSG_STAFF_THERE_NOTED);
+    }
     if (move->kind == OP_TRANSFER && move->work.to[0] != '\0') {
         char name[MEMBER_NAME_SIZE];
         staff_read_name(canvas->app, move->work.to, name);
@@ -243,7 +246,10 @@ static void put_calls(const struct canvas *canvas, struct column *column)
         rows[i] = (struct row){
             .icon = "bell",
             .title = kiosk_name_say(canvas->arena, canvas->lang, call->kiosk, call->given_name),
-            .line = text_clock(canvas->arena, call->called_at),
+            .line = day_of_instant(call->called_at) == day_of_instant(canvas->app->setup.now)
+                        ? text_clock(canvas->arena, call->called_at)
+                        : text_moment(canvas->arena, canvas->lang, call->called_at,
+                                      canvas->app->setup.now),
             .button = button};
     }
     if (clerk->calls_n > 0) {

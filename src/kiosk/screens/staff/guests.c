@@ -226,14 +226,18 @@ static void body_there(const struct canvas *canvas, struct column *column)
                                           .state = is_moving ? TAP_BUSY : TAP_NORMAL},
                                   .label = T(canvas, MSG_STAFF_THERE_ONE),
                                   .size = BUTTON_INLINE};
-        rows[n] =
-            (struct row){.title = canvas_text(canvas, info->series->shown),
-                         .line = text_clock(canvas->arena, info->starts_at),
-                         .line2 = is_full ? NULL
-                                  : verdict.code == VERDICT_ACCEPTED
-                                      ? TF(canvas, MSG_SESSION_LEFT, TN(canvas, verdict.left + 1))
-                                      : T(canvas, MSG_STAFF_THERE_NOTED),
-                         .button = is_full ? NULL : button};
+        /* Only the hub knows which of the free turns are over. */
+        bool has_count =
+            info->series->bookable.turn_s == 0 || canvas->app->setup.now <= info->starts_at;
+        const char *left =
+            has_count ? TF(canvas, MSG_SESSION_LEFT, TN(canvas, verdict.left + 1)) : NULL;
+        rows[n] = (struct row){.title = canvas_text(canvas, info->series->shown),
+                               .line = text_clock(canvas->arena, info->starts_at),
+                               .line2 = is_full ? NULL
+                                        : verdict.code == VERDICT_ACCEPTED
+                                            ? left
+                                            : T(canvas, MSG_STAFF_THERE_NOTED),
+                               .button = is_full ? NULL : button};
         if (is_full) {
             rows[n].tag = (struct tag){.label = T(canvas, MSG_STAFF_THERE_FULL), .tone = TONE_GREY};
         }
