@@ -29,7 +29,8 @@ static size_t print_lost(const struct wording *wording, const json_t *files,
             fprintf(to, "%s\n",
                     text_fmt(wording->arena, wording->lang, msg, publication->station,
                              publication->name, day, words.what,
-                             words.where != NULL ? words.where : edit.thing.id));
+                             words.where != NULL && words.where[0] != '\0' ? words.where
+                                                                           : edit.thing.id));
             lost++;
         }
     }
