@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
+#include "features/lending/shelf_rows.h"
 
 #define LOAN_COLUMNS                                                                               \
     "SELECT l.op, l.ticket, l.station, l.grp, l.thing, l.lent_at, l.due_at,"                       \
@@ -134,12 +135,22 @@ struct loan_day loan_list_today(struct store *store, const char *station, instan
     return day;
 }
 
-int64_t loan_list_count_given(struct store *store, const struct article *article, instant since)
+int64_t loan_list_estimate_week(struct store *store, const struct article *article, instant now)
 {
-    return db_int(store->db, 0,
-                  "SELECT coalesce(-sum(delta), 0) FROM thing_act WHERE station = ?1 AND grp = ?2"
-                  " AND at > ?3 AND act = 'given'",
-                  "ssi", article->station, article->group, since);
+    enum { PAUSE_DAYS = 3 * SHELF_DAYS };
+    struct query *query =
+        db_query(store->db,
+                 "SELECT -sum(CASE WHEN at > ?3 THEN delta ELSE 0 END), min(at) FROM thing_act"
+                 " WHERE station = ?1 AND grp = ?2 AND at > ?4 AND act = 'given' GROUP BY grp",
+                 "ssii", article->station, article->group, now - SHELF_DAYS * (instant)DAY_S,
+                 now - now % HOUR_S - PAUSE_DAYS * (instant)DAY_S);
+    if (!query_next(query)) {
+        return 0;
+    }
+    int64_t given = query_int(query, 0);
+    int64_t days = day_of_instant(now) - day_of_instant(query_int(query, 1)) + 1;
+    query_end(query);
+    return days > 0 && days < SHELF_DAYS ? given * SHELF_DAYS / days : given;
 }
 
 instant loan_list_last_count(struct store *store, const char *station)

@@ -37,8 +37,9 @@ struct loan_day {
 struct loan_day loan_list_today(struct store *store, const char *station, instant now,
                                 struct arena *arena);
 
-/* Returns how many of a supply were handed out since then. */
-int64_t loan_list_count_given(struct store *store, const struct article *article, instant since);
+/* Returns how many of a supply go in a week, at the last week's pace. If handing out began in that
+ * week, or began again after a long pause, only the days since then count. */
+int64_t loan_list_estimate_week(struct store *store, const struct article *article, instant now);
 /* Returns the time of the station's last count, or 0. */
 instant loan_list_last_count(struct store *store, const char *station);
 

@@ -146,20 +146,22 @@ static void add_wrongs(const struct look *look)
     query_end(query);
 }
 
-/* least: so many are taken at once. comes_back: each is known by its code, and is short only when
- * none is here. */
-static void add_stock(const struct look *look, int32_t least, bool comes_back)
+/* How many more were lent than returned in the last week. */
+static int64_t count_outflow(const struct look *look)
+{
+    return db_int(store_db(look->asker->store), 0,
+                  "SELECT -sum(delta) FROM thing_act WHERE station = ?1 AND grp = ?2"
+                  " AND at > ?3 AND act IN('lent','back')",
+                  "ssi", look->article->station, look->article->group, look->asker->now - REACH_S);
+}
+
+/* least: so many are taken at once. weekly: so many go in a week. */
+static void add_stock(const struct look *look, int32_t least, int64_t weekly)
 {
     const struct article *article = look->article;
     struct store *store = look->asker->store;
     int32_t left = stock_left(store, article->station, article->group, article->count);
-    int64_t went =
-        comes_back ? 0
-                   : db_int(store_db(store), 0,
-                            "SELECT -sum(delta) FROM thing_act WHERE station = ?1 AND grp = ?2"
-                            " AND at > ?3 AND act IN('lent','back','given')",
-                            "ssi", article->station, article->group, look->asker->now - REACH_S);
-    if (left < least || left <= went) {
+    if (left < least || left <= weekly) {
         add_row(look, (struct shelf_row){.kind = left < 0 ? SHELF_COUNT : SHELF_SHORT, .n = left},
                 "");
     }
@@ -193,10 +195,12 @@ static void add_article(const struct ledger_asker *asker, const struct catalogue
     add_wrongs(look);
     if (supply == NULL) {
         const struct lendable *lendable = catalogue_find_lendable(look->catalogue, article->id);
-        add_stock(look, 1, lendable->lent == LENT_SCANNED);
+        /* Items with a code come back, so they are short only when none is here. */
+        add_stock(look, 1, lendable->lent == LENT_SCANNED ? 0 : count_outflow(look));
         add_loans(look, lendable);
     } else if (supply_is_in_season(&supply->terms, day_of_instant(look->asker->now))) {
-        add_stock(look, supply->terms.each, false);
+        add_stock(look, supply->terms.each,
+                  loan_list_estimate_week(asker->store, article, asker->now));
     }
 }
 

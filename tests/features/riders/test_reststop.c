@@ -104,6 +104,7 @@ static void test_quota(struct world *world)
 {
     heard(world, say(world, 0, OP_CARD, "{\"card\":\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\"}", 7));
     CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'a')), "none");
+    expect_shelf(world, "short"); /* At one a day, the other two do not last a week. */
     CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "quota");
     heard(world, say(world, 1, OP_CARD, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\"}", 7));
     CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "quota");

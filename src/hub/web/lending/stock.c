@@ -26,8 +26,7 @@ static const char *say_outlook(struct lending_place *place, const struct supply 
     if (!supply_is_in_season(&supply->terms, day_of_instant(place->now))) {
         return html_say(html, MSG_LOAN_DESK_OFF_SEASON);
     }
-    int64_t given = loan_list_count_given(html->store, &supply->article,
-                                          place->now - SHELF_DAYS * (instant)DAY_S);
+    int64_t given = loan_list_estimate_week(html->store, &supply->article, place->now);
     int64_t days = given > 0 ? (int64_t)left * SHELF_DAYS / given : 0;
     return left < supply->terms.each ? html_say(html, MSG_LOAN_DESK_ALL_GIVEN)
            : given <= 0              ? NULL
