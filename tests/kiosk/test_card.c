@@ -538,6 +538,22 @@ static void test_the_store_is_whole(struct stage *s)
     CHECK_INT(examine_store(s->world.store, why), ERR_PARSE);
 }
 
+static void test_a_plain_card_is_said_to_have_ended(struct stage *s)
+{
+    come(s, NULL);
+    go(s, "visitor.rider rider.card 13800000021 submit");
+    const char *plain = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    (void)make_card(s, "13800000021");
+    CHECK(shows(s, "签到卡会停用"));
+
+    come(s, NULL);
+    go(s, RICE);
+    scan(s, plain);
+    CHECK(shows(s, text_get(LANG_ZH, MSG_SCAN_REPLACED_TITLE)));
+    go(s, "scan.close");
+    CHECK_STR(screen(s), "form");
+}
+
 int main(void)
 {
     static struct stage s;
@@ -572,6 +588,7 @@ int main(void)
     test_a_card_that_ends_elsewhere_is_dropped(&s);
     test_an_errand_can_be_for_another_door(&s, make_full_card(&s, "13800000009"));
     test_a_confidential_request_never_meets_it(&s, make_full_card(&s, "13800000011"));
+    test_a_plain_card_is_said_to_have_ended(&s);
     test_the_store_is_whole(&s);
     link_kiosk_stop(&s.other);
     fixture_remove(s.folder);

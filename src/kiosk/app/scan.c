@@ -151,12 +151,12 @@ static void take_card(struct app *app, const struct code *code)
             card_fill_draft(app);
         }
     } else if (!app_screen(app)->takes_card) {
-        if (app->visit.rider.parts == 0 &&
-            (!visit_has_menu(app, VISITOR_RIDER) || has_draft(app))) {
+        if (app->visit.rider.parts != 0 ||
+            (visit_has_menu(app, VISITOR_RIDER) && !has_draft(app))) {
+            go_to_holders_home(app);
+        } else if (app->visit.rider.has_card) {
             tell(app, visit_has_menu(app, VISITOR_RIDER) ? SCAN_ASK_RIDER : SCAN_NO_RIDERS, "");
-            return;
         }
-        go_to_holders_home(app);
     }
     if (app->visit.rider.standing == CARD_REPLACED) {
         tell(app, SCAN_CARD_REPLACED, "");
