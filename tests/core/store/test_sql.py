@@ -63,6 +63,9 @@ LITERAL = re.compile(r'"((?:[^"\\]|\\.)*)"')
 NAMED = re.compile(r'^#define (\w+)((?:[ \t]|\\\n|"(?:[^"\\]|\\.)*")+)$', re.M)
 REQUEST_SQL = Path(__file__).resolve().parents[3] / "src/core/domain/request_sql.h"
 STATUS_SQL = REQUEST_SQL.parents[1] / "store/request_status.h"
+# Headers whose macros use each other, or that lie outside the folders.
+TERMS = (REQUEST_SQL, STATUS_SQL, REQUEST_SQL.parents[2] / "features/lending/loan_item.h",
+         REQUEST_SQL.parents[2] / "core/domain/passed.h")
 
 
 def without_comments(text):
@@ -76,8 +79,8 @@ def named_in_headers(folders):
 
 
 def with_request_terms(text):
-    """Writes out the macros of request_sql.h, which use each other and take arguments."""
-    terms = without_comments(REQUEST_SQL.read_text("utf-8") + STATUS_SQL.read_text("utf-8")).replace("\\\n", "")
+    """Writes out the macros of TERMS, which may use each other and take arguments."""
+    terms = without_comments("".join(header.read_text("utf-8") for header in TERMS)).replace("\\\n", "")
     macros = re.findall(r"^#define (\w+)(\(.*?\))? (.*)", terms, re.M)
     # Those with arguments come first, and each before the ones that it uses.
     for name, parameters, body in sorted(reversed(macros), key=lambda macro: not macro[1]):
