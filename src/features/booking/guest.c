@@ -32,9 +32,10 @@ enum { UNTOLD_KEPT_S = 7 * DAY_S };
 static bool is_unsent_walk_in(struct store *store, const struct guest_row *row)
 {
     return booking_state_parse(row->state) == BOOKING_PROVISIONAL &&
-           db_int(store->db, 0,
-                  "SELECT 1 FROM op WHERE ticket = ?1 AND body ->> 'there' IS NOT NULL", "s",
-                  row->ticket) != 0;
+           db_int(
+               store->db, 0,
+               "SELECT 1 FROM op WHERE acked = 0 AND ticket = ?1 AND body ->> 'there' IS NOT NULL",
+               "s", row->ticket) != 0;
 }
 
 /* What was done at this terminal is so for who stands at it. */
