@@ -115,7 +115,8 @@ static void check_keys(struct doctor *doctor)
         report(doctor, HEALTH_PROBLEM, PLAIN(doctor, MSG_DOCTOR_KEYS_NONE),
                PLAIN(doctor, needs_setup ? MSG_DOCTOR_SETUP_DO : MSG_HUB_SETUP_START_BY_HAND));
     } else if (hub_data_keys(path, recorded, &doctor->ctl.env, &keys, why, sizeof why) != OK) {
-        report(doctor, HEALTH_PROBLEM, TEXT(doctor, MSG_DOCTOR_KEYS_BAD, why),
+        report(doctor, HEALTH_PROBLEM,
+               TEXT(doctor, MSG_DOCTOR_KEYS_BAD, ctl_translate(&doctor->arena, why)),
                PLAIN(doctor, MSG_DOCTOR_KEYS_DO));
     } else {
         pass(doctor, TEXT(doctor, MSG_DOCTOR_KEYS_GOOD, path));

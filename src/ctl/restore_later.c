@@ -2,6 +2,7 @@
 #include <fnmatch.h>
 #include <glob.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -187,12 +188,14 @@ static void put_unknown(struct buf *out, const struct restore_loss *loss, bool h
     if (is_alone) {
         buf_puts(out, "  everything that visitors and staff did on this kiosk, which has no hub\n");
     } else {
-        buf_puts(out, "  bookings, requests, reports, cancellations and ratings from residents' "
-                      "phones\n"
-                      "  everything that staff did on the web page, including calls that they "
-                      "took\n"
-                      "  alarms and reports from sensors, and changes through the API\n"
-                      "  changes made with yizhanctl, such as retired kiosks and revoked keys\n");
+        buf_puts(
+            out,
+            "  bookings, requests, reports, cancellations and ratings from residents' "
+            "phones\n"
+            "  everything that staff did on the web page, including calls that they "
+            "took\n"
+            "  alarms and reports from sensors, and changes through the API\n"
+            "  changes made with yizhanctl, such as retired kiosks, replaced badges and revoked keys\n");
     }
     buf_puts(out, "nothing here can tell how many such entries there were, whose they were, or "
                   "when the hub stopped\n");
@@ -225,19 +228,40 @@ static void keep_earlier(struct restoring *r, instant whole_until, struct restor
     loss->bookings = loss->requests = loss->others = 0;
 }
 
-/* The nightly backups' names sort by their age. A second backup on a day is easily overlooked. */
-static void name_newer_backup(struct restoring *r)
+static bool is_named_after_hour(const char *name, instant at)
+{
+    char when[CTL_TIME_SIZE], last[sizeof "hub-YYYY-MM-DD_HHMMSS.db"];
+    ctl_format_time(at, when);
+    snprintf(last, sizeof last, "hub-%.10s_%.2s5959.db", when, when + strlen("YYYY-MM-DDT"));
+    return strcmp(name, last) > 0;
+}
+
+/* The nightly backups' names sort by their age, unless a clock was ahead. A second backup on a day
+ * is easily overlooked. */
+static void name_newer_backup(struct restoring *r, instant now)
 {
     static const char nightly[] = "hub-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*.db";
     const char *slash = strrchr(r->copy, '/');
-    const char *name = slash != NULL ? slash + 1 : r->copy, *newest = r->copy;
+    const char *name = slash != NULL ? slash + 1 : r->copy, *newest = r->copy, *ahead = NULL;
     glob_t backups = {0};
     if (fnmatch(nightly, name, 0) != 0) {
         return;
     }
     find_files(r->copy, (size_t)(name - r->copy), nightly, &backups);
     for (size_t i = 0; i < backups.gl_pathc; i++) {
-        newest = strcmp(backups.gl_pathv[i], newest) > 0 ? backups.gl_pathv[i] : newest;
+        const char *path = backups.gl_pathv[i];
+        if (is_named_after_hour(path + (name - r->copy), now + MINUTE_S)) {
+            ahead = path;
+        } else if (strcmp(path, newest) > 0) {
+            newest = path;
+        }
+    }
+    if (ahead != NULL) {
+        buf_printf(&r->said,
+                   "%s is dated in the FUTURE; check this machine's clock before you start the "
+                   "hub. If it is right, such a backup may be old: use the last one that is dated "
+                   "in the past, unless the hub's clock was wrong to the end\n",
+                   ahead);
     }
     if (newest != r->copy) {
         buf_printf(&r->said,
@@ -268,7 +292,7 @@ static enum status note_loss(struct restoring *r, struct store *store, const cha
     }
     buf_fini(&counting.lines);
     if (loss.restored_at != 0) {
-        name_newer_backup(r);
+        name_newer_backup(r, now);
     }
     keep_earlier(r, later->whole_until, &loss);
     if (loss.restored_at != 0 && !is_alone) {

@@ -197,8 +197,13 @@ class BothEngines(Scene):
         self.finish(self.start_backup(self.hub))
         self.assertFalse({"backup", "offsite", "offsite_journal"} & set(self.list_troubles()))
         self.hub.stop()
-        self.assertRegex(self.restore_on_a_new_machine("third"),
-                         r"hub-2027-01-12_18\d+\.db is a NEWER backup")
+        self.stage.clocks.pass_s(0, -3 * 86400)
+        self.assertIn("in the future", self.list_troubles()["backup"]["sentence"]["en"])
+        self.stage.clocks.pass_s(0, 3 * 86400)
+        (self.far / "hub-2028-01-12.db").touch()
+        said = self.restore_on_a_new_machine("third")
+        self.assertRegex(said, r"hub-2027-01-12_18\d+\.db is a NEWER backup")
+        self.assertIn("hub-2028-01-12.db is dated in the FUTURE", said)
 
     def test_a_restored_hub_does_not_show_the_records_inside_its_backup(self):
         for _ in range(2):

@@ -1,5 +1,4 @@
 /* The checks of what a restore would need. */
-#include <stdlib.h>
 
 #include "base/file.h"
 #include "core/crypto/recovery.h"
@@ -36,7 +35,11 @@ static void check_backup(struct health *health)
         finding.trouble = "none";
         finding.says = health_say(MSG_DOCTOR_BACKUP_NONE);
         finding.patience_s = BACKUP_LATE_S; /* A new hub has not had its first night. */
-    } else if (llabs(health->now - at) >= BACKUP_LATE_S) {
+    } else if (at - health->now >= BACKUP_LATE_S) {
+        finding.trouble = "old";
+        finding.says = HEALTH_FILL(health, MSG_DOCTOR_BACKUP_AHEAD, time);
+        finding.remedy = health_say(MSG_DOCTOR_BACKUP_AHEAD_DO);
+    } else if (health->now - at >= BACKUP_LATE_S) {
         finding.trouble = "old";
         finding.says = HEALTH_FILL(health, MSG_DOCTOR_BACKUP_OLD, time);
     } else if (backup_lacks_keys(health->store)) {
@@ -88,7 +91,8 @@ static void check_offsite(struct health *health)
         break;
     case OFFSITE_LATE:
         finding.trouble = "old";
-        finding.says = HEALTH_FILL(health, MSG_DOCTOR_OFFSITE_OLD, time);
+        finding.says = HEALTH_FILL(
+            health, last.at > health->now ? MSG_DOCTOR_BACKUP_AHEAD : MSG_DOCTOR_OFFSITE_OLD, time);
         break;
     case OFFSITE_PASSED:
         finding = (struct health_finding){

@@ -5,6 +5,7 @@
 #include "kiosk/app/alert.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/promise_text.h"
+#include "service/sync/client.h"
 
 void dialog_idle(const struct app *app, const struct canvas *canvas)
 {
@@ -65,6 +66,11 @@ static const struct amenity *amenity_told(const struct app *app)
 static void put_enrolment(const struct link_news *link, const struct canvas *canvas,
                           struct page_dialog *dialog)
 {
+    if (link->problem == SYNC_TAKEN) {
+        dialog->title = T(canvas, MSG_REFUSED_TITLE);
+        dialog->line = T(canvas, MSG_REFUSED_MEND_TAKEN);
+        return;
+    }
     dialog->title =
         T(canvas, link->is_token_refused ? MSG_SCAN_HUB_REFUSED_TITLE : MSG_SCAN_HUB_TITLE);
     dialog->line = T(canvas, link->is_token_refused       ? MSG_SCAN_HUB_REFUSED_LINE

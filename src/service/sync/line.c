@@ -124,7 +124,9 @@ enum line_heard line_hear(struct line *line, struct store *store,
     bool is_known = heard == LINE_AGAIN && word.n == line->word.n &&
                     memcmp(word.spki, line->word.spki, sizeof word.spki) == 0;
     if (heard == LINE_AGAIN && !is_new && !is_known) {
-        LOG_WARN("the server at the hub's address presented an outdated TLS key of the hub");
+        LOG_WARN(
+            "the server at the hub's address presented an outdated TLS key of the hub; if the hub was restored, set n in its hub.db.key.tls above %lld and restart it",
+            (long long)line->word.n);
     }
     if (is_new) {
         LOG_INFO("%s",

@@ -39,9 +39,10 @@ enum sync_problem standing_refusal_of(const char *word)
 
 static void log_refusal(const char *word)
 {
-    LOG_WARN("the hub refuses this kiosk (%s): bookings and requests are disabled until it is "
-             "enrolled again with a new code from yizhanctl enroll",
-             word);
+    LOG_WARN("the hub refuses this kiosk (%s): bookings and requests are disabled until %s", word,
+             standing_refusal_of(word) == SYNC_TAKEN
+                 ? "a lost kiosk.key is put back, or it is enrolled with an empty data folder"
+                 : "it is enrolled again with a new code from yizhanctl enroll");
 }
 
 enum sync_problem sync_refusal(struct store *store)

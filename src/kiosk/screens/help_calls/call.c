@@ -159,7 +159,9 @@ static void put_refusal(const struct canvas *canvas, struct column *column)
         column_banner(
             column,
             &(struct banner){TONE_YELLOW, "clock",
-                             TF(canvas, MSG_REFUSED_PENDING, TN(canvas, app->link.pending)), NULL});
+                             TF(canvas, is_taken ? MSG_REFUSED_PENDING_TAKEN : MSG_REFUSED_PENDING,
+                                TN(canvas, app->link.pending)),
+                             NULL});
     }
 }
 
