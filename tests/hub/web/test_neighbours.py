@@ -72,7 +72,7 @@ class NeighboursTest(PageTest):
 
     def one_family_gets_both_wheelchairs(self):
         gift = self.take("donate", {"what": "aids", "state": "good", "count": "2"})
-        self.assertIn("记好了", self.close(gift, "done", "“轮椅拐杖 ×2”会记入").text())
+        self.assertIn("记好了", self.close(gift, "done", "“轮椅拐杖（共捐 2 件）”会记入").text())
         self.assertTrue(self.at("matching/list/resource").row("轮椅拐杖"))
         need = self.take("resource-need", {"what": "equipment", "when": "weekday",
                                            "house.at": "estate/fangji", "house.building": "3"})
