@@ -121,6 +121,17 @@ static void visit(enum weekday weekday)
     world_close(&world);
 }
 
+static void test_joining_a_team(void)
+{
+    static struct world world;
+    world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
+    world_publish_changed(&world, "kiosk-config", "station", "demo",
+                          "{\"week\":{\"mon\":" KEPT "}}");
+    open_screen(&world, SCREEN_TEAM, "repair-group");
+    CHECK(shows(&world, "3 个值班日内") && !shows(&world, "工作日"));
+    world_close(&world);
+}
+
 static void test_days_on_offer(struct world *world)
 {
     world_publish_changed(world, CONTENT, "station", "demo",
@@ -167,6 +178,7 @@ int main(void)
 {
     static struct world world;
     text_init();
+    test_joining_a_team();
     visit(WEDNESDAY);
     visit(THURSDAY);
     world_open(&world, CONTENT, &world_measure, 1080, 1920);

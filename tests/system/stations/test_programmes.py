@@ -128,7 +128,7 @@ class Growing(StationTest):
         self.assertNotIn("本站改过", text(expect(self.open("content"), "居民首页")))
         expect(self.open("content/estate/new"), "content/grid/new")
         for path in ("hours", "programmes/requests.praise", "programmes/services.lend-a-hand",
-                     "new/request/message"):
+                     "new/request/message", "new/request/praise"):
             self.assertNotRegex(text(expect(self.open(path), "个值班日")), r"\d 个?工作日", path)
         expect(self.open("content/request/new"), ">值班日<")
         self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个值班日内")

@@ -81,6 +81,13 @@ static void put_kiosk_warning(struct intake *intake)
     }
 }
 
+static struct text say_promise(const struct intake *intake, struct text promise)
+{
+    const struct opening_week *week = staffing_find_week(intake->catalogue, intake->call.station);
+    return (struct text){opening_say_promise(intake->html.arena, week, promise.zh),
+                         opening_say_promise(intake->html.arena, week, promise.en)};
+}
+
 static void put_promises(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -89,9 +96,7 @@ static void put_promises(struct intake *intake)
     html_write(html, "<div class=\"body\"><dl class=\"facts\">");
     for (size_t i = 0; i < kind->urgencies_len; i++) {
         html_fact(html, text_in(kind->urgencies[i].name, html->lang),
-                  opening_say_promise(html->arena,
-                                      staffing_find_week(intake->catalogue, intake->call.station),
-                                      text_in(kind->urgencies[i].promise, html->lang)));
+                  text_in(say_promise(intake, kind->urgencies[i].promise), html->lang));
     }
     html_write(html, "</dl></div>");
     html_card_end(html);
@@ -107,7 +112,7 @@ static enum counter_next show(struct intake *intake)
         return frame_end(intake->staff->turn, html);
     }
     html_write(html, "<div class=\"split wide\">");
-    intake_begin_form(intake, kind->name, kind->line);
+    intake_begin_form(intake, kind->name, say_promise(intake, kind->line));
     if (kind->answer_hours > 0) {
         html_notice(html, "", html_say(html, MSG_STAFF_IS_PUBLIC));
     }
@@ -123,11 +128,8 @@ static enum counter_next show(struct intake *intake)
     html_write(html, "<div class=\"stack\">");
     if (is_listed(intake, kind) || intake->call.posting != NULL) {
         put_promises(intake);
-        const struct opening_week *week =
-            staffing_find_week(intake->catalogue, intake->call.station);
         struct facts facts = kind->facts;
-        facts.when.zh = opening_say_promise(intake->html.arena, week, facts.when.zh);
-        facts.when.en = opening_say_promise(intake->html.arena, week, facts.when.en);
+        facts.when = say_promise(intake, facts.when);
         intake_put_facts(intake, &facts);
     } else {
         put_kinds(intake);

@@ -470,7 +470,9 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
         buttons[n++] = (struct button){
             .tap = {.id = item->id, .action = menu_action(canvas->app, item)},
             .label = canvas_text(canvas, item->name),
-            .line = canvas_text(canvas, item->line),
+            .line = item->target == MENU_REQUEST && !text_is_empty(item->line)
+                        ? menu_tile_of(canvas, item).line
+                        : canvas_text(canvas, item->line),
             .icon = item->icon,
             /* In large type it would compete with the two main tiles. */
             .kind = canvas->app->style.type_scale == SCALE_LARGE ? BUTTON_OUTLINE : BUTTON_FILLED,

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "features/teams/content.h"
 #include "kiosk/layout/menu.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
 
 /* ---- all of them ---- */
@@ -180,7 +181,7 @@ static void put_join(const struct canvas *canvas, struct column *column, const s
             &(struct row){.tap = {.id = "team.join", .action = {ACT_GO, SCREEN_FORM, kind->id}},
                           .icon = "raise",
                           .title = T(canvas, MSG_TEAM_JOIN),
-                          .line = canvas_text(canvas, kind->line),
+                          .line = promise_text_line(canvas, kind, canvas_text(canvas, kind->line)),
                           .end = ROW_CHEVRON},
             1);
     }
