@@ -7,6 +7,9 @@
 /* By a device's own clock, a late report may be this much older than the one that overtook it. */
 enum { OVERTAKEN_S = 15 * MINUTE_S };
 
+/* Whoever has arrived may be gone after this time, without having closed the alarm. */
+enum { STAY_S = 10 * MINUTE_S };
+
 enum { PUSH_KEPT_S = 3 * DAY_S };
 
 bool sensor_repeat_note_push(struct store *store, const char *id, instant now)
@@ -20,22 +23,28 @@ bool sensor_repeat_note_push(struct store *store, const char *id, instant now)
 }
 
 struct earlier_alarm {
-    instant reported_at, raised_at, closed_at;
+    instant reported_at, raised_at, arrived_at, closed_at;
     bool is_own_time;
     bool is_of_former_place; /* It was raised before the device was attached where it is now. */
 };
 
-/* Only the hub's clock decides this. That clock may have been set back since the alarm. */
+/* When an alarm that nobody closes stops taking in reports. */
+static instant find_lapse(const struct earlier_alarm *alarm)
+{
+    instant latest = alarm->raised_at + SENSOR_SAME_ALARM_S, gone_at = alarm->arrived_at + STAY_S;
+    return alarm->arrived_at != 0 && gone_at < latest ? gone_at : latest;
+}
+
+/* No sensor's clock decides this. The hub's may have been set back since the alarm. */
 static bool is_open(const struct earlier_alarm *alarm, instant now)
 {
-    return !alarm->is_of_former_place && alarm->closed_at == 0 &&
-           now < alarm->raised_at + SENSOR_SAME_ALARM_S &&
+    return !alarm->is_of_former_place && alarm->closed_at == 0 && now < find_lapse(alarm) &&
            now > alarm->raised_at - SENSOR_SAME_ALARM_S;
 }
 
 static instant find_end(const struct earlier_alarm *alarm, const struct sensor_device *device)
 {
-    instant end = alarm->closed_at != 0 ? alarm->closed_at : alarm->raised_at + SENSOR_SAME_ALARM_S;
+    instant end = alarm->closed_at != 0 ? alarm->closed_at : find_lapse(alarm);
     return alarm->is_of_former_place && device->attached_at < end ? device->attached_at : end;
 }
 
@@ -59,7 +68,7 @@ enum sensor_repeat sensor_repeat_find(struct store *store, const struct sensor_d
     sensor_stray_make_id(store, device->source, device->code, stray);
     struct query *query = db_query(
         store->db,
-        "SELECT s.device, s.at, a.raised_at, a.closed_at, s.is_own_time"
+        "SELECT s.device, s.at, a.raised_at, a.closed_at, s.is_own_time, a.arrived_at"
         " FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm WHERE s.event = ?1 AND s.device IN"
         " (SELECT id FROM sensor_device WHERE source = ?2 AND code = ?3 UNION SELECT ?4)"
         " AND (a.closed_at = 0 OR a.closed_at > ?5)",
@@ -68,6 +77,7 @@ enum sensor_repeat sensor_repeat_find(struct store *store, const struct sensor_d
         struct earlier_alarm earlier = {
             .reported_at = query_int(query, 1),
             .raised_at = query_int(query, 2),
+            .arrived_at = query_int(query, 5),
             .closed_at = query_int(query, 3),
             .is_own_time = query_int(query, 4) != 0,
             .is_of_former_place = !str_equal(query_text(query, 0), device->id),

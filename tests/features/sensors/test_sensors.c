@@ -53,6 +53,25 @@ static void test_alarms(void)
     stop(&stage);
 }
 
+static void test_a_report_rings_again_when_the_helper_may_have_left(void)
+{
+    struct stage stage;
+    start(&stage);
+    pass(&stage, HOUR);
+    CHECK(push(&stage, "\"smoke\":1", 0));
+    CHECK_INT(count_alarms(&stage), 1);
+    const char *alarm =
+        arena_printf(&stage.arena, ",\"op\":\"%s\"", select_text(&stage, "SELECT id FROM alarm"));
+    CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_TAKE, alarm), REASON_NONE);
+    CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_ARRIVE, alarm), REASON_NONE);
+    for (int alarms = 1; alarms <= 2; alarms++) {
+        pass(&stage, 6 * (instant)MINUTE_S);
+        CHECK(push(&stage, "\"smoke\":1", 0));
+        CHECK_INT(count_alarms(&stage), alarms);
+    }
+    stop(&stage);
+}
+
 static enum status load_without_sensors(struct stage *stage)
 {
     struct content_row *rows = NULL;
@@ -600,6 +619,7 @@ static void test_a_neighbour_gives_no_sign(void)
 int main(void)
 {
     test_alarms();
+    test_a_report_rings_again_when_the_helper_may_have_left();
     test_an_open_fire_alarm_keeps_its_type();
     test_tasks();
     test_signs_of_life();

@@ -98,6 +98,7 @@ void sensors_check(struct world *world, struct db *db)
                    "SELECT s.alarm, t.alarm FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm"
                    " JOIN sensor_alarm t ON t.device = s.device AND t.alarm <> s.alarm"
                    " JOIN alarm b ON b.id = t.alarm WHERE b.raised_at >= a.raised_at"
-                   " AND b.raised_at < a.raised_at + 3600 AND a.closed_at = 0",
+                   " AND b.raised_at < a.raised_at + 3600 AND a.closed_at = 0"
+                   " AND (a.arrived_at = 0 OR b.raised_at < a.arrived_at + 600)",
                    "one fire raised two alarms");
 }
