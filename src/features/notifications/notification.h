@@ -106,7 +106,7 @@ struct notification {
 int notification_add(struct store *store, const struct notification *notification, instant now);
 /* In a batch. Queued messages are withdrawn, and one that is being sent is not tried again. */
 void notification_withdraw(struct store *store, const char *topic, const char *ref);
-/* In a batch. Withdraws the queued messages whose key does not begin with `kept`, because newer
+/* In a batch. Withdraws likewise those whose key does not begin with `kept`, because newer
  * ones say the same. A webhook still gets every event. */
 void notification_supersede(struct store *store, const char *topic, const char *ref,
                             const char *kept);

@@ -263,13 +263,14 @@ void notification_withdraw(struct store *store, const char *topic, const char *r
 void notification_supersede(struct store *store, const char *topic, const char *ref,
                             const char *kept)
 {
-    db_run(
-        store->db,
-        "UPDATE notification SET is_withdrawn = 1, state_at = ?4, state = 'withdrawn'"
-        " WHERE topic = ?1 AND ref = ?2 AND state = 'queued' AND substr(key, 1, length(?3)) <> ?3"
-        " AND NOT EXISTS (SELECT 1 FROM channel c WHERE c.id = notification.channel"
-        "  AND c.kind = 'webhook')",
-        "sssi", topic, ref, kept, store->env->wall(store->env->ctx));
+    db_run(store->db,
+           "UPDATE notification SET is_withdrawn = 1, state_at = ?4,"
+           " state = CASE state WHEN 'queued' THEN 'withdrawn' ELSE state END"
+           " WHERE topic = ?1 AND ref = ?2 AND state IN('queued', 'sending')"
+           " AND substr(key, 1, length(?3)) <> ?3"
+           " AND NOT EXISTS (SELECT 1 FROM channel c WHERE c.id = notification.channel"
+           "  AND c.kind = 'webhook')",
+           "sssi", topic, ref, kept, store->env->wall(store->env->ctx));
 }
 
 void rows_finish(struct store *store, int64_t row, enum notification_state state, const char *code,

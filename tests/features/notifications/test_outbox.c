@@ -414,6 +414,13 @@ static void test_withdrawing(struct office *office)
     notification_withdraw(office->store, "test", "a");
     office_settle(office, 1, MESSAGING_RETRY, 0);
     CHECK_STR(office_states(office, "a"), "withdrawn:no withdrawn:no");
+    office->world.clock.wall += HOUR_S;
+    office_add(office, ALARM("b"));
+    CHECK_INT(office_claim(office), 2);
+    office_settle(office, 0, MESSAGING_RETRY, 0);
+    notification_supersede(office->store, "test", "b", "newer");
+    office_settle(office, 1, MESSAGING_RETRY, 0);
+    CHECK_STR(office_states(office, "b"), "withdrawn:no withdrawn:no");
     CHECK_INT(notification_next_due(office->store), 0);
 }
 
