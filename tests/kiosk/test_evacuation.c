@@ -121,6 +121,9 @@ static void test_smoke_inside(struct world *world, struct arena *arena)
     CHECK(world_tap(world, "#nav.back"));
     CHECK_STR(app_screen_name(&world->app), before);
     CHECK(shows(world, MSG_DANGER_LEAVE));
+    world->app.visit.badge = BADGE_UNKNOWN; /* The bar has something else to say. */
+    world->app.is_stale = true;
+    CHECK(shows(world, MSG_HELP_UNKNOWN) && shows(world, MSG_DANGER_LEAVE));
 
     (void)submit(world, OP_ALARM_TAKE,
                  arena_printf(arena, "{\"op\":\"%s\",\"by\":\"officer\"}", id));

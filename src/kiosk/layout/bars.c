@@ -107,13 +107,18 @@ static bool shows_card(const struct canvas *canvas)
            has_room_for_alert(&app->style, screen) && alert_bar(canvas).text == NULL;
 }
 
+/* The header gives it where the bar cannot. */
+static bool needs_order_to_leave(const struct app *app)
+{
+    enum screen_id screen = app_location(app)->screen;
+    return app->model.evacuation != NULL && screen != SCREEN_SOS && screen != SCREEN_RESPONSE;
+}
+
 /* Staff must leave too, so this comes before a helper's name and is also on their own pages. */
 static bool tells_to_leave(const struct app *app)
 {
-    enum screen_id screen = app_location(app)->screen;
-    return app->model.evacuation != NULL && app->visit.badge == BADGE_QUIET &&
-           screen != SCREEN_SOS && screen != SCREEN_RESPONSE &&
-           has_room_for_alert(&app->style, screen);
+    return needs_order_to_leave(app) && app->visit.badge == BADGE_QUIET &&
+           has_room_for_alert(&app->style, app_location(app)->screen);
 }
 
 static struct bar bar_of(const struct canvas *canvas)
@@ -317,8 +322,10 @@ void chrome_offline(const struct canvas *canvas, struct page_header *header)
 void chrome_alarm(const struct canvas *canvas, struct page_header *header)
 {
     const struct app *app = canvas->app;
-    if (needs_alarm_numbers(app) && app_location(app)->screen != SCREEN_SOS &&
-        bar_of(canvas).alert != SCREEN_SOS) {
+    if (needs_order_to_leave(app) && bar_of(canvas).alert != SCREEN_RESPONSE) {
+        header->alarm = T(canvas, MSG_DANGER_LEAVE);
+    } else if (needs_alarm_numbers(app) && app_location(app)->screen != SCREEN_SOS &&
+               bar_of(canvas).alert != SCREEN_SOS) {
         header->alarm = promise_text_numbers(canvas, false);
         header->alarm_spoken = own_alarm_speech(canvas);
     }

@@ -24,6 +24,7 @@ void trial_put_home(const struct canvas *canvas, const struct studio_page *page,
     app->setup.catalogue = &catalogue;
     app->setup.now = page->at;
     app->link = real->link;
+    app->model.evacuation = look.screen == SCREEN_PREVIEW ? real->model.evacuation : NULL;
     app->offline_since_ms = real->offline_since_ms;
     app->is_speaking = real->is_speaking;
     app->visit.speaking.what = real->visit.speaking.what;
