@@ -397,7 +397,7 @@ static void put_alarm(struct store *store, const char *key)
     if (alarm.dropped_at != 0) {
         put_int(&body, "dropped_at", alarm.dropped_at);
     }
-    alarm_names_put(store, &alarm, &body);
+    alarm_names_put(store, &alarm, key + ALARM_ID_SIZE, &body);
     buf_putc(&body, '}');
     snprintf(scope, sizeof scope, "station:%s", key + ALARM_ID_SIZE);
     feed_put(store, "alarm", key, scope, body.data);

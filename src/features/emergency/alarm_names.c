@@ -3,9 +3,39 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/text.h"
 #include "core/store/internal.h"
 
-void alarm_names_put(struct store *store, const struct alarm *alarm, struct buf *body)
+static void put_name(struct buf *body, size_t *written, const char *key, const char *name)
+{
+    buf_puts(body, (*written)++ == 0 ? ",\"names\":{" : ",");
+    buf_put_json(body, key);
+    buf_putc(body, ':');
+    buf_put_json(body, name);
+}
+
+/* No member's id has a slash. */
+static const char *make_key(struct arena *arena, const char *station, const char *part,
+                            enum lang lang)
+{
+    return arena_printf(arena, "%s/%s/%s", station, part, lang == LANG_ZH ? "zh" : "en");
+}
+
+static void put_origin(struct store *store, const char *id, struct buf *body, size_t *written)
+{
+    const struct station *station = catalogue_find_station(store_catalogue_locked(store), id);
+    struct arena arena = {0};
+    for (enum lang lang = 0; station != NULL && lang < LANG_COUNT; lang++) {
+        put_name(body, written, make_key(&arena, id, "name", lang), text_in(station->name, lang));
+        put_name(body, written, make_key(&arena, id, "area", lang), text_in(station->area, lang));
+        put_name(body, written, make_key(&arena, id, "address", lang),
+                 text_in(station->address, lang));
+    }
+    arena_fini(&arena);
+}
+
+void alarm_names_put(struct store *store, const struct alarm *alarm, const char *to,
+                     struct buf *body)
 {
     const char *ids[] = {alarm->raised_by, alarm->taken_by, alarm->link_by, alarm->confirmed_by,
                          alarm->closed_by};
@@ -17,11 +47,11 @@ void alarm_names_put(struct store *store, const struct alarm *alarm, struct buf 
             first++;
         }
         if (first == i && ids[i][0] != '\0' && member_find(store, ids[i], &member)) {
-            buf_puts(body, written++ == 0 ? ",\"names\":{" : ",");
-            buf_put_json(body, member.id);
-            buf_putc(body, ':');
-            buf_put_json(body, member.name);
+            put_name(body, &written, member.id, member.name);
         }
+    }
+    if (!str_equal(alarm->station, to)) {
+        put_origin(store, alarm->station, body, &written);
     }
     buf_puts(body, written > 0 ? "}" : "");
 }
@@ -54,4 +84,38 @@ bool alarm_names_find(struct store *store, const char *member, char out[MEMBER_N
         query_end(query);
     }
     return out[0] != '\0';
+}
+
+static struct text find_part(struct store *store, const char *station, const char *part,
+                             struct arena *arena)
+{
+    const char *words[LANG_COUNT] = {0};
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        struct query *query = db_query(store->db, "SELECT name FROM alarm_name WHERE member = ?1",
+                                       "s", make_key(arena, station, part, lang));
+        words[lang] = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : "";
+        query_end(query);
+    }
+    return (struct text){words[LANG_ZH], words[LANG_EN]};
+}
+
+struct alarm_origin alarm_names_find_origin(struct store *store, const struct catalogue *catalogue,
+                                            const struct alarm *alarm, struct arena *arena)
+{
+    const struct station *station = catalogue_find_station(catalogue, alarm->station);
+    if (station != NULL) {
+        return (struct alarm_origin){station->name, station->area, station->address};
+    }
+    struct text name = find_part(store, alarm->station, "name", arena);
+    return (struct alarm_origin){
+        .name = text_is_empty(name) ? (struct text){alarm->station, alarm->station} : name,
+        .area = find_part(store, alarm->station, "area", arena),
+        .address = find_part(store, alarm->station, "address", arena)};
+}
+
+bool alarm_names_is_at_origin(const struct alarm *alarm, const struct alarm_origin *origin)
+{
+    const char *where = alarm->where[LANG_ZH];
+    return where[0] == '\0' || str_equal(where, text_in(origin->name, LANG_ZH)) ||
+           str_equal(where, text_get(LANG_ZH, MSG_ALARM_HERE));
 }

@@ -1,16 +1,30 @@
 /* A kiosk holds only the accounts of its own station, but a neighbour may answer its alarm. So an
- * alarm's replicated row carries the names of the members whom it mentions. */
+ * alarm's replicated row carries the names of the members whom it mentions. Nor does a kiosk
+ * hold a neighbour's content, so a row for a neighbour also says where the alarm's station is. */
 #ifndef FEATURES_EMERGENCY_ALARM_NAMES_H
 #define FEATURES_EMERGENCY_ALARM_NAMES_H
 
+#include "core/content/catalogue/catalogue.h"
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"
 
-/* At the hub: appends ,"names":{ID:NAME,…} to the row, unless it mentions nobody. */
-void alarm_names_put(struct store *store, const struct alarm *alarm, struct buf *body);
+/* At the hub: appends ,"names":{ID:NAME,…} to the row for the station `to`, unless there are none.
+ */
+void alarm_names_put(struct store *store, const struct alarm *alarm, const char *to,
+                     struct buf *body);
 /* At a kiosk, in a batch: keeps the names of such a row. */
 void alarm_names_merge(struct store *store, const struct json_t *body);
 /* Returns false, and leaves `out` empty, if neither an account nor an alarm gave the name. */
 bool alarm_names_find(struct store *store, const char *member, char out[MEMBER_NAME_SIZE]);
+
+struct alarm_origin {
+    struct text name, area, address;
+};
+
+/* The alarm's station. An older hub tells a neighbour nothing of it: the name is then its id, and
+ * the rest is empty. */
+struct alarm_origin alarm_names_find_origin(struct store *store, const struct catalogue *catalogue,
+                                            const struct alarm *alarm, struct arena *arena);
+bool alarm_names_is_at_origin(const struct alarm *alarm, const struct alarm_origin *origin);
 
 #endif

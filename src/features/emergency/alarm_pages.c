@@ -23,11 +23,10 @@
 enum { REMINDED_MAX = 4, PAST_DAYS = 31 };
 enum { SOON_MINUTES = 30, LATER_MINUTES = 120 };
 
-const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
-                        const char *here, enum lang lang, struct arena *arena)
+const char *alarm_words(const struct alarm *alarm, struct text station_name, const char *here,
+                        enum lang lang, struct arena *arena)
 {
-    const struct station *station = catalogue_find_station(catalogue, alarm->station);
-    const char *name = station != NULL ? text_in(station->name, lang) : alarm->station;
+    const char *name = text_in(station_name, lang);
     if (alarm->kind[0] == '\0') {
         return text_fmt(arena, lang, MSG_ALARM_SOS_AT, name);
     }
@@ -55,6 +54,11 @@ static const char *name_of(struct ledger_call *call, const char *member)
 {
     char name[MEMBER_NAME_SIZE];
     return LP(call, "%s", alarm_names_find(call->store, member, name) ? name : member);
+}
+
+static struct alarm_origin origin_of(struct ledger_call *call, const struct alarm *alarm)
+{
+    return alarm_names_find_origin(call->store, call->catalogue, alarm, call->arena);
 }
 
 static const char *moment(struct ledger_call *call, instant at)
@@ -100,7 +104,8 @@ static struct outline_part row_of(struct ledger_call *call, const struct alarm *
         .kind = OUTLINE_ROW,
         .id = id,
         .icon = "whistle",
-        .label = alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
+        .label =
+            alarm_words(alarm, origin_of(call, alarm).name, call->station, call->lang, call->arena),
         .line = is_open ? alarm_say_state(call, alarm) : moment(call, alarm->raised_at),
         .tag = is_open ? LT(call, alarm->is_by_link ? MSG_ALARM_TO_CONFIRM : MSG_LEDGER_URGENT)
                        : alarm_say_state(call, alarm),
@@ -184,8 +189,9 @@ static bool show_closing(struct ledger_call *call, const struct alarm *alarm, co
         return false;
     }
     const char *back = LP(call, "alarm/one/%s", alarm->id);
-    ledger_title(call, LT(call, MSG_ALARM_END_ASK),
-                 alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena));
+    ledger_title(
+        call, LT(call, MSG_ALARM_END_ASK),
+        alarm_words(alarm, origin_of(call, alarm).name, call->station, call->lang, call->arena));
     ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ALARM_END_NOTE),
                 alarm->taken_at == 0 ? LT(call, MSG_ALARM_END_UNTAKEN) : NULL);
     ledger_fact(call, LT(call, MSG_ALARM_END_RESULT),
@@ -246,13 +252,16 @@ static void put_facts(struct ledger_call *call, const struct alarm *alarm)
     bool is_confirmed = alarm->confirmed_by[0] != '\0';
     ledger_fact(call, LT(call, MSG_ALARM_RAISED),
                 by_whom(call, alarm->raised_by, alarm->raised_at));
-    const struct station *station = catalogue_find_station(call->catalogue, alarm->station);
+    struct alarm_origin origin = origin_of(call, alarm);
+    const char *address =
+        text_in(text_is_empty(origin.address) ? origin.name : origin.address, call->lang);
     if (alarm->kind[0] == '\0') {
-        const char *address =
-            station != NULL ? text_in(station->address, call->lang) : alarm->station;
         ledger_fact(call, LT(call, MSG_ALARM_LINK_WHERE),
                     kiosk_name_at(call->arena, call->lang, address,
                                   kiosk_name(call->store, call->arena, call->lang, alarm->kiosk)));
+    } else if (!str_equal(alarm->station, call->station) &&
+               alarm_names_is_at_origin(alarm, &origin)) {
+        ledger_fact(call, LT(call, MSG_ALARM_LINK_WHERE), address);
     }
     ledger_fact(call, LT(call, MSG_ALARM_BY_LINK), by_whom(call, alarm->link_by, alarm->link_at));
     if (!alarm->is_by_link && !(is_confirmed && alarm->taken_at == alarm->link_at)) {
@@ -277,7 +286,7 @@ static bool find_concerning(struct ledger_call *call, const char *id, struct ala
 static void put_whom_to_ask(struct ledger_call *call, const struct alarm *alarm)
 {
     const struct station *station = catalogue_find_station(call->catalogue, alarm->station);
-    const char *name = station != NULL ? text_in(station->name, call->lang) : alarm->station;
+    const char *name = text_in(origin_of(call, alarm).name, call->lang);
     const char *phone =
         station != NULL ? staffing_find_phone(call->catalogue, station, call->now).number : "";
     if (alarm->closed_at == 0) {
@@ -384,8 +393,10 @@ static bool show_one(struct ledger_call *call)
         return show_closing(call, alarm, call->args[2]);
     }
     call->page.up = "alarm";
-    ledger_title(call, alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
-                 alarm_say_state(call, alarm));
+    ledger_title(
+        call,
+        alarm_words(alarm, origin_of(call, alarm).name, call->station, call->lang, call->arena),
+        alarm_say_state(call, alarm));
     if (alarm->closed_at == 0 && !alarm_is_told(call->store, alarm)) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_ALARM_UNTOLD), NULL);
     }

@@ -9,8 +9,8 @@
 extern const struct ledger alarm_ledger, response_ledger;
 
 /* “积水 · 纺机新村 3 号楼”, and before it the station where that is not `here`. */
-const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
-                        const char *here, enum lang lang, struct arena *arena);
+const char *alarm_words(const struct alarm *alarm, struct text station_name, const char *here,
+                        enum lang lang, struct arena *arena);
 /* Names the taker and the due time, or says how the alarm has ended. */
 const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm);
 /* All that alarm_list finds, however many there are. */

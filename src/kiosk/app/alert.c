@@ -41,6 +41,12 @@ void alert_load(struct app *app)
     for (size_t i = 0; i < len && alert->ringing == NULL; i++) {
         alert->ringing = open[i].taken_at == 0 ? &open[i] : NULL;
     }
+    if (alert->ringing != NULL) {
+        struct alarm_origin *origin = arena_alloc(&app->model.arena, sizeof *origin);
+        *origin =
+            alarm_names_find_origin(store, app->setup.catalogue, alert->ringing, &app->model.arena);
+        alert->origin = origin;
+    }
     alert->response = response_find_on(store, app->setup.catalogue, app->setup.station);
     alert->own = find_own(app, open, len);
     if (alert->own != NULL) {

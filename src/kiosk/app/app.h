@@ -469,11 +469,12 @@ struct boards {
 
 /* What every screen tells (alert.h). */
 struct alert {
-    const struct response *response; /* that is on; else NULL */
-    const struct alarm *ringing;     /* the newest that nobody has yet; else NULL */
-    const struct alarm *own;         /* what was raised at this kiosk, if it still matters */
-    bool is_told;                    /* … others can know of it */
-    struct reach reach;              /* … and whom the hub has told */
+    const struct response *response;   /* that is on; else NULL */
+    const struct alarm *ringing;       /* the newest that nobody has yet; else NULL */
+    const struct alarm_origin *origin; /* … and its station */
+    const struct alarm *own;           /* what was raised at this kiosk, if it still matters */
+    bool is_told;                      /* … others can know of it */
+    struct reach reach;                /* … and whom the hub has told */
     char taker[MEMBER_NAME_SIZE];
     bool has_taker_left;
 };

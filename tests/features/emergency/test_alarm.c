@@ -96,6 +96,10 @@ static void test_neighbours_hear_and_help(void)
     CHECK(alarm_is_told(world.kiosks[0].store, &own));
     CHECK_INT(ringing(world.kiosks[1].store, "demo"), 1);
     CHECK_STR(known(next.store, done.id).where[LANG_ZH], "p");
+    struct arena arena = {0};
+    CHECK_STR(alarm_names_find_origin(next.store, &(struct catalogue){0}, &own, &arena).name.zh,
+              "S");
+    arena_fini(&arena);
     CHECK_INT(ringing(far.store, "far"), 0);
     CHECK_INT(ringing(world.hub.store, "far"), 0);
 

@@ -141,8 +141,8 @@ static void put_dangers(const struct request_view *view)
         }
         bool is_open = one->closed_at == 0;
         const char *words = one->is_discreet ? html_say(html, MSG_DANGER_LIFE)
-                                             : alarm_words(one, store_catalogue(html->store),
-                                                           one->station, html->lang, html->arena);
+                                             : alarm_words(one, (struct text){"", ""}, one->station,
+                                                           html->lang, html->arena);
         const char *hint = !request_is_open(view->summary.status.state)
                                ? html_say(html, MSG_DANGER_REQUEST_ENDED)
                                : html_say(html, MSG_DANGER_UNTIL_OVER);

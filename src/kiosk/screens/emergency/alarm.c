@@ -1,5 +1,6 @@
 #include "kiosk/screens/emergency/alarm.h"
 
+#include "features/emergency/alarm_names.h"
 #include "features/emergency/pages.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/speak.h"
@@ -19,8 +20,8 @@ bool alert_is_on(const struct app *app)
 
 static const char *ringing_words(const struct app *app, enum lang lang, struct arena *arena)
 {
-    return alarm_words(app->model.alert.ringing, app->setup.catalogue, app->setup.station, lang,
-                       arena);
+    return alarm_words(app->model.alert.ringing, app->model.alert.origin->name, app->setup.station,
+                       lang, arena);
 }
 
 static struct banner ringing_banner(const struct canvas *canvas)

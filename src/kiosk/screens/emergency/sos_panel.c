@@ -1,7 +1,6 @@
 #include "kiosk/screens/emergency/sos_panel.h"
 
-#include "base/str.h"
-#include "features/emergency/alarm.h"
+#include "features/emergency/alarm_names.h"
 
 /* Type sizes in pixels of a panel 1080 wide. They do not grow with large type: the first row is
  * larger than that already, and the last is for the smallest screens. */
@@ -142,20 +141,22 @@ static int put_phone(const struct painter *painter, struct box box)
  */
 static const char *say_address(const struct canvas *canvas, const struct alarm *about)
 {
-    const struct station *station = catalogue_find_station(
-        canvas->app->setup.catalogue, about != NULL ? about->station : canvas->app->setup.station);
-    struct text where = {"", ""};
-    if (about != NULL) {
-        where = (struct text){about->where[LANG_ZH], about->where[LANG_EN]};
+    const struct app *app = canvas->app;
+    const struct station *own = catalogue_find_station(app->setup.catalogue, app->setup.station);
+    struct text area = {"", ""}, place = {"", ""};
+    if (about == NULL && own != NULL) {
+        area = own->area;
+        place = own->address;
+    } else if (about != NULL && alarm_has_place(about, app->setup.catalogue)) {
+        const struct alarm_origin *origin = app->model.alert.origin;
+        area = origin->area;
+        place = alarm_names_is_at_origin(about, origin)
+                    ? origin->address
+                    : (struct text){about->where[LANG_ZH], about->where[LANG_EN]};
     }
-    if (station == NULL) {
-        return canvas_text(canvas, where);
-    }
-    bool is_at_station = text_is_empty(where) ||
-                         str_equal(where.zh, text_in(station->name, LANG_ZH)) ||
-                         str_equal(where.zh, text_get(LANG_ZH, MSG_ALARM_HERE));
-    return arena_printf(canvas->arena, "%s\n%s", canvas_text(canvas, station->area),
-                        canvas_text(canvas, is_at_station ? station->address : where));
+    return text_is_empty(area) ? canvas_text(canvas, place)
+                               : arena_printf(canvas->arena, "%s\n%s", canvas_text(canvas, area),
+                                              canvas_text(canvas, place));
 }
 
 static int put_address(const struct painter *painter, struct box box, const struct alarm *about)
@@ -259,7 +260,7 @@ void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos
         stacks[len++] = (struct stack){
             box_column(box, 1, 2, style.gap_px), {PART_NUMBERS, PART_ADDRESS, PART_NOTE}, 3};
     }
-    if (panel->about != NULL && !alarm_has_place(panel->about, canvas->app->setup.catalogue)) {
+    if (panel->about != NULL && say_address(canvas, panel->about)[0] == '\0') {
         drop_part(&stacks[len - 1], PART_ADDRESS);
     }
     if (desk_phone(canvas->app).is_unanswered) {

@@ -10,7 +10,7 @@ struct alarm;
 
 struct sos_panel {
     struct banner message;
-    const struct alarm *about;    /* The address is that of this alarm; NULL: the station's. */
+    const struct alarm *about;    /* The ringing alarm, for its address; NULL: the station's. */
     const char *note;             /* a line below the address */
     const struct button *buttons; /* at the foot, each in its half of the width */
     int buttons_len;
