@@ -167,20 +167,23 @@ static void describe_request(const struct catalogue *catalogue, const struct req
         out->state == INCIDENT_CLOSED ? arena_strdup(arena, query_text(row, AT_STATE)) : "";
 }
 
-/* A warden's report is filed on the staff's own form, whose name says nothing. Its finding is
- * encrypted, except for an unanswered door. */
-static void name_warden_report(struct store *store, const struct request_kind *kind,
-                               struct incident *out)
+/* A warden's or a sensor's report is filed on the staff's own form, whose name says nothing. Its
+ * finding is encrypted, except for an unanswered door. */
+static void name_report(struct store *store, const struct request_kind *kind, struct incident *out)
 {
     if (kind != catalogue_find_jot(store_catalogue_locked(store), out->station)) {
         return;
     }
-    int64_t is_door = db_int(store->db, -1,
-                             "SELECT w.is_door FROM warden_report w JOIN request r ON r.op = w.op"
-                             " WHERE r.ticket = ?1",
-                             "s", out->ref);
-    if (is_door >= 0) {
-        out->title = text_of_message(is_door != 0 ? MSG_WARDEN_ANNOUNCE_DOOR : MSG_WARDEN_ANNOUNCE);
+    static const enum msg titles[] = {MSG_WARDEN_ANNOUNCE, MSG_WARDEN_ANNOUNCE_DOOR,
+                                      MSG_SENSOR_ANNOUNCE};
+    int64_t title = db_int(store->db, -1,
+                           "SELECT CASE w.is_door WHEN 0 THEN 0 ELSE 1 END"
+                           " FROM warden_report w JOIN request r ON r.op = w.op"
+                           " WHERE r.ticket = ?1"
+                           " UNION ALL SELECT 2 FROM sensor_task WHERE ticket = ?1",
+                           "s", out->ref);
+    if (title >= 0) {
+        out->title = text_of_message(titles[title]);
     }
 }
 
@@ -279,7 +282,7 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
         out->title = kind != NULL ? kind->shown : text_of_message(MSG_ESCALATION_REQUEST);
     } else {
         describe_request(catalogue, kind, row, arena, out);
-        name_warden_report(store, kind, out);
+        name_report(store, kind, out);
     }
     judge_urgency(store, urgency, query_int(row, AT_FILED), query_int(row, AT_DUE), out);
     query_end(row);

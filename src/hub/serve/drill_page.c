@@ -52,6 +52,16 @@ static void put_head(struct html *html, const struct drill *drill)
                station != NULL ? text_in(station->name, html->lang) : drill->station);
 }
 
+static const char *name_with_station(struct html *html, const struct member *member)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct station *station =
+        catalogue != NULL ? catalogue_find_station(catalogue, member->station) : NULL;
+    return station != NULL ? html_say(html, MSG_ALARM_NEXT_DOOR, text_in(station->name, html->lang),
+                                      member->name)
+                           : member->name;
+}
+
 /* The station's own staff come first. */
 static void put_form(struct html *html, const struct drill *drill)
 {
@@ -67,7 +77,8 @@ static void put_form(struct html *html, const struct drill *drill)
                 html_write(html,
                            "<label><input type=\"radio\" name=\"member\" required value=\"%s\">%s"
                            "</label>\n",
-                           members[i].id, members[i].name);
+                           members[i].id,
+                           is_own != 0 ? members[i].name : name_with_station(html, &members[i]));
             }
         }
     }

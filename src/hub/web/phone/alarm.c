@@ -128,14 +128,17 @@ static void put_buttons(const struct alarm_view *view)
         }
     }
     html_write(html, "<div class=\"line even\">");
-    phone_put_call(html,
-                   on_duty_phone(store_catalogue(html->store), view->alarm.station, html->now),
-                   text_get(html->lang, MSG_PHONE_CALL_DESK), false);
+    const char *duty = on_duty_phone(store_catalogue(html->store), view->alarm.station, html->now);
+    phone_put_call(html, duty, text_get(html->lang, MSG_PHONE_CALL_DESK), false);
     if (view->door.place == NULL) {
         put_emergency_call(html, view->is_fire ? "119" : "120");
     }
     put_emergency_call(html, view->is_fire ? "120" : "119");
-    html_write(html, "</div><section class=\"closing\"><h2>%s</h2>", html_say(html, MSG_ALARM_END));
+    /* A PC cannot dial. */
+    html_write(html, "</div>%s",
+               html_some(html, "<p class=\"centre\">%s</p>",
+                         duty[0] != '\0' ? html_say(html, MSG_ESCALATION_PHONE, duty) : NULL));
+    html_write(html, "<section class=\"closing\"><h2>%s</h2>", html_say(html, MSG_ALARM_END));
     for (const struct outline_part *part = outline->parts; part < end; part++) {
         if (part->kind == OUTLINE_TOOL && part->go != NULL) {
             put_action(view, part, "plain");
