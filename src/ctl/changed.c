@@ -73,8 +73,13 @@ static void print_row(const struct change_row *row)
         minute_write(row->ends_at, now);
         printf(", ends %s", now);
     }
-    printf(", places %d, %s\n", (int)row->seats,
+    printf(", places %d, %s", (int)row->seats,
            row->has_phone ? "left a phone number" : "left no phone number");
+    if (row->turn_s > 0 && !row->is_called_off) {
+        minute_write(row->starts_at + row->turn_s, now);
+        printf(", tell them that their turn is at %s", now);
+    }
+    printf("\n");
 }
 
 static void list(struct ctl *ctl, const char *station)

@@ -123,6 +123,10 @@ class BookingTest(StageTest):
         self.assertIn("was %s 21:00, now %s 19:00, places 1" % (day, later),
                       self.hub.ctl("changed"))
         self.check_told(kiosk, qr, "19:00", "原定", "换暖气")
+        self.hub.execute("UPDATE booking SET turn_s = 1200")
+        self.assertIn("now %s 19:00, places 1, left no phone number, tell them that their turn is at"
+                      " %s 19:20\n" % (later, later), self.hub.ctl("changed"))
+        self.hub.execute("UPDATE booking SET turn_s = -1")
 
         with open(os.path.join(self.hub.content, "demo", "away.yaml"), "w",
                   encoding="utf-8") as file:
