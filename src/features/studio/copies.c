@@ -14,10 +14,10 @@ static bool is_over_before(const struct edit *edit, const json_t *season)
            json_day(edit->now) <= first;
 }
 
-/* Returns the draft's content after its edits of the usual menu are also made in the season. A part
- * in which the season differs on purpose stays. The caller owns the result. */
-static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
-                               const json_t *season)
+/* Returns the draft's content after its edits of the usual menu are also made in the season. The
+ * caller owns the result. */
+static json_t *merge_into_season(const struct studio *studio, const json_t *copy,
+                                 const json_t *season, enum merge_rule rule)
 {
     const char *usual = json_word(copy_menu(studio->copy, json_word(season, "audience")), "id");
     json_t *edits = json_array();
@@ -31,11 +31,26 @@ static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
         }
     }
     struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_YIELD, true},
-        copy, edits);
+        (struct outcome_rules){studio->features, NULL, studio_today(studio), rule, true}, copy,
+        edits);
     json_t *after = json_incref(outcome.copy);
     outcome_fini(&outcome);
     json_decref(edits);
+    return after;
+}
+
+/* The season may differ on purpose, so edits that would replace its own values are offered
+ * separately, once it has the others. The caller owns the result. */
+static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
+                               const json_t *season)
+{
+    json_t *after = merge_into_season(studio, copy, season, MERGE_YIELD);
+    json_t *carried = edits_between(studio->features, copy, after);
+    if (edits_count(carried) == 0) {
+        json_decref(after);
+        after = merge_into_season(studio, copy, season, MERGE_PREVAIL);
+    }
+    json_decref(carried);
     return after;
 }
 

@@ -204,6 +204,20 @@ static void test_seasons(struct office *office)
     CHECK_INT(office_take_back(office, li, mistake), REASON_NONE);
     editor_do(li, "@review leftover.* leftover-take publish");
     CHECK(strstr(dump_season(office), "反映问题") != NULL);
+
+    /* A season that has missed one change is still offered the next. */
+    editor_do(li, "@tiles/menu/resident/report rename =报修 review publish");
+    editor_do(li, "@tiles/menu/resident tile.request>tile.book review publish");
+    editor_do(li, "@tiles/menu/resident tile.request>tile.services");
+    editor_do(li, "@tiles/menu/resident/report rename =报问题");
+    editor_do(li, "@tiles/menu/resident/book rename =来报名 review");
+    CHECK(!editor_reads(li, "“反映问题”改名为“报问题”"));
+    editor_do(li, "also-season.*");
+    CHECK(editor_reads(li, "“反映问题”改名为“报问题”"));
+    editor_do(li, "also-season.*");
+    CHECK(!editor_reads(li, "菜单里还是老样子"));
+    editor_do(li, "publish");
+    CHECK(strstr(dump_season(office), "报问题") != NULL);
 }
 
 static void test_correction_follows_a_notice(struct office *office)
