@@ -142,6 +142,12 @@ static void add_members(struct copying *copying, json_t *opened, const char *kin
     json_t *value = NULL;
     if (str_equal(kind, op_kind_word(OP_RESIDENT))) {
         add_details(copying, opened);
+    } else if (str_equal(kind, op_kind_word(OP_CARE_MOVE))) {
+        /* In other envelopes this key is the form of address. */
+        add(copying, LT(copying->call, MSG_MOVE_NEW_ADDRESS), row_text(opened, "address"));
+        json_object_del(opened, "address");
+    } else if (str_equal(kind, op_kind_word(OP_WARDEN_REPORT))) {
+        json_object_del(opened, "finding"); /* The report's text begins with it, in words. */
     }
     json_object_foreach(opened, key, value)
     {

@@ -414,7 +414,10 @@ bool people_pick(struct ledger_call *call, const char *base, size_t first, const
 {
     const char *const *args = call->args + first;
     if (!people_may_any(call)) {
-        return false;
+        ledger_title(call, LT(call, MSG_PEOPLE_PICK), NULL);
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_NO_ESTATE),
+                    LT(call, MSG_CARE_NO_ESTATE_DO));
+        return args[0][0] == '\0';
     }
     if (args[0][0] == '\0') {
         ledger_title(call, LT(call, MSG_PEOPLE_PICK), LT(call, MSG_PEOPLE_PICK_LINE));

@@ -106,10 +106,34 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
     }
 }
 
+/* Its weekdays or else its next date, and its hours. */
+static const char *say_shift(const struct mention_search *search, const struct duty *duty)
+{
+    enum { DAYS = 7, A_MONDAY = 4 }; /* 5 January 1970 */
+    const char *days[DAYS] = {NULL};
+    size_t n = 0;
+    for (int i = 0; i < DAYS; i++) {
+        if ((duty->weekday_mask >> i & 1U) != 0) {
+            days[n++] = text_weekday(search->lang, instant_of_day(A_MONDAY + i, 0));
+        }
+    }
+    for (size_t i = 0; n == 0 && i < duty->dates_len; i++) {
+        instant day = instant_of_day(duty->dates[i], 0);
+        if (day + duty->ends_s > search->now) {
+            days[n++] = text_date(search->arena, search->lang, day);
+        }
+    }
+    instant midnight = instant_of_day(day_of_instant(search->now), 0);
+    const char *hours =
+        text_span(search->arena, midnight + duty->starts_s, midnight + duty->ends_s);
+    return n == 0 || n == DAYS ? hours
+                               : arena_printf(search->arena, "%s · %s", hours,
+                                              text_join(search->arena, search->lang, days, n));
+}
+
 static void find_duties(struct finder *finder)
 {
     const struct mention_search *search = finder->search;
-    day_number today = day_of_instant(search->now);
     for (size_t i = 0; i < finder->catalogue->duties_len; i++) {
         const struct duty *duty = &finder->catalogue->duties[i];
         bool is_over =
@@ -119,10 +143,9 @@ static void find_duties(struct finder *finder)
             !departed_is_in_duty(&finder->staff, finder->member, duty)) {
             continue;
         }
-        instant midnight = instant_of_day(today, 0);
         add(finder, MENTION_DUTY, has_left(finder, duty->station),
             SAY(finder, MSG_MENTION_DUTY, text_in(duty->name, search->lang),
-                text_span(search->arena, midnight + duty->starts_s, midnight + duty->ends_s)),
+                say_shift(search, duty)),
             editor_path(finder, CONTENT_DUTY, duty->id, duty->station));
         compare_phone(finder, duty->station, duty->phone, has_left(finder, duty->station));
     }

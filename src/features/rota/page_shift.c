@@ -18,17 +18,25 @@ struct candidates {
     size_t n;
 };
 
+/* A shift gets one of the station's numbers if its person has none, and that may be a mobile. */
+static bool is_own_mobile(const struct ledger_call *call, const char *phone)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    char dialled[PHONE_SIZE];
+    return phone_dial(phone, dialled) && phone_is_mobile(dialled) &&
+           !str_equal(phone, station->phone) && !str_equal(phone, station->night_phone);
+}
+
 /* Her name and mobile number as the rota has them, if it does. */
 static struct rota_person look_up(const struct ledger_call *call, struct rota_person person)
 {
     struct rota_person found = person;
-    char dialled[PHONE_SIZE];
     for (size_t i = 0; i < call->catalogue->duties_len; i++) {
         const struct duty *duty = &call->catalogue->duties[i];
         if (str_equal(duty->station, call->station) && !duty->is_vacant &&
             rota_is_person_of(duty, &person)) {
             found.name = duty->name;
-            if (phone_dial(duty->phone, dialled) && phone_is_mobile(dialled)) {
+            if (is_own_mobile(call, duty->phone)) {
                 found.mobile = duty->phone;
             }
         }

@@ -122,6 +122,9 @@ void maker_put_problems(struct maker *maker, const struct thing *object)
             continue;
         }
         struct thing whole = thing_of_object(&where);
+        if (!thing_has_tiles(&where) && copy_holder(maker->studio->copy, &where) == NULL) {
+            where = whole; /* Only tiles and holidays have pages of their own. */
+        }
         bool is_on_menu =
             thing_has_tiles(&where) && (where.item[0] != '\0' || problem->key[0] == '\0');
         const char *line = object == NULL ? words_of_holder(&maker->wording, &whole) : NULL;

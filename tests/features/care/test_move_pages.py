@@ -105,6 +105,7 @@ class Moving(Station):
         page = self.ask(self.wang)
         self.assertRegex(page, "正在等.*接收")
         self.assertNotIn("move.end", page)
+        self.assertRegex(self.use_rights(self.old, self.wang, "file"), "(?s)新住址.*女儿家")
         for client in self.new, self.near, self.chief:
             self.assertRegex(text(client.get("/counter")), "1 位老人从别的驿站搬来.*1 位紧急时要人背")
         self.assertIn("王秀兰", self.read(self.near, "moves"))

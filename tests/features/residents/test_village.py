@@ -45,11 +45,15 @@ class Village(StageTest):
 
     def test_village(self):
         self.own = stations.start(self.stage, stations.CENTRE)
+        self.send(self.open("programmes/care.demo-care"), "seen")
+        review = self.send(self.open("programmes/teams.nursing-group"), "seen")
+        self.assertNotIn("只有一个答案", text(review))
+        self.send(review, "publish")
+        self.assertIn("添好网格和小区", text(self.open("ledger/care/pick")))
         self.send(self.open("content/grid/new"), "f.name", {"name": "北片"}, do="save")
         self.add_estate("河西村", {1: "一组", 2: "李家湾", 3: "三组"}, first=1, last=3)
         self.add_estate("榕树苑", {2: "B栋"}, first=1, last=2, floors=6, rooms=2)
-        for name in ("care.demo-care", "roster.demo-roster"):
-            self.send(self.open("programmes/" + name), "seen")
+        self.send(self.open("programmes/roster.demo-roster"), "seen")
         page = self.send(self.open("programmes/services.home-repair"), "seen",
                          {"services.home-repair.days.2": 1}, look=1)
         self.send(self.send(page, "seen"), "publish")
@@ -57,7 +61,8 @@ class Village(StageTest):
         self.li, self.wang = self.own.hub.rows("SELECT id, estate FROM resident ORDER BY building")
         for step in (self.groups_have_a_column, self.a_floor_is_not_a_stored_number,
                      self.requests_keep_the_house, self.the_export_is_read,
-                     self.the_copy_has_the_post, self.the_printed_rota_has_the_lunch_break):
+                     self.the_copy_has_the_post, self.the_printed_rota_has_the_lunch_break,
+                     self.the_night_phone_is_nobodys_own):
             with self.subTest(step.__name__):
                 step()
 
@@ -98,6 +103,17 @@ class Village(StageTest):
 
     def the_printed_rota_has_the_lunch_break(self):
         self.assertIn("周三 9:00–12:00 14:00–17:00 服务台", text(self.open("ledger/rota")))
+
+    def the_night_phone_is_nobodys_own(self):
+        week = self.open("ledger/rota").body.decode()
+        day, night = re.findall(r"open=(rota/2027-01-14/[^#]*)", week)
+        for shift, scope, phone in (night, "weekly", "13900001111"), (day, "once", "0751-8123456"):
+            page = self.open("ledger/" + shift)
+            self.assertIn("没留手机号", text(page))
+            page = self.send(page, "f.who", {"who": "head", "scope": scope}, part="rota.save")
+            self.assertIn("值班电话是 " + phone, text(page))
+        for when in "周四", "1月14日":
+            self.assertIn("8:30 · " + when, text(self.open("ledger/posts/of/head")))
 
 
 if __name__ == "__main__":

@@ -353,6 +353,8 @@ static void test_findings(void)
     CHECK(says(&stage.zhou, "Low on pills") && lacks(&stage.zhou, "Mine"));
     assign(&stage, TEXT(&stage, "place=e%%2F1&elder.%s=on", stage.mine));
     fixture_publish_changed(stage.hub, 3, NULL, NULL, WITHOUT_JOT);
+    look(&stage.zhou, "/building/report");
+    CHECK(says(&stage.zhou, "cannot be sent from here"));
     post(&stage.zhou, "/building/report", "about=building&finding=unsafe&when=soon");
     CHECK(says(&stage.zhou, "Please call the station"));
     post(&stage.zhou, "/building/visit", TEXT(&stage, "person=%s&result=no_answer", stage.mine));

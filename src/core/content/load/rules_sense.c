@@ -1,5 +1,7 @@
 #include "core/content/load/rules_sense.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/load/check.h"
 #include "core/content/load/phrases.h"
@@ -229,7 +231,28 @@ static void check_answers(struct checker *checker, const struct node *options)
     }
 }
 
-static void check_question(struct checker *checker, const struct node *field)
+/* A team's page answers which team is meant, and a station may have only one. */
+static bool asks_for_team(struct checker *checker, const struct node *request,
+                          const struct node *field)
+{
+    const char *form = node_word(request, "id"), *id = node_word(field, "id");
+    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+        if (other->kind != CONTENT_TEAM) {
+            continue;
+        }
+        const struct node *team = object_node(other);
+        const char *answer = node_word(team, "settles");
+        if ((str_equal(node_word(team, "request"), form) ||
+             str_equal(node_word(team, "join"), form)) &&
+            str_starts(answer, id) && answer[strlen(id)] == '.') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void check_question(struct checker *checker, const struct node *request,
+                           const struct node *field)
 {
     const struct node *option = yaml_first(field, "options");
     const char *kind = node_word(field, "kind");
@@ -238,7 +261,7 @@ static void check_question(struct checker *checker, const struct node *field)
                        ? node_int(field, "min", &min) && node_int(field, "max", &max) && min == max
                        : str_equal(kind, "choice") && option != NULL && option->next == NULL &&
                              yaml_get(option, "details") == NULL;
-    if (has_one && node_flag(field, "required")) {
+    if (has_one && node_flag(field, "required") && !asks_for_team(checker, request, field)) {
         check_warn(checker, yaml_get(field, "label")->at, MSG_FILE_ONE_ANSWER);
     }
     check_answers(checker, option);
@@ -287,7 +310,7 @@ static void check_form(struct checker *checker, const struct node *request)
     compare(checker, request, "when", offers_otherwise, request, MSG_FILE_OTHER_DAYS);
     for (const struct node *field = yaml_first(request, "fields"); field != NULL;
          field = field->next) {
-        check_question(checker, field);
+        check_question(checker, request, field);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/login/login.h"
+#include "hub/web/warden/warden.h"
 #include "lib/db/rehearsal.h"
 
 static const char *link_to(const struct turn *turn, const char *page, const struct member *account)
@@ -129,6 +130,7 @@ static void put_buildings(const struct turn *turn, struct html *html, const char
                                     .more = ATTRIBUTES(" required")};
     html_select_begin(html, &field);
     html_option(html, "", "", false);
+    bool has_any = false;
     for (size_t i = 0; catalogue != NULL && i < catalogue->estates_len; i++) {
         const struct estate *estate = &catalogue->estates[i];
         for (size_t k = 0; catalogue_is_for(estate->station, station) && k < estate->buildings_len;
@@ -137,10 +139,12 @@ static void put_buildings(const struct turn *turn, struct html *html, const char
                 const char *value = arena_printf(turn->arena, "%s/%d", estate->id, (int)n);
                 html_option(html, value, name_building(turn, estate->id, n),
                             str_equal(value, place));
+                has_any = true;
             }
         }
     }
     html_select_end(html, &field);
+    html_notice(html, "warn", has_any ? NULL : html_say(html, MSG_CARE_NO_ESTATE_DO));
 }
 
 /* It offers the estate's open care files, and the warden's present elders wherever they live. */
@@ -186,6 +190,9 @@ enum counter_next admin_show_warden(struct turn *turn)
     warden_find_charge(turn->store, &account, &charge);
     const char *estate = charge.estate != NULL ? charge.estate->id : "";
     admin_begin_page(turn, &html, account.name, account.station, "column");
+    if (!warden_can_report(turn->store, account.station)) {
+        html_notice(&html, "warn", html_say(&html, MSG_WARDEN_ADMIN_NO_REPORTS));
+    }
     admin_begin_form(turn, &html);
     html_hidden(&html, "station", account.station);
     put_buildings(turn, &html, account.station,

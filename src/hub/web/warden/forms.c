@@ -73,15 +73,30 @@ static const char *describe(const struct turn *turn, const struct warden_page *p
                         elder != NULL ? elder->door : "", by);
 }
 
+/* NULL: the station cannot take a report. */
+static const struct request_kind *find_form(struct store *store, const char *station,
+                                            char kiosk[KIOSK_ID_SIZE])
+{
+    const struct request_kind *kind = catalogue_find_jot(store_catalogue(store), station);
+    return kind != NULL && jot_find_line(kind) != NULL && jot_find_kiosk(store, station, kiosk)
+               ? kind
+               : NULL;
+}
+
+bool warden_can_report(struct store *store, const char *station)
+{
+    char kiosk[KIOSK_ID_SIZE];
+    return find_form(store, station, kiosk) != NULL;
+}
+
 /* `elder` NULL: it is about the building. False: the station has no form for it, or no kiosk. */
 static bool sign_report(struct turn *turn, const struct warden_page *page,
                         const struct warden_elder *elder, const struct warden_answers *answers)
 {
     char kiosk[KIOSK_ID_SIZE];
-    const struct request_kind *kind =
-        catalogue_find_jot(store_catalogue(turn->store), turn->member.station);
+    const struct request_kind *kind = find_form(turn->store, turn->member.station, kiosk);
     const struct field *line = kind != NULL ? jot_find_line(kind) : NULL;
-    if (line == NULL || !jot_find_kiosk(turn->store, turn->member.station, kiosk)) {
+    if (line == NULL) {
         return false;
     }
     bool is_soon = !str_equal(answers->when, "later");

@@ -329,7 +329,10 @@ enum counter_next warden_show_answers(struct turn *turn, const struct warden_ans
                markup_icon(&html, "back"), html_say(&html, MSG_WARDEN_HOME),
                html_say(&html, MSG_WARDEN_REPORT), markup_emergency(&html));
     begin_form(turn, &html, WARDEN_REPORT);
-    html_outcome(&html, "bad", problem);
+    html_outcome(&html, "bad",
+                 warden_can_report(turn->store, turn->member.station)
+                     ? problem
+                     : html_say(&html, MSG_WARDEN_NO_FORM));
     put_questions(&html, page, answers);
     struct markup optional =
         html_format(&html, "<small>%s</small>", html_say(&html, MSG_PHONE_OPTIONAL));

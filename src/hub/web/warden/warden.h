@@ -15,6 +15,8 @@
 turn_handler warden_show_home, warden_show_report;
 /* forms.c */
 turn_handler warden_take_visit, warden_take_report;
+/* Whether the station has the form and the kiosk that a report needs. */
+bool warden_can_report(struct store *store, const char *station);
 
 /* ---- between the two ---- */
 
