@@ -292,7 +292,8 @@ void column_points(struct column *column, const struct points *points)
     for (size_t done = 0; done < points->n;) {
         /* On one card, or as many as a page holds. */
         struct points part = {done == 0 ? points->title : NULL, points->lines + done,
-                              points->n - done, points->before + done};
+                              points->n - done, points->before + done,
+                              points->before + points->n == 1};
         int height = column_height(column, card_points, &part);
         /* A card that is too high for the column beside, above the pager, begins in this one. */
         bool would_skip = column_left(column) > 0 && height > column->area.h - column->pager_px;

@@ -128,7 +128,9 @@ static bool needs_own_column(const struct column *column, const struct series_of
         return false;
     }
     column_group(&moved, put_series, all);
-    return !moved.groups.is_torn && column_page(&moved) <= column_page(&here);
+    /* What is submitted leaves no column blank while a part of it is on a later page. */
+    int last_page = column_page(column->canvas->is_submitting ? column : &here);
+    return !moved.groups.is_torn && column_page(&moved) <= last_page;
 }
 
 static void column_series(struct column *column, const struct series_of *all)

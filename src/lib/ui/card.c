@@ -63,7 +63,7 @@ int card_readout(const struct ui *ui, struct box box, const struct readout *read
     return in.y - box.y;
 }
 
-/* A number in a disc with its sentence beside it. */
+/* A number in a disc with its sentence beside it. Number 0 is a sign for information. */
 static int point_put(const struct ui *ui, struct box box, const char *point, size_t number)
 {
     const struct style *st = ui->style;
@@ -84,7 +84,11 @@ static int point_put(const struct ui *ui, struct box box, const char *point, siz
     int height = widget_text(&dry, beside, &words);
     beside.h = height > disc ? height : disc;
     draw_rect(ui->list, sign, disc / 2, st->accent.tint);
-    widget_text(ui, sign, &digit);
+    if (number == 0) {
+        part_icon(ui, sign, disc * 3 / 4, "info", st->accent.deep, 0);
+    } else {
+        widget_text(ui, sign, &digit);
+    }
     widget_text(ui, beside, &words);
     return beside.h;
 }
@@ -105,7 +109,7 @@ int card_points(const struct ui *ui, struct box box, const struct points *points
     in.y += used > 0 ? used + gap : 0;
     for (size_t i = 0; i < points->n; i++) {
         in.y += i > 0 ? gap : 0;
-        in.y += point_put(ui, in, points->lines[i], points->before + i + 1);
+        in.y += point_put(ui, in, points->lines[i], points->is_alone ? 0 : points->before + i + 1);
     }
     in.y += pad;
     widget_card_end(ui, mark, in.y);

@@ -38,6 +38,7 @@ struct points {
     const char *title;
     const char *const *lines;
     size_t n, before;
+    bool is_alone; /* A single sentence gets no number. */
 };
 int card_points(const struct ui *ui, struct box box, const struct points *points);
 

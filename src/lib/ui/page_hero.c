@@ -170,6 +170,8 @@ int page_band(const struct ui *ui, struct box box, const struct page_hero *hero)
         draw_rect(ui->list,
                   (struct box){box.x, box.y + height + foot - st->line_px, box.w, st->line_px}, 0,
                   0xFFFFFFFF);
+        /* The header ends in a line too, so the words stand midway between the two. */
+        named.y = rest.y = box.y += (foot - st->line_px) / 2;
     }
     if (icon_px > 0) {
         hero_icon(ui, (struct box){icon.x, box.y + (height - icon_px) / 2, icon_px, icon_px}, hero);

@@ -45,6 +45,9 @@ add_test(NAME screens_both_columns COMMAND run_screens --print ${PROJECT_SOURCE_
 add_test(NAME screens_evening COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/evening.script)
 
+add_test(NAME screens_legal_advice COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
+  ${CMAKE_CURRENT_SOURCE_DIR}/demo/legal-advice.script)
+
 add_test(NAME screens_saved_card COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/card.script)
 

@@ -6,7 +6,8 @@
 
 #define LATER "later"
 
-enum { DAY_TABS = 4, DAYS_LISTED = 14, DATES_SHOWN = 12 };
+/* Booking usually opens 14 days ahead, so the list has today and those days. */
+enum { DAY_TABS = 4, DAYS_LISTED = 15, DATES_SHOWN = 12 };
 
 static struct agenda_source source_of(const struct station_visit *page)
 {
@@ -170,6 +171,29 @@ static size_t put_day(struct station_visit *page, day_number day, bool has_headi
     return listed;
 }
 
+size_t station_put_moves(struct station_visit *page, day_number first, day_number last)
+{
+    struct html *html = &page->visit.html;
+    size_t n = 0;
+    for (size_t i = 0; i < page->catalogue->changes_len; i++) {
+        struct session_plan plan;
+        if (!catalogue_find_session(page->catalogue, page->catalogue->changes[i].session, &plan) ||
+            plan.is_withdrawn || !station_has(page, plan.series->station) || plan.was_at == 0 ||
+            (plan.was_at <= html->now && plan.ends_at <= html->now) ||
+            day_of_instant(plan.was_at) < first || day_of_instant(plan.was_at) > last) {
+            continue;
+        }
+        const char *was =
+            arena_printf(html->arena, "%s %s", SAY_TEXT(page, plan.series->name),
+                         text_moment(html->arena, html->lang, plan.was_at, html->now));
+        html_notice(html, "warn",
+                    SAY_WITH(page, MSG_ACTIVITIES_MOVED, was,
+                             text_moment(html->arena, html->lang, plan.starts_at, html->now)));
+        n++;
+    }
+    return n;
+}
+
 static enum route_next show_days(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
@@ -177,11 +201,14 @@ static enum route_next show_days(struct station_visit *page)
     station_begin(page, SAY(page, MSG_STATION_PAGE_ACTIVITIES), NULL);
     html_write(html, "<div class=\"card\">");
     int tab = put_tabs(page);
-    for (int i = tab; i < (tab == DAY_TABS ? DAYS_LISTED : tab + 1); i++) {
-        listed += put_day(page, day_of_instant(html->now) + i, tab == DAY_TABS);
+    day_number today = day_of_instant(html->now);
+    day_number last = today + (tab == DAY_TABS ? DAYS_LISTED - 1 : tab);
+    for (day_number day = today + tab; day <= last; day++) {
+        listed += put_day(page, day, tab == DAY_TABS);
     }
     const char *none = listed == 0 ? SAY(page, MSG_ACTIVITIES_NONE) : NULL;
     html_write(html, "%s</div>\n", html_some(html, "<p class=\"body\">%s</p>", none));
+    (void)station_put_moves(page, today + tab, last);
     if (station_has_mine(page)) {
         station_begin_rows(page, NULL);
         station_put_mine_row(page);
@@ -252,6 +279,8 @@ static enum route_next show_session(struct station_visit *page, const struct ses
     const struct series *series = info->series;
     struct phone_form form = {.series = series, .session = info->id};
     enum route_next next = ROUTE_ANSWERS;
+    page->starts_at = info->starts_at;
+    page->ends_at = info->ends_at;
     entry_begin(page, &form);
     /* Only the rule decides about a posted form: a repeated one may have taken the last place. */
     if (series->bookable.is_by_phone && series->bookable.capacity > 0 &&

@@ -1,4 +1,7 @@
 /* The form of a booking or a claim, from the posted values to the op. */
+#include <stdlib.h>
+
+#include "base/str.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
 #include "service/public/attempt.h"
@@ -18,16 +21,43 @@ void entry_begin(struct station_visit *page, struct phone_form *form)
     phone_form_begin(form);
 }
 
+/* Gives a booking the times that its form showed, by which a repeated form is recognised. Returns
+ * whether the session has moved since. */
+static bool take_shown_times(const struct station_visit *page, struct intent *intent)
+{
+    instant starts_at = strtoll(get_posted(&page->visit, "starts"), NULL, 10);
+    instant ends_at = strtoll(get_posted(&page->visit, "ends"), NULL, 10);
+    if (intent->kind != OP_BOOK || starts_at == 0 ||
+        (starts_at == page->starts_at && ends_at == page->ends_at)) {
+        return false;
+    }
+    intent->book.starts_at = starts_at;
+    intent->book.ends_at = ends_at;
+    (void)str_copy(intent->book.where, sizeof intent->book.where,
+                   get_posted(&page->visit, "where"));
+    return true;
+}
+
 /* Returns as entry_take does. */
-static bool prepare(struct station_visit *page, const struct intent *intent, enum route_next *next)
+static bool prepare(struct station_visit *page, struct phone_form *form, struct intent *intent,
+                    enum route_next *next)
 {
     struct public_visit *visit = &page->visit;
     struct outside_source source = public_source(visit, visit->station->id);
+    bool has_moved = take_shown_times(page, intent);
     enum public_attempt attempt =
         public_attempt_choose(&source, intent, visit->html.now, visit->html.arena);
     if (attempt == ATTEMPT_TOO_MANY) {
         *next = public_notice(visit, NOTICE_USED_UP);
         return true;
+    }
+    if (attempt == ATTEMPT_NEW && has_moved) {
+        const struct html *html = &visit->html;
+        phone_form_complain(form, PHONE_IN_WHOLE,
+                            SAY_WITH(page, MSG_STATION_PAGE_MOVED,
+                                     text_day(html->arena, html->lang, page->starts_at),
+                                     text_span(html->arena, page->starts_at, page->ends_at)));
+        return false;
     }
     if (attempt == ATTEMPT_NEW) {
         enum confirm_next step =
@@ -54,7 +84,7 @@ bool entry_take(struct station_visit *page, struct phone_form *form, enum route_
         return false;
     }
     struct intent *intent = arena_alloc(page->visit.html.arena, sizeof *intent);
-    bool is_taken = phone_form_compose(form, intent) && prepare(page, intent, next);
+    bool is_taken = phone_form_compose(form, intent) && prepare(page, form, intent, next);
     keys_wipe(intent, sizeof *intent);
     return is_taken;
 }
@@ -107,6 +137,15 @@ void entry_put(struct station_visit *page, struct phone_form *form, const char *
     struct html *html = &page->visit.html;
     html_write(html, "<div class=\"card\">");
     public_put_entry_form(&page->visit, "ask body", false);
+    if (page->starts_at != 0) {
+        struct text where = catalogue_session_where(page->catalogue, form->series, form->session);
+        html_write(html,
+                   "<input type=\"hidden\" name=\"starts\" value=\"%s\">"
+                   "<input type=\"hidden\" name=\"ends\" value=\"%s\">"
+                   "<input type=\"hidden\" name=\"where\" value=\"%s\">",
+                   text_number(html->arena, page->starts_at),
+                   text_number(html->arena, page->ends_at), text_in(where, LANG_ZH));
+    }
     phone_form_put_errors(form);
     phone_form_put_questions(form);
     phone_form_put_contact(form);

@@ -43,7 +43,9 @@ enum route_next station_show_notices(struct station_visit *page)
         return station_show_gone(page);
     }
     station_begin(page, SAY(page, MSG_STATION_PAGE_NOTICES), NULL);
-    if (find_notice(page, 0) == NULL) {
+    bool has_moves =
+        station_offers(page, STATION_PAGE_ACTIVITIES) && station_put_moves(page, 0, INT32_MAX) > 0;
+    if (!has_moves && find_notice(page, 0) == NULL) {
         html_notice(&page->visit.html, "", SAY(page, MSG_NOTICES_NONE));
     }
     for (size_t i = 0; (notice = find_notice(page, i)) != NULL; i++) {

@@ -139,6 +139,38 @@ static bool is_listed(const char *const *titles, size_t n, const char *title)
     return false;
 }
 
+/* The row of a hit has no path if phones have no page for it. */
+static struct station_row make_item_row(const struct station_visit *page,
+                                        const struct search_item *item)
+{
+    if (item == NULL || !is_current(page, item)) {
+        return (struct station_row){0};
+    }
+    return (struct station_row){station_path_of(page, item->kind, item->id), NULL,
+                                first_line(page, item->title),
+                                item->kind != CONTENT_NOTICE ? say_line(page, item) : NULL};
+}
+
+static struct station_row make_function_row(const struct station_visit *page,
+                                            enum search_function function)
+{
+    static const struct {
+        const char *word;
+        enum station_page needs;
+        enum msg title;
+    } pages[FUNCTION_COUNT] = {
+        [FUNCTION_ACTIVITIES] = {"activities", STATION_PAGE_ACTIVITIES,
+                                 MSG_STATION_PAGE_ACTIVITIES},
+        [FUNCTION_NOTICES] = {"notices", STATION_PAGE_NOTICES, MSG_STATION_PAGE_NOTICES},
+        [FUNCTION_TICKETS] = {STATION_MINE_WORD, STATION_PAGE_ACTIVITIES, MSG_MINE_TITLE},
+    };
+    if (pages[function].word == NULL || !station_offers(page, pages[function].needs)) {
+        return (struct station_row){0};
+    }
+    return (struct station_row){.path = STATION_PATH(page, "%s", pages[function].word),
+                                .title = SAY(page, pages[function].title)};
+}
+
 static void put_hits(struct station_visit *page, const char *typed, bool is_crisis)
 {
     struct html *html = &page->visit.html;
@@ -156,18 +188,15 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     }
     html_notice(html, "good", has_hours ? SAY_TEXT(page, page->visit.station->hours) : NULL);
     for (size_t i = 0; i < hits_n && listed < HITS_MAX; i++) {
-        const struct search_item *item =
-            hits[i].function == FUNCTION_NONE
-                ? find_item(items, items_n, (int)hits[i].kind, hits[i].id)
-                : NULL;
-        const char *path = item != NULL && is_current(page, item)
-                               ? station_path_of(page, item->kind, item->id)
-                               : NULL;
-        if (path == NULL || (is_crisis && hits[i].is_only_related) ||
-            is_listed(titles, listed, first_line(page, item->title))) {
+        struct station_row row =
+            hits[i].function != FUNCTION_NONE
+                ? make_function_row(page, hits[i].function)
+                : make_item_row(page, find_item(items, items_n, (int)hits[i].kind, hits[i].id));
+        if (row.path == NULL || (is_crisis && hits[i].is_only_related) ||
+            is_listed(titles, listed, row.title)) {
             continue;
         }
-        titles[listed] = first_line(page, item->title);
+        titles[listed] = row.title;
         if (listed == 0 && hits[i].is_only_related) {
             html_notice(html, "warn", SAY(page, MSG_SEARCH_NONE));
         }
@@ -175,9 +204,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
             station_begin_rows(page, SAY(page, hits[i].is_only_related ? MSG_SEARCH_RELATED
                                                                        : MSG_STATION_PAGE_FOUND));
         }
-        station_put_row(
-            page, (struct station_row){path, NULL, first_line(page, item->title),
-                                       item->kind != CONTENT_NOTICE ? say_line(page, item) : NULL});
+        station_put_row(page, row);
     }
     if (listed > 0) {
         station_end_rows(page);

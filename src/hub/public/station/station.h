@@ -25,6 +25,7 @@ struct station_visit {
     const char *args[2];               /* the path after the page's word; "" past its end */
     /* The change is over and made no ticket, so the form is shown again. */
     bool is_shown_again;
+    instant starts_at, ends_at; /* of the session that the form books, or 0 */
     struct confirm confirm;
     struct outside_op op;
 };
@@ -90,6 +91,10 @@ void station_put_guide(struct station_visit *page, const struct page *guide);
 /* A card with the next dates of an activity. */
 void station_put_dates(struct station_visit *page, const struct series *series, const char *heading,
                        size_t most);
+
+/* Says where sessions have moved to, if they were due on a day from `first` to `last`. Returns
+ * how many have. */
+size_t station_put_moves(struct station_visit *page, day_number first, day_number last);
 
 /* ---- mine.c ---- */
 

@@ -34,12 +34,13 @@ static void put_times(struct html *html, const struct ticket_view *view)
     }
 }
 
-static void put_new_place(struct html *html, const struct ticket_view *view)
+/* Returns whether the place has changed. */
+static bool put_new_place(struct html *html, const struct ticket_view *view)
 {
     struct session_plan plan;
     if (!catalogue_find_session(store_catalogue(html->store), view->session, &plan) ||
         plan.is_withdrawn || plan.ends_at <= html->now || str_equal(view->state, "cancelled")) {
-        return;
+        return false;
     }
     bool is_relocated = plan.is_elsewhere;
     for (size_t i = 0; i < view->events_len; i++) {
@@ -51,6 +52,7 @@ static void put_new_place(struct html *html, const struct ticket_view *view)
                         ? html_say(html, MSG_SESSIONS_ELSEWHERE)
                         : html_say(html, MSG_SESSIONS_RELOCATED, text_in(plan.where, html->lang)));
     }
+    return is_relocated;
 }
 
 void ticket_put_booking(struct ticket_work *work)
@@ -75,8 +77,11 @@ void ticket_put_booking(struct ticket_work *work)
                            text_number(html->arena, view->rank)));
     }
     html_write(html, "</dl>");
-    put_new_place(html, view);
-    if (work->ticket.access == ACCESS_CODE) {
+    bool is_changed = put_new_place(html, view) || view->was_at != 0 ||
+                      find_old_hours(html, view) != NULL || str_equal(view->state, "called_off");
+    /* The reason could reveal what a confidential booking is for. */
+    if (is_changed && work->ticket.access == ACCESS_CODE && series != NULL &&
+        !series->is_confidential) {
         struct text why = catalogue_session_why(store_catalogue(html->store), view->session);
         html_notice(html, "warn", text_in(why, html->lang));
     }

@@ -482,7 +482,11 @@ static void body_series(const struct canvas *canvas, struct column *column)
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &series->facts, facts);
     course_put_chips(canvas, column);
-    column_facts(column, FACTS_BESIDE, facts, n);
+    /* A service's page has just shown the facts, and its button promised the dates. */
+    bool are_dates_first = app_is_on_trail(app, SCREEN_SERVICE);
+    if (!are_dates_first) {
+        column_facts(column, FACTS_BESIDE, facts, n);
+    }
     column_content(column);
     queues_put_during(canvas, column, series->id);
     concerns_put_row(canvas, column, series->answers);
@@ -502,6 +506,9 @@ static void body_series(const struct canvas *canvas, struct column *column)
                                                T(canvas, MSG_STATION_PAGE_NO_DATES), NULL});
     } else {
         column_titled_rows(column, T(canvas, MSG_ITEM_NEXT_TIMES), listing.rows, listing.n);
+    }
+    if (are_dates_first) {
+        column_facts(column, FACTS_BESIDE, facts, n);
     }
     lately_put(canvas, column, LATELY_SHOWN);
 }

@@ -63,8 +63,9 @@ static void put_due(const struct canvas *canvas, struct column *column)
         T(canvas, canvas->app->model.lending.has_other_station ? MSG_LEND_POINT_ANYWHERE
                                                                : MSG_LEND_POINT_HERE),
         T(canvas, MSG_LEND_POINT_BROKEN), station ? canvas_text(canvas, station->return_box) : ""};
-    column_points(column,
-                  &(struct points){T(canvas, MSG_LEND_AFTER), lines, lines[2][0] ? 3 : 2, 0});
+    column_points(column, &(struct points){.title = T(canvas, MSG_LEND_AFTER),
+                                           .lines = lines,
+                                           .n = lines[2][0] ? 3 : 2});
 }
 
 static void body(const struct canvas *canvas, struct column *column)

@@ -262,7 +262,11 @@ static void put_change(const struct canvas *canvas, struct column *column)
     if (is_called_off(ticket)) { /* why it was moved before is no reason */
         said = notice ? notice->title : (struct text){"", ""};
     }
-    const char *why = text_is_empty(said) ? NULL : canvas_text(canvas, said);
+    /* The reason could reveal what a confidential booking is for. */
+    const struct series *series = catalogue_find_bookable(catalogue, ticket->programme);
+    const char *why = text_is_empty(said) || series == NULL || series->is_confidential
+                          ? NULL
+                          : canvas_text(canvas, said);
     const char *hours = ticket_find_old_hours(ticket);
     if (is_called_off(ticket)) {
         column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_TICKET_CALLED_OFF),

@@ -145,6 +145,10 @@ class PagesTest(StationTest):
         for typed in ("理发", "lifa", "haircut"):
             self.assert_says(self.ask("/S/demo/services?q=" + urllib.parse.quote(typed)),
                              "/service/haircut")
+        for typed, path in (("取消预约", "mine"), ("有什么活动", "activities"), ("公告", "notices")):
+            self.assert_says(self.ask("/S/demo/services?q=" + urllib.parse.quote(typed)),
+                             f'/S/demo/{path}"')
+        self.assert_says(self.ask("/S/demo/activities?day=later"), "small.2027-01-26")
         self.check_a_crisis()
         self.assert_says(self.ask("/S/demo/services?q=jiebing"), "#notice-icy-roads")
         self.assertNotIn("#notice-choir-away", self.ask("/S/demo/services?q=hechangpailian").text)
@@ -192,7 +196,31 @@ class PagesTest(StationTest):
         self.assert_says(self.ask("/S/demo/activities/half-past-four.2027-01-13", fields), "没有约上")
         self.assertEqual(self.booked(), 3)
         self.assertEqual(find_in_clear(self.stage.folder, PHONE), [])
+        self.check_a_move()
         self.hub.ctl("rebuild")
+
+    def check_a_move(self):
+        path = "/S/demo/activities/small.2027-01-15"
+        sent, outdated = self.fill(self.ask(path)), self.fill(self.ask(path))
+        ticket = self.ask(path, sent).ticket_path()
+        small = self.content / "demo/small.yaml"
+        series = small.read_text("utf-8")
+        move = ("changes:\n  - {id: earlier, session: small.2027-01-15, date: 2027-01-14,"
+                " starts: '09:00', ends: '10:00', where: 二楼, why: 律师开庭}\n")
+        small.write_text(series + move, "utf-8")
+        self.hub.ctl("load", str(self.content), "--yes")
+        wait_until(lambda: "律师开庭" in self.ask(ticket).text, "the reason on the ticket")
+        for listing in ("notices", "activities?day=2027-01-15"):
+            self.assert_says(self.ask("/S/demo/" + listing), "21:00 改到")
+        self.assert_ticket(self.ask(path, sent))
+        asked = self.ask(path, outdated)
+        self.assert_says(asked, "这一场刚改到")
+        self.assert_ticket(self.ask(path, self.fill(asked)))
+
+        small.write_text(series + "    confidential: true\n"
+                         "    shown: {zh: 约个时间, en: An appointment}\n" + move, "utf-8")
+        self.hub.ctl("load", str(self.content), "--yes")
+        wait_until(lambda: "律师开庭" not in self.ask(ticket).text, "the reason to be hidden")
 
     def test_a_form_keeps_its_nonce(self):
         self.begin(capacity=1)
