@@ -151,6 +151,48 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
     return undoing;
 }
 
+/* A later pause does not count, because it must not prolong the programme. */
+static bool is_overtaken(const struct publication_row *row, const struct publication_row *later,
+                         const struct edit *edit)
+{
+    const struct thing stopped = {edit->thing.kind, edit->thing.id, "", "stopped"};
+    size_t at = edits_find(later->edits, &stopped);
+    bool decides = edit_is_whole(edit)
+                       ? row->ends_at != 0 || json_object_get(edit->now, stopped.key) != NULL
+                       : edits_find(row->edits, &stopped) < json_array_size(row->edits);
+    return thing_kind(&stopped) == CONTENT_ORIGIN && decides &&
+           at < json_array_size(later->edits) &&
+           (later->ends_at == 0 || edit_at(later->edits, at).now == NULL);
+}
+
+static bool is_reversed(const json_t *theirs, const struct edit *edit)
+{
+    size_t at = edits_find(theirs, &edit->thing);
+    struct edit later = edit_at(theirs, at);
+    return at < json_array_size(theirs) &&
+           (edit->thing.key[0] == '\0' || merge_is_same(later.now, edit->was));
+}
+
+json_t *overlap_drop_overtaken(const struct publication_row *row, struct publication_rows others)
+{
+    json_t *edits = json_copy(row->edits);
+    for (const struct publication_row *later = find_next(row, others, row->revision); later != NULL;
+         later = find_next(row, others, later->revision)) {
+        bool overtakes = false;
+        for (size_t i = 0; !overtakes && i < json_array_size(edits); i++) {
+            struct edit edit = edit_at(edits, i);
+            overtakes = is_overtaken(row, later, &edit);
+        }
+        for (size_t i = json_array_size(edits); overtakes && i-- > 0;) {
+            struct edit edit = edit_at(edits, i);
+            if (is_overtaken(row, later, &edit) || is_reversed(later->edits, &edit)) {
+                json_array_remove(edits, i);
+            }
+        }
+    }
+    return edits;
+}
+
 static bool rebase_plan(json_t *planned, const struct edit *done)
 {
     size_t at = edits_find(planned, &done->thing);

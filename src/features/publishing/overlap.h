@@ -1,5 +1,5 @@
 /* Keeps the edits of publications that concern the same value in step when one of them begins or
- * ends. With a store, the rows that change are written. Private to this folder. */
+ * ends. With a store, the rows that change are written. */
 #ifndef FEATURES_PUBLISHING_OVERLAP_H
 #define FEATURES_PUBLISHING_OVERLAP_H
 
@@ -14,6 +14,9 @@ void overlap_remember_dates(json_t *done, const json_t *asked);
  * `merges` has room for one merge for each of the row's edits, and gets their flags. */
 json_t *overlap_unwind(struct store *store, const struct publication_row *ending,
                        struct publication_rows others, struct merge *merges);
+/* Once a later row has stopped or restarted a programme, the end of this row leaves that programme
+ * alone. Returns the edits that the end still undoes, which the caller owns. */
+json_t *overlap_drop_overtaken(const struct publication_row *row, struct publication_rows others);
 /* The later of two decisions holds. So a planned row that was made after `turned` gets the changes
  * in `done` as its new base, and will replace them instead of clashing with them. */
 void overlap_rebase_plans(struct store *store, const struct publication_row *turned,

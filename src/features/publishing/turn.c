@@ -247,6 +247,9 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
     struct edit_outcome outcome = outcome_work_out(
         (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_UNDO, false},
         before, undoing);
+    struct publication_row inverse = *row; /* The end of a restart is a stop. */
+    inverse.edits = undoing;
+    kept_follow(&inverse, others, before, outcome.copy);
     json_t *after = json_incref(outcome.copy),
            *done = edits_between(turning.features, before, after);
     for (size_t i = 0; i < n; i++) {
@@ -273,12 +276,17 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
 json_t *turn_end(struct turning turning, struct publication_row *row,
                  struct publication_rows others, const json_t *in_force)
 {
-    json_t *before = add_retired(turning, row, others, in_force);
     if (turning.merges) {
-        json_t *merged = merge_end(turning, row, others, before);
+        json_t *recorded = row->edits;
+        row->edits = overlap_drop_overtaken(row, others);
+        json_t *lifted = add_retired(turning, row, others, in_force);
+        json_t *merged = merge_end(turning, row, others, lifted);
         forget_created(turning, row, others);
-        return remove_retired(turning, row, others, in_force, before, merged);
+        json_decref(row->edits);
+        row->edits = recorded;
+        return remove_retired(turning, row, others, in_force, lifted, merged);
     }
+    json_t *before = add_retired(turning, row, others, in_force);
     json_t *own = hand_down(turning.store, row, others), *inverse = edits_inverse(own);
     row->left_out = (int)(json_array_size(row->edits) - json_array_size(own));
     json_t *after = apply(turning, inverse, before, EDITS_YIELD, &row->left_out);

@@ -111,6 +111,8 @@ class RestStop(StationTest):
 
 
 class Growing(StationTest):
+    wakes = True
+
     def test_a_rest_stop_adds_a_home_screen_for_residents(self):
         self.begin(stations.REST_STOP)
         before = self.read_objects()
@@ -132,6 +134,33 @@ class Growing(StationTest):
             self.assertNotRegex(text(expect(self.open(path), "个值班日")), r"\d 个?工作日", path)
         expect(self.open("content/request/new"), ">值班日<")
         self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个值班日内")
+
+    def publish_until_tomorrow(self, path, form):
+        submit(self.client, self.open(path), f'class="{form}"')
+        days = self.client.get(f"/counter/studio/{self.own.id}/when/last")
+        self.manager.publish(submit(self.client, days, 'data-part="day.2027-01-13"'))
+
+    def test_later_decisions_outlast_a_last_day(self):
+        self.begin(stations.CENTRE)
+        paused, tried, kept = "lendables.umbrellas", "services.lend-a-hand", "series.micro-class"
+        self.publish_until_tomorrow(f"programmes/{paused}/stop", "stop")
+        expect(self.open("content"), "“雨伞”已排好1月14日起开办")
+        self.start(paused)
+        self.stop(paused)
+        for key in (tried, kept):
+            self.stop(key)
+            self.publish_until_tomorrow("programmes/" + key, "adopt")
+        self.publish(self.open("programmes/" + tried), "change", {f"f.{tried}.who": "老李"})
+        self.stop(kept)
+        self.start(kept)
+        self.assertEqual(text(expect(self.open("content"), "1月14日起停办")).count("已排好"), 1)
+
+        self.stage.clocks.pass_s(2 * 24 * 3600)
+        self.client.sign_in(self.own.manager)
+        stage.wait_until(lambda: "已排好" not in text(self.open("content")), "the last day to end")
+        self.assertEqual(text(expect(self.open("content"), "榕树厅")).count("已停办"), 2)
+        self.assertNotIn(f"lendable/{self.own.id}-umbrellas", self.read_objects())
+        expect(self.open("programmes/" + tried), "老李")
 
 
 class Others(StationTest):

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/content/diff/words.h"
+#include "features/publishing/overlap.h"
 #include "hub/form/form.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/setup/question_fields.h"
@@ -75,6 +76,59 @@ const char *programme_edit_address(const struct programme_page *page,
                : NULL;
 }
 
+static void put_plan(const struct programme_page *page, struct html *html,
+                     const struct publication_row *row, struct edit edit)
+{
+    bool is_new = edit_is_whole(&edit);
+    const json_t *content = page->adoption.content;
+    const json_t *record = is_new ? edit.now : copy_object(content, edit.thing.kind, edit.thing.id);
+    if (thing_kind(&edit.thing) != CONTENT_ORIGIN || record == NULL ||
+        (page->key != NULL && !str_equal(page->key, json_word(record, "programme")))) {
+        return;
+    }
+    bool stops = (is_new ? json_object_get(record, "stopped") : edit.now) != NULL;
+    bool is_told = is_new ? stops : str_equal(edit.thing.key, "stopped");
+    /* An update may also make a record, but it does not create the programme's first object. */
+    for (size_t i = 0; is_new && !is_told && i < json_array_size(row->edits); i++) {
+        char name[THING_NAME_SIZE];
+        struct edit other = edit_at(row->edits, i);
+        thing_name(&other.thing, name);
+        is_told =
+            edit_is_whole(&other) && json_place(json_object_get(record, "objects"), name) == 0;
+    }
+    const struct wording wording = {page->examples.features, content, html->lang,
+                                    page->examples.today, html->arena};
+    const instant turns[] = {row->state == PUBLICATION_PLANNED ? row->starts_at : 0, row->ends_at};
+    for (size_t i = 0; is_told && i < 2; i++) {
+        if (turns[i] != 0) {
+            html_notice(
+                html, "warn",
+                html_say(html,
+                         stops == (i == 0) ? MSG_PROGRAMMES_STOPS_ON : MSG_PROGRAMMES_STARTS_ON,
+                         words_of_object(&wording, edit.thing.kind, record),
+                         text_date(html->arena, html->lang, turns[i])));
+        }
+    }
+}
+
+void programme_put_plans(const struct programme_page *page, struct html *html)
+{
+    struct publication_rows rows = publication_rows_pending(page->turn->store);
+    for (size_t r = 0; r < rows.n; r++) {
+        const struct publication_row *row = &rows.all[r];
+        bool is_planned = row->state == PUBLICATION_PLANNED;
+        if (str_equal(row->station, page->adoption.station) && (is_planned || row->ends_at != 0)) {
+            json_t *edits =
+                is_planned ? json_incref(row->edits) : overlap_drop_overtaken(row, rows);
+            for (size_t i = 0; i < json_array_size(edits); i++) {
+                put_plan(page, html, row, edit_at(edits, i));
+            }
+            json_decref(edits);
+        }
+    }
+    publication_rows_fini(&rows);
+}
+
 void programme_begin_page(const struct programme_page *page, struct html *html, const char *title,
                           const char *classes)
 {
@@ -83,6 +137,7 @@ void programme_begin_page(const struct programme_page *page, struct html *html, 
     place_begin_head(&page->place, html, place_start(&page->place),
                      html_say(html, MSG_EDITOR_TITLE), title);
     html_write(html, "</div>\n");
+    programme_put_plans(page, html);
 }
 
 void programme_begin_form(const struct programme_page *page, struct html *html, const char *classes,

@@ -35,6 +35,8 @@ const char *programme_name(const struct programme_page *page, const struct insta
 /* The address of the object's form, or NULL if the member cannot open one. */
 const char *programme_edit_address(const struct programme_page *page,
                                    const struct installed_object *object);
+/* Writes the starts and stops that are to come: those of the page's programme, or else all. */
+void programme_put_plans(const struct programme_page *page, struct html *html);
 void programme_begin_page(const struct programme_page *page, struct html *html, const char *title,
                           const char *classes);
 /* Begins the page's form. `stamp` stands for what the member is shown. */

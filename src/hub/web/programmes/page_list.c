@@ -338,6 +338,7 @@ enum counter_next programmes_show_list(struct turn *turn)
     html_write(&html, "</div>\n");
     editor_put_stations(&page.place, &html, COUNTER_CONTENT);
     editor_put_unpublished(&page.place, &html);
+    programme_put_plans(&page, &html);
     json_t *marks = updates_read_marks(turn, page.adoption.station);
     put_updates(&page, marks, &html);
     html_write(&html, "<div class=\"split narrow\">");
