@@ -29,7 +29,7 @@ struct agreed {
  * `agree` has this time in its verdict's `until`, and then replaces the word. */
 instant agreed_find_leak(struct store *store, const char *ticket);
 
-/* Hub: which of the days from `first` on are named in the request's open answers. */
+/* Which of the days from `first` on are named in the request's open answers. */
 void agreed_mark_chosen_days(struct store *store, const char *ticket, day_number first,
                              bool out[AGREE_AHEAD_DAYS]);
 

@@ -66,14 +66,14 @@ static bool is_told(struct store *store, const struct member *member, const char
            (!matter.is_confidential || member_may(member->role, RIGHT_OPEN_REQUEST, &matter));
 }
 
-/* The name of what was asked for; neutral where the member is not to know it. */
-void matter_put_title(struct store *store, const struct member *member, const char *ticket,
-                      const char *kind, struct buf *out)
+/* The name of what was asked for; neutral in lists, and where the member is not to know it. */
+static void put_title(struct store *store, const struct member *member, const char *ticket,
+                      const char *kind, bool is_listed, struct buf *out)
 {
     struct arena arena = {0};
     const struct request_kind *of = retired_find_request(store, kind, &arena);
     buf_puts(out, ",\"title\":");
-    if (of != NULL && is_told(store, member, ticket)) {
+    if (of != NULL && !(is_listed && of->is_confidential) && is_told(store, member, ticket)) {
         buf_puts(out, "{\"zh\":");
         buf_put_json(out, of->name.zh);
         buf_puts(out, ",\"en\":");
@@ -83,6 +83,12 @@ void matter_put_title(struct store *store, const struct member *member, const ch
         query_title_json(store, kind, true, out);
     }
     arena_fini(&arena);
+}
+
+void matter_put_title(struct store *store, const struct member *member, const char *ticket,
+                      const char *kind, struct buf *out)
+{
+    put_title(store, member, ticket, kind, true, out);
 }
 
 /* Where it is: in this grid, or at the amenity that the spot names. */
@@ -115,7 +121,7 @@ static void put_agreed(struct store *store, const struct member *member, const c
 
 /* All but the closing brace. Returns the due time that it has put. */
 static instant put_row(struct store *store, const struct member *member, struct query *query,
-                       struct buf *out)
+                       bool is_listed, struct buf *out)
 {
     struct request_standing standing = {0};
     struct member owner;
@@ -124,7 +130,7 @@ static instant put_row(struct store *store, const struct member *member, struct 
                       member_find(store, standing.owner, &owner);
     buf_puts(out, "{\"ticket\":");
     buf_put_json(out, query_text(query, TICKET));
-    matter_put_title(store, member, query_text(query, TICKET), query_text(query, KIND), out);
+    put_title(store, member, query_text(query, TICKET), query_text(query, KIND), is_listed, out);
     request_status_put(&standing.status, out);
     put_int(out, "is_pending", standing.is_pending);
     bool is_open = is_told(store, member, query_text(query, TICKET));
@@ -147,7 +153,10 @@ static instant put_row(struct store *store, const struct member *member, struct 
     put_int(out, "has_person", !is_open || query_int(query, PERSON) != 0);
     put_int(out, "is_own", str_equal(standing.owner, member->id));
     put_int(out, "is_of_own_grid", member_has_grid(member, grid));
-    put_agreed(store, member, query_text(query, TICKET), out);
+    if (!is_listed || !agreed_visit_is_on_hold(&standing.status) ||
+        retired_is_discreet(store, true, query_text(query, KIND))) {
+        put_agreed(store, member, query_text(query, TICKET), out);
+    }
     return due_at;
 }
 
@@ -192,7 +201,7 @@ static int put_to_ring(struct store *store, const struct member *member,
     while (query_next(query)) {
         if (is_to_ring(store, member, query, kind->follow_up_days, now) && n++ < TO_RING_MAX) {
             buf_puts(out, n > 1 ? "," : "");
-            put_row(store, member, query, out);
+            put_row(store, member, query, true, out);
             put_int(out, "is_to_ring", 1);
             buf_putc(out, '}');
         }
@@ -227,7 +236,7 @@ struct matters_left_out matter_put_open(struct store *store, const struct member
                  "sis", member->station, (int64_t)(MATTERS_MAX - n), member->id);
     while (query_next(query)) {
         buf_puts(out, separator);
-        put_row(store, member, query, out);
+        put_row(store, member, query, true, out);
         buf_putc(out, '}');
         separator = ",";
         more.open--;
@@ -247,6 +256,25 @@ int64_t matter_count_open(struct store *store, const char *station)
                   "SELECT count(*) FROM kiosk k CROSS JOIN request r INDEXED BY request_pending"
                   " ON r.kiosk = k.id WHERE k.station = ?1 AND " REQUEST_IS_OPEN,
                   "s", station);
+}
+
+int64_t matter_count_bad_ratings(struct store *store, const struct member *member)
+{
+    if (!is_hub(store)) {
+        return -1;
+    }
+    int64_t n = 0;
+    struct query *row = db_query(
+        store->db,
+        "SELECT r.ticket FROM kiosk k CROSS JOIN request r INDEXED BY request_to_call_back"
+        " ON r.kiosk = k.id WHERE (?1 = '' OR k.station = ?1) AND " MATTER_AWAITS_CALL_BACK,
+        "s", member->station);
+    while (query_next(row)) {
+        struct right_matter matter;
+        n += member_matter(store, member, query_text(row, 0), &matter) &&
+             member_may(member->role, RIGHT_OPEN_REQUEST, &matter);
+    }
+    return n;
 }
 
 /* ---- one ---- */
@@ -477,7 +505,7 @@ bool matter_put_opened(struct store *store, const struct hub_keys *keys,
     bool is_told_all = is_told(store, member, ticket);
     str_copy(kind, sizeof kind, query_text(query, KIND));
     request_stands(store, ticket, &standing);
-    instant due_at = put_row(store, member, query, out);
+    instant due_at = put_row(store, member, query, false, out);
     put_delays(store, query_text(query, STATION), due_at, out);
     put_int(out, "rating", query_int(query, RATING));
     struct arena arena = {0};

@@ -31,6 +31,12 @@ struct matters_left_out matter_put_open(struct store *store, const struct member
                                         struct buf *out);
 /* How many requests are not settled at the station; "" means all stations. */
 int64_t matter_count_open(struct store *store, const char *station);
+/* SQL about `request r`: it has a bad rating, and somebody can be called about it. */
+#define MATTER_AWAITS_CALL_BACK                                                                    \
+    "r.rating <= 2 AND r.called_back = 0"                                                          \
+    " AND EXISTS (SELECT 1 FROM envelope e WHERE e.op = r.op AND e.box IS NOT NULL)"
+/* How many of those this member may call. It is -1 at an offline kiosk, which cannot know. */
+int64_t matter_count_bad_ratings(struct store *store, const struct member *member);
 /* The same as matter_put_open of one ticket, settled or not, and
  *   answers [[question answer]…]   as the visitor read them; a spoken one is {"note_s": seconds}
  *   events [{at kind note}…]
@@ -51,7 +57,7 @@ struct hub_keys;
 bool matter_put_opened(struct store *store, const struct hub_keys *keys,
                        const struct member *member, const char *ticket, struct buf *out,
                        bool *has_words);
-/* The member "title" as above, with a comma before it; kind: the request's. Appends. */
+/* The member "title" of a list, with a comma before it; kind: the request's. Appends. */
 void matter_put_title(struct store *store, const struct member *member, const char *ticket,
                       const char *kind, struct buf *out);
 /* The member "answers" as above, with a comma before it, of what was filed openly or was sealed:

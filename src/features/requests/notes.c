@@ -7,6 +7,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/requests/attachments.h"
+#include "features/requests/hints.h"
 #include "features/requests/words.h"
 
 /* For a request that has no envelope, and whose kind the content has lost. */
@@ -140,5 +141,8 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct derived_row derived[] = {{"request_note", "ticket, op, turn, at"}, {0}};
-const struct mechanism mechanism_request_notes = {
-    .ops = ops, .typed = request_words_rows, .derived = derived, .attend = after_apply};
+const struct mechanism mechanism_request_notes = {.ops = ops,
+                                                  .typed = request_words_rows,
+                                                  .derived = derived,
+                                                  .attend = after_apply,
+                                                  .refused = hints_hear_refusal};

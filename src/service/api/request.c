@@ -158,13 +158,17 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
 }
 
 /* The words open the resident's door, so only the system that has the request gets them. */
-static void add_visit(const struct api_call *call, const char *ticket, bool is_own, json_t *request)
+static void add_visit(const struct api_call *call, const struct request_summary *summary,
+                      json_t *request)
 {
     struct agreed agreed;
-    agreed_read(call->store, ticket, &agreed);
+    agreed_read(call->store, summary->ticket, &agreed);
     api_set_time(request, "visit_from", agreed.at);
     api_set_time(request, "visit_until", agreed.until);
-    if (is_own) {
+    if (agreed.at != 0 && agreed_visit_is_on_hold(&summary->status)) {
+        json_object_set_new(request, "visit_on_hold", json_true());
+    }
+    if (summary->is_own) {
         api_set_string(request, "door_words",
                        typed_read(call->store, call->keys, agreed.word, call->arena).text);
     }
@@ -208,7 +212,7 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
                                    ? api_find_withheld(call, ticket)
                                    : NULL;
         api_set_string(request, "personal_withheld", withheld != NULL ? withheld : "");
-        add_visit(call, ticket, zh.is_own, request);
+        add_visit(call, &zh, request);
         add_filed(call, ticket, request);
         json_object_set_new(request, "history", make_history(call, reader, ticket, false));
     }

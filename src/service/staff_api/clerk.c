@@ -125,6 +125,7 @@ static void take_list(struct clerk *clerk, const json_t *answer)
     clerk->matters_n = clerk->calls_n = 0;
     clerk->matters_more = row_int(answer, "matters_more");
     clerk->to_ring_more = row_int(answer, "to_ring_more");
+    clerk->bad_ratings = row_int(answer, "bad_ratings");
     clerk->calls_more = 0;
     clerk->to_tell = row_int(answer, "to_tell");
     troubles_take(answer, &clerk->troubles);
@@ -184,6 +185,19 @@ static void take_events(struct clerk *clerk, const json_t *events)
         TAKE(to->kind, event_kind_read(event));
         TAKE(to->note, row_text(event, "note"));
         TAKE(to->helper, row_text(event, "helper"));
+    }
+}
+
+static void take_hints(struct clerk *clerk, const json_t *answer)
+{
+    for (size_t i = 0; i < CLERK_HINTS_MAX; i++) {
+        const json_t *hint = json_array_get(json_object_get(answer, "hints"), i);
+        TAKE(clerk->hints[i].zh, row_text(hint, "zh"));
+        TAKE(clerk->hints[i].en, row_text(hint, "en"));
+    }
+    for (size_t i = 0; i < CLERK_CHOSEN_DAYS_MAX; i++) {
+        clerk->chosen_days[i] =
+            json_integer_value(json_array_get(json_object_get(answer, "chosen_days"), i));
     }
 }
 
@@ -462,6 +476,7 @@ static void take_answer(struct clerk *clerk, json_t *answer)
         break;
     case CLERK_ASKED_MATTER:
         take_one(clerk, json_object_get(answer, "matter"));
+        take_hints(clerk, answer);
         break;
     case CLERK_ASKED_OPEN:
         take_person(clerk, json_object_get(answer, "person"));

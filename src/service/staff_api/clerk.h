@@ -107,7 +107,7 @@ struct clerk_session {
 struct clerk_pair {
     char question[96], answer[4 * 200 + 1]; /* the longest text answer */
 };
-enum { CLERK_DANGER_SIZE = 200 };
+enum { CLERK_DANGER_SIZE = 200, CLERK_HINTS_MAX = 4, CLERK_CHOSEN_DAYS_MAX = 16 };
 
 /* The ledger's page of a matter that is_need, with its ticket. */
 #define CLERK_TO_NEED "matching/need/"
@@ -170,7 +170,8 @@ struct clerk {
     struct clerk_call calls[CLERK_CALLS_MAX];
     int calls_n;
     int64_t matters_more, to_ring_more, calls_more; /* left out of the two lists above */
-    int64_t to_tell; /* how many have to be told of a change; 0 from an older hub */
+    int64_t bad_ratings; /* that wait for a call; -1: unknown while offline */
+    int64_t to_tell;     /* how many have to be told of a change; 0 from an older hub */
     struct troubles troubles;
 
     bool has_guests;
@@ -217,6 +218,10 @@ struct clerk {
     char promise_zh[160], promise_en[160]; /* which may be more than the due time */
     bool awaits_contact;    /* The promise is only a contact, and nobody has made it. */
     instant delays[DELAYS]; /* the dates for postponing it; 0 from a hub of an earlier release */
+    struct {
+        char zh[256], en[256];
+    } hints[CLERK_HINTS_MAX];                   /* features/requests/hints.h; unused ones are "" */
+    int64_t chosen_days[CLERK_CHOSEN_DAYS_MAX]; /* unused ones are 0 */
     char taker[96];
     char danger_zh[CLERK_DANGER_SIZE], danger_en[CLERK_DANGER_SIZE]; /* of its open alarm, or "" */
     bool is_need;                                                    /* a taker may be looked for */

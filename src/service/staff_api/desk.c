@@ -23,6 +23,7 @@
 #include "features/help_calls/rules.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
+#include "features/requests/hints.h"
 #include "features/requests/matter.h"
 #include "service/staff_api/copy.h"
 #include "service/staff_api/day.h"
@@ -235,14 +236,16 @@ static bool may_see(const struct desk *desk, const char *ticket)
 }
 
 /* The staff web page shows a history of its own, and records that itself. */
-static void put_matter(const struct desk *desk, const char *ticket, struct access *access,
-                       struct buf *out)
+static void put_matter(const struct desk *desk, const char *ticket, bool has_hints,
+                       struct access *access, struct buf *out)
 {
     bool has_words = false;
     buf_puts(out, "{\"matter\":");
     if (!may_see(desk, ticket) ||
         !matter_put_opened(desk->store, desk->keys, &desk->member, ticket, out, &has_words)) {
         buf_puts(out, "null");
+    } else if (has_hints) {
+        hints_put(desk->store, &desk->member, ticket, desk->now, out);
     }
     buf_putc(out, '}');
     if (has_words && desk->keys != NULL && desk->access == NULL) {
@@ -303,12 +306,13 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
         struct matters_left_out more = matter_put_open(desk->store, &desk->member, out);
         put_int(out, "matters_more", more.open);
         put_int(out, "to_ring_more", more.to_ring);
+        put_int(out, "bad_ratings", matter_count_bad_ratings(desk->store, &desk->member));
         put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "overview")) {
         buf_puts(out, "{\"matters\":null");
         put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "matter")) {
-        put_matter(desk, ticket, access, out);
+        put_matter(desk, ticket, row_int(question, "no_hints") == 0, access, out);
     } else if (str_equal(what, "guests") || str_equal(what, "day") || str_equal(what, "guest")) {
         put_names(desk, question, access, out);
     } else if (str_equal(what, "slip")) {

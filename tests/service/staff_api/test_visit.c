@@ -209,6 +209,55 @@ static void test_agreed_in_confidence(void)
     world_stop(&world);
 }
 
+static bool is_told(struct world *world, const struct clerk *clerk, const char *ticket,
+                    const char *words)
+{
+    json_t *answer = ticket[0] != '\0' ? ask_sealed(world, clerk, "matter", ticket, "")
+                                       : ask(world, clerk, "list", "", "");
+    char *text = json_dumps(answer, JSON_COMPACT);
+    bool is_found = text != NULL && strstr(text, words) != NULL;
+    xfree_wiped(text, 0);
+    json_decref(answer);
+    return is_found;
+}
+
+static void test_the_kiosk_says_what_the_web_says(void)
+{
+    struct world world;
+    struct clerk li, wang;
+    struct verdict there;
+    char ticket[TICKET_SIZE];
+    world_start(&world, 1);
+    fixture_publish_changed(world.hub.store, 2, NULL, NULL,
+                            REQUEST_KIND("talk", "\"confidential\":true,\"shown\":\"T\""));
+    hire(&world, "li", MEMBER_HEAD, "demo", &li);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    file_as(&world, "talk", "", "", ticket);
+    CHECK(is_told(&world, &li, ticket, "talk") && !is_told(&world, &li, "", "talk"));
+
+    file(&world, ticket);
+    work_there(&world, &wang, OP_TAKE, ticket, "", &there);
+    world.clock.wall += HOUR_S;
+    world_do(world.hub.store, &world.hub.env, OP_TAKE, ticket, ",\"by\":\"li\"", PROOF_GENUINE);
+    world_settle(&world);
+    CHECK(is_told(&world, &li, ticket, "did not take effect"));
+
+    agree(&world, &li, ticket, world.clock.wall + HOUR_S, world.clock.wall + 2 * HOUR_S, true);
+    CHECK(is_told(&world, &li, "", "agreed_at"));
+    work(&world, &li, OP_TRANSFER, ticket, "N");
+    CHECK(!is_told(&world, &li, "", "agreed_at"));
+    CHECK(is_told(&world, &li, ticket, text_get(LANG_ZH, MSG_PASSED_VISIT_ON_HOLD)));
+
+    world.clock.wall += MINUTE_S;
+    work(&world, &li, OP_TAKE, ticket, "");
+    work(&world, &li, OP_DONE, ticket, "N");
+    CHECK(!is_told(&world, &li, ticket, "did not take effect"));
+    world_do(world.hub.store, &world.hub.env, OP_CONFIRM, ticket, ",\"rating\":1", PROOF_GENUINE);
+    CHECK(is_told(&world, &li, "", "\"bad_ratings\":1"));
+    CHECK(is_told(&world, &wang, "", "\"bad_ratings\":0"));
+    world_stop(&world);
+}
+
 /* How many this member is to ring up. */
 static int to_ring(struct world *world, const struct clerk *clerk)
 {
@@ -286,6 +335,7 @@ int main(void)
     test_agreed();
     test_put_off();
     test_agreed_in_confidence();
+    test_the_kiosk_says_what_the_web_says();
     test_follow_up();
     return check_done();
 }

@@ -54,8 +54,10 @@ static struct markup format_urgency(struct html *html, const struct request_summ
 
 static struct markup format_job_head(struct html *html, const struct request_summary *summary)
 {
-    struct agreed agreed;
-    agreed_read(html->store, summary->ticket, &agreed);
+    struct agreed agreed = {.at = summary->agreed_at};
+    if (summary->is_discreet) {
+        agreed_read(html->store, summary->ticket, &agreed);
+    }
     if (summary->urgency == URGENCY_USUAL && agreed.at == 0) {
         return MARKUP("");
     }

@@ -1,5 +1,6 @@
 /* The history of a request, the latest step first, under the field for a note or a reply. */
 #include "base/str.h"
+#include "features/requests/hints.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
 
@@ -210,6 +211,8 @@ void request_put_timeline(const struct request_view *view)
     struct html *html = view->html;
     struct markup order = html_format(html, "<span class=\"small\">%s</span>",
                                       html_say(html, MSG_REQUESTS_LATEST_FIRST));
+    html_notice(html, "warn",
+                hints_say_lost_move(html->store, view->summary.ticket, html->lang, html->arena));
     html_card_begin(html, (struct web_card){html_say(html, MSG_TICKET_HISTORY),
                                             .classes = "history", .beside = order});
     put_form(view);

@@ -2,6 +2,7 @@
  * they are told then. */
 #include "kiosk/screens/staff/work.h"
 
+#include "core/domain/agreed_visit.h"
 #include "core/i18n/door.h"
 #include "features/requests/times.h"
 
@@ -18,12 +19,26 @@ void work_begin_agreeing(struct app *app)
     app->visit.staff.day = last.until > app->setup.now ? 0 : 1;
 }
 
+static bool is_offered(const struct app *app, int days_ahead)
+{
+    for (int i = 0; i < CLERK_CHOSEN_DAYS_MAX; i++) {
+        if (app->visit.staff.clerk.chosen_days[i] == day_of_instant(app->setup.now) + days_ahead) {
+            return true;
+        }
+    }
+    return days_ahead < COMING_DAYS;
+}
+
 static void put_days(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
-    struct chip *chips = arena_array(canvas->arena, COMING_DAYS, sizeof *chips);
-    for (int i = 0; i < COMING_DAYS; i++) {
-        chips[i] = (struct chip){
+    struct chip *chips = arena_array(canvas->arena, AGREE_AHEAD_DAYS, sizeof *chips);
+    size_t n = 0;
+    for (int i = 0; i < AGREE_AHEAD_DAYS; i++) {
+        if (!is_offered(app, i)) {
+            continue;
+        }
+        chips[n++] = (struct chip){
             .tap = {.id = arena_printf(canvas->arena, "day.%d", i),
                     .action = {ACT_DAY, i, NULL},
                     .state = app->visit.staff.day == i ? TAP_CHOSEN : TAP_NORMAL},
@@ -31,7 +46,7 @@ static void put_days(const struct canvas *canvas, struct column *column)
                                    app->setup.now)};
     }
     column_section(column, T(canvas, MSG_STAFF_AGREE_DAY), NULL);
-    column_chips(column, chips, COMING_DAYS);
+    column_chips(column, chips, n);
 }
 
 /* What is over today is not offered. */

@@ -197,7 +197,7 @@ static bool is_shown(const struct clerk_matter *matter, enum staff_shows shows)
 static const char *chip_words(const struct canvas *canvas, enum staff_shows shows, enum msg label)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
-    int n = 0;
+    int n = shows == STAFF_SHOWS_TO_RING && clerk->bad_ratings > 0 ? (int)clerk->bad_ratings : 0;
     for (int i = 0; i < clerk->matters_n; i++) {
         n += is_shown(&clerk->matters[i], shows);
     }
@@ -476,6 +476,20 @@ static void put_unpublished(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* Says which calls this list cannot show. Returns false if there are none. */
+static bool put_other_calls(const struct canvas *canvas, struct column *column)
+{
+    const struct staff_state *staff = &canvas->app->visit.staff;
+    int64_t n = staff->shows == STAFF_SHOWS_TO_RING ? staff->clerk.bad_ratings : 0;
+    if (n != 0) {
+        const char *words = n < 0
+                                ? T(canvas, MSG_HINTS_CALLS_OFFLINE)
+                                : TF(canvas, MSG_HINTS_BAD_RATINGS, text_number(canvas->arena, n));
+        column_banner(column, &(struct banner){TONE_YELLOW, "phone", words, NULL});
+    }
+    return n != 0;
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -490,6 +504,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_doors(canvas, column);
     put_chips(canvas, column);
     column_content(column);
+    bool has_other_calls = put_other_calls(canvas, column);
     put_troubles(canvas, column);
     put_unpublished(canvas, column);
     put_shelf(canvas, column);
@@ -516,7 +531,8 @@ static void body(const struct canvas *canvas, struct column *column)
     int64_t more = is_ring ? clerk->to_ring_more : clerk->matters_more;
     if (more > 0) {
         more_put_note(canvas, column, is_ring ? MSG_LIST_RING_MORE : MSG_COUNTER_MORE, more);
-    } else if (clerk->matters_n == 0 && clerk->troubles.n + clerk->ledger.reminders_n > 0) {
+    } else if (has_other_calls ||
+               (clerk->matters_n == 0 && clerk->troubles.n + clerk->ledger.reminders_n > 0)) {
         return; /* “nothing to do” would be untrue */
     } else if (n == 0 && clerk->has_list) {
         column_banner(column,

@@ -208,6 +208,16 @@ static void put_turn(const struct canvas *canvas, struct column *column)
     }
 }
 
+static void put_hints(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    for (int i = 0; i < CLERK_HINTS_MAX && clerk->hints[i].zh[0] != '\0'; i++) {
+        struct text hint = {clerk->hints[i].zh, clerk->hints[i].en};
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "info", canvas_text(canvas, hint), NULL});
+    }
+}
+
 /* What else may be done with it. */
 static void put_others(const struct canvas *canvas, struct column *column)
 {
@@ -398,6 +408,7 @@ static void body(const struct canvas *canvas, struct column *column)
         work_put_times(canvas, column);
         return;
     }
+    put_hints(canvas, column);
     put_turn(canvas, column);
     put_taker(canvas, column);
     work_put_agreed(canvas, column);

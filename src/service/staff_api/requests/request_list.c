@@ -350,8 +350,7 @@ static void find_bad_ratings(const struct search *search, struct entries *found)
         db_query(search->db,
                  "SELECT r.op, r.ticket, r.kind, r.closed_at"
                  " FROM request r INDEXED BY request_to_call_back WHERE" OF_STATION
-                 " AND r.rating <= 2 AND r.called_back = 0" FILTERED
-                 " AND EXISTS (SELECT 1 FROM envelope e WHERE e.op = r.op AND e.box IS NOT NULL)",
+                 " AND " MATTER_AWAITS_CALL_BACK FILTERED,
                  FILTER_TYPES, FILTER_VALUES(search));
     for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
         (void)may_ring(search, query_text(query, 1), query_text(query, 2));

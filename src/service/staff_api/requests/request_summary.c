@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/agreed_visit.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
@@ -284,8 +285,10 @@ static void describe(const struct request_reader *reader, const struct request_k
             arena_printf(reader->arena, "%s · %s", out->what, text_in(urgency->name, reader->lang));
     }
     out->where = say_where(&answers, catalogue, form);
-    out->agreed_at = query_int(row, AT_AGREED);
-    out->agreed_until = query_int(row, AT_AGREED_UNTIL);
+    if (!agreed_visit_is_on_hold(&out->status)) {
+        out->agreed_at = query_int(row, AT_AGREED);
+        out->agreed_until = query_int(row, AT_AGREED_UNTIL);
+    }
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         if (str_equal(catalogue->grids[i].id, query_text(row, AT_GRID))) {
             out->grid = text_in(catalogue->grids[i].name, reader->lang);

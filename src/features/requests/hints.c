@@ -1,0 +1,126 @@
+#include "features/requests/hints.h"
+
+#include "base/str.h"
+#include "core/domain/request_sql.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/staff/standing.h"
+#include "core/store/internal.h"
+#include "features/requests/agreed.h"
+
+/* The kind of a staff item, whose detail is the op's row. */
+#define LOST_MOVE "lost_move"
+
+enum { ANSWERED_WITHIN_S = 10 };
+
+void hints_hear_refusal(struct application *a)
+{
+    struct member member;
+    if (request_is_move_of(a->kind, MOVER_STAFF) && !str_equal(a->op->kiosk, "hub") &&
+        a->context->arrived_at - a->judged_at > ANSWERED_WITHIN_S && right_signer(a, &member)) {
+        struct arena arena = {0};
+        staff_add(a, LOST_MOVE, a->body.ticket, arena_printf(&arena, "%lld", (long long)a->n));
+        arena_fini(&arena);
+    }
+}
+
+const char *hints_say_lost_move(struct store *store, const char *ticket, enum lang lang,
+                                struct arena *arena)
+{
+    int64_t op =
+        db_int(store->db, 0,
+               "SELECT CAST(i.detail AS BIGINT) FROM staff_item i"
+               " WHERE i.kind = '" LOST_MOVE "' AND i.ref IN (" REQUEST_GROUP_TICKETS ")"
+               " AND i.at >= (SELECT coalesce(closed_at, 0) FROM request WHERE ticket = ?1)"
+               " ORDER BY i.n DESC LIMIT 1",
+               "s", ticket);
+    if (op == 0) {
+        return NULL;
+    }
+    struct query *row = db_query(store->db,
+                                 "SELECT m.name, o.kind FROM op o"
+                                 " JOIN member m ON m.id = (o.body ->> 'by') WHERE o.n = ?1",
+                                 "i", op);
+    if (!query_next(row)) {
+        return NULL;
+    }
+    const char *move = text_word(lang, "staff_move", query_text(row, 1));
+    const char *sentence = text_fmt(arena, lang, MSG_HINTS_LOST_MOVE, query_text(row, 0),
+                                    move != NULL ? move : text_get(lang, MSG_HINTS_CALL));
+    query_end(row);
+    return sentence;
+}
+
+static void put_hint(const char *zh, const char *en, struct buf *out)
+{
+    if (zh != NULL && en != NULL) {
+        buf_puts(out, out->data[out->len - 1] == '[' ? "{\"zh\":" : ",{\"zh\":");
+        buf_put_json(out, zh);
+        put_text(out, "en", en);
+        buf_putc(out, '}');
+    }
+}
+
+static void put_message(enum msg message, struct buf *out)
+{
+    put_hint(text_get(LANG_ZH, message), text_get(LANG_EN, message), out);
+}
+
+static bool has_attachments(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM envelope WHERE box IS NOT NULL AND op IN"
+                  " (SELECT op FROM request_note WHERE ticket IN (" REQUEST_GROUP_TICKETS ")"
+                  " UNION ALL SELECT op FROM request_photo"
+                  " WHERE ticket IN (" REQUEST_GROUP_TICKETS ")) LIMIT 1",
+                  "s", ticket) != 0;
+}
+
+static void put_chosen_days(struct store *store, const char *ticket, day_number today,
+                            struct buf *out)
+{
+    bool is_chosen[AGREE_AHEAD_DAYS];
+    const char *separator = "";
+    agreed_mark_chosen_days(store, ticket, today, is_chosen);
+    buf_puts(out, ",\"chosen_days\":[");
+    for (int i = 0; i < AGREE_AHEAD_DAYS; i++) {
+        if (is_chosen[i]) {
+            buf_printf(out, "%s%lld", separator, (long long)today + i);
+            separator = ",";
+        }
+    }
+    buf_putc(out, ']');
+}
+
+void hints_put(struct store *store, const struct member *member, const char *ticket, instant now,
+               struct buf *out)
+{
+    struct arena arena = {0};
+    struct request_standing standing = {0};
+    struct right_matter rights;
+    struct agreed agreed;
+    if (!member_matter(store, member, ticket, &rights)) {
+        return;
+    }
+    bool may_open = member_may(member->role, RIGHT_OPEN_REQUEST, &rights);
+    request_stands(store, ticket, &standing);
+    agreed_read(store, ticket, &agreed);
+    buf_puts(out, ",\"hints\":[");
+    put_hint(hints_say_lost_move(store, ticket, LANG_ZH, &arena),
+             hints_say_lost_move(store, ticket, LANG_EN, &arena), out);
+    if (agreed.until > now && !rights.is_confidential &&
+        agreed_visit_is_on_hold(&standing.status)) {
+        put_message(MSG_PASSED_VISIT_ON_HOLD, out);
+    }
+    if (may_open && is_hub(store) && agreed_find_leak(store, ticket) != 0) {
+        put_message(MSG_PASSED_WORD_KNOWN, out);
+    }
+    if (may_open && has_attachments(store, ticket)) {
+        put_message(MSG_HINTS_ATTACHMENTS, out);
+    }
+    buf_putc(out, ']');
+    if (may_open || !rights.is_confidential) {
+        put_chosen_days(store, ticket, day_of_instant(now), out);
+    }
+    arena_fini(&arena);
+}
