@@ -105,6 +105,7 @@ static void start(struct stage *s)
     hire(&s->world, "head", MEMBER_HEAD, "demo", &s->head);
     MUST(s, "head", OP_RESIDENT, "'station':'demo','estate':'near','building':1");
     s->elder = s->last;
+    CHECK_INT(world_int(s->hub, "SELECT count(*) FROM staff_item WHERE kind = 'excess'"), 0);
     MUST(s, "head", OP_CARE_OPEN, HER);
     MUST(s, "head", OP_CARE_ASSESS, HER ",'carried':true");
     MUST(s, "head", OP_CARE_BEGIN, HER ",'care':'week'");

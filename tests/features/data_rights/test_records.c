@@ -87,6 +87,18 @@ static void test_all_is_found_and_copied(struct story *story)
     json_decref(seen);
 }
 
+static void test_a_name_lists_its_residents(struct story *story)
+{
+    struct ledger_call call = begin_call(story, 'a');
+    const char *const names[] = {"Nobody", find(story, 'a', true).name};
+    for (size_t i = 0; i < 2; i++) {
+        struct rights_subject subject = {"", "", "", names[i]};
+        struct rights_found found = {0};
+        CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
+        CHECK_INT(found.residents_len > 0, i > 0);
+    }
+}
+
 static void test_other_stations(struct story *story)
 {
     struct rights_found found = find(story, 'F', false);
@@ -330,6 +342,7 @@ int main(void)
     story_begin(&story, path, &contact_cost_least);
     story_play(&story, NULL);
     test_all_is_found_and_copied(&story);
+    test_a_name_lists_its_residents(&story);
     test_other_stations(&story);
     test_a_merged_request_is_still_open(&story);
     test_a_request_that_became_confidential(&story);

@@ -99,6 +99,20 @@ static void press(struct stage *stage, const struct clerk *by, const char *id, c
     press_on(stage, by, path, label);
 }
 
+static bool page_says(struct stage *stage, const char *id, enum msg note)
+{
+    struct arena arena = {0};
+    struct buf json = {0};
+    struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &stage->liu.member,
+                                 stage->world.clock.wall, LANG_EN};
+    struct ledger_page page =
+        steps_walk(&asker, arena_printf(&arena, "alarm/one/%s", id), NULL, &arena);
+    bool has = ledger_page_put(&page, &json) && strstr(json.data, text_get(LANG_EN, note)) != NULL;
+    buf_fini(&json);
+    arena_fini(&arena);
+    return has;
+}
+
 static void expect_question(struct stage *stage)
 {
     CHECK_SENT(stage, CALL(LIU_MOBILE) ", robot alarm.overdue");
@@ -126,9 +140,11 @@ static void test_she_says_yes_and_does_nothing(void)
     stage_pass(&stage, 3 * MINUTE_S - 1);
     CHECK_SENT(&stage, "");
     expect_taker(&stage, id, "liu");
+    CHECK(page_says(&stage, id, MSG_FOLLOW_OVERDUE_OWN));
     stage_pass(&stage, 1);
     expect_new_ladder(&stage);
     expect_taker(&stage, id, "");
+    CHECK(page_says(&stage, id, MSG_FOLLOW_DROPPED));
 
     /* The next member is followed in the same way. */
     press(&stage, &stage.head, id, "I'll go");

@@ -8,6 +8,7 @@
 #include "features/escalation/stage.h"
 #include "features/notifications/notification.h"
 #include "support/check.h"
+#include "support/steps.h"
 
 #define CHECK_SENT(stage, routes) CHECK_STR(stage_take_routes(stage), routes)
 #define CALL(phone) "call " phone
@@ -319,8 +320,27 @@ static void test_playing_a_night(void)
     }
 }
 
+static void test_a_limit_is_typed(void)
+{
+    struct stage stage;
+    struct arena arena = {0};
+    start(&stage, MESSAGING_ALIYUN);
+    struct ledger_asker asker = {stage.world.hub.store, &stage.world.hub.keys, &stage.head.member,
+                                 stage.world.clock.wall, LANG_EN};
+    const char *path = "messages/channels/phones";
+    struct ledger_page page = steps_walk(&asker, path, STEPS("limit.calls_hour", "1001"), &arena);
+    CHECK(ledger_page_part(&page, "channel.confirm") == NULL);
+    page = steps_walk(&asker, path, STEPS("limit.calls_hour", "10"), &arena);
+    const struct outline_part *confirm = ledger_page_part(&page, "channel.confirm");
+    const struct ledger_deed *deed = confirm != NULL ? confirm->deed : NULL;
+    CHECK(deed != NULL && strstr(deed->body, "calls_hour=10") != NULL);
+    arena_fini(&arena);
+    stage_stop(&stage);
+}
+
 int main(void)
 {
+    test_a_limit_is_typed();
     test_a_request_leaves_calls_for_the_fire();
     test_tencents_only_call_of_the_night();
     test_another_provider_has_calls_left();

@@ -80,6 +80,17 @@ static void test_back_before_lent(void)
     world_stop(&world);
 }
 
+static void test_a_return_ends_no_later_loan(void)
+{
+    struct world world;
+    start(&world, 1);
+    say(world.hub.store, TEST_NOW, OP_RETURN, "\"station\":\"demo\"," COAT);
+    say(world.hub.store, TEST_NOW + 1, OP_LEND, "\"station\":\"demo\"," COAT);
+    CHECK_INT(world_int(world.hub.store, OPEN_LOANS), 1);
+    CHECK_INT(left(world.hub.store, "demo"), 4);
+    world_stop(&world);
+}
+
 #define CHAIR "\"group\":\"chair\",\"thing\":\"CHAIR001\""
 
 static bool is_out(struct store *store)
@@ -512,6 +523,7 @@ static void test_bad(void)
 int main(void)
 {
     test_back_before_lent();
+    test_a_return_ends_no_later_loan();
     test_scanned_at_another_station();
     ON_SQLITE(test_returning_what_was_never_lent());
     test_elsewhere();

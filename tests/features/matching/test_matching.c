@@ -277,6 +277,12 @@ static void list_skills(struct stage *s, const char *ticked)
                             ticked)),
              PROOF_NONE);
     world_settle(&s->world);
+    struct store *hub = s->world.hub.store;
+    struct need need = {.grids = "", .times = ""};
+    CHECK(need_find(&(struct need_reader){hub, store_catalogue(hub), "demo", &s->arena}, ticket,
+                    &need));
+    CHECK_STR(need.grids, "g1"); /* A ticked skill is neither a grid nor a time. */
+    CHECK_STR(need.times, "");
     work(&s->world, &s->li, OP_TAKE, ticket, "");
     work(&s->world, &s->li, OP_DONE, ticket, "Thanks");
 }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/migrations/migrations.h"
+#include "core/pages/ledger.h"
 #include "core/staff/account.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -385,6 +386,20 @@ static void test_a_building_head_leaves_the_team(void)
     end(&scene);
 }
 
+static bool shows(struct scene *scene, const struct clerk *to, const char *path, const char *text)
+{
+    struct world *world = &scene->stage.world;
+    struct ledger_asker asker = {scene->hub, &world->hub.keys, &to->member, world->clock.wall,
+                                 LANG_EN};
+    struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
+    struct buf json = {0};
+    (void)str_copy(place->path, sizeof place->path, path);
+    struct ledger_page page = ledger_make(&asker, place, &scene->arena);
+    bool has = ledger_page_put(&page, &json) && strstr(json.data, text) != NULL;
+    buf_fini(&json);
+    return has;
+}
+
 static void test_an_officer_leaves_the_team(void)
 {
     struct scene scene;
@@ -393,6 +408,11 @@ static void test_an_officer_leaves_the_team(void)
     CHECK_INT(AT_DEMO(&scene, &scene.stage.liu, OP_ROSTER_END, "'person':'%s'", card), REASON_NONE);
     CHECK_INT(count_stale(&scene, MENTION_RIGHTS), 1);
     CHECK_INT(count(&scene).places, 1);
+    give_post(&scene, &scene.stage.liu, "demo", MEMBER_HEAD, "");
+    CHECK(shows(&scene, &scene.stage.liu, "posts", "Sun"));
+    CHECK(shows(&scene, &scene.stage.liu, "posts/of/sun", "Sun"));
+    CHECK(shows(&scene, &scene.stage.liu, "posts/staff", "posts/of/sun"));
+    CHECK(!shows(&scene, &scene.sun, "posts/staff", "posts/of/sun"));
     give_post(&scene, &scene.sun, "demo", MEMBER_OFFICER, "g1");
     CHECK_INT(count_stale(&scene, MENTION_RIGHTS), 0);
     end(&scene);

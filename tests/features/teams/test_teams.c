@@ -350,6 +350,9 @@ static void test_paths(void)
     CHECK(strstr(page(&stage, &stage.li, "events/note/" EVENT "/0/99/t77-/x"), "Attendance") !=
           NULL);
     CHECK(strstr(page(&stage, &stage.li, "events/dates/help"), "what.series.large") != NULL);
+    /* A record without a title has the name of its activity. */
+    CHECK_INT(note(&stage, YESTERDAY ",'version':1" CAME), REASON_NONE);
+    CHECK(strstr(page(&stage, &stage.li, "events/one/" EVENT), "\"L\"") != NULL);
     end(&stage);
 }
 

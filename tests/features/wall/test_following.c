@@ -51,14 +51,19 @@ static void test_a_mistaken_delivery(struct street *s)
     CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != NULL);
     CHECK(street_move(s, OP_WITHDRAW, wish));
     CHECK(street_reminds(s, "claim is off"));
+    CHECK(street_shows(s, TEXT("walls/wishes/%s", id), "posting.called"));
     CHECK(!street_do(s, OP_POSTING_CHANGE, TEXT("'posting':'%s','what':'outcome','zh':'W'", id)));
     CHECK(street_do(s, OP_POSTING_CHANGE, TEXT("'posting':'%s','what':'call'", id)));
     CHECK(!street_reminds(s, "claim is off"));
+    CHECK(!street_shows(s, TEXT("walls/wishes/%s", id), "posting.called"));
 }
 
 static void test_the_public_sentence(struct street *s)
 {
     const char *work = street_file_taken(s, "wish", ""), *id = street_post(s, "works", work);
+    CHECK(street_shows(s, "walls/works", "wall.new"));
+    CHECK(street_shows(s, TEXT("walls/works/%s", id), "posting.words"));
+    CHECK(!street_shows(s, TEXT("walls/works/%s", id), "posting.fund")); /* The wall has none. */
     CHECK(street_move(s, OP_DONE, work));
     instant done_at = s->world.clock.wall;
     pass_days(s, 5);
@@ -96,6 +101,24 @@ static void test_the_ops_of_a_release(struct street *s)
         CHECK_INT(street_count(s, MEASURE_FULFILLED, NULL), 0);
         CHECK_INT(street_reminds(s, id), s->is_release);
     }
+}
+
+static void test_only_a_confirmed_job_ends_a_posting(struct street *s)
+{
+    static const char ended[] = "SELECT count(*) FROM posting WHERE ended_at <> 0";
+    const char *passed = street_file_taken(s, "wish", ""), *own = street_file_taken(s, "wish", "");
+    street_post(s, "works", passed);
+    street_post(s, "works", own);
+    CHECK(street_do(s, OP_JOB_PASS, TEXT("'ticket':'%s','party':'firm','name':'Firm'", passed)));
+    const char *job = TEXT("'ticket':'%s','op':'%s'", passed, s->op);
+    CHECK(street_do(s, OP_JOB_ACCEPT, job) && street_do(s, OP_JOB_FINISH, job));
+    s->is_release = true;
+    CHECK(street_move(s, OP_DONE, own));
+    s->is_release = false;
+    CHECK(street_move(s, OP_CONFIRM, own));
+    CHECK_INT(world_int(s->store, ended), 0);
+    CHECK(street_move(s, OP_CONFIRM, passed));
+    CHECK_INT(world_int(s->store, ended), 1);
 }
 
 static bool order(struct street *s, const char *offer, const char *more)
@@ -181,7 +204,7 @@ int main(void)
         test_a_mistaken_delivery,           test_the_public_sentence,
         test_the_ops_of_a_release,          test_several_items,
         test_a_giver_whom_a_release_closed, test_an_invitation,
-        test_an_invitation_on_an_old_form};
+        test_an_invitation_on_an_old_form,  test_only_a_confirmed_job_ends_a_posting};
     static struct street street;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         street_start(&street);
