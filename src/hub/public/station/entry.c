@@ -1,7 +1,9 @@
 /* The form of a booking or a claim, from the posted values to the op. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
+#include "hub/form/pasted.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
 #include "service/public/attempt.h"
@@ -21,20 +23,30 @@ void entry_begin(struct station_visit *page, struct phone_form *form)
     phone_form_begin(form);
 }
 
-/* Gives a booking the times that its form showed, by which a repeated form is recognised. Returns
- * whether the session has moved since. */
-static bool take_shown_times(const struct station_visit *page, struct intent *intent)
+static const char *find_place(const struct station_visit *page, const struct phone_form *form,
+                              enum lang lang)
+{
+    return text_in(catalogue_session_where(page->catalogue, form->series, form->session), lang);
+}
+
+/* Gives a booking the times and place that its form showed, by which a repeated form is recognised.
+ * Returns whether the session has moved since. */
+static bool take_shown_session(const struct station_visit *page, const struct phone_form *form,
+                               struct intent *intent)
 {
     instant starts_at = strtoll(get_posted(&page->visit, "starts"), NULL, 10);
     instant ends_at = strtoll(get_posted(&page->visit, "ends"), NULL, 10);
-    if (intent->kind != OP_BOOK || starts_at == 0 ||
-        (starts_at == page->starts_at && ends_at == page->ends_at)) {
+    if (intent->kind != OP_BOOK || starts_at == 0) {
+        return false;
+    }
+    const char *shown = get_posted(&page->visit, "where"), *place = find_place(page, form, LANG_ZH);
+    if (starts_at == page->starts_at && ends_at == page->ends_at &&
+        str_equal(shown, pasted_tidy(place, strlen(place), false, page->visit.html.arena))) {
         return false;
     }
     intent->book.starts_at = starts_at;
     intent->book.ends_at = ends_at;
-    (void)str_copy(intent->book.where, sizeof intent->book.where,
-                   get_posted(&page->visit, "where"));
+    (void)str_copy(intent->book.where, sizeof intent->book.where, shown);
     return true;
 }
 
@@ -44,7 +56,7 @@ static bool prepare(struct station_visit *page, struct phone_form *form, struct 
 {
     struct public_visit *visit = &page->visit;
     struct outside_source source = public_source(visit, visit->station->id);
-    bool has_moved = take_shown_times(page, intent);
+    bool has_moved = take_shown_session(page, form, intent);
     enum public_attempt attempt =
         public_attempt_choose(&source, intent, visit->html.now, visit->html.arena);
     if (attempt == ATTEMPT_TOO_MANY) {
@@ -56,7 +68,8 @@ static bool prepare(struct station_visit *page, struct phone_form *form, struct 
         phone_form_complain(form, PHONE_IN_WHOLE,
                             SAY_WITH(page, MSG_STATION_PAGE_MOVED,
                                      text_day(html->arena, html->lang, page->starts_at),
-                                     text_span(html->arena, page->starts_at, page->ends_at)));
+                                     text_span(html->arena, page->starts_at, page->ends_at),
+                                     find_place(page, form, html->lang)));
         return false;
     }
     if (attempt == ATTEMPT_NEW) {
@@ -138,13 +151,12 @@ void entry_put(struct station_visit *page, struct phone_form *form, const char *
     html_write(html, "<div class=\"card\">");
     public_put_entry_form(&page->visit, "ask body", false);
     if (page->starts_at != 0) {
-        struct text where = catalogue_session_where(page->catalogue, form->series, form->session);
         html_write(html,
                    "<input type=\"hidden\" name=\"starts\" value=\"%s\">"
                    "<input type=\"hidden\" name=\"ends\" value=\"%s\">"
                    "<input type=\"hidden\" name=\"where\" value=\"%s\">",
                    text_number(html->arena, page->starts_at),
-                   text_number(html->arena, page->ends_at), text_in(where, LANG_ZH));
+                   text_number(html->arena, page->ends_at), find_place(page, form, LANG_ZH));
     }
     phone_form_put_errors(form);
     phone_form_put_questions(form);

@@ -215,7 +215,16 @@ class PagesTest(StationTest):
         self.assert_ticket(self.ask(path, sent))
         asked = self.ask(path, outdated)
         self.assert_says(asked, "这一场刚改到")
-        self.assert_ticket(self.ask(path, self.fill(asked)))
+        sent, outdated = self.fill(asked), self.fill(self.ask(path))
+        self.assert_ticket(self.ask(path, sent))
+
+        booked = self.booked()
+        small.write_text(series + move.replace("二楼", "三楼"), "utf-8")
+        self.hub.ctl("load", str(self.content), "--yes")
+        wait_until(lambda: "三楼" in self.ask(ticket).text, "the new place on the ticket")
+        self.assert_ticket(self.ask(path, sent))
+        self.assert_says(self.ask(path, outdated), "三楼。能来的话")
+        self.assertEqual(self.booked(), booked)
 
         small.write_text(series + "    confidential: true\n"
                          "    shown: {zh: 约个时间, en: An appointment}\n" + move, "utf-8")
