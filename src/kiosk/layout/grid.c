@@ -178,12 +178,30 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
     column_group(column, put_choice_grid, &(struct key_grid){choices, n, columns});
 }
 
+/* Fewer columns where a key would break a word even in body type, the smallest it shrinks to. */
+static int word_columns(const struct column *column, const struct key_grid *grid)
+{
+    const struct word_key *words = grid->items;
+    struct ui ui = column_measuring(column);
+    int columns = spread_columns(column, grid->n, grid->columns), gap = ui.style->key_gap_px;
+    for (size_t i = 0; i < grid->n && columns > 1;) {
+        struct text_block label = {.utf8 = words[i].label, .type = TYPE_BODY};
+        int room = box_column(column_natural(column), 0, columns, gap).w - gap;
+        if (widget_text_width(&ui, &label) > room && widget_text_lines(&ui, room, &label).is_torn) {
+            columns--;
+        } else {
+            i++;
+        }
+    }
+    return columns;
+}
+
 static void put_word_grid(struct column *column, const void *what)
 {
     const struct key_grid *grid = what;
     const struct word_key *words = grid->items;
     size_t n = grid->n;
-    int columns = spread_columns(column, n, grid->columns);
+    int columns = word_columns(column, grid);
     /* Row by row, so that a long list breaks between pages; the last row's keys are as wide as the
      * others. */
     int gap = column->canvas->app->style.key_gap_px;

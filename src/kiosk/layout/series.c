@@ -65,7 +65,7 @@ static void continue_list(struct column *column, struct box piece)
 static void put_series(struct column *column, const void *what)
 {
     const struct series_of *all = what;
-    size_t n_before = 0;
+    size_t n_before = 0, n_on_page = 0;
     bool was_below = false; /* its last piece had something else above it */
     int page = column_page(column), long_list = column->long_list;
     column_space(column);
@@ -83,13 +83,20 @@ static void put_series(struct column *column, const void *what)
         if ((evens || yields) && n > 1) {
             n--;
             height = put_some(&ui, column_natural(column), all, done, n);
+        } else if (evens && column->chunk % column->columns > 0) {
+            /* The right column's only item joins the last one on the next page. */
+            int both = put_some(&ui, column_natural(column), all, done, 2);
+            if (both <= column->area.h) {
+                n = 2;
+                height = both;
+            }
         }
         bool begins_page = column->chunk % column->columns == 0;
         struct box box = column_take(column, height);
         if (done > 0 && !begins_page) {
             column->wanted_mends.keeps_lists = true;
-        } else if (n == 1 && (n_before * (size_t)column->columns > 2 || was_below) &&
-                   n_before > 1) {
+        } else if (n == 1 &&
+                   (n_on_page > 2 || (n_before > 1 && (column->columns > 1 || was_below)))) {
             column->wanted_mends.evened_list = column->lists; /* unless something follows */
         }
         if (all->n == 1 && column_page(column) > page) {
@@ -97,6 +104,7 @@ static void put_series(struct column *column, const void *what)
         }
         column->long_list = n > 1 && n * (size_t)column->columns > 2 ? column->lists : 0;
         n_before = n;
+        n_on_page = begins_page ? n : n_on_page + n;
         was_below = box.y > column->box.y;
         if (column->ui.list != NULL) {
             put_some(&column->ui, box, all, done, n);

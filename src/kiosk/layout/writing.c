@@ -11,9 +11,8 @@
 enum { BESIDE_PX = 1060, BESIDE_HIGH_PX = 680, BESIDE_LARGE_HIGH_PX = 700 };
 /* The same: a field and a line of chips above low keys. */
 enum { ABOVE_LOW_PX = 300 };
-/* The least width beside a keyboard: for a question on that panel, and in real pixels for a list.
- */
-enum { QUESTION_LEAST_PX = 600, LIST_LEAST_PX = 480 };
+/* The least width of a list beside a keyboard, in real pixels. */
+enum { LIST_LEAST_PX = 480 };
 
 /* What stands where candidates will. */
 static enum msg wait_words(const struct typing *typing, enum pad_mode mode)
@@ -101,12 +100,13 @@ bool writing_is_below(const struct canvas *canvas)
 {
     const struct style *style = &canvas->app->style;
     int left = style->width_px - style_px(style, BESIDE_PX);
+    int keys_px = 10 * style->key_px + 9 * style->key_gap_px;
     struct ui dry = widget_dry(&canvas->ui);
     /* Below a bar, such a low panel has no height left for the results. */
     bool has_list = app_location(canvas->app)->screen == SCREEN_SEARCH &&
                     chrome_bar(canvas, &dry, (struct box){0, 0, style->width_px, 0}) == 0;
     return style->orientation == LANDSCAPE &&
-           (left < style_px(style, QUESTION_LEAST_PX) || (has_list && left < LIST_LEAST_PX));
+           (keys_px > style_px(style, BESIDE_PX) || (has_list && left < LIST_LEAST_PX));
 }
 
 void writing_await_choice(const struct canvas *canvas, struct button *onward)

@@ -181,6 +181,14 @@ static int badge_beside_px(struct box box, const struct tile_form *form)
     return form->badge_px < room ? form->badge_px : room;
 }
 
+/* A word of the title takes from the padding rather than break. */
+static struct box widen_for_title(const struct ui *ui, struct box box, const struct tile_form *form)
+{
+    bool is_torn = part_has(form->texts.first.utf8) &&
+                   widget_text_lines(ui, box.w, &form->texts.first).is_torn;
+    return is_torn ? box_inset(box, -form->pad_x * 2 / 3, 0) : box;
+}
+
 static void tile_content_low(const struct ui *ui, struct box box, const struct tile *tile,
                              const struct tile_form *form, const struct tile_plan *plan)
 {
@@ -197,7 +205,7 @@ static void tile_content_low(const struct ui *ui, struct box box, const struct t
         int arrow = part_px(ui, ARROW_PX);
         part_icon(ui, box_cut_right(&inner, arrow), arrow, "next", form->texts.second.ink, 0);
     }
-    words_pair(ui, inner, &form->texts);
+    words_pair(ui, widen_for_title(ui, inner, form), &form->texts);
 }
 
 enum { BADGE_LEAST_PX = 52 };
@@ -227,7 +235,7 @@ static void tile_content_high(const struct ui *ui, struct box box, const struct 
                    form->badge_ground, form->badge_line, form->badge_fill);
     }
     /* The titles of a row are on one level, however long the lines below them are. */
-    struct box texts = box_cut_bottom(&inner, plan->texts_px);
+    struct box texts = widen_for_title(ui, box_cut_bottom(&inner, plan->texts_px), form);
     texts.h = words_pair_height(ui, texts.w, &form->texts);
     words_pair(ui, texts, &form->texts);
 }

@@ -1,5 +1,6 @@
 #include "lib/ui/card.h"
 
+#include "lib/ui/card_fit.h"
 #include "lib/ui/part.h"
 
 int card_readout(const struct ui *ui, struct box box, const struct readout *readout)
@@ -184,6 +185,21 @@ static int cell_height(const struct ui *ui, int width_px, const struct cell *cel
                          ? part_px(ui, 48 + 2 * 8) + ui->style->type[TYPE_TAG].title_line_px
                          : 0;
     return part_max(text + part_max(with_state, part_px(ui, 64 + 8 + 2 * 18)), ui->style->touch_px);
+}
+
+int card_cell_columns(const struct ui *ui, struct box box, const struct cell *cells, size_t n,
+                      int most)
+{
+    for (size_t i = 0; i < n && most > 1;) {
+        struct text_block label = cell_label(&cells[i]);
+        int room = box_column(box, 0, most, ui->style->key_gap_px).w - 2 * part_px(ui, 8);
+        if (widget_text_lines(ui, room, &label).is_torn) {
+            most--;
+        } else {
+            i++;
+        }
+    }
+    return most;
 }
 
 int card_cells(const struct ui *ui, struct box box, const struct cell *cells, size_t n, int columns)

@@ -29,7 +29,7 @@ static struct text_block print_text(const char *utf8, int px, enum face face)
                                .line_height = LINES_TITLE,
                                .align = ALIGN_CENTRE,
                                .is_part = true,
-                               .max_lines = 2,
+                               .max_lines = 3,
                                .ink = PRINT,
                                .back = PAPER};
 }

@@ -306,7 +306,8 @@ static void stepper_button(const struct ui *ui, struct box box, const struct tap
 int input_stepper(const struct ui *ui, struct box box, const struct stepper *stepper)
 {
     const struct style *st = ui->style;
-    int pad = part_px(ui, 28), button = part_px(ui, 116), number = part_px(ui, 150);
+    int pad = part_px(ui, 28), number = part_px(ui, 150);
+    int button = part_max(part_px(ui, 116), st->touch_px);
     struct pair texts = {.first = {.utf8 = stepper->label,
                                    .type = TYPE_TILE,
                                    .px = 42,
@@ -478,6 +479,13 @@ int input_words(const struct ui *ui, struct box box, const struct word_key *word
     }
     if (has_long_word(ui, box_column(box, 0, n_columns, gap).w, words, n)) {
         height += part_px(ui, 28);
+        /* The longest label has to fit in the smallest type that it shrinks to. */
+        int room = box_column(box, 0, n_columns, gap).w - 2 * part_px(ui, 6);
+        for (size_t i = 0; i < n; i++) {
+            struct text_block label = {.utf8 = words[i].label, .type = TYPE_SMALL};
+            int lines = (int)widget_text_lines(ui, room, &label).n;
+            height = part_max(height, lines * ui->style->type[TYPE_SMALL].title_line_px);
+        }
     }
     if (height < ui->style->touch_px) {
         height = ui->style->touch_px;

@@ -406,9 +406,15 @@ static int fact_paint(const struct ui *ui, struct box box, enum facts_kind kind,
             box_cut_right(&inner, part_max(widget_button_width(ui, fact->button), st->touch_px));
         box_cut_right(&inner, part_px(ui, 20));
     }
+    /* A value goes below its label if one of its words is too wide to stand beside it. */
+    int gap = part_px(ui, 24);
+    if (kind != FACTS_STACKED && part_has(fact->value) &&
+        widget_text_lines(ui, inner.w - label_px - gap, &texts.second).is_torn) {
+        kind = FACTS_STACKED;
+    }
     struct box label = kind != FACTS_STACKED ? box_cut_left(&inner, label_px) : inner;
     if (kind != FACTS_STACKED) {
-        box_cut_left(&inner, part_px(ui, 24));
+        box_cut_left(&inner, gap);
     }
     struct ui dry = widget_dry(ui);
     inner.h = label.h = 0;

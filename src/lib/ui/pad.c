@@ -230,7 +230,8 @@ static void keys_put(const struct ui *ui, struct box box, const struct pad *pad)
 
 static void candidates_put(const struct ui *ui, struct box box, const struct pad *pad)
 {
-    int air = part_px(ui, 30), least = part_px(ui, 96), between = ui->style->key_gap_px;
+    int air = part_px(ui, 30), between = ui->style->key_gap_px;
+    int least = part_max(part_px(ui, 96), ui->style->key_px);
     for (size_t i = 0; i < pad->n_candidates; i++) {
         struct text_block text = {.utf8 = pad->candidates[i],
                                   .type = TYPE_BUTTON,

@@ -193,7 +193,7 @@ static void beside_put(const struct ui *ui, struct box box, const struct pad *pa
     const struct style *st = ui->style;
     int gap = st->key_gap_px;
     if (pad->is_open) {
-        pad_list(ui, box, pad, box.h / (part_px(ui, 96) + gap));
+        pad_list(ui, box, pad, box.h / (part_max(part_px(ui, 96), st->key_px) + gap));
         return;
     }
     /* Room for three candidates, or two words, beside the square. */

@@ -233,7 +233,7 @@ static void header_texts(const struct ui *ui, struct box box, const struct page_
         struct ui dry = widget_dry(ui);
         int height = header_offline(&dry, box, header, 0), gap = part_px(ui, 2);
         int line = widget_text(&dry, (struct box){0, 0, box.w, 0}, &texts.second);
-        if (is_tight(ui) && height + gap + line > box.h) {
+        if (height + gap + line > box.h) {
             texts.second.utf8 = NULL;
             line = 0;
         }

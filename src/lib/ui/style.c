@@ -256,7 +256,9 @@ void style_init(struct style *style, enum theme theme, enum audience audience,
                             .width_px = width_px,
                             .height_px = height_px,
                             .px_per_m = panel_px_per_m(panel)};
-    int side = width_px < height_px ? width_px : height_px;
+    /* The wide layout needs a width of 1.7 heights, so a squarer window scales by its width. */
+    int across = style->orientation == LANDSCAPE ? width_px * 10 / 17 : width_px;
+    int side = across < height_px ? across : height_px;
     style->scale_permille = (side * 1000 + 540) / 1080;
     style_set_colours(style);
     style_set_type(style);

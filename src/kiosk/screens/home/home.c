@@ -376,7 +376,10 @@ static void view_page_low(const struct canvas *canvas, struct box box,
     }
     /* The way to the other page is at the same place on both. */
     if (elder_button(canvas, &(struct large_page){.behind = page->behind}, &elder)) {
-        struct box at = box_cut_left(&foot, (foot.w - gap) * 2 / 5);
+        struct text_block label = {.utf8 = elder.label, .type = TYPE_BODY, .face = FACE_BOLD};
+        int share = (foot.w - gap) * 2 / 5,
+            least = widget_text_width(&canvas->ui, &label) + 2 * gap;
+        struct box at = box_cut_left(&foot, share > least ? share : least);
         box_cut_left(&foot, gap);
         elder.icon = NULL;
         if (!page->has_who) {

@@ -11,6 +11,7 @@
 #include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/riders/riders.h"
 #include "lib/ui/card.h"
+#include "lib/ui/card_fit.h"
 
 /* Things in a row upright and in a wide window, rows of them upright; sessions told. */
 enum { THINGS_UPRIGHT = 5, THINGS_WIDE = 3, THING_ROWS_UPRIGHT = 1, THINGS_MAX = 15, SESSIONS = 3 };
@@ -328,6 +329,12 @@ static void put_things(const struct canvas *canvas, struct today *today, int row
         most = is_upright ? THINGS_LARGE_UPRIGHT : THINGS_LARGE_WIDE;
     }
     size_t n = thing_cells(canvas, today->cells);
+    if (!is_upright) {
+        const struct style *style = &canvas->app->style;
+        struct box field = chrome_hero_box(canvas, (struct box){0});
+        struct box card = box_inset(field, style->margin_px + style_px(style, 20), 0);
+        most = card_cell_columns(&canvas->ui, card, today->cells, n, most);
+    }
     int whole = ((int)n + most - 1) / most;
     if (is_upright && rows > THING_ROWS_UPRIGHT) {
         rows = THING_ROWS_UPRIGHT;

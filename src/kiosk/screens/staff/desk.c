@@ -9,6 +9,7 @@
 #include "features/lending/content.h"
 #include "features/lending/shelf_text.h"
 #include "features/studio/studio.h"
+#include "lib/ui/card_fit.h"
 
 /* Of a panel 1080 wide, in normal type: a picture with five characters below it. */
 enum { DOOR_LEAST_PX = 156 };
@@ -287,7 +288,7 @@ static void put_cells(const struct canvas *canvas, struct column *column, const 
                       size_t n)
 {
     int most = column->box.w / style_type_px(&canvas->app->style, TYPE_SMALL, DOOR_LEAST_PX);
-    most = most < 1 ? 1 : most;
+    most = card_cell_columns(&canvas->ui, column_natural(column), cells, n, most < 1 ? 1 : most);
     int rows = ((int)n + most - 1) / most, columns = ((int)n + rows - 1) / rows;
     column_space(column);
     if (column_height(column, card_cells, cells, n, columns) <= column_room(column)) {
