@@ -57,7 +57,7 @@ enum verdict_code {
     X(OTHER_PHONE, "other_phone")             /* it was booked with another number */              \
     X(TOO_MANY_NAMES, "too_many_names")       /* `limit` are named already */                      \
     X(NOT_NAMED, "not_named")                 /* that person may not collect the child */          \
-    X(OTHERS_WAIT, "others_wait")             /* others have joined the report */                  \
+    X(OTHERS_WAIT, "others_wait")             /* others share the report or queue */               \
     X(WITH_OUTSIDER, "with_outsider")         /* an outside party or system works on it */         \
     X(SHOWS_MORE, "shows_more")     /* more people could read it than the resident was told */     \
     X(NOT_ALIKE, "not_alike")       /* of another kind or station, or discreet */                  \
