@@ -78,11 +78,14 @@ static bool put_wide_choices(struct column *column, const struct choice *choices
     int height = input_choices(&ui, box, choices, n, columns);
     int one = input_choices(&ui, box, choices, 1, 1);
     box.h = height * style_px(&column->canvas->app->style, WIDE_CHOICE_PX) / one;
-    box.h = input_choices(&ui, box, choices, n, columns);
-    if (box.h > column->box.h) {
+    height = input_choices(&ui, box, choices, n, columns);
+    if (height > column->box.h) {
         return false;
     }
-    input_choices(&column->ui, column_take(column, box.h), choices, n, columns);
+    /* A row of several lines exceeds its share, so sharing out `height` would need more still. */
+    struct box at = column_take(column, height);
+    at.h = box.h;
+    input_choices(&column->ui, at, choices, n, columns);
     return true;
 }
 

@@ -1,6 +1,5 @@
 #include "lib/ui/card.h"
 
-#include "lib/ui/card_fit.h"
 #include "lib/ui/part.h"
 
 int card_readout(const struct ui *ui, struct box box, const struct readout *readout)

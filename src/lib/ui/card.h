@@ -31,6 +31,9 @@ struct cell {
 };
 int card_cells(const struct ui *ui, struct box box, const struct cell *cells, size_t n,
                int columns);
+/* How many columns of cells, up to `most`, the box holds without breaking a word of a label. */
+int card_cell_columns(const struct ui *ui, struct box box, const struct cell *cells, size_t n,
+                      int most);
 
 /* Short sentences one below the other, numbered, with a heading that may be NULL; before: how many
  * stand on another card. */

@@ -402,12 +402,19 @@ struct band {
 enum { BANDS_MAX = 128 }; /* the last band takes all further nodes */
 
 /* A column is drawn whole before the next one. So if two bands were drawn in turns, the gap between
- * them merely runs through several columns by chance, and they are one. Returns the new count. */
-static size_t join_bands(struct band *bands, size_t n)
+ * them merely runs through several columns by chance, and they are one. The same holds if a group
+ * goes on in such columns. */
+static bool is_one_band(const struct draw_list *list, struct band kept, struct band next)
 {
-    for (;
-         n > 1 && bands[n - 1].first < bands[n - 2].last && bands[n - 1].last > bands[n - 2].first;
-         n--) {
+    int group = list->cmds[kept.last].group;
+    return (next.first < kept.last && next.last > kept.first) ||
+           (next.is_joined && group != 0 && group == list->cmds[next.first].group);
+}
+
+/* Returns the new count. */
+static size_t join_bands(const struct draw_list *list, struct band *bands, size_t n)
+{
+    for (; n > 1 && is_one_band(list, bands[n - 2], bands[n - 1]); n--) {
         struct band *kept = &bands[n - 2], *next = &bands[n - 1];
         kept->first = next->first < kept->first ? next->first : kept->first;
         kept->last = next->last > kept->last ? next->last : kept->last;
@@ -436,7 +443,7 @@ static void sort_bands(const struct draw_list *list, size_t *at, size_t n, bool 
         struct band *band = &bands[count - 1];
         band->first = i < band->first ? i : band->first;
         band->last = i > band->last ? i : band->last;
-        count = list->window.w > list->window.h ? join_bands(bands, count) : count;
+        count = list->window.w > list->window.h ? join_bands(list, bands, count) : count;
         end = own_end > end ? own_end : end;
         key[i] = (int)i;
     }

@@ -11,7 +11,6 @@
 #include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/riders/riders.h"
 #include "lib/ui/card.h"
-#include "lib/ui/card_fit.h"
 
 /* Things in a row upright and in a wide window, rows of them upright; sessions told. */
 enum { THINGS_UPRIGHT = 5, THINGS_WIDE = 3, THING_ROWS_UPRIGHT = 1, THINGS_MAX = 15, SESSIONS = 3 };

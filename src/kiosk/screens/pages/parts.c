@@ -198,7 +198,7 @@ static int put_week(const struct ui *ui, struct box box, const struct canvas *ca
     int gap = ui->style->key_gap_px, top = 0, height = 0;
     for (int i = 0; has_names && i < WEEK_DAYS; i++) {
         struct box at = box_column((struct box){box.x, box.y, box.w, 0}, i, WEEK_DAYS, gap);
-        top = widget_text(ui, at,
+        top = widget_text(ui, box_inset(at, -gap, 0),
                           &(struct text_block){.utf8 = T(canvas, (enum msg)(MSG_DAY_MON + i)),
                                                .type = TYPE_TAG,
                                                .align = ALIGN_CENTRE,

@@ -9,7 +9,6 @@
 #include "features/lending/content.h"
 #include "features/lending/shelf_text.h"
 #include "features/studio/studio.h"
-#include "lib/ui/card_fit.h"
 
 /* Of a panel 1080 wide, in normal type: a picture with five characters below it. */
 enum { DOOR_LEAST_PX = 156 };
