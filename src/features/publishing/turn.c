@@ -279,6 +279,7 @@ json_t *turn_end(struct turning turning, struct publication_row *row,
     if (turning.merges) {
         json_t *recorded = row->edits;
         row->edits = overlap_drop_overtaken(row, others);
+        overlap_keep_shared(turning.features, in_force, recorded, row->edits);
         json_t *lifted = add_retired(turning, row, others, in_force);
         json_t *merged = merge_end(turning, row, others, lifted);
         forget_created(turning, row, others);

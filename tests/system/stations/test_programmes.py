@@ -143,6 +143,11 @@ class Growing(StationTest):
     def test_later_decisions_outlast_a_last_day(self):
         self.begin(stations.CENTRE)
         paused, tried, kept = "lendables.umbrellas", "services.lend-a-hand", "series.micro-class"
+        sharing = "lendables.pumps"  # It shares the tile for loans, and returns with it.
+        self.start(sharing)
+        menu = f"menu/{self.own.id}-resident"
+        tiles = self.read_objects()[menu]
+        submit(self.client, self.open(f"programmes/{sharing}/stop"), 'class="stop"')
         self.publish_until_tomorrow(f"programmes/{paused}/stop", "stop")
         expect(self.open("content"), "“雨伞”已排好1月14日起开办")
         self.start(paused)
@@ -153,13 +158,14 @@ class Growing(StationTest):
         self.publish(self.open("programmes/" + tried), "change", {f"f.{tried}.who": "老李"})
         self.stop(kept)
         self.start(kept)
-        self.assertEqual(text(expect(self.open("content"), "1月14日起停办")).count("已排好"), 1)
+        self.assertEqual(text(expect(self.open("content"), "1月14日起停办")).count("已排好"), 2)
 
         self.stage.clocks.pass_s(2 * 24 * 3600)
         self.client.sign_in(self.own.manager)
         stage.wait_until(lambda: "已排好" not in text(self.open("content")), "the last day to end")
         self.assertEqual(text(expect(self.open("content"), "榕树厅")).count("已停办"), 2)
         self.assertNotIn(f"lendable/{self.own.id}-umbrellas", self.read_objects())
+        self.assertEqual(self.read_objects()[menu], tiles)
         expect(self.open("programmes/" + tried), "老李")
 
 
