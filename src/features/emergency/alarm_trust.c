@@ -30,13 +30,22 @@ bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
            (request.is_own || member_may(member->role, right_of_move(OP_TAKE), &request));
 }
 
+/* The words end with a source. Earlier releases stored them without their first three characters.
+ */
+static bool is_of_unattached_device(const char *where)
+{
+    enum { ADDED_BYTES = 9 };
+    const char *words = text_get(LANG_ZH, MSG_SENSOR_PLACE_UNKNOWN), *older = words + ADDED_BYTES;
+    return strncmp(where, words, strcspn(words, "{")) == 0 ||
+           strncmp(where, older, strcspn(older, "{")) == 0;
+}
+
 bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue)
 {
     const char *where = alarm->where[LANG_ZH];
     if (alarm->ticket[0] == '\0') {
-        const char *unknown = text_get(LANG_ZH, MSG_SENSOR_PLACE_UNKNOWN); /* ends with a source */
         return !str_equal(where, text_get(LANG_ZH, MSG_ALARM_ASK_PLACE)) &&
-               strncmp(where, unknown, strcspn(unknown, "{")) != 0;
+               !is_of_unattached_device(where);
     }
     bool is_vague = str_equal(where, text_get(LANG_ZH, MSG_DANGER_SEE_PLACE));
     for (size_t i = 0; i < catalogue->grids_len; i++) {

@@ -1,6 +1,7 @@
 /* The sensors' link of the alarm chain. */
 #include <string.h>
 
+#include "base/str.h"
 #include "features/alarm_chain/chain.h"
 #include "features/emergency/alarm.h"
 #include "features/sensors/stage.h"
@@ -48,6 +49,10 @@ int main(void)
     CHECK(!shows(&stage, &stage.greeter, page, "9Z9"));
     CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH, DEVICE), REASON_NONE);
     CHECK(shows(&stage, &stage.greeter, page, "9Z9"));
+    CHECK(shows(&stage, &stage.greeter, page, "unknown when the alarm began"));
+    CHECK(str_starts(alarm.where[LANG_ZH], "报警时"));
+    const struct alarm older = {.where = {[LANG_ZH] = "位置不明，设备还没绑定（aep）"}};
+    CHECK(!alarm_has_place(&older, store_catalogue(stage.hub)));
 
     CHECK_INT(sensor_source_revoke(stage.hub, "aep"), OK);
     CHECK_INT(judge(&stage).state, CHAIN_BROKEN);
