@@ -2,7 +2,6 @@
 
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
-#include "core/content/diff/offer.h"
 
 static void replace_edit(json_t *edits, size_t at, const struct edit *edit)
 {
@@ -116,9 +115,8 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
     return true;
 }
 
-/* Returns the row in force that began first after that revision, or NULL. */
-static const struct publication_row *find_next(const struct publication_row *row,
-                                               struct publication_rows others, int64_t revision)
+const struct publication_row *overlap_find_next(const struct publication_row *row,
+                                                struct publication_rows others, int64_t revision)
 {
     const struct publication_row *next = NULL;
     for (size_t r = 0; r < others.n; r++) {
@@ -135,8 +133,8 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
                        struct publication_rows others, struct merge *merges)
 {
     json_t *undoing = edits_inverse(ending->edits);
-    for (const struct publication_row *later = find_next(ending, others, ending->revision);
-         later != NULL; later = find_next(ending, others, later->revision)) {
+    for (const struct publication_row *later = overlap_find_next(ending, others, ending->revision);
+         later != NULL; later = overlap_find_next(ending, others, later->revision)) {
         bool has_changed = false;
         for (size_t i = 0; i < json_array_size(undoing); i++) {
             struct edit undo = edit_at(undoing, i);
@@ -177,8 +175,8 @@ static bool is_reversed(const json_t *theirs, const struct edit *edit)
 json_t *overlap_drop_overtaken(const struct publication_row *row, struct publication_rows others)
 {
     json_t *edits = json_copy(row->edits);
-    for (const struct publication_row *later = find_next(row, others, row->revision); later != NULL;
-         later = find_next(row, others, later->revision)) {
+    for (const struct publication_row *later = overlap_find_next(row, others, row->revision);
+         later != NULL; later = overlap_find_next(row, others, later->revision)) {
         bool overtakes = false;
         for (size_t i = 0; !overtakes && i < json_array_size(edits); i++) {
             struct edit edit = edit_at(edits, i);
@@ -192,77 +190,6 @@ json_t *overlap_drop_overtaken(const struct publication_row *row, struct publica
         }
     }
     return edits;
-}
-
-/* Whether a programme that only `after` has uses the object. The first object of a record is a
- * programme itself, and never returns for the sake of another. */
-static bool gains_user(const json_t *before, const json_t *after, const struct thing *object)
-{
-    char name[THING_NAME_SIZE];
-    thing_name(object, name);
-    json_t *records = copy_list(before, content_kind_word(CONTENT_ORIGIN));
-    bool gains = false, is_programme = false;
-    for (size_t i = 0; i < json_array_size(records); i++) {
-        const json_t *names = json_object_get(json_array_get(records, i), "objects");
-        const char *first = json_string_value(json_array_get(names, 0));
-        is_programme |= json_place(names, name) == 0;
-        gains |= json_place(names, name) > 0 && json_object_get(before, first) == NULL &&
-                 json_object_get(after, first) != NULL;
-    }
-    json_decref(records);
-    return gains && !is_programme;
-}
-
-static bool has_offer(const struct mechanism *const *features, const json_t *copy,
-                      const json_t *tile)
-{
-    json_t *offer = offer_find(features, copy, tile);
-    bool has = offer != NULL;
-    json_decref(offer);
-    return has;
-}
-
-static bool is_missing(const json_t *copy, const struct edit *edit)
-{
-    return edit->thing.key[0] == '\0' && edit->now == NULL &&
-           copy_holder(copy, &edit->thing) == NULL;
-}
-
-void overlap_keep_shared(const struct mechanism *const *features, const json_t *in_force,
-                         const json_t *recorded, json_t *edits)
-{
-    size_t n = json_array_size(recorded);
-    if (json_array_size(edits) == n) {
-        return;
-    }
-    json_t *after = json_copy((json_t *)in_force), *inverse = edits_inverse(edits);
-    json_decref(edits_merge(after, inverse));
-    json_decref(inverse);
-    for (size_t i = 0; i < n; i++) {
-        struct edit edit = edit_at(recorded, i);
-        if (edit_is_whole(&edit) && is_missing(after, &edit) &&
-            gains_user(in_force, after, &edit.thing)) {
-            (void)copy_set(after, &edit.thing, edit.was);
-        }
-    }
-    const char *menu = ""; /* Its order follows the edits of its tiles. */
-    for (size_t i = 0, at = 0; i < n; i++) {
-        struct edit edit = edit_at(recorded, i);
-        bool is_needed = edit_is_order(&edit) && str_equal(edit.thing.id, menu);
-        if (is_missing(in_force, &edit) && edit_is_whole(&edit)) {
-            is_needed = !is_missing(after, &edit);
-        } else if (is_missing(in_force, &edit) && has_offer(features, after, edit.was) &&
-                   !has_offer(features, in_force, edit.was)) {
-            is_needed = true;
-            menu = edit.thing.id;
-        }
-        if (json_array_get(edits, at) == json_array_get(recorded, i)) {
-            at++;
-        } else if (is_needed) {
-            json_array_insert(edits, at++, json_array_get(recorded, i));
-        }
-    }
-    json_decref(after);
 }
 
 static bool rebase_plan(json_t *planned, const struct edit *done)

@@ -17,10 +17,9 @@ json_t *overlap_unwind(struct store *store, const struct publication_row *ending
 /* Once a later row has stopped or restarted a programme, the end of this row leaves that programme
  * alone. Returns the edits that the end still undoes, which the caller owns. */
 json_t *overlap_drop_overtaken(const struct publication_row *row, struct publication_rows others);
-/* `edits` is what overlap_drop_overtaken has left of `recorded`. Puts back the edits of the tiles
- * and objects that a dropped programme shares with one that still returns. */
-void overlap_keep_shared(const struct mechanism *const *features, const json_t *in_force,
-                         const json_t *recorded, json_t *edits);
+/* Returns the row in force that began first after that revision, or NULL. */
+const struct publication_row *overlap_find_next(const struct publication_row *row,
+                                                struct publication_rows others, int64_t revision);
 /* The later of two decisions holds. So a planned row that was made after `turned` gets the changes
  * in `done` as its new base, and will replace them instead of clashing with them. */
 void overlap_rebase_plans(struct store *store, const struct publication_row *turned,

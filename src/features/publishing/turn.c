@@ -7,7 +7,7 @@
 #include "features/publishing/kept_follow.h"
 #include "features/publishing/leftover.h"
 #include "features/publishing/outcome.h"
-#include "features/publishing/overlap.h"
+#include "features/publishing/sharing.h"
 
 /* Replaces whole values. Adds the number of the edits that do not fit to *left_out. */
 static json_t *apply(struct turning turning, const json_t *edits, const json_t *before,
@@ -279,9 +279,11 @@ json_t *turn_end(struct turning turning, struct publication_row *row,
     if (turning.merges) {
         json_t *recorded = row->edits;
         row->edits = overlap_drop_overtaken(row, others);
-        overlap_keep_shared(turning.features, in_force, recorded, row->edits);
+        sharing_bring_back(turning.features, in_force, recorded, row->edits);
+        sharing_hand_down(turning.store, turning.features, in_force, row, others);
         json_t *lifted = add_retired(turning, row, others, in_force);
         json_t *merged = merge_end(turning, row, others, lifted);
+        sharing_accept_forms(in_force, recorded, merged);
         forget_created(turning, row, others);
         json_decref(row->edits);
         row->edits = recorded;

@@ -135,10 +135,10 @@ class Growing(StationTest):
         expect(self.open("content/request/new"), ">值班日<")
         self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个值班日内")
 
-    def publish_until_tomorrow(self, path, form):
+    def publish_until_tomorrow(self, path, form, day=13):
         submit(self.client, self.open(path), f'class="{form}"')
         days = self.client.get(f"/counter/studio/{self.own.id}/when/last")
-        self.manager.publish(submit(self.client, days, 'data-part="day.2027-01-13"'))
+        self.manager.publish(submit(self.client, days, f'data-part="day.2027-01-{day}"'))
 
     def test_later_decisions_outlast_a_last_day(self):
         self.begin(stations.CENTRE)
@@ -167,6 +167,31 @@ class Growing(StationTest):
         self.assertNotIn(f"lendable/{self.own.id}-umbrellas", self.read_objects())
         self.assertEqual(self.read_objects()[menu], tiles)
         expect(self.open("programmes/" + tried), "老李")
+
+    def test_shared_parts_stay_with_each_programme_that_uses_them(self):
+        def pass_the_last_day():
+            self.stage.clocks.pass_s(2 * 24 * 3600)
+            self.client.sign_in(self.own.manager)
+            stage.wait_until(lambda: "已排好" not in text(self.open("content")), "the last day")
+
+        self.begin(stations.POINT)
+        for tried, kept in (("lendables.umbrellas", "lendables.pumps"),
+                            ("amenities.fridge", "amenities.microwave")):
+            self.publish_until_tomorrow("programmes/" + tried, "adopt")
+            self.start(kept)
+        expected = self.read_objects()
+        del expected[f"lendable/{self.own.id}-umbrellas"], expected[f"amenity/{self.own.id}-fridge"]
+        pass_the_last_day()
+        self.assertEqual(self.read_objects(), expected)
+
+        self.start("amenities.water")
+        submit(self.client, self.open("programmes/amenities.water/stop"), 'class="stop"')
+        self.publish_until_tomorrow("programmes/amenities.microwave/stop", "stop", 15)
+        self.start("amenities.water")
+        self.stop("amenities.water")
+        pass_the_last_day()
+        self.assertEqual(self.read_objects(), expected)
+        self.own.hub.ctl("rebuild")
 
 
 class Others(StationTest):
