@@ -409,7 +409,7 @@ static void test_kept(void)
     look(&head, "/hand_over");
     post(&head, "/hand_over", "to=wang");
     follow(&head);
-    (void)snprintf(link, sizeof link, "/counter/matter/%s\">N</a>", home.ticket);
+    (void)snprintf(link, sizeof link, "/counter/matter/%s\">S</a>", home.ticket);
     CHECK(says(&head, "有 1 件不能交给wang") && says(&head, link));
     CHECK(says(&head, "保密的事，这位同事不能看"));
     CHECK(strstr(head.html, "id=\"badge\"") == NULL);
