@@ -100,13 +100,14 @@ bool writing_is_below(const struct canvas *canvas)
 {
     const struct style *style = &canvas->app->style;
     int left = style->width_px - style_px(style, BESIDE_PX);
+    bool is_squarish = 2 * style->width_px < 3 * style->height_px;
     int keys_px = 10 * style->key_px + 9 * style->key_gap_px;
     struct ui dry = widget_dry(&canvas->ui);
     /* Below a bar, such a low panel has no height left for the results. */
     bool has_list = app_location(canvas->app)->screen == SCREEN_SEARCH &&
                     chrome_bar(canvas, &dry, (struct box){0, 0, style->width_px, 0}) == 0;
-    return style->orientation == LANDSCAPE &&
-           (keys_px > style_px(style, BESIDE_PX) || (has_list && left < LIST_LEAST_PX));
+    return style->orientation == LANDSCAPE && (keys_px > style_px(style, BESIDE_PX) ||
+                                               (has_list && (is_squarish || left < LIST_LEAST_PX)));
 }
 
 void writing_await_choice(const struct canvas *canvas, struct button *onward)
