@@ -171,7 +171,7 @@ static void test_at_kiosk(void)
 static void test_care_goes_on(void)
 {
     static struct stage s;
-    struct care_file old, file;
+    struct care_file old = {0}, file;
     struct care_standing standing;
     struct care_move move;
     start(&s);
