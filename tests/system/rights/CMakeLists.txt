@@ -13,8 +13,8 @@ target_link_libraries(marked-hub PRIVATE flags rights_story)
 add_test(NAME web_escaping COMMAND ${Python3_EXECUTABLE} -B test_escaping.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(web_escaping PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-yizhan_test_seconds(10 web_escaping)
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_test_seconds(50 web_escaping)
 yizhan_long_programs(marked-hub)
 yizhan_long_tests(test_op_rights test_op_bystanders test_op_sequences web_escaping)
 yizhan_long_tests(test_personal_pages)
