@@ -7,7 +7,7 @@
 /* By a device's own clock, a late report may be this much older than the one that overtook it. */
 enum { OVERTAKEN_S = 15 * MINUTE_S };
 
-/* Whoever has arrived may be gone after this time, without having closed the alarm. */
+/* This long after arriving, staff may have left again without closing the alarm. */
 enum { STAY_S = 10 * MINUTE_S };
 
 enum { PUSH_KEPT_S = 3 * DAY_S };

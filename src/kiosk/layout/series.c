@@ -136,7 +136,7 @@ static bool needs_own_column(const struct column *column, const struct series_of
         return false;
     }
     column_group(&moved, put_series, all);
-    /* What is submitted leaves no column blank while a part of it is on a later page. */
+    /* A review must not leave a column blank while some answers are on a later page. */
     int last_page = column_page(column->canvas->is_submitting ? column : &here);
     return !moved.groups.is_torn && column_page(&moved) <= last_page;
 }

@@ -547,7 +547,7 @@ static void test_buildings(void)
 {
     static const char *const labels[] = {"A栋",  "A1栋",    "1-3栋", "1栋",  "3栋",    "甲3号楼",
                                          "三组", "8号之一", "B2",    "东楼", "Block C"};
-    /* What is typed, and the labels that it finds. */
+    /* Each row has a query and the labels that it must find. */
     static const char *const sought[][2] = {{"A座", "A栋"},
                                             {"翠湖ａ 幢201", "A栋"},
                                             {"A楼", "A栋"},
