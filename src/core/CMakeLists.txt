@@ -22,7 +22,17 @@ foreach(icon ${icons})
 endforeach()
 configure_file(content/load/icons.c.in ${generated}/icons.c @ONLY)
 
-yizhan_library(core SOURCES ${generated}/i18n/msg.c ${generated}/icons.c
-  LINKS sqlite postgres image speech base
+yizhan_library(migrations FOLDER migrations EXCEPT "flatten\\.c$")
+add_executable(migrations_flatten migrations/flatten.c)
+target_link_libraries(migrations_flatten PRIVATE flags migrations sqlite)
+set_target_properties(migrations_flatten PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+add_custom_command(OUTPUT ${generated}/migrations_flat.c
+  COMMAND migrations_flatten > ${generated}/migrations_flat.c
+  DEPENDS migrations_flatten migrations
+  VERBATIM)
+
+yizhan_library(core EXCEPT "^migrations/"
+  SOURCES ${generated}/i18n/msg.c ${generated}/icons.c ${generated}/migrations_flat.c
+  LINKS migrations sqlite postgres image speech base
     PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::YAML PkgConfig::ZIP PkgConfig::EXPAT)
 add_dependencies(core messages)

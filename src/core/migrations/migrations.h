@@ -8,6 +8,9 @@
 enum { MIGRATION_PARTS_MAX = 16 };
 extern const char *const migrations[][MIGRATION_PARTS_MAX];
 extern const int migrations_len;
+/* The statements that give an empty SQLite database what all migrations would; ends with NULL.
+ * They are much faster, because SQLite parses the whole schema again after each added column. */
+extern const char *const migrations_flat[];
 
 /* Whose a row of content is: a station's id, '' for all; NULL for stations and pictures, and of
  * recordings whose the first is that names one. An index

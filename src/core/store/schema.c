@@ -26,23 +26,28 @@ static bool is_another_programs(struct db *db)
            db_int(db, 0, "PRAGMA application_id", "") != SCHEMA_APPLICATION_ID;
 }
 
-static void migrate_one(struct db *db, int from)
+/* Makes one step towards the format `wanted`, and returns the format that it has reached. */
+static int migrate_one(struct db *db, int from, int wanted)
 {
     char version[64];
-    snprintf(version, sizeof version, "PRAGMA user_version=%d", from + 1);
+    bool is_flat = from == 0 && wanted == schema_version_latest();
+    int reached = is_flat ? wanted : from + 1;
+    const char *const *parts = is_flat ? migrations_flat : migrations[from];
+    snprintf(version, sizeof version, "PRAGMA user_version=%d", reached);
     if (from == 0) {
         char ours[64];
         snprintf(ours, sizeof ours, "PRAGMA application_id=%d", SCHEMA_APPLICATION_ID);
         db_script(db, ours);
     }
-    for (int part = 0; part < MIGRATION_PARTS_MAX && migrations[from][part] != NULL; part++) {
-        db_script(db, migrations[from][part]);
+    for (int part = 0; (is_flat || part < MIGRATION_PARTS_MAX) && parts[part] != NULL; part++) {
+        db_script(db, parts[part]);
     }
     if (postgres_is_engine_of(db)) {
-        store_postgres_write_format(db, from + 1);
+        store_postgres_write_format(db, reached);
     } else {
         db_script(db, version);
     }
+    return reached;
 }
 
 struct db *schema_open_model(int version)
@@ -50,8 +55,8 @@ struct db *schema_open_model(int version)
     char why[256];
     struct db *model = NULL;
     enum status status = db_open(&(struct db_options){.path = ":memory:"}, &model, why, sizeof why);
-    for (int from = 0; status == OK && from < version; from++) {
-        migrate_one(model, from);
+    for (int from = 0; status == OK && from < version;) {
+        from = migrate_one(model, from, version);
     }
     assert(status == OK && db_status(model) == OK);
     return model;
@@ -70,8 +75,8 @@ void schema_migrate(struct db *db)
         store_postgres_write_format(db, version);
         db_close(model);
     }
-    for (; version < schema_version_latest(); version++) {
-        migrate_one(db, version);
+    while (version < schema_version_latest()) {
+        version = migrate_one(db, version, schema_version_latest());
     }
     for (size_t i = 0; report_views[i] != NULL; i++) {
         db_script(db, report_views[i]);

@@ -16,6 +16,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/query.h"
+#include "core/store/schema.h"
 #include "lib/sqlite/db.h"
 #include "service/registry/features.h"
 #include "support/check.h"
@@ -439,9 +440,25 @@ static void test_replaced_copies(void)
     fixture_remove(place.folder);
 }
 
+static void test_new_equals_migrated(void)
+{
+    static const char sql[] =
+        "SELECT group_concat(name || coalesce(sql, '')), count(*) FROM sqlite_schema";
+    struct db *fresh = schema_open_model(0), *migrated = schema_open_model(1);
+    schema_migrate(fresh);
+    schema_migrate(migrated);
+    CHECK_INT(schema_version_of(fresh), schema_version_latest());
+    struct query *got = db_query(fresh, sql, ""), *expected = db_query(migrated, sql, "");
+    CHECK(query_next(got) && query_next(expected) && query_int(got, 1) > 100);
+    CHECK_STR(query_text(got, 0), query_text(expected, 0));
+    db_close(fresh);
+    db_close(migrated);
+}
+
 int main(void)
 {
     fixture_insist_on_sqlite(true);
+    test_new_equals_migrated();
     test_replaced_copies();
     test_log_shrinks();
     test_log_has_one_keeper();
