@@ -91,11 +91,11 @@ function updatePanels() {
 }
 
 async function loadState() {
-  const answer = await request("state").catch(() => null);
-  document.getElementById("gone").hidden = Boolean(answer?.ok);
-  document.querySelector("main").inert = !answer?.ok;
-  if (!answer?.ok) return;
-  const state = await answer.json();
+  // The demo may also end in the middle of an answer.
+  const state = await request("state").then(answer => answer.ok && answer.json()).catch(() => null);
+  document.getElementById("gone").hidden = Boolean(state);
+  document.querySelector("main").inert = !state;
+  if (!state) return;
   demo.state = state.panels;
   const names = Object.keys(state.panels);
   if (panels.size !== names.length) { // With --setup, the kiosk's panels come later.

@@ -22,7 +22,8 @@ class SetupTest(DemoBrowserTest):
         self.browser.wait_for("#glass:not(.starting)")
         self.wait_kiosk(lambda tree: "桥头驿站" in tree.text(), "the new station")
         self.keep_picture("setup-kiosk")
-        self.assertIn("路灯坏了", self.tap("menu.report").text())
+        self.tap("menu.report")
+        self.wait_kiosk(lambda tree: "路灯坏了" in tree.text(), "the station's kinds of request")
         self.assertFalse(self.run_folder.exists())
 
         self.stop_demo()
