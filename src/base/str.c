@@ -24,7 +24,8 @@ bool str_equal(const char *a, const char *b)
 
 bool str_starts(const char *text, const char *prefix)
 {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
+    return prefix[0] == '\0' ||
+           (text[0] == prefix[0] && strncmp(text, prefix, strlen(prefix)) == 0);
 }
 
 bool str_to_int(const char *text, int64_t min, int64_t max, int64_t *out)

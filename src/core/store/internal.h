@@ -38,6 +38,7 @@ struct store {
     struct spare *spare;       /* NULL: none (spare.h) */
     bool is_spare_stale;       /* it holds something that this connection has erased */
     struct vault_state *vault; /* vault_private.h */
+    bool is_read_only;
     bool is_in_batch;
     bool is_rebuilding; /* effects only: no feed, no staff list, no due list */
     struct chain_head *heads;
@@ -51,7 +52,11 @@ struct store {
     struct arena catalogue_arena;
     struct catalogue *catalogue; /* of the content in force; NULL: to be read */
     int64_t foreign_version;     /* of the database, when the catalogue was last held against it */
-    instant copies_end;          /* when a copy from before an upgrade must go; 0: there is none */
+    bool is_frozen;              /* A store that only reads is held, so nothing in it can change. */
+    bool is_catalogue_checked;   /* since it was frozen */
+    bool knows_setup;            /* `setup_at` is kept as long as the catalogue. */
+    instant setup_at;
+    instant copies_end; /* when a copy from before an upgrade must go; 0: there is none */
     /* What counting remembers of sealed entries (features/stats/indicators/measure_people.c), and
      * what ends that. */
     void *traits;

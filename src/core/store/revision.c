@@ -316,10 +316,16 @@ bool revision_read_load(struct store *store, size_t age, struct arena *arena,
 /* The mark is near the start of the body, which is too large to parse for a page. */
 instant revision_find_setup(struct store *store)
 {
-    return db_int(store->db, 0,
-                  "SELECT CASE WHEN substr(body, 1, 200) LIKE '%\"setup\":1%' THEN arrived_at"
-                  " ELSE 0 END" LOADS,
-                  "i", (int64_t)0);
+    (void)store_catalogue(store);
+    if (!store->knows_setup) {
+        store->setup_at =
+            db_int(store->db, 0,
+                   "SELECT CASE WHEN substr(body, 1, 200) LIKE '%\"setup\":1%' THEN arrived_at"
+                   " ELSE 0 END" LOADS,
+                   "i", (int64_t)0);
+        store->knows_setup = db_status(store->db) == OK;
+    }
+    return store->setup_at;
 }
 
 /* ---- publishing ---- */

@@ -122,6 +122,7 @@ enum status store_open(const struct store_options *options, struct store **out, 
     assert(options->mechanisms != NULL);
     struct store *store = xalloc(sizeof *store);
     store->role = options->role;
+    store->is_read_only = options->access == STORE_READ_ONLY;
     store->env = options->env;
     store->mechanisms = options->mechanisms;
     store->path = xstrdup(options->path);
@@ -283,10 +284,12 @@ void store_rollback(struct store *store)
 void store_hold(struct store *store)
 {
     db_run(store->db, "BEGIN", "");
+    store->is_frozen = store->is_read_only && db_in_transaction(store->db);
 }
 
 void store_let_go(struct store *store)
 {
+    store->is_frozen = store->is_catalogue_checked = false;
     if (db_in_transaction(store->db)) {
         db_run(store->db, "ROLLBACK", "");
     }
@@ -415,6 +418,7 @@ struct db *store_db(struct store *store)
 void catalogue_forget(struct store *store)
 {
     store->catalogue = NULL;
+    store->knows_setup = false;
     arena_reset(&store->catalogue_arena);
 }
 
@@ -561,8 +565,9 @@ const struct mechanism *const *store_mechanisms(const struct store *store)
 const struct catalogue *store_catalogue(struct store *store)
 {
     /* Another connection, or the hub's feed, may have brought a newer revision. */
-    if (!store->is_in_batch && !db_is_rehearsing(store->db)) {
+    if (!store->is_in_batch && !store->is_catalogue_checked && !db_is_rehearsing(store->db)) {
         forget_if_old(store);
+        store->is_catalogue_checked = store->is_frozen && store->catalogue != NULL;
     }
     return store_catalogue_locked(store);
 }

@@ -321,7 +321,7 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
         " AND +b.op >= (SELECT min(op + 0) FROM booking INDEXED BY booking_ends"
         "  WHERE ends_at > ?1)"
         " AND NOT EXISTS (SELECT 1 FROM staff_item f WHERE f.kind = i.kind"
-        "  AND f.ref = i.ref AND f.n < i.n)"
+        "  AND f.ref = b.ticket AND f.n < i.n)"
         " AND CASE WHEN ?3 <> 0 THEN " IS_OPEN " AND b.is_offered = 0 OR " BOOKING_IS_CALLED_OFF
         "   OR b.state = 'checked_in' AND (NOT " BOOKING_HAS_COME_SINCE " OR " BOOKING_IS_RESIZED
         ")"

@@ -38,20 +38,37 @@ bool alarm_may_answer(struct store *store, const struct alarm *alarm, const stru
     return member->is_active && is_concerned(store, alarm, member);
 }
 
+/* Returns the stations whose alarms concern this one, each between spaces. The caller frees it. */
+static struct buf list_origins(struct store *store, const char *station)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct buf origins = {0};
+    buf_printf(&origins, " %s ", station);
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        if (alarm_concerns(store, catalogue->stations[i].id, station)) {
+            buf_printf(&origins, "%s ", catalogue->stations[i].id);
+        }
+    }
+    return origins;
+}
+
 size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
                   size_t max)
 {
     size_t n = 0;
+    struct buf origins = list_origins(store, station);
     struct query *query =
         db_query(store->db,
                  "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at BETWEEN ?1 AND ?2"
+                 " AND (?3 = '' OR instr(?3, ' ' || station || ' ') > 0)"
                  " AND raised_at <> 0 ORDER BY raised_at DESC, id",
-                 "ii", since, since != 0 ? INT64_MAX : 0);
+                 "iis", since, since != 0 ? INT64_MAX : 0, is_hub(store) ? origins.data : "");
     while (n < max && query_next(query)) {
         alarm_row_read(query, &out[n]);
-        n += !out[n].is_discreet && alarm_concerns(store, out[n].station, station);
+        n += !out[n].is_discreet;
     }
     query_end(query);
+    buf_fini(&origins);
     return n;
 }
 

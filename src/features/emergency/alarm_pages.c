@@ -41,7 +41,7 @@ const char *alarm_words(const struct alarm *alarm, struct text station_name, con
 size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
                       struct alarm **out)
 {
-    for (size_t room = 16;; room *= 4) {
+    for (size_t room = 64;; room *= 4) {
         *out = arena_array(arena, room, sizeof **out);
         size_t n = alarm_list(store, station, since, *out, room);
         if (n < room) {

@@ -129,6 +129,16 @@ static bool is_calendar_in_use(const struct studio *studio, const struct thing *
            str_to_int(thing->id, date_of_day(studio_today(studio)).year, INT32_MAX, &year);
 }
 
+bool objects_may_edit_one(const struct studio *studio, enum content_kind kind, const char *id)
+{
+    struct thing thing;
+    const json_t *object = objects_locate(studio, kind, id, &thing);
+    return object != NULL &&
+           objects_refuse(studio, kind,
+                          objects_is_shared(kind, object) && !objects_can_split(studio, kind, id),
+                          LANG_ZH) == NULL;
+}
+
 static bool describe(const struct studio *studio, const struct object_menus *menus,
                      enum content_kind kind, const char *id, enum lang lang, struct arena *arena,
                      struct object_entry *out)
@@ -147,9 +157,7 @@ static bool describe(const struct studio *studio, const struct object_menus *men
                                                                           : OBJECT_CHANGED,
                                  .is_shared = objects_is_shared(kind, object),
                                  .homes = objects_find_homes(studio, menus, &thing)};
-    out->may_edit =
-        objects_refuse(studio, kind, out->is_shared && !objects_can_split(studio, kind, id),
-                       lang) == NULL;
+    out->may_edit = objects_may_edit_one(studio, kind, id);
     out->may_retire =
         out->may_edit && editable_find(kind)->comes_and_goes && !is_calendar_in_use(studio, &thing);
     return true;

@@ -44,6 +44,7 @@ size_t objects_list(const struct studio *studio, enum content_kind kind, enum la
 /* Returns false if the draft has no such object. */
 bool objects_find(const struct studio *studio, enum content_kind kind, const char *id,
                   enum lang lang, struct arena *arena, struct object_entry *out);
+bool objects_may_edit_one(const struct studio *studio, enum content_kind kind, const char *id);
 /* Returns the draft's object without the members that no file has (`order`, `station`), or NULL.
  * The caller owns it and may change it. To copy an object, put this with no id. */
 json_t *objects_get(const struct studio *studio, enum content_kind kind, const char *id);

@@ -30,6 +30,14 @@ struct sqlite {
 
 static const struct db_engine engine;
 
+/* SQLite takes these settings only before its first use. Its memory statistics would make all
+ * threads share one lock, and each temporary table would begin by allocating twenty pages. */
+__attribute__((constructor)) static void configure_library(void)
+{
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    (void)sqlite3_config(SQLITE_CONFIG_PAGECACHE, NULL, 0, 0);
+}
+
 static struct sqlite *sqlite_of(const struct db *db)
 {
     assert(db->engine == &engine);

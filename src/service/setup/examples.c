@@ -174,7 +174,8 @@ struct example *examples_find(const struct examples *examples, const char *name,
     size_t len = strcspn(name, "/");
     struct example *one = after != NULL ? after->next : examples->all;
     while (one != NULL &&
-           !(strncmp(one->section->key, name, len) == 0 && one->section->key[len] == '\0' &&
+           !(one->section->key[0] == name[0] && strncmp(one->section->key, name, len) == 0 &&
+             one->section->key[len] == '\0' &&
              (name[len] == '\0' || str_equal(name + len + 1, one->id)))) {
         one = one->next;
     }

@@ -356,10 +356,12 @@ static const char *say_answer(const struct question *question, const json_t *con
     }
     json_t *before =
         json_pack("{s:o*}", "any/", open_object(question->examples, question->example, content));
-    json_t *after = json_deep_copy(before);
-    bool is_answered =
-        content != NULL || question_write(question, json_object_get(after, "any/")) == NULL;
-    follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
+    json_t *after = content != NULL ? json_incref(before) : json_deep_copy(before);
+    bool is_answered = true;
+    if (content == NULL) {
+        is_answered = question_write(question, json_object_get(after, "any/")) == NULL;
+        follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
+    }
     const char *words =
         is_answered ? arena_strdup(arena, question_say(question, json_object_get(after, "any/")))
                     : "";

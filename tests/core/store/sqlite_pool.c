@@ -73,4 +73,5 @@ void sqlite_pool_install(void)
 {
     sqlite3_mem_methods methods = {take, give_back, resize, size_of, round_up, begin, NULL, NULL};
     CHECK_INT(sqlite3_config(SQLITE_CONFIG_MALLOC, &methods), SQLITE_OK);
+    CHECK_INT(sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 1), SQLITE_OK); /* This brings the mutex. */
 }

@@ -7,8 +7,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <sqlite3.h>
-
 #include "base/instant.h"
 #include "base/str.h"
 
@@ -155,8 +153,6 @@ static void run_jobs(const struct run_options *options, struct run_result *sum)
 void run_histories(const struct run_options *options, struct run_result *out)
 {
     struct run_result sum = {0};
-    /* SQLite's statistics take a lock for each allocation. It refuses this once it is in use. */
-    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (options->jobs > 1 && options->trace == NULL && !options->stops_at_violation) {
         run_jobs(options, &sum);
     } else {

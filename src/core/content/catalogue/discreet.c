@@ -7,9 +7,9 @@ static bool hides_one_of(const struct request_kind *others, size_t n,
 {
     for (size_t i = 0; i < n; i++) {
         const struct request_kind *other = &others[i];
-        bool is_beside =
-            kind->station[0] == '\0' || catalogue_is_for(other->station, kind->station);
-        if (other->is_confidential && is_beside && str_equal(other->shown.zh, kind->name.zh)) {
+        if (other->is_confidential &&
+            (kind->station[0] == '\0' || catalogue_is_for(other->station, kind->station)) &&
+            str_equal(other->shown.zh, kind->name.zh)) {
             return true;
         }
     }

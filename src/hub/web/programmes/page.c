@@ -69,9 +69,7 @@ const char *programme_edit_address(const struct programme_page *page,
                            arena_printf(page->turn->arena, "tiles/menu/%s", id));
     }
     place.kind = object->kind == CONTENT_JOT ? CONTENT_REQUEST : object->kind;
-    return objects_find(place.sitting->studio, place.kind, id, page->turn->lang, page->turn->arena,
-                        &place.entry) &&
-                   place.entry.may_edit
+    return objects_may_edit_one(place.sitting->studio, place.kind, id)
                ? place_address(&place, EDITOR_EDIT, id)
                : NULL;
 }
