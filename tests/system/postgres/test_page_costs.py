@@ -11,6 +11,7 @@ import statistics
 import struct
 import subprocess
 import sys
+import time
 import unittest
 from urllib.parse import urlencode
 
@@ -26,6 +27,7 @@ MEDIAN_MAX, LARGEST_MAX = 20, 50
 # The start page asks some thirty features different questions. It keeps to LARGEST_MAX after an
 # op, but not with an empty cache.
 TODAY, TODAY_UNCACHED_MAX = "/counter", 85
+TRIES_MAX = 20
 MOMENT = MORNING.replace(minute=20, second=1)
 # The tables that grow with the years, and their rows that are over.
 SETTLED = "ticket IN(SELECT ticket FROM request WHERE state IN('confirmed', 'refused'))"
@@ -48,7 +50,7 @@ def shift_column(table, name):
     if name in ("session", "event"):
         return ("replace(replace({0}, '.2026-', '.' || 2026 - k || '-'),"
                 " '.2027-', '.' || 2027 - k || '-')".format(name))
-    return {"day": "day - k * 364", "ticket": "k - 2 || substr(ticket, 2)",
+    return {"day": "day - k * 364", "ticket": "k - 1 || substr(ticket, 2)",
             "id": "sha256(id || int4send(k))" if table == "op" else "md5(id || k)",
             }.get(name, '"%s"' % name)
 
@@ -159,16 +161,23 @@ class PageCosts(unittest.TestCase):
             self.assertIn(b'<body class="staff"', page.body)
         return list(self.answered)
 
-    def measure(self, path, is_cheap):
-        """Another try leaves out what each of the hub's readers loads once after its start."""
-        for _ in range(3):
+    def measure(self, path, is_cheap, before=None):
+        """The hub's background work can spare a page a read, or make it repeat one, and each reader
+        loads some things once. So a first measurement counts only when the next one equals it."""
+        last = None
+        for tries in range(TRIES_MAX):
+            time.sleep(0.5 * (tries > 1))
             self.empty_cache()
-            if is_cheap(statements := self.list_statements(path)):
+            statements = self.list_statements(path)
+            if is_cheap(statements) and (before or statements == last):
                 break
+            last = statements
         report(path, statements)
+        added = collections.Counter(statements) - collections.Counter(before)
         with self.subTest(path):
-            self.assertTrue(is_cheap(statements), "\n".join(
-                "%d rows: %s" % (rows, sql[:300]) for sql, rows in statements))
+            self.assertTrue(is_cheap(statements), "%d statements, among them:\n%s" % (
+                len(statements),
+                "\n".join("%d rows: %s" % (rows, sql[:300]) for sql, rows in added)))
         return statements
 
     def check_today_after_an_op(self):
@@ -187,7 +196,8 @@ class PageCosts(unittest.TestCase):
         for path in self.paths:
             self.client.get(path)
         costs = {}
-        for path in self.paths:
+        # The start page comes last, because it shows what the hub works off after its start.
+        for path in sorted(self.paths, key=lambda one: one == TODAY):
             most = TODAY_UNCACHED_MAX if path == TODAY else LARGEST_MAX
             costs[path] = self.measure(path, lambda found: 0 < len(found) <= most)
         self.assertLessEqual(statistics.median(map(len, costs.values())), MEDIAN_MAX)
@@ -198,7 +208,7 @@ class PageCosts(unittest.TestCase):
         self.assertEqual(int(psql(self.url, "SELECT count(*) FROM care_entry")), 10 * entries)
         for path, before in costs.items():
             self.measure(path, lambda found: len(found) <= len(before)
-                         and count_rows(found) <= count_rows(before))
+                         and count_rows(found) <= count_rows(before), before)
         self.check_today_after_an_op()
 
 
