@@ -124,15 +124,19 @@ static void add_loans(const struct look *look, const struct lendable *lendable)
     query_end(query);
 }
 
+/* Each kind has its own SELECT, because SQLite would build a table for IN, for every article. */
+#define HAND_OUTS_OF_KIND                                                                          \
+    "SELECT i.kind, CAST(h.number AS TEXT), h.at FROM staff_item i JOIN hand_out h"                \
+    " ON h.op = CAST(i.detail AS INTEGER) WHERE i.ref = ?1 || '/' || ?2"                           \
+    " AND i.at > ?3 AND h.op > ?5 AND i.kind ="
+
 static void add_wrongs(const struct look *look)
 {
     struct query *query = db_query(
         store_db(look->asker->store),
         "SELECT act, thing, at FROM thing_act t WHERE station = ?1 AND grp = ?2 AND at > ?3"
         "  AND ((" IS_STILL_BROKEN ") OR ((at, op) > (?4, ?5) AND " AWAITS_COUNT "))"
-        " UNION ALL SELECT i.kind, CAST(h.number AS TEXT), h.at FROM staff_item i JOIN hand_out h"
-        "  ON h.op = CAST(i.detail AS INTEGER) WHERE i.kind IN(?6, ?7) AND i.ref = ?1 || '/' || ?2"
-        "  AND i.at > ?3 AND h.op > ?5"
+        " UNION ALL " HAND_OUTS_OF_KIND " ?6 UNION ALL " HAND_OUTS_OF_KIND " ?7"
         " UNION ALL SELECT i.kind, i.ref, i.at FROM staff_item i JOIN loan l ON l.ticket = i.detail"
         "  WHERE i.kind = 'lent_twice' AND i.at > ?3 AND i.at > ?4 AND l.station = ?1"
         "  AND l.grp = ?2",

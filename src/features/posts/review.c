@@ -12,16 +12,18 @@ bool review_asks_about(const struct catalogue *catalogue, const struct warden_li
            catalogue_find_roster(catalogue, station) != NULL;
 }
 
-struct review_counts review_count(const struct mention_search *search)
+struct review_counts review_count(const struct mention_search *search,
+                                  struct mention_accounts accounts)
 {
     struct review_counts counts = {0};
     struct care_pairings files = care_list_pairings(search->store, search->station, search->arena);
-    struct warden_links wardens = warden_list_links(search->store, search->arena);
+    struct warden_links wardens = accounts.wardens;
     for (size_t i = 0; i < files.n; i++) {
         counts.uncovered += files.all[i].cover == CARE_UNCOVERED;
         counts.other_grid += files.all[i].cover == CARE_OTHER_GRID;
     }
-    for (const struct mention *one = mentions_list_pressing(search); one != NULL; one = one->next) {
+    for (const struct mention *one = mentions_list_pressing(search, accounts); one != NULL;
+         one = one->next) {
         counts.places++;
     }
     for (size_t i = 0; i < wardens.n; i++) {

@@ -12,7 +12,8 @@ struct review_counts {
 };
 
 /* The search must name a station. */
-struct review_counts review_count(const struct mention_search *search);
+struct review_counts review_count(const struct mention_search *search,
+                                  struct mention_accounts accounts);
 int64_t review_sum(struct review_counts counts);
 /* Says in one line what was counted. */
 const char *review_describe(const struct mention_search *search, struct review_counts counts);

@@ -464,16 +464,22 @@ static void find_at_station(struct finder *finder, struct warden_links wardens, 
     }
 }
 
+struct mention_accounts mentions_read_accounts(struct store *store, struct arena *arena)
+{
+    return (struct mention_accounts){colleagues_read(store, arena),
+                                     warden_list_links(store, arena)};
+}
+
 /* The catalogue is not read anew, because callers hold it. */
-static const struct mention *list(const struct mention_search *search, enum scope scope,
+static const struct mention *list(const struct mention_search *search,
+                                  struct mention_accounts accounts, enum scope scope,
                                   const char *id)
 {
     struct finder finder = {.scope = scope,
                             .id = id,
                             .search = search,
                             .catalogue = store_catalogue_locked(search->store),
-                            .staff = colleagues_read(search->store, search->arena)};
-    struct warden_links wardens = warden_list_links(search->store, search->arena);
+                            .staff = accounts.staff};
     finder.end = &finder.first;
     for (size_t i = 0; i < finder.staff.len; i++) {
         finder.member = &finder.staff.all[i];
@@ -483,7 +489,7 @@ static const struct mention *list(const struct mention_search *search, enum scop
     }
     for (size_t i = 0; i < finder.catalogue->stations_len; i++) {
         if (is_asked_for(&finder, finder.catalogue->stations[i].id)) {
-            find_at_station(&finder, wardens, finder.catalogue->stations[i].id);
+            find_at_station(&finder, accounts.wardens, finder.catalogue->stations[i].id);
         }
     }
     return finder.first;
@@ -491,15 +497,16 @@ static const struct mention *list(const struct mention_search *search, enum scop
 
 const struct mention *mentions_list(const struct mention_search *search, const char *member)
 {
-    return list(search, SCOPE_ALL, member);
+    return list(search, mentions_read_accounts(search->store, search->arena), SCOPE_ALL, member);
 }
 
 const struct mention *mentions_list_departed(const struct mention_search *search)
 {
-    return list(search, SCOPE_STALE, NULL);
+    return list(search, mentions_read_accounts(search->store, search->arena), SCOPE_STALE, NULL);
 }
 
-const struct mention *mentions_list_pressing(const struct mention_search *search)
+const struct mention *mentions_list_pressing(const struct mention_search *search,
+                                             struct mention_accounts accounts)
 {
-    return list(search, SCOPE_PRESSING, NULL);
+    return list(search, accounts, SCOPE_PRESSING, NULL);
 }

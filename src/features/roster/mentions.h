@@ -5,8 +5,10 @@
 
 #include "base/arena.h"
 #include "base/lang.h"
+#include "core/content/catalogue/departed.h"
 #include "core/domain/member.h"
 #include "core/store/store.h"
+#include "features/wardens/link.h"
 
 /* The kinds up to MENTION_PHONE decide whom an alarm or a visitor in need reaches. */
 enum mention_kind {
@@ -43,12 +45,20 @@ struct mention_search {
     const char *station; /* "": all stations */
 };
 
+/* The accounts of all stations. One reading serves the searches of several stations. */
+struct mention_accounts {
+    struct colleagues staff;
+    struct warden_links wardens;
+};
+struct mention_accounts mentions_read_accounts(struct store *store, struct arena *arena);
+
 /* These return a list in the arena, or NULL if nothing was found. */
 const struct mention *mentions_list(const struct mention_search *search, const char *member);
 /* The stale mentions of everybody. */
 const struct mention *mentions_list_departed(const struct mention_search *search);
 /* Those of them that decide whom an alarm or a resident reaches, or who sees residents. Care files
  * are left out. This is fast enough for the start page. */
-const struct mention *mentions_list_pressing(const struct mention_search *search);
+const struct mention *mentions_list_pressing(const struct mention_search *search,
+                                             struct mention_accounts accounts);
 
 #endif

@@ -70,7 +70,10 @@ void there_put(const struct desk *desk, struct buf *out)
 {
     struct arena arena = {0};
     struct coming_session *all = NULL;
-    size_t n = session_off_coming(desk->store, desk->member.station, desk->now, &arena, &all);
+    /* Nobody is let in before the check-in opens. */
+    instant latest_start = desk->now + (desk->now - booking_check_in_opens(desk->now));
+    struct session_range soon = {.from = desk->now, .until = day_of_instant(latest_start) + 1};
+    size_t n = session_off_between(desk->store, desk->member.station, soon, &arena, &all);
     const char *separator = "";
     for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
         (void)query_session_counts(desk->store, all[r.i].id, 0);

@@ -78,7 +78,7 @@ static struct mention_search search_demo(struct scene *scene)
 static struct review_counts count(struct scene *scene)
 {
     struct mention_search search = search_demo(scene);
-    return review_count(&search);
+    return review_count(&search, mentions_read_accounts(search.store, search.arena));
 }
 
 static int count_stale(struct scene *scene, enum mention_kind kind)
