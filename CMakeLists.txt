@@ -53,6 +53,8 @@ endif()
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
+# The system's Python has the modules that the launcher installs, and is faster than a self-built one.
+set(Python3_ROOT_DIR /usr CACHE PATH "where to look for Python first")
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # python3 may be a version manager's wrapper script, which is slow to start.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
@@ -153,6 +155,9 @@ function(yizhan_test name)
   if(ARG_REPEATS)
     set(program ${YIZHAN_JOURNEYS}/${name})
     add_dependencies(optimised-for-tests ${name})
+    if(NOT YIZHAN_JOURNEYS STREQUAL CMAKE_RUNTIME_OUTPUT_DIRECTORY AND YIZHAN_JOURNEYS STREQUAL YIZHAN_OPTIMISED)
+      set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
+    endif()
   endif()
   add_test(NAME ${name} COMMAND ${program} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   if(ARG_REPEATS)

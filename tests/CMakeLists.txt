@@ -47,7 +47,7 @@ endfunction()
 # without sanitizers.
 add_custom_target(optimised-for-tests)
 add_dependencies(optimised-for-tests counter-visitor make_store marked-hub run_screens soak-clocks test_life test_names
-  test_rates test_sim_plants test_sim_vfs test_upgrade walk yizhan-demo-history yizhan-hub
+  test_sim_plants test_upgrade walk yizhan-demo-history yizhan-hub
   yizhan-transcripts
   yizhan-kiosk yizhan-life yizhan-sim yizhanctl)
 

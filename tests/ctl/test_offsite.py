@@ -4,9 +4,9 @@ The fleet test uses SFTP."""
 import os
 import shutil
 import subprocess
-import unittest
 from pathlib import Path
 
+import ending
 import plain_client
 import stage
 from object_storage import OBJECT_RIGHTS, ObjectStorage
@@ -129,4 +129,4 @@ class Offsite(stage.StageTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    ending.main()

@@ -6,7 +6,7 @@ yizhan_test(test_readers SOURCES test_readers.c client.c process.c LINKS hub)
 yizhan_test(test_start SOURCES test_start.c client.c process.c LINKS hub)
 yizhan_test(test_parts SOURCES test_parts.c client.c LINKS hub)
 yizhan_test(test_tls SOURCES test_tls.c client.c LINKS store_fixture hub)
-yizhan_test(test_hub SOURCES test_hub.c kiosk.c process.c client.c LINKS service)
+yizhan_test(test_hub REPEATS SOURCES test_hub.c kiosk.c process.c client.c LINKS service)
 add_dependencies(test_hub yizhan-hub yizhanctl)
 target_compile_definitions(test_hub PRIVATE
   HUB="$<TARGET_FILE:yizhan-hub>" CTL="$<TARGET_FILE:yizhanctl>")

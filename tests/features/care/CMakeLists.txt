@@ -6,3 +6,4 @@ set_tests_properties(care_move_pages PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN
 yizhan_long_tests(care_move_pages)
 yizhan_test_seconds(15 care_move_pages)
 yizhan_long_tests(test_care)
+yizhan_long_tests(test_care_move)

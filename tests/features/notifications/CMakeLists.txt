@@ -10,3 +10,7 @@ set_tests_properties(counter_channels PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_channels)
 yizhan_test_seconds(20 counter_channels)
+
+yizhan_sample(counter_channels a_failed_event_is_sent_again the_pages)
+
+yizhan_long_tests(test_outbox)

@@ -17,6 +17,7 @@
 #include "features/publishing/guard.h"
 #include "service/registry/features.h"
 #include "support/check.h"
+#include "support/sampling.h"
 
 enum { REPAIRS_MAX = 16, ATTEMPTS_MAX = 200 };
 enum action { CREATE, COPY, EDIT, RETIRE, ACTIONS };
@@ -221,7 +222,7 @@ int main(int argc, char **argv)
     trial.inventor.arena = &trial.office.arena;
     size_t n = objects_kinds(trial.office.chief.studio, kinds);
     CHECK(n >= 40);
-    for (size_t i = 0; i < n * (size_t)rounds; i++) {
+    for (size_t i = 0; i < n * (size_t)rounds; i += (size_t)sampling_choose(3, 1)) {
         if (kinds[i % n] != CONTENT_SOUNDS && kinds[i % n] != CONTENT_PHOTO) { /* they need bytes */
             try_kind(&trial, kinds[i % n]);
         }

@@ -8,3 +8,4 @@ yizhan_test(test_wall_news SOURCES test_walls.c stage.c LINKS store_fixture publ
 add_test(NAME resident_templates
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_templates.py)
 yizhan_long_tests(test_resident_texts test_wall_news test_heard)
+yizhan_long_tests(test_regrouped_texts)

@@ -1,13 +1,13 @@
 add_library(studio_fixture STATIC editor.c)
 target_link_libraries(studio_fixture PRIVATE flags PUBLIC store_fixture)
 
-foreach(test publish together wrong)
+foreach(test power publish together wrong)
   yizhan_test(test_studio_${test} REPEATS SOURCES test_${test}.c LINKS studio_fixture)
 endforeach()
+yizhan_test(test_studio_reads SOURCES test_reads.c LINKS studio_fixture)
 foreach(test power reads)
-  yizhan_test(test_studio_${test}
-    SOURCES test_${test}.c ../../system/sim/rng.c ../../system/sim/vfs.c ../../system/sim/vfs_disk.c ../../system/sim/vfs_lock.c
-    LINKS studio_fixture)
+  target_sources(test_studio_${test} PRIVATE
+    ../../system/sim/rng.c ../../system/sim/vfs.c ../../system/sim/vfs_disk.c ../../system/sim/vfs_lock.c)
 endforeach()
 foreach(test new_activity page_photo key_words)
   yizhan_test(test_studio_${test} SOURCES test_${test}.c LINKS studio_fixture)

@@ -8,3 +8,5 @@ set_tests_properties(counter_certificate PROPERTIES ENVIRONMENT
   "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_certificate)
 yizhan_test_seconds(30 counter_certificate)
+
+yizhan_long_tests(test_teams)

@@ -9,6 +9,7 @@
 
 #include "features/timetables/history.h"
 #include "support/check.h"
+#include "support/sampling.h"
 
 enum { STEPS = 120, STEPS_OF_VISITORS = 5, FIRST_BOOKINGS = 10, ENOUGH_HISTORIES = 8 };
 
@@ -83,7 +84,8 @@ int main(int argc, char **argv)
     static struct history history;
     struct tally tally = {0};
     uint64_t first = argc > 1 ? strtoull(argv[1], NULL, 10) : 1;
-    uint64_t count = argc > 2 ? strtoull(argv[2], NULL, 10) : argc > 1 ? 1 : ENOUGH_HISTORIES;
+    uint64_t usual = (uint64_t)sampling_choose(2, ENOUGH_HISTORIES);
+    uint64_t count = argc > 2 ? strtoull(argv[2], NULL, 10) : argc > 1 ? 1 : usual;
     int failed = 0;
     for (uint64_t i = 0; i < count; i++) {
         failed += !run_history(&history, first + i, &tally);

@@ -4,3 +4,5 @@ yizhan_test(test_wall_pairs REPEATS SOURCES test_pairs.c street.c LINKS store_fi
 yizhan_long_tests(test_wall_pairs)
 add_test(NAME wall_pairs_all COMMAND test_wall_pairs --all)
 yizhan_extra_tests(wall_pairs_all)
+
+yizhan_long_tests(test_wall_following)

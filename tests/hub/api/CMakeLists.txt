@@ -5,3 +5,5 @@ add_test(NAME hub_api COMMAND ${Python3_EXECUTABLE} -B test_api.py
 set_tests_properties(hub_api PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_long_tests(hub_api)
 yizhan_test_seconds(15 hub_api)
+
+yizhan_sample(hub_api all_answers_fit_the_description a_clerks_note_reaches_only_the_system_that_it_is_for)

@@ -13,7 +13,7 @@ yizhan_test(test_counter_pulses SOURCES test_pulses.c browser.c LINKS store_fixt
 yizhan_test(test_counter_phone SOURCES test_phone.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_programmes REPEATS SOURCES test_programmes.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_requests SOURCES test_requests.c browser.c LINKS store_fixture hub)
-yizhan_test(test_counter_setup SOURCES test_setup.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_setup REPEATS SOURCES test_setup.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_twins SOURCES test_twin_pages.c browser.c LINKS store_fixture hub)
@@ -42,3 +42,8 @@ yizhan_extra_tests(counter_admin counter_facts counter_intake_browser counter_jo
 yizhan_sample(counter_day who_comes a_line_that_breaks)
 yizhan_sample(counter_page from_the_call_to_the_follow_up keyboard_alone
   nothing_is_wrong_with_the_pages forms_and_sessions behind_a_proxy)
+yizhan_sample(counter_proxy one_address)
+yizhan_sample(counter_trouble somebody_else_moved_it two_at_one_browser)
+
+# In CI, the features' own tests, counter_ledger and counter_requests have these subjects.
+yizhan_extra_tests(counter_hall counter_ledger_tables counter_merging counter_officer counter_sessions)

@@ -7,8 +7,8 @@ import os
 import pathlib
 import re
 import ssl
-import unittest
 
+import ending
 from pages import PATIENCE_S, Clerk, Form, PageTest, wait_until
 from database import on_sqlite
 from nginx import start_nginx
@@ -106,4 +106,4 @@ class Proxy(PageTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    ending.main()

@@ -7,3 +7,9 @@ foreach(name IN ITEMS program pixels installed)
   yizhan_test_seconds(20 preview_${name})
 endforeach()
 yizhan_long_tests(preview_program preview_pixels preview_installed)
+
+yizhan_sample(preview_program every_question_of_a_form_is_shown
+  a_text_that_is_cut_is_named_in_its_language_and_size bad_input_is_explained)
+
+# In CI, the other two draw previews.
+yizhan_extra_tests(preview_pixels)

@@ -21,7 +21,7 @@ foreach(look zh-normal zh-large en-normal en-large)
     ${PROJECT_SOURCE_DIR}/tests/support/station ${CMAKE_CURRENT_SOURCE_DIR}/tour.script)
 endforeach()
 # The gallery plays the tour on the demo content.
-add_test(NAME screens_tour_demo COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
+add_test(NAME screens_tour_demo COMMAND ${YIZHAN_JOURNEYS}/run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/tour.script)
 yizhan_long_tests(screens_tour_demo)
 yizhan_test_seconds(15 screens_tour_demo)
@@ -67,3 +67,4 @@ yizhan_long_tests(screens_errands_by_keys screens_search screens_tour_en-large s
   screens_tour_zh-normal)
 yizhan_long_tests(screens_jot screens_my-data screens_pass screens_pinyin screens_reach
   screens_speech)
+yizhan_long_tests(screens_legal_advice screens_relocated)

@@ -17,7 +17,7 @@ foreach(panel 1280:1024:170 1024:768:150 1024:600:101)
   # CI checks only a sample of their screens.
   string(REPLACE ":" ";" size "${panel}")
   add_test(NAME walk_${name}_sample COMMAND ${CMAKE_COMMAND} -E env
-    WALK_SCRIPT=${CMAKE_CURRENT_SOURCE_DIR}/keyboards.script $<TARGET_FILE:walk>
+    WALK_SCRIPT=${CMAKE_CURRENT_SOURCE_DIR}/keyboards.script ${YIZHAN_JOURNEYS}/walk
     ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${size} zh normal light high)
   yizhan_long_tests(walk_${name}_sample)
 endforeach()
@@ -48,7 +48,7 @@ foreach(walk ${walks})
   add_test(NAME walk_${name}
     COMMAND ${program} ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${parts})
   yizhan_test_seconds(${seconds} walk_${name})
-  if(name MATCHES "^(portrait_zh_normal_light|small_en_large_light)$")
+  if(name STREQUAL portrait_zh_normal_light)
     yizhan_long_tests(walk_${name})
   else()
     yizhan_extra_tests(walk_${name})

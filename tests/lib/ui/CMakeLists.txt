@@ -14,3 +14,5 @@ add_executable(draw_pages draw_pages.c pages.c page_components.c)
 target_include_directories(draw_pages PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(draw_pages PRIVATE flags render)
 yizhan_long_programs(draw_pages)
+
+yizhan_long_tests(test_render)

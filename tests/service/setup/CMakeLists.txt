@@ -1,7 +1,7 @@
 yizhan_test(test_setup_facts SOURCES test_facts.c LINKS store_fixture)
 yizhan_long_tests(test_setup_facts)
 yizhan_test(test_setup_adoption SOURCES test_adoption.c LINKS store_fixture)
-yizhan_test(test_setup_station SOURCES test_station.c LINKS store_fixture)
+yizhan_test(test_setup_station REPEATS SOURCES test_station.c LINKS store_fixture)
 yizhan_long_tests(test_setup_adoption test_setup_station)
 
 yizhan_test(test_setup_stopping REPEATS SOURCES test_stopping.c LINKS store_fixture)

@@ -1,11 +1,11 @@
 yizhan_test(test_content_updates SOURCES test_updates.c LINKS store_fixture)
 yizhan_long_tests(test_content_updates)
 
-add_test(NAME editions COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editions.py)
+add_test(NAME editions COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editions.py)
 yizhan_long_tests(editions)
 
 # It needs the git history, and the content as it is committed.
-add_test(NAME next_release COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_next_release.py)
+add_test(NAME next_release COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_next_release.py)
 set_tests_properties(next_release PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_extra_tests(next_release)

@@ -12,7 +12,7 @@ add_e2e_command(journey_resident booking BookingTest.test_one_booking)
 add_e2e_command(journey_rider riders RidersTest.test_first_and_second_visit)
 add_e2e_command(journey_staff staff StaffTest.test_with_a_network)
 yizhan_test_seconds(20 e2e_journey_resident e2e_journey_rider e2e_journey_staff)
-yizhan_long_tests(e2e_journey_rider)
+yizhan_long_tests(e2e_journey_rider e2e_journey_staff)
 
 # yizhan_e2e_test(NAME): a long test that runs all of test_NAME.py. NAME may end in _long.
 function(yizhan_e2e_test name)
@@ -104,11 +104,11 @@ yizhan_extra_tests(e2e_monkey)
 
 # In CI, the features' own tests, the screens' scripts and test_line have these subjects.
 yizhan_extra_tests(e2e_afternoon_requests e2e_boxes_long e2e_check_in e2e_day e2e_missed_words
-  e2e_offers e2e_plan e2e_rebook e2e_riders e2e_search e2e_session_off e2e_two_stations)
+  e2e_offers e2e_plan e2e_rebook e2e_riders e2e_search e2e_session_off e2e_two_stations
+  e2e_desk e2e_reststop)
 
 yizhan_sample(e2e_afternoon_bookings a_room_and_a_lost_slip)
 yizhan_sample(e2e_call the_desk_answers)
-yizhan_sample(e2e_desk settled_without_a_network)
 yizhan_sample(e2e_link tokens a_portal_is_no_hub)
 yizhan_sample(e2e_machine a_technician_looks_round)
 yizhan_sample(e2e_note said_and_sealed)
@@ -117,8 +117,14 @@ yizhan_sample(e2e_programs help_and_version bad_options keys_stay_private backup
   a_newer_database_and_no_database broken_content_never_replaces_good)
 yizhan_sample(e2e_recordings it_reaches_a_terminal_without_files what_an_earlier_release_loaded)
 yizhan_sample(e2e_request filed_done_rated nothing_personal_in_clear an_ended_visit_leaves_nothing)
-yizhan_sample(e2e_reststop the_last_pair_without_a_line)
 yizhan_sample(e2e_route a_scan_is_all_it_takes a_hub_that_moves)
 yizhan_sample(e2e_speech the_screen_is_read_and_stops an_alarm_rings_on_after_a_power_cut)
 yizhan_sample(e2e_staff without_a_network)
 yizhan_sample(e2e_writing a_text_and_a_name)
+yizhan_sample(e2e_booking the_last_place two_take_the_last_place a_hub_killed_and_back a_kiosk_killed_at_once)
+yizhan_sample(e2e_home alone killed_and_started_again)
+yizhan_sample(e2e_publish what_changes_is_told dates back_from_a_load)
+yizhan_sample(e2e_recovery the_code_is_shown_once no_backup_takes_a_good_ones_place another_machine
+  nothing_is_half_restored a_used_token_stays_used)
+yizhan_sample(e2e_tls a_booking nothing_older_than_tls_1_3 strangers_are_told_nothing a_proxy_of_yesterday)
+yizhan_sample(e2e_update_download download)

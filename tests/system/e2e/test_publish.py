@@ -10,8 +10,8 @@ import select
 import shutil
 import sqlite3
 import subprocess
-import unittest
 
+import ending
 import stage
 from clocks import BEIJING
 from forms import FormTest
@@ -341,4 +341,4 @@ class PublishTest(FormTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    ending.main()

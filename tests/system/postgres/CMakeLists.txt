@@ -46,3 +46,10 @@ yizhan_long_programs(prepare_statements test_engines test_result_cache test_equa
 
 # CI has restores and the intake on SQLite, and standbys in the test of a failover.
 yizhan_extra_tests(postgres_restore postgres_counter_intake postgres_standbys)
+
+yizhan_sample(postgres_operating a_kiosk_follows_a_move_a_restore_and_the_way_back
+  the_reports_are_the_same_and_their_role_sees_nothing_else format_20_is_upgraded no_program_links_libpq)
+yizhan_sample(postgres_failover three_failures)
+
+# In CI, postgres_histories and postgres_operating feed kiosks from PostgreSQL.
+yizhan_extra_tests(postgres_test_feed)

@@ -25,9 +25,9 @@ foreach(part RestStop Growing Others OpenWork InBrowser)
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
   yizhan_test_seconds(20 ${name})
 endforeach()
-yizhan_long_tests(stations_programmes_reststop stations_programmes_openwork)
+yizhan_long_tests(stations_programmes_openwork)
 yizhan_extra_tests(stations_programmes_growing stations_programmes_inbrowser
-  stations_programmes_others)
+  stations_programmes_others stations_programmes_reststop)
 
 add_test(NAME stations_first_week
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_first_week.py
@@ -35,3 +35,6 @@ add_test(NAME stations_first_week
 set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
+
+yizhan_sample(stations_first_week the_point_says_when_staff_are_there
+  today_lists_a_confidential_session_by_its_neutral_name the_rest_stop)

@@ -3,8 +3,8 @@
 import dataclasses
 import datetime
 import os
-import unittest
 
+import ending
 import stations
 from test_programmes import StationTest
 
@@ -144,4 +144,4 @@ class FirstWeek(StationTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    ending.main()

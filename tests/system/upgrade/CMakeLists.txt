@@ -7,7 +7,7 @@ endforeach()
 
 yizhan_test(test_upgrade SOURCES test_upgrade.c LINKS store_fixture)
 target_compile_definitions(test_upgrade PRIVATE _GNU_SOURCE KEPT="${CMAKE_CURRENT_BINARY_DIR}")
-# Under the sanitizers it is killed at every seventh step only.
+# Under the sanitizers it is killed at every seventh step only, and in CI at every nineteenth.
 add_test(NAME test_upgrade_long COMMAND ${YIZHAN_OPTIMISED}/test_upgrade --every-step
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_extra_tests(test_upgrade_long)
@@ -19,7 +19,7 @@ yizhan_test(test_later_keys SOURCES test_later_keys.c LINKS store_fixture)
 
 # Further arguments are a command under which the test runs.
 function(kept_test name script release)
-  add_test(NAME ${name} COMMAND ${ARGN} python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}
+  add_test(NAME ${name} COMMAND ${ARGN} ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}
     ${CMAKE_CURRENT_BINARY_DIR}/${release})
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 endfunction()
@@ -46,7 +46,7 @@ function(kept_tests_on_both_engines release)
     set(name kept_${subject}_${release})
     kept_test(${name} test_${subject}.py ${release})
     kept_test(${name}_postgres test_${subject}.py ${release}-postgres
-      python3 -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
+      ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
     yizhan_long_tests(${name} ${name}_postgres)
     yizhan_test_seconds(15 ${name} ${name}_postgres)
   endforeach()
@@ -59,10 +59,10 @@ yizhan_long_tests(kept_care_9652cf89)
 yizhan_extra_tests(kept_programs_110ee341_postgres kept_features_110ee341
   kept_features_110ee341_postgres kept_held_110ee341 kept_held_110ee341_postgres)
 
-add_test(NAME released_names COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_names.py)
+add_test(NAME released_names COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_names.py)
 set_tests_properties(released_names PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-add_test(NAME former_ids COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+add_test(NAME former_ids COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py
   ${YIZHAN_JOURNEYS} ${CMAKE_CURRENT_SOURCE_DIR}/former_ids.script)
 yizhan_long_tests(released_names former_ids)
 
@@ -70,7 +70,7 @@ foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
   kept_test(kept_updates_${release} test_updates.py ${release})
 endforeach()
 kept_test(kept_updates_110ee341_postgres test_updates.py 110ee341-postgres
-  python3 -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
+  ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
 kept_test(kept_update_pages test_update_pages.py 78d5200c)
 yizhan_long_tests(kept_updates_110ee341 kept_update_pages)
 yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d5200c

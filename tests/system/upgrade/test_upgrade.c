@@ -18,6 +18,7 @@
 #include "lib/sqlite/db.h"
 #include "service/registry/features.h"
 #include "support/check.h"
+#include "support/sampling.h"
 #include "support/world.h"
 
 /* ---- calls that change files, SQLite's too: a process is killed right before the n-th ---- */
@@ -326,7 +327,7 @@ static void test_older_hub(void)
 
 int main(int argc, char **argv)
 {
-    int stride = argc > 1 && strcmp(argv[1], "--every-step") == 0 ? 1 : 7;
+    int stride = argc > 1 && strcmp(argv[1], "--every-step") == 0 ? 1 : sampling_choose(19, 7);
     CHECK(test_killed(first_release, STORE_HUB, stride) > 20);
     CHECK(test_killed(first_release, STORE_KIOSK, stride) > 20);
     CHECK(test_killed(second_release, STORE_HUB, stride) > 0);

@@ -7,3 +7,8 @@ set_tests_properties(counter_map PROPERTIES ENVIRONMENT
   "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_map)
 yizhan_test_seconds(20 counter_map)
+
+# In CI, test_map has this subject.
+yizhan_extra_tests(counter_map)
+
+yizhan_long_tests(test_map)

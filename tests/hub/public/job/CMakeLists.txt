@@ -5,3 +5,8 @@ foreach(name IN ITEMS page browser)
   yizhan_long_tests(job_${name})
   yizhan_test_seconds(30 job_${name})
 endforeach()
+
+yizhan_sample(job_page opening the_contact the_steps)
+
+# In CI, job_page takes the same steps without a browser.
+yizhan_extra_tests(job_browser)

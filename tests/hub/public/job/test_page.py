@@ -4,9 +4,9 @@ import html
 import os
 import pathlib
 import re
-import unittest
 import urllib.parse
 
+import ending
 from job_scene import PHONE, PLUMBER, ROOM, JobTest
 
 from plain_client import Client
@@ -308,4 +308,4 @@ class LinkTest(JobTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    ending.main()

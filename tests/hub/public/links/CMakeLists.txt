@@ -8,3 +8,5 @@ foreach(name IN ITEMS links forms)
   yizhan_long_tests(phone_${name})
   yizhan_test_seconds(20 phone_${name})
 endforeach()
+
+yizhan_sample(phone_links with_a_path the_link_of_an_alarm)

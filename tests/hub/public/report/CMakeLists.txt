@@ -12,3 +12,8 @@ add_test(NAME report_consent COMMAND ${Python3_EXECUTABLE} -B test_consent.py Co
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(report_consent PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(report_consent)
+
+yizhan_sample(report_forms mistakes_and_uploads danger_is_never_joined a_danger_needs_no_code
+  confirmation_code)
+yizhan_sample(report_browser pothole)
+yizhan_sample(report_kiosk a_phones_ticket_at_night)

@@ -7,8 +7,8 @@ import os
 import pathlib
 import re
 import shutil
-import unittest
 
+import ending
 from messaging_server import MessagingServer, Refuse
 from pages import Form, PageTest
 from plain_client import Page
@@ -511,4 +511,4 @@ class BrowserTest(ReportTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    ending.main()

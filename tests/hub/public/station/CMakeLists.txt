@@ -9,3 +9,9 @@ foreach(name IN ITEMS pages browser)
   yizhan_test_seconds(20 phone_station_${name})
 endforeach()
 yizhan_long_tests(test_public_confirm)
+
+yizhan_sample(phone_station_pages every_link_leads_to_a_page booking
+  nothing_is_offered_until_the_operator_turns_it_on)
+
+# In CI, phone_station_pages uses these pages without a browser.
+yizhan_extra_tests(phone_station_browser)

@@ -10,3 +10,6 @@ set_tests_properties(counter_search_notes PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_search counter_search_notes)
 yizhan_test_seconds(20 counter_search)
+
+# In CI, test_counter_search and counter_search_notes use the search.
+yizhan_extra_tests(counter_search)

@@ -11,9 +11,10 @@ foreach(name IN ITEMS content program every_month five_dates)
   set_tests_properties(demo_history_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
+set_tests_properties(demo_history_program PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(demo_history_content demo_history_program)
 yizhan_long_programs(yizhan-demo-history)
-# These repeat at other dates what demo_history_program does with sanitizers.
+# These repeat at other dates what demo_history_program does.
 set_tests_properties(demo_history_every_month demo_history_five_dates PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_test_seconds(40 demo_history_every_month demo_history_five_dates)
