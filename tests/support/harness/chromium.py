@@ -61,7 +61,12 @@ class Chromium:
     def use_tab(self, tab):
         """Later commands go to this one of tabs()."""
         self._attach(tab)
-        self.ask("Page.bringToFront")
+        # Chromium refuses this while the tab changes from one page to the next.
+        for _ in range(100):
+            with contextlib.suppress(RuntimeError):
+                return self.ask("Page.bringToFront")
+            time.sleep(0.1)
+        return self.ask("Page.bringToFront")
 
     def _attach(self, target):
         self._session = None

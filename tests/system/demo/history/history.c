@@ -94,6 +94,7 @@ static bool set_clock(struct history *history, bool is_empty)
         return false;
     }
     history->end = history->env.wall(history->env.ctx);
+    history->end -= history->end % MINUTE_S; /* Each second would give another history. */
     history->start = is_empty ? history->end : months_before(history->end, HISTORY_MONTHS);
     history->now = history->start;
     history->dice = (uint64_t)day_of_instant(history->start);
