@@ -10,5 +10,5 @@ yizhan_test(test_hub REPEATS SOURCES test_hub.c kiosk.c process.c client.c LINKS
 add_dependencies(test_hub yizhan-hub yizhanctl)
 target_compile_definitions(test_hub PRIVATE
   HUB="$<TARGET_FILE:yizhan-hub>" CTL="$<TARGET_FILE:yizhanctl>")
-yizhan_long_tests(test_hub)
+yizhan_long_tests(test_hub test_http test_tls)
 yizhan_test_seconds(20 test_hub)

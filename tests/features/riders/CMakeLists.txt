@@ -4,4 +4,4 @@ endforeach()
 yizhan_test(test_domain_rider SOURCES test_rules.c LINKS features)
 yizhan_test(test_domain_amenity SOURCES test_rules_amenity.c LINKS features)
 
-yizhan_long_tests(test_reststop)
+yizhan_long_tests(test_reststop test_riders)
