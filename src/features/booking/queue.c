@@ -6,6 +6,10 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/booking/queue_letter.h"
+
+/* Kiosk: with a number's key, the letter that the hub has sent for it. */
+#define META_LETTER "'queue_letter.'"
 
 enum { HUNDRED = 100, HUNDREDS = 10, KEY_SIZE = 2 * OP_ID_SIZE + 1 };
 
@@ -57,6 +61,7 @@ static void take_judge(struct application *a)
     a->verdict.rank = next_number(a, queue->id);
     verdict_set(a, a->verdict.rank > 0 ? VERDICT_ACCEPTED : VERDICT_REFUSED,
                 a->verdict.rank > 0 ? REASON_NONE : REASON_FULL);
+    str_copy(a->verdict.next, sizeof a->verdict.next, a->verdict.rank > 0 ? queue->letter : "");
 }
 
 static void take_effect(struct application *a)
@@ -162,6 +167,24 @@ void queue_read(struct store *store, const char *queue, instant now, struct queu
                  out->called, QUEUE_CALLS_MAX);
 }
 
+const char *queue_name_number(struct store *store, const struct queue_number *number,
+                              const char *usual, struct arena *arena)
+{
+    const char *letter = "";
+    if (store != NULL && number->number != 0) {
+        char key[KEY_SIZE];
+        hex_encode(number->op.bytes, sizeof number->op.bytes, key);
+        struct query *query =
+            db_query(store->db,
+                     "SELECT coalesce((SELECT data ->> 'next' FROM op WHERE id = ?1),"
+                     " (SELECT value FROM meta WHERE key = " META_LETTER " || ?2), '')",
+                     "bs", number->op.bytes, sizeof number->op.bytes, key);
+        letter = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : "";
+        query_end(query);
+    }
+    return arena_printf(arena, "%s%d", strlen(letter) == 1 ? letter : usual, (int)number->number);
+}
+
 int32_t queue_ahead(struct store *store, const struct op_id *op)
 {
     instant at = db_int(store->db, 0, "SELECT at FROM queue_number WHERE id = ?1 AND called_at = 0",
@@ -200,11 +223,13 @@ static void put_number(struct store *store, const char *key)
     struct query *query = NULL;
     struct op_id id;
     if (hex_decode(key, id.bytes, sizeof id.bytes)) {
-        query = db_query(store->db,
-                         "SELECT station, json_object('station', station, 'kiosk', kiosk,"
-                         " 'queue', queue, 'number', number, 'at', at, 'place', place,"
-                         " 'called_at', called_at) FROM queue_number WHERE id = ?1",
-                         "b", id.bytes, sizeof id.bytes);
+        query = db_query(
+            store->db,
+            "SELECT station, json_object('station', station, 'kiosk', kiosk,"
+            " 'queue', queue, 'number', number, 'at', at, 'place', place,"
+            " 'letter', coalesce((SELECT o.data ->> 'next' FROM op o WHERE o.id = ?1), ''),"
+            " 'called_at', called_at) FROM queue_number WHERE id = ?1",
+            "b", id.bytes, sizeof id.bytes);
     }
     if (query != NULL && query_next(query)) {
         snprintf(scope, sizeof scope, "station:%s", query_text(query, 0));
@@ -229,6 +254,10 @@ static void merge_number(struct store *store, const char *key, const char *text,
                "bsssiiii", id.bytes, sizeof id.bytes, row_text(body, "station"),
                row_text(body, "kiosk"), row_text(body, "queue"), row_int(body, "number"),
                row_int(body, "at"), row_int(body, "place"), row_int(body, "called_at"));
+        db_run(store->db,
+               "INSERT INTO meta(key, value) VALUES(" META_LETTER " || ?1, ?2)"
+               " ON CONFLICT(key) DO NOTHING",
+               "ss", key, row_text(body, "letter"));
     }
 }
 
@@ -258,6 +287,10 @@ static bool is_over(struct store *store, const char *key, instant before)
 static void forget(struct store *store, instant before)
 {
     db_run(store->db, "DELETE FROM queue_number WHERE at < ?1", "i", before);
+    db_run(store->db,
+           "DELETE FROM meta WHERE key LIKE " META_LETTER " || '%' AND key NOT IN"
+           " (SELECT " META_LETTER " || lower(hex(id)) FROM queue_number)",
+           "");
 }
 
 static const struct op_row ops[] = {

@@ -8,6 +8,7 @@
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
 #include "features/booking/queue.h"
+#include "features/booking/queue_letter.h"
 #include "features/booking/session_off.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
@@ -98,6 +99,32 @@ static void test_numbers_without_a_network(void)
     CHECK_INT(decide(&world, &take).verdict.rank, 1);
     queue_read(world.hub.store, "desk", world.clock.wall, &state);
     CHECK_INT(state.waiting, 1);
+    world_stop(&world);
+}
+
+#define LETTERED(letter)                                                                           \
+    ",[\"queue\",\"desk\",{\"id\":\"desk\",\"letter\":\"" letter "\"," DAILY                       \
+    "\"starts\":\"00:00\",\"ends\":\"24:00\"}]"
+
+static void test_a_new_letter_without_a_network(void)
+{
+    struct world world;
+    struct arena arena = {0};
+    const struct intent take = {.kind = OP_QUEUE, .queue.id = "desk"};
+    world_start(&world, 2);
+    fixture_publish_changed(world.hub.store, 2, NULL, NULL, LETTERED("A"));
+    world_settle(&world);
+    fixture_publish_changed(world.hub.store, 3, NULL, NULL, LETTERED("B"));
+    struct queue_number first = {.op = decide(&world, &take).op, .number = 1};
+    struct queue_number second = {.op = decide(&world, &take).op, .number = 2};
+    struct store *stores[] = {world.hub.store, world.kiosks[0].store, world.kiosks[1].store};
+    for (size_t i = 0; i < 3; i++) {
+        CHECK_STR(queue_name_number(stores[i], &first, "B", &arena), "A1");
+        CHECK_STR(queue_name_number(stores[i], &second, "C", &arena), "B2");
+        CHECK_STR(queue_name_number(stores[i], &(struct queue_number){.number = 3}, "B", &arena),
+                  "B3");
+    }
+    arena_fini(&arena);
     world_stop(&world);
 }
 
@@ -268,6 +295,7 @@ static void test_only_who_was_named_collects(void)
 int main(void)
 {
     test_numbers_without_a_network();
+    test_a_new_letter_without_a_network();
     test_numbers_after_a_restore();
     test_two_clerks_call_one_number();
     test_every_session_can_be_called_off();
