@@ -254,11 +254,19 @@ void course_remove(struct application *a, struct posting *posting, const char *n
     int claim = a->verdict.is_followed ? state_of(a->store, posting->claim) : -1;
     posting->task =
         claim >= 0 && request_is_open((enum request_state)claim) ? POSTING_TASK_CALL : "";
-    move(a, posting->source, OP_REFUSE, note);
+    if (note != NULL) {
+        move(a, posting->source, OP_REFUSE, note);
+    }
     move(a, posting->claim, OP_REFUSE, NOTE(MSG_WALL_NOTE_REMOVED));
-    tell_followers(a, posting, NOTE(MSG_WALL_NOTE_TAKEN_DOWN));
+    (note != NULL ? tell_followers : tell_source)(a, posting, NOTE(MSG_WALL_NOTE_TAKEN_DOWN));
     posting->is_removed = true;
     posting->ended_at = a->judged_at;
+}
+
+bool course_is_removal(const char *event_kind, const char *note)
+{
+    return str_equal(event_kind, op_kind_word(OP_POSTING_STEP)) &&
+           str_equal(note, NOTE(MSG_WALL_NOTE_TAKEN_DOWN));
 }
 
 bool course_takes_outcome(struct store *store, const struct wall *wall,

@@ -18,7 +18,10 @@ void course_undo(struct application *a, const struct wall *wall, struct posting 
  * more. */
 void course_release(struct application *a, const struct wall *wall, struct posting *posting,
                     const char *note);
+/* Refuses the claim, and the source with `note`. With NULL the source waits to be posted again. */
 void course_remove(struct application *a, struct posting *posting, const char *note);
+/* Whether this event of a request says that it has left the wall. Kiosks may ask, too. */
+bool course_is_removal(const char *event_kind, const char *note);
 /* Whether staff may tell the neighbours why this posting was not done. A wish concerns only one. */
 bool course_takes_outcome(struct store *store, const struct wall *wall,
                           const struct posting *posting);

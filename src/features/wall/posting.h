@@ -8,7 +8,8 @@
  *                                                 outcome, or call when its claimer has been told
  *   posting_step    by posting step [WORDS] [at|keeps_day]   A second one corrects the step.
  *                   by posting step undo:1        For the step of a claim, this calls it off.
- *   posting_remove  by posting WORDS              This refuses the source and the claim.
+ *   posting_remove  by posting WORDS              This refuses the claim, and also the source
+ *                                                 unless WORDS is the ready phrase for a mistake.
  *   posting_lapse   posting                       by time
  *   posting_back    posting [opinion]             by a visitor
  *

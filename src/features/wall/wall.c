@@ -16,6 +16,10 @@
 #include "features/wall/course.h"
 #include "features/wall/pages.h"
 
+/* The `limit` of a removal's verdict if it was posted by mistake, so that its source stays open.
+ * The ops of the releases lack this, and so keep their effects. */
+enum { KEEPS_SOURCE = 1 };
+
 /* What an op says, and what it is about. */
 struct deed {
     struct arena arena;
@@ -198,6 +202,10 @@ static void judge(struct application *a)
     verdict_set_by_hub(a, reason);
     a->verdict.is_followed =
         a->verdict.code == VERDICT_ACCEPTED && op_is_of_staff(a->store, a->kind);
+    if (a->verdict.is_followed && a->kind == OP_POSTING_REMOVE &&
+        str_equal(deed.zh, text_get(LANG_ZH, MSG_WALL_DESK_REMOVE_MISTAKE))) {
+        a->verdict.limit = KEEPS_SOURCE;
+    }
     arena_fini(&deed.arena);
 }
 
@@ -228,7 +236,7 @@ static void change(struct application *a, struct deed *deed)
     } else if (a->kind == OP_POSTING_LAPSE) {
         course_release(a, deed->wall, posting, text_get(LANG_ZH, MSG_WALL_NOTE_LAPSED));
     } else if (a->kind == OP_POSTING_REMOVE) {
-        course_remove(a, posting, deed->zh);
+        course_remove(a, posting, a->verdict.limit == KEEPS_SOURCE ? NULL : deed->zh);
     } else if (a->kind == OP_POSTING_CHANGE && str_equal(deed->what, "photo")) {
         posting->photo = deed->photo;
     } else if (a->kind == OP_POSTING_CHANGE && str_equal(deed->what, POSTING_TASK_CALL)) {

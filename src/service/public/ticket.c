@@ -9,6 +9,7 @@
 #include "core/store/retired.h"
 #include "features/escalation/promise.h"
 #include "features/requests/outside_ticket.h"
+#include "features/wall/course.h"
 #include "features/wall/posting.h"
 #include "service/staff_api/token.h"
 
@@ -207,6 +208,7 @@ struct request_limit public_ticket_limit(const struct public_ticket *ticket)
     struct request_limit limit = {.began_at = view->created_at};
     for (size_t i = 0; i < view->events_len; i++) {
         request_limit_follow(&limit, view->events[i].kind, view->events[i].at);
+        limit.is_posted &= !course_is_removal(view->events[i].kind, view->events[i].note);
     }
     return limit;
 }

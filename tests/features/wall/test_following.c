@@ -58,6 +58,21 @@ static void test_a_mistaken_delivery(struct street *s)
     CHECK(!street_shows(s, TEXT("walls/wishes/%s", id), "posting.called"));
 }
 
+static void test_a_mistaken_posting(struct street *s)
+{
+    const char *wish = street_file_taken(s, "wish", "");
+    for (int round = 0; round < 2; round++) {
+        s->is_release = round == 1;
+        const char *id = street_post(s, "wishes", wish);
+        const char *claim = street_file(s, "claim", TEXT(",'posting':'%s'", id));
+        CHECK(street_do(s, OP_POSTING_REMOVE, TEXT("'posting':'%s','zh':'贴错了'", id)));
+        CHECK(street_find(s, "wishes", id) == NULL);
+        CHECK_STR(world_state(s->store, claim), "refused");
+        CHECK_STR(world_state(s->store, wish), s->is_release ? "refused" : "taken");
+        CHECK_INT(street_shows(s, "walls/wishes", wish), !s->is_release);
+    }
+}
+
 static void test_the_public_sentence(struct street *s)
 {
     const char *work = street_file_taken(s, "wish", ""), *id = street_post(s, "works", work);
@@ -200,11 +215,15 @@ static void test_an_invitation_on_an_old_form(struct street *s)
 
 int main(void)
 {
-    void (*const tests[])(struct street *) = {
-        test_a_mistaken_delivery,           test_the_public_sentence,
-        test_the_ops_of_a_release,          test_several_items,
-        test_a_giver_whom_a_release_closed, test_an_invitation,
-        test_an_invitation_on_an_old_form,  test_only_a_confirmed_job_ends_a_posting};
+    void (*const tests[])(struct street *) = {test_a_mistaken_delivery,
+                                              test_the_public_sentence,
+                                              test_the_ops_of_a_release,
+                                              test_several_items,
+                                              test_a_giver_whom_a_release_closed,
+                                              test_an_invitation,
+                                              test_an_invitation_on_an_old_form,
+                                              test_only_a_confirmed_job_ends_a_posting,
+                                              test_a_mistaken_posting};
     static struct street street;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         street_start(&street);

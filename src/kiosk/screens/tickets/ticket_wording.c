@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/passed_words.h"
 #include "features/wall/content.h"
+#include "features/wall/course.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 
 struct request_limit ticket_find_limit(const struct lookup_ticket *ticket)
@@ -10,6 +11,7 @@ struct request_limit ticket_find_limit(const struct lookup_ticket *ticket)
     struct request_limit limit = {.began_at = ticket->created_at};
     for (int i = 0; i < ticket->events_n; i++) {
         request_limit_follow(&limit, ticket->events[i].kind, ticket->events[i].at);
+        limit.is_posted &= !course_is_removal(ticket->events[i].kind, ticket->events[i].note);
     }
     return limit;
 }
