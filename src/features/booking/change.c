@@ -239,6 +239,16 @@ static const char *find_other_place_read(struct application *a, const struct ses
     return !str_equal(read, place) ? read : NULL;
 }
 
+/* The ticket gets no event, because the place matters only if the session is held after all. */
+static void keep_place_as_read(struct application *a, const struct session_plan *plan)
+{
+    const char *read = row_text(a->body.json, "where");
+    if (read[0] != '\0' &&
+        (plan->series == NULL || !str_equal(read, text_in(plan->where, LANG_ZH)))) {
+        staff_add(a, EVENT_RELOCATED, a->body.ticket, read);
+    }
+}
+
 void change_late_booking(struct application *a, const struct session_plan *plan)
 {
     struct booking_row row;
@@ -250,16 +260,15 @@ void change_late_booking(struct application *a, const struct session_plan *plan)
     if (plan->is_withdrawn) {
         booking_move(a, a->body.ticket, &row, BOOKING_CANCELLED);
         tell(a, a->body.ticket, "called_off", said_at != 0 ? said_at : row.facts.starts_at);
-        return;
-    }
-    if (said_at != 0 && said_at != row.facts.starts_at) {
+        keep_place_as_read(a, plan);
+    } else if (said_at != 0 && said_at != row.facts.starts_at) {
         tell(a, a->body.ticket, "moved", said_at);
     }
-    const char *read = find_other_place_read(a, plan);
+    const char *read = plan->is_withdrawn ? NULL : find_other_place_read(a, plan);
     if (read != NULL && row_int(a->body.json, "there") == 0) {
         change_tell_place(a, a->body.ticket, row.facts.starts_at, read);
     }
-    if (said_end != 0) {
+    if (said_end != 0) { /* also if it is called off, because it may be held after all */
         keep_length_as_read(a, &row, said_end - said_at);
     }
 }

@@ -153,6 +153,16 @@ static void submit(struct follower *follower, const char *step, const char *sess
     }
 }
 
+/* A booking that arrived while its session was off has no event for the place that it has missed.
+ */
+static bool has_missed_place(struct store *store, const char *ticket)
+{
+    return heard_read(store, ticket).lacks_place &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM ticket_event WHERE ticket = ?1 AND kind = ?2 LIMIT 1", "ss",
+                  ticket, EVENT_RELOCATED) == 0;
+}
+
 static void follow_promise(struct follower *follower, const struct promise *promise,
                            const struct promise_fate *fate)
 {
@@ -181,6 +191,10 @@ static void follow_promise(struct follower *follower, const struct promise *prom
             submit(follower, steps[i].name, promise->session, promise->ticket, fate->starts_at,
                    fate->ends_at);
         }
+    }
+    if (promise->is_off && has_missed_place(follower->store, promise->ticket)) {
+        submit(follower, "place", promise->session, promise->ticket, fate->starts_at,
+               fate->ends_at);
     }
 }
 

@@ -539,6 +539,39 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     end(&scene);
 }
 
+/* The booking arrives while its session is off, and the session returns shorter and elsewhere. */
+static void test_a_late_booking_keeps_what_was_read(void)
+{
+    struct scene scene;
+    char ticket[TICKET_SIZE];
+    struct verdict verdict = {.code = VERDICT_ACCEPTED, .pool = "hub"};
+    begin(&scene);
+    (void)publish(&scene,
+                  "[['series','rider-tea','ends','14:45'],['series','rider-tea','where','东厢']]",
+                  NULL, NULL);
+    const char *off =
+        publish(&scene, "[['series','rider-tea','repeat.except',['2026-11-25']]]", NULL, NULL);
+    number_make(1, 74, ticket);
+    verdict.judged_at = scene.world.clock.wall;
+    const struct verdict promised = verdict;
+    struct apply_context context = {.arrived_at = scene.world.clock.wall, .recorded = &promised};
+    const char *body = arena_printf(
+        &scene.arena,
+        "{\"ticket\":\"%s\",\"session\":\"rider-tea.2026-11-25\",\"seats\":1,\"pool\":\"hub\","
+        "\"starts_at\":%d,\"ends_at\":%d,\"where\":\"小哥休息区\"}",
+        ticket, (int)moment("2026-11-25 14:30"), (int)moment("2026-11-25 15:00"));
+    CHECK_INT(store_submit(scene.hub, OP_BOOK, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_STR(world_state(scene.hub, ticket), "cancelled");
+    take_back(&scene, off);
+    CHECK_STR(world_state(scene.hub, ticket), "booked");
+    CHECK(heard_read(scene.hub, ticket).lacks_end);
+    CHECK(heard_read(scene.hub, ticket).lacks_place);
+    CHECK_INT(
+        db_int(scene.hub->db, 0, "SELECT count(*) FROM ticket_event WHERE kind = 'relocated'", ""),
+        1);
+    end(&scene);
+}
+
 static void test_an_edit_by_a_clock_that_was_ahead(void)
 {
     struct scene scene;
@@ -607,6 +640,7 @@ int main(void)
     test_a_session_stays_called_off();
     test_an_offline_kiosk_knows_the_plan();
     test_an_older_kiosk_books_across_a_dated_change();
+    test_a_late_booking_keeps_what_was_read();
     test_an_edit_by_a_clock_that_was_ahead();
     test_the_studio_closes_a_room_and_asks_for_a_date();
     return check_done();
