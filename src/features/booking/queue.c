@@ -6,7 +6,6 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
-#include "features/booking/queue_letter.h"
 
 /* Kiosk: with a number's key, the letter that the hub has sent for it. */
 #define META_LETTER "'queue_letter.'"
@@ -128,7 +127,11 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
 
 /* ---- reading ---- */
 
-#define COLUMNS "SELECT id, queue, number, called_at, at FROM queue_number"
+#define COLUMNS                                                                                    \
+    "SELECT id, queue, number, called_at, at,"                                                     \
+    " coalesce((SELECT o.data ->> 'next' FROM op o WHERE o.id = q.id),"                            \
+    " (SELECT m.value FROM meta m WHERE m.key = " META_LETTER " || lower(hex(q.id))))"             \
+    " FROM queue_number q"
 
 /* Fills all `n`; those for which there is no row have the number 0. */
 static void read_numbers(struct query *query, struct queue_number *out, size_t n)
@@ -142,6 +145,7 @@ static void read_numbers(struct query *query, struct queue_number *out, size_t n
         out->number = (int32_t)query_int(query, 2);
         out->called_at = query_int(query, 3);
         out->taken_at = query_int(query, 4);
+        str_copy(out->letter, sizeof out->letter, query_text(query, 5));
     }
     query_end(query);
 }
@@ -167,22 +171,11 @@ void queue_read(struct store *store, const char *queue, instant now, struct queu
                  out->called, QUEUE_CALLS_MAX);
 }
 
-const char *queue_name_number(struct store *store, const struct queue_number *number,
-                              const char *usual, struct arena *arena)
+const char *queue_name_number(const struct queue_number *number, const char *usual,
+                              struct arena *arena)
 {
-    const char *letter = "";
-    if (store != NULL && number->number != 0) {
-        char key[KEY_SIZE];
-        hex_encode(number->op.bytes, sizeof number->op.bytes, key);
-        struct query *query =
-            db_query(store->db,
-                     "SELECT coalesce((SELECT data ->> 'next' FROM op WHERE id = ?1),"
-                     " (SELECT value FROM meta WHERE key = " META_LETTER " || ?2), '')",
-                     "bs", number->op.bytes, sizeof number->op.bytes, key);
-        letter = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : "";
-        query_end(query);
-    }
-    return arena_printf(arena, "%s%d", strlen(letter) == 1 ? letter : usual, (int)number->number);
+    return arena_printf(arena, "%s%d", number->letter[0] != '\0' ? number->letter : usual,
+                        (int)number->number);
 }
 
 int32_t queue_ahead(struct store *store, const struct op_id *op)

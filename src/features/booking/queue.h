@@ -23,8 +23,14 @@ struct queue_number {
     struct op_id op; /* that took it */
     char queue[CONTENT_ID_SIZE];
     int32_t number; /* 0: there is none */
+    /* The letter on its slip, which the op's verdict has in `next`. A kiosk without a network may
+     * not have heard of the queue's new one. Kiosks of earlier releases record none. */
+    char letter[2];
     instant called_at, taken_at;
 };
+/* Returns a name such as "A12". A number without a letter gets `usual`. */
+const char *queue_name_number(const struct queue_number *number, const char *usual,
+                              struct arena *arena);
 
 /* On the day of `now`. */
 struct queue_state {

@@ -4,7 +4,6 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/notices.h"
-#include "features/booking/queue_letter.h"
 #include "kiosk/app/promise.h"
 #include "service/intent/answer_text.h"
 
@@ -106,8 +105,7 @@ struct tag session_tag(const struct canvas *canvas, const struct session_info *i
 const char *queue_number_words(const struct canvas *canvas, const struct queue_number *number)
 {
     const struct queue *queue = catalogue_find_queue(canvas->app->setup.catalogue, number->queue);
-    return queue_name_number(canvas->app->setup.store, number, queue ? queue->letter : "",
-                             canvas->arena);
+    return queue_name_number(number, queue ? queue->letter : "", canvas->arena);
 }
 
 const char *queue_say_calls(const struct canvas *canvas, const struct queue_number *called,

@@ -8,7 +8,6 @@
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
 #include "features/booking/queue.h"
-#include "features/booking/queue_letter.h"
 #include "features/booking/session_off.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
@@ -115,15 +114,17 @@ static void test_a_new_letter_without_a_network(void)
     fixture_publish_changed(world.hub.store, 2, NULL, NULL, LETTERED("A"));
     world_settle(&world);
     fixture_publish_changed(world.hub.store, 3, NULL, NULL, LETTERED("B"));
-    struct queue_number first = {.op = decide(&world, &take).op, .number = 1};
-    struct queue_number second = {.op = decide(&world, &take).op, .number = 2};
+    const struct verdict first = decide(&world, &take).verdict,
+                         second = decide(&world, &take).verdict;
+    CHECK_STR(first.next, "A");
+    CHECK_STR(second.next, "B");
     struct store *stores[] = {world.hub.store, world.kiosks[0].store, world.kiosks[1].store};
     for (size_t i = 0; i < 3; i++) {
-        CHECK_STR(queue_name_number(stores[i], &first, "B", &arena), "A1");
-        CHECK_STR(queue_name_number(stores[i], &second, "C", &arena), "B2");
-        CHECK_STR(queue_name_number(stores[i], &(struct queue_number){.number = 3}, "B", &arena),
-                  "B3");
+        struct queue_state state;
+        queue_read(stores[i], "desk", world.clock.wall, &state);
+        CHECK_STR(queue_name_number(&state.next, "B", &arena), "A1");
     }
+    CHECK_STR(queue_name_number(&(struct queue_number){.number = 3}, "B", &arena), "B3");
     arena_fini(&arena);
     world_stop(&world);
 }

@@ -7,7 +7,6 @@
 #include "core/store/body.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/queue.h"
-#include "features/booking/queue_letter.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "lib/db/rehearsal.h"
@@ -66,7 +65,7 @@ void page_there(struct html *html, const json_t *answer)
 static const char *name_number(struct html *html, const struct queue *queue,
                                const struct queue_number *number)
 {
-    return queue_name_number(html->store, number, queue->letter, html->arena);
+    return queue_name_number(number, queue->letter, html->arena);
 }
 
 static void put_call(struct html *html, const struct queue *queue,

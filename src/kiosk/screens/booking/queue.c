@@ -154,8 +154,8 @@ static const struct queue *queue_taken(const struct app *app)
 static const char *own_number(const struct canvas *canvas)
 {
     const struct submission *submission = &canvas->app->visit.submission;
-    struct queue_number own = {.op = submission->answer.op,
-                               .number = submission->answer.verdict.rank};
+    struct queue_number own = {.number = submission->answer.verdict.rank};
+    str_copy(own.letter, sizeof own.letter, submission->answer.verdict.next);
     str_copy(own.queue, sizeof own.queue, submission->intent.queue.id);
     return queue_number_words(canvas, &own);
 }
