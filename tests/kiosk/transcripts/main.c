@@ -54,7 +54,7 @@ static bool write_language(const char *content, const char *folder, const char *
                  .is_direct = true},
         .paper = &paper};
     walk_stations(her, content);
-    bool is_written = paper_write(&paper, folder, language);
+    bool is_written = paper_transcribe(&paper, folder, language);
     printf("%s: %d results, %d problems%s\n", language, her->ended, her->walk.problems,
            is_written ? "" : "; the files cannot be written");
     bool is_good = is_written && her->ended > 0 && her->walk.problems == 0;

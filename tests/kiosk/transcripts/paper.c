@@ -231,7 +231,7 @@ static void put_volume(struct paper *paper, enum volume volume, struct buf *out)
     buf_putc(out, '\n');
 }
 
-bool paper_write(struct paper *paper, const char *folder, const char *language)
+bool paper_transcribe(struct paper *paper, const char *folder, const char *language)
 {
     static const char *const names[VOLUME_COUNT] = {"requests", "bookings", "things", "pages"};
     bool is_written = true;

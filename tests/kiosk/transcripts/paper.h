@@ -47,6 +47,6 @@ void paper_add_phrase(struct paper *paper, struct passage *to, const char *text)
 bool passage_has(const struct passage *passage, const char *text, size_t n);
 size_t passage_len(const struct passage *passage);
 /* Writes FOLDER/LANGUAGE-VOLUME.txt; false if a file cannot be written. */
-bool paper_write(struct paper *paper, const char *folder, const char *language);
+bool paper_transcribe(struct paper *paper, const char *folder, const char *language);
 
 #endif
