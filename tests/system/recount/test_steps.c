@@ -118,6 +118,30 @@ static void compare(struct life *life, json_t *early, json_t *late, double times
     json_decref(late);
 }
 
+/* Sessions that have only check-ins must not make a year's PDF impossible. */
+static void check_many_unrecorded(struct life *life)
+{
+    struct arena arena = {0};
+    struct document document;
+    struct paper_order order = {.store = life_hub(life)->store,
+                                .keys = &life_hub(life)->keys,
+                                .station = LIFE_STATION,
+                                .now = life_now(life),
+                                .format = FORMAT_PDF};
+    CHECK(months_parse("2027", &order.months) && paper_order_parse("events", &order));
+    db_script(store_db(order.store),
+              "BEGIN; PRAGMA defer_foreign_keys=ON; CREATE TEMP TABLE more AS SELECT b.*"
+              " FROM booking b, (SELECT 1 FROM op LIMIT 10) WHERE b.state = 'checked_in';"
+              "UPDATE more SET op = -rowid, ticket = rowid,"
+              " session = programme || '.' || date('2030-01-01', rowid || ' days');"
+              "INSERT INTO booking SELECT * FROM more");
+    struct event_list list = events_noted(&order, &arena);
+    CHECK(list.unrecorded > PAPER_EVENTS_MAX && list.n > list.unrecorded);
+    CHECK_INT(paper_make(&order, &arena, &document), OK);
+    db_script(store_db(order.store), "ROLLBACK");
+    arena_fini(&arena);
+}
+
 static instant evening_of(int year)
 {
     return instant_of_day(day_of_date((struct date){year, 12, 31}), 20 * HOUR_S);
@@ -138,6 +162,7 @@ int main(void)
     life_live(life, evening_of(2027));
     compare(life, past, count_steps(life, "2026-11"), 1.5);
     compare(life, present, count_steps(life, "2027-12"), 3);
+    check_many_unrecorded(life);
     life_end(life);
     fixture_remove(folder);
     return check_done();

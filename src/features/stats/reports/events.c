@@ -71,9 +71,10 @@ struct event_list events_noted(const struct paper_order *order, struct arena *ar
         const char *name = row->words[0] != '\0' ? row->words
                            : is_known            ? text_in(subject.name, order->lang)
                                                  : text_get(order->lang, MSG_RECAP_UNNAMED);
-        list.unrecorded += (row->traits & COUNTED_BY_CHECK_INS) != 0;
-        list.all[list.n++] =
-            (struct event_line){row->ref, arena_strdup(arena, name), instant_of_day(row->day, 0)};
+        bool is_unrecorded = (row->traits & COUNTED_BY_CHECK_INS) != 0;
+        list.unrecorded += is_unrecorded;
+        list.all[list.n++] = (struct event_line){row->ref, arena_strdup(arena, name),
+                                                 instant_of_day(row->day, 0), is_unrecorded};
     }
     qsort(list.all, list.n, sizeof *list.all, compare_lines);
     return list;
@@ -98,7 +99,7 @@ struct event_list events_coming(const struct paper_order *order, struct arena *a
                 recap_subject_find(catalogue, id, &subject) && !subject.is_confidential) {
                 list.all[list.n++] = (struct event_line){
                     arena_strdup(arena, id),
-                    arena_strdup(arena, text_in(series->name, order->lang)), plan.starts_at};
+                    arena_strdup(arena, text_in(series->name, order->lang)), plan.starts_at, false};
             }
         }
     }
@@ -399,12 +400,26 @@ static void put_row(struct making *making, struct paper_table *table, const stru
     memcpy(making_row(making, table), cells, table->columns_len * sizeof cells[0]);
 }
 
+static void drop_unrecorded(struct event_list *list)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < list->n; i++) {
+        list->all[n] = list->all[i];
+        n += !list->all[i].is_unrecorded;
+    }
+    list->n = n;
+}
+
 enum status events_make(struct making *making)
 {
     struct event_list list = events_noted(making->order, making->arena);
     bool has_pages = making->order->format == FORMAT_PDF;
-    if (has_pages && list.n > PAPER_EVENTS_MAX) {
-        return ERR_LIMIT;
+    bool is_too_long = has_pages && list.n > PAPER_EVENTS_MAX;
+    if (is_too_long) {
+        drop_unrecorded(&list);
+        if (list.n > PAPER_EVENTS_MAX) {
+            return ERR_LIMIT;
+        }
     }
     struct event *events = arena_array(making->arena, list.n, sizeof *events);
     making_sheet_of_months(making, MT(making, MSG_PAPER_EVENTS))->name =
@@ -418,11 +433,12 @@ enum status events_make(struct making *making)
     making->document->list = *table;
     making_legend(making);
     if (list.unrecorded > 0) {
-        making_note(making, MF(making, MSG_UNRECORDED_PAPER, MN(making, (int64_t)list.unrecorded)));
+        making_note(making, MF(making, is_too_long ? MSG_UNRECORDED_LEFT_OUT : MSG_UNRECORDED_PAPER,
+                               MN(making, (int64_t)list.unrecorded)));
     }
     if (list.untold > 0) {
         making_note(making, MF(making, MSG_PAPER_EVENTS_UNTOLD, MN(making, (int64_t)list.untold)));
-    } else if (list.n == 0) {
+    } else if (list.n + list.unrecorded == 0) {
         making_note(making, MT(making, MSG_PAPER_EVENTS_NONE));
     }
     for (size_t i = 0; has_pages && i < list.n; i++) {

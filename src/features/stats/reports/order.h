@@ -55,6 +55,7 @@ struct event_list {
     struct event_line {
         const char *id, *name;
         instant at; /* of one that was noted only the day counts */
+        bool is_unrecorded;
     } * all;
     size_t n;
     size_t untold;     /* confidential ones that were noted beside these */
