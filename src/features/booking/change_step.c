@@ -232,9 +232,11 @@ void change_follow_content(struct store *store, instant now)
     const struct promise_fate *fates =
         promise_decide(&promises, store_catalogue_locked(store), now, &arena);
     /* Bookings that return come last, when the others have given up their places. */
-    for (size_t i = 0; i < 2 * promises.n; i++) {
-        if (promises.all[i % promises.n].is_off == (i >= promises.n)) {
-            follow_promise(&follower, &promises.all[i % promises.n], &fates[i % promises.n]);
+    for (int is_off = 0; is_off <= 1; is_off++) {
+        for (size_t i = 0; i < promises.n; i++) {
+            if (promises.all[i].is_off == is_off) {
+                follow_promise(&follower, &promises.all[i], &fates[i]);
+            }
         }
     }
     /* After a failure, which is logged, the batch fails as a whole and is tried again. */
