@@ -30,6 +30,7 @@ static const struct later_key keys[] = {
     {"notice", "series"},
     /* No kiosk edits an estate, but the hub must know which kiosks lack the labels. */
     {"estate", "labels"},
+    /* Release 8f451ba1 ends here. */
 };
 
 size_t later_keys_count(void)
