@@ -51,6 +51,13 @@ static size_t append(char *to, size_t len, const char *text)
     return len + more;
 }
 
+/* A missing text leaves its placeholder empty. */
+static const char *get_argument(const char *const *args, const char *hole)
+{
+    const char *arg = args[hole[1] - '1'];
+    return arg != NULL ? arg : "";
+}
+
 const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const char *const *args,
                       size_t args_len)
 {
@@ -59,7 +66,7 @@ const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const c
     const char *pattern = lang_table[lang][msg];
     size_t size = strlen(pattern) + 1, len = 0;
     for (const char *p = pattern; *p; p++) {
-        size += is_hole(p) ? strlen(args[p[1] - '1']) : 0;
+        size += is_hole(p) ? strlen(get_argument(args, p)) : 0;
     }
     /* In the arena alone, which is wiped: what fills a hole may be somebody's name. */
     char *filled = arena_alloc(arena, size);
@@ -78,7 +85,7 @@ const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const c
             filled[len++] = *p;
             continue;
         }
-        const char *arg = args[p[1] - '1'];
+        const char *arg = get_argument(args, p);
         is_one = strcmp(arg, "1") == 0;
         filled[len] = '\0';
         if (len > 0 && is_small_there(lang, filled, len, arg)) {

@@ -241,7 +241,7 @@ const char *html_say_values(const struct html *html, const struct html_value *va
 
 const char *html_say_word(const struct html *html, const char *group, const char *word)
 {
-    const char *text = text_word(html->lang, group, word);
+    const char *text = word != NULL ? text_word(html->lang, group, word) : "";
     return text != NULL ? text : word;
 }
 

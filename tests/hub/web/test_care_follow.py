@@ -92,7 +92,22 @@ class CareFollowTest(PageTest):
         self.assertTrue(page.row("宋金花") and not page.row("王秀英"))
         self.assertIn("宋金花", page.press("follow.3.raise").text())
         self.assertEqual([row["kind"] for row in self.hub.rows("SELECT kind FROM alarm")], ["care"])
+        self.everybody_opens_the_alarm(boss)
         self.an_old_visit_is_taken_back_and_restored(boss, client)
+
+    def everybody_opens_the_alarm(self, boss):
+        path = LEDGER + "alarm/one/%s?station=demo" % self.hub.rows("SELECT id FROM alarm")[0]["id"]
+        greeter = self.hire("gao", "--role", "greeter", "--station", "demo")
+        other = self.hire("he", "--role", "officer", "--station", "demo", "--grids", "g2")
+        for clerk in boss, other, greeter:
+            page = Page(self.log_in(clerk), path)
+            self.assertRegex(page.page, '(?s)"care.resident".*"alarm.take".*tel:120.*tel:119')
+            self.assertEqual("care/enter/" in page.page, clerk is boss)
+            self.assertEqual("宋金花" in page.page, clerk is boss)
+        self.take_pictures(other, alarm=path)
+        page.press("alarm.take")
+        self.assertEqual(self.hub.rows("SELECT taken_by FROM alarm")[0]["taken_by"], "gao")
+        self.take_pictures(boss, taken=path)
 
     def an_officer_of_another_grid_is_asked_to_go(self):
         client = self.log_in(self.hire("sun", "--role", "officer", "--station", "demo",

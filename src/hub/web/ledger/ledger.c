@@ -20,6 +20,7 @@
 #include "hub/web/ledger/ledger_private.h"
 #include "hub/web/outline/ledger_answers.h"
 #include "hub/web/page_studio.h"
+#include "hub/web/phone/phone.h"
 
 /* ---- pages ---- */
 
@@ -230,6 +231,21 @@ static void describe_reading(struct turn *turn, const struct showing *showing)
     privacy_describe_reading(&read, &turn->member, &turn->job->access);
 }
 
+static void put_main(struct turn *turn, struct html *html, const struct studio_view *view,
+                     const struct outline_part *note)
+{
+    html_write(html, "<main id=\"main\" class=\"studio ledger carded\">\n");
+    put_head(turn, html, view);
+    if (note != NULL) {
+        part_put_note(html, view, note);
+    }
+    put_body(turn, html, *view);
+    if (view->ledger->paper.title != NULL) {
+        put_paper(html, view->ledger);
+    }
+    html_write(html, "</main>\n");
+}
+
 static void show(struct turn *turn, struct showing *showing)
 {
     struct html html;
@@ -251,16 +267,10 @@ static void show(struct turn *turn, struct showing *showing)
     /* Other ledgers can take long to make, and do not change from second to second. */
     view.is_live = page->input.kind == LEDGER_NO_INPUT && !answers_are_asked(&page->outline) &&
                    !showing->has_inner && navigation_is_live(page->path);
-    html_write(&html, "<main id=\"main\" class=\"studio ledger carded\">\n");
-    put_head(turn, &html, &view);
-    if (showing->note != NULL && !(showing->has_inner && showing->is_note_within)) {
-        part_put_note(&html, &view, showing->note);
+    if (showing->has_inner || !phone_put_alarm(turn, &html, &view, showing->note)) {
+        put_main(turn, &html, &view,
+                 showing->has_inner && showing->is_note_within ? NULL : showing->note);
     }
-    put_body(turn, &html, view);
-    if (page->paper.title != NULL) {
-        put_paper(&html, page);
-    }
-    html_write(&html, "</main>\n");
     counter_answer_page(turn->answer, 200, html_end(&html));
 }
 

@@ -18,7 +18,8 @@ enum { WEEK_DAYS = 7 };
 
 const char *studio_link(struct arena *arena, const char *station, const char *path)
 {
-    return str_equal(path, STUDIO_TO_DESK)       ? COUNTER_ROOT
+    return path == NULL                          ? ""
+           : str_equal(path, STUDIO_TO_DESK)     ? COUNTER_ROOT
            : str_equal(path, STUDIO_TO_CALL_OFF) ? COUNTER_ROOT "/sessions#matter"
            : str_equal(path, STUDIO_TO_TELL)
                ? COUNTER_ROOT "/tell#matter"
@@ -72,6 +73,16 @@ void part_begin_form(struct html *html, const struct studio_view *view, const ch
     }
     if (view->draft != NULL) {
         draft_put_permit(html, view->draft);
+    }
+}
+
+void part_begin_deed(struct html *html, const struct studio_view *view,
+                     const struct outline_part *part, const char *classes)
+{
+    part_begin_form(html, view, classes);
+    html_hidden(html, "part", part->id);
+    if (view->root != NULL) {
+        html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
     }
 }
 
@@ -173,11 +184,7 @@ void part_put(struct html *html, const struct studio_view *view, const struct ou
                    html_attribute(html, "aria-expanded", part_is_open(view, part) ? "true" : NULL),
                    own, words);
     } else if (part->deed != NULL) {
-        part_begin_form(html, view, "deed");
-        html_hidden(html, "part", part->id);
-        if (view->root != NULL) {
-            html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
-        }
+        part_begin_deed(html, view, part, "deed");
         html_write(html, "<button%a%a>%s</button></form>",
                    html_attribute(html, "aria-pressed", chosen), own, words);
     } else {

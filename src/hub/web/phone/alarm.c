@@ -1,18 +1,16 @@
-/* The words, the buttons and their ops all come from the ledger (features/emergency/alarm_pages.c).
- * This file arranges them, and puts a sensor's door first. No alarm's button waits for a signal:
- * the page offers phones. */
+/* The layout of one alarm's page (features/emergency/alarm_pages.c): the door first, and a button
+ * that cannot be missed. hub/web/outline draws the parts. No alarm's button waits for a signal: the
+ * page offers phones. */
 #include <string.h>
 
 #include "base/str.h"
-#include "core/pages/privacy.h"
 #include "features/emergency/alarm.h"
 #include "features/escalation/on_duty.h"
 #include "features/sensors/danger.h"
-#include "hub/web/frame.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/phone/phone.h"
 
-enum { NONCE_BYTES = 8 };
+enum place { AT_DOOR, AT_START, AT_BUTTONS, AT_CLOSING, AT_END };
 
 struct alarm_view {
     struct html *html;
@@ -49,51 +47,40 @@ static void put_siren(const struct alarm_view *view, const char *up)
                html_some(html, "<p>%s</p>", waits));
 }
 
-/* A caution does not interrupt a screen reader. */
-static void put_note(struct html *html, const struct outline_part *note)
+/* The buttons follow the alarm's own facts, and come before the list of who was told. A sensor's
+ * door takes the place of those facts. */
+static struct studio_view select_parts(const struct alarm_view *view, enum place wanted)
 {
-    bool is_wrong = note->tone == OUTLINE_WRONG;
-    const char *tone = is_wrong ? "bad" : note->tone == OUTLINE_CAUTION ? "warn" : "good";
-    struct markup words = html_format(html, "%s%s", html_some(html, "<b>%s</b>", note->label),
-                                      html_some(html, " %s", note->line));
-    struct attributes role = html_attribute(html, "role", is_wrong ? "alert" : "status");
-    html_notice_box(html, (struct web_notice){tone, words, .more = role});
-}
-
-/* Writes the run of facts that begins at `at` as a card, and returns its length. */
-static size_t put_facts(const struct alarm_view *view, size_t at)
-{
-    struct html *html = view->html;
-    const struct outline *outline = &view->ledger.outline;
-    size_t n = 0;
-    bool has_heading = at > 0 && outline->parts[at - 1].kind == OUTLINE_HEADING;
-    html_write(html, "<div class=\"card\">%s<dl class=\"body facts\">",
-               html_some(html, "<header><h2>%s</h2></header>",
-                         has_heading ? outline->parts[at - 1].label : NULL));
-    for (; at + n < outline->n && outline->parts[at + n].kind == OUTLINE_FACT; n++) {
-        const struct outline_part *fact = &outline->parts[at + n];
-        /* A fact that is only a label is shown too. */
-        html_fact(html, fact->label,
-                  fact->line != NULL && fact->line[0] != '\0' ? fact->line : " ");
+    const struct outline *all = &view->ledger.outline;
+    struct outline_part *parts = arena_array(view->html->arena, all->n, sizeof *parts);
+    struct studio_view selected = view->ledger;
+    enum place section = AT_START;
+    selected.outline = (struct outline){.parts = parts};
+    for (const struct outline_part *part = all->parts; part < all->parts + all->n; part++) {
+        bool is_button = part->kind == OUTLINE_MAIN || part->kind == OUTLINE_TOOL;
+        bool heads_tools = part->kind == OUTLINE_HEADING && part + 1 < all->parts + all->n &&
+                           part[1].kind == OUTLINE_TOOL;
+        if (is_button || (part->kind == OUTLINE_FACT && view->door.place != NULL)) {
+            section = AT_END;
+        }
+        enum place place = is_button && part->deed != NULL                  ? AT_BUTTONS
+                           : is_button || heads_tools                       ? AT_CLOSING
+                           : part->kind == OUTLINE_ROW && part->is_personal ? AT_DOOR
+                                                                            : section;
+        if (place == wanted) {
+            parts[selected.outline.n++] = *part;
+        }
     }
-    html_write(html, "</dl></div>\n");
-    return n;
+    return selected;
 }
 
-static void put_action(const struct alarm_view *view, const struct outline_part *part,
-                       const char *classes)
+static void put_cards(const struct alarm_view *view, enum place place, const char *classes)
 {
-    struct html *html = view->html;
-    struct web_button button = {part->label, .classes = classes,
-                                .more = html_attribute(html, "data-part", part->id)};
-    if (part->deed != NULL) {
-        part_begin_form(html, &view->ledger, "");
-        html_hidden(html, "part", part->id);
-        html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
-        html_write(html, "%s</form>", markup_button(html, button));
-    } else {
-        button.href = ledger_link_with(html->arena, part->go, view->ledger.query);
-        html_button(html, button);
+    struct studio_view selected = select_parts(view, place);
+    if (selected.outline.n > 0) {
+        html_write(view->html, "<div class=\"%s\">", classes);
+        outline_put(view->html, &selected);
+        html_write(view->html, "</div>\n");
     }
 }
 
@@ -118,14 +105,12 @@ static void put_door(const struct alarm_view *view)
 static void put_buttons(const struct alarm_view *view)
 {
     struct html *html = view->html;
-    const struct outline *outline = &view->ledger.outline;
-    const struct outline_part *end = outline->parts + outline->n;
-    for (const struct outline_part *part = outline->parts; part < end; part++) {
-        if (part->kind == OUTLINE_MAIN) {
-            put_action(view, part, is_untaken(&view->alarm) ? "go" : "primary large full");
-        } else if (part->kind == OUTLINE_TOOL && part->deed != NULL) {
-            put_action(view, part, "full");
-        }
+    struct studio_view buttons = select_parts(view, AT_BUTTONS);
+    struct studio_view closing = select_parts(view, AT_CLOSING);
+    const char *large = is_untaken(&view->alarm) ? "btn go" : "btn primary large full";
+    for (size_t i = 0; i < buttons.outline.n; i++) {
+        const struct outline_part *part = &buttons.outline.parts[i];
+        part_put(html, &buttons, part, part->kind == OUTLINE_MAIN ? large : "btn full");
     }
     html_write(html, "<div class=\"line even\">");
     const char *duty = on_duty_phone(store_catalogue(html->store), view->alarm.station, html->now);
@@ -138,40 +123,9 @@ static void put_buttons(const struct alarm_view *view)
     html_write(html, "</div>%s",
                html_some(html, "<p class=\"centre\">%s</p>",
                          duty[0] != '\0' ? html_say(html, MSG_ESCALATION_PHONE, duty) : NULL));
-    html_write(html, "<section class=\"closing\"><h2>%s</h2>", html_say(html, MSG_ALARM_END));
-    for (const struct outline_part *part = outline->parts; part < end; part++) {
-        if (part->kind == OUTLINE_TOOL && part->go != NULL) {
-            put_action(view, part, "plain");
-        }
-    }
+    html_write(html, "<section class=\"closing\">");
+    parts_put(html, &closing, ~0U);
     html_write(html, "</section>\n");
-}
-
-/* The buttons follow the alarm's own facts, and come before the list of who was told. A
- * sensor's door takes the place of those facts. */
-static void put_parts(const struct alarm_view *view)
-{
-    const struct outline *outline = &view->ledger.outline;
-    bool needs_buttons = view->alarm.closed_at == 0;
-    bool has_door = view->door.place != NULL;
-    if (has_door) {
-        put_door(view);
-    }
-    for (size_t at = 0; at < outline->n; at++) {
-        enum outline_part_kind kind = outline->parts[at].kind;
-        if (needs_buttons && kind != OUTLINE_NOTE && kind != OUTLINE_ROW &&
-            (has_door || kind != OUTLINE_FACT)) {
-            put_buttons(view);
-            needs_buttons = false;
-        }
-        if (kind == OUTLINE_NOTE) {
-            put_note(view->html, &outline->parts[at]);
-        } else if (kind == OUTLINE_ROW) {
-            put_action(view, &outline->parts[at], "full");
-        } else if (kind == OUTLINE_FACT) {
-            at += put_facts(view, at) - 1;
-        }
-    }
 }
 
 /* A resident's data is opened only where the ledger's page has done so, because that is recorded.
@@ -187,41 +141,38 @@ static void find_danger(struct turn *turn, const struct ledger_page *page, struc
     }
 }
 
+bool phone_put_alarm(struct turn *turn, struct html *html, const struct studio_view *ledger,
+                     const struct outline_part *news)
+{
+    static const char prefix[] = "alarm/one/";
+    struct alarm_view view = {.html = html, .ledger = *ledger};
+    if (!str_starts(ledger->path, prefix) ||
+        !alarm_find(turn->store, ledger->path + strlen(prefix), &view.alarm)) {
+        return false;
+    }
+    find_danger(turn, ledger->ledger, &view);
+    html_write(html, "<main id=\"main\" class=\"studio carded one-alarm\">\n"
+                     "<div id=\"siren\" data-live>");
+    put_siren(&view, ledger->ledger->up);
+    html_write(html, "</div><div class=\"stack loose\">");
+    if (news != NULL) {
+        part_put_note(html, ledger, news);
+    }
+    html_write(html, "<div class=\"stack loose\" id=\"live\" data-live>");
+    if (view.door.place != NULL) {
+        put_door(&view);
+    }
+    put_cards(&view, AT_DOOR, "whose");
+    put_cards(&view, AT_START, "stack loose");
+    if (view.alarm.closed_at == 0) {
+        put_buttons(&view);
+    }
+    put_cards(&view, AT_END, "stack loose");
+    html_write(html, "</div></div></main>\n");
+    return true;
+}
+
 enum counter_next phone_show_alarm(struct turn *turn)
 {
-    const char *path = turn->request->path + strlen(COUNTER_LEDGER "/");
-    struct html html;
-    struct alarm_view view = {.html = &html};
-    struct ledger_page page = ledger_page_at(turn, path);
-    if (!str_equal(page.path, path) || !alarm_find(turn->store, turn->rest, &view.alarm)) {
-        return counter_show_ledger(turn);
-    }
-    privacy_describe_reading(&page, &turn->member, &turn->job->access);
-    find_danger(turn, &page, &view);
-    unsigned char bytes[NONCE_BYTES];
-    char nonce[2 * NONCE_BYTES + 1];
-    struct ledger_outcome *deed = &turn->session->deed;
-    turn->counter->env->random(turn->counter->env->ctx, bytes, sizeof bytes);
-    hex_encode(bytes, sizeof bytes, nonce);
-    turn->query = ledger_query(turn, &page, false);
-    view.ledger = (struct studio_view){.root = COUNTER_LEDGER,
-                                       .outline = page.outline,
-                                       .path = page.path,
-                                       .turn = nonce,
-                                       .query = turn->query,
-                                       .station = page.station};
-    frame_begin(turn, &html, NULL, "column one-alarm");
-    html_write(&html, "<div id=\"siren\" data-live>");
-    put_siren(&view, page.up);
-    html_write(&html, "</div><div class=\"stack loose\">");
-    if (deed->is_there && !turn->request->is_by_itself) {
-        struct outline_part news =
-            ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
-        put_note(&html, &news);
-        deed->is_there = false;
-    }
-    html_write(&html, "<div class=\"stack loose\" id=\"live\" data-live>");
-    put_parts(&view);
-    html_write(&html, "</div></div>\n");
-    return frame_end(turn, &html);
+    return counter_show_ledger(turn);
 }

@@ -6,6 +6,7 @@
 void phone_put_call(struct html *html, const char *number, const char *label, bool is_icon)
 {
     char dialled[PHONE_SIZE];
+    number = number != NULL ? number : "";
     /* An emergency number or an extension is too short to count as whole, but can be dialled. */
     bool is_short = number[0] != '\0' && number[strspn(number, "0123456789-")] == '\0';
     if (!phone_dial(number, dialled) && !is_short) {

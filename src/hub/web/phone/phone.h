@@ -5,6 +5,8 @@
 #include "hub/web/counter_private.h"
 #include "service/staff_api/requests/request_summary.h"
 
+struct studio_view;
+
 /* today.c: whether 今天 is the officer's page for this request. She reaches the desk's page with
  * the query `desk`. */
 bool phone_has_today(const struct turn *turn);
@@ -20,7 +22,10 @@ void phone_put_round(struct html *html, const struct request_reader *reader, siz
 /* … takes its form, with the fields person, way, result, words, and `age` in seconds. */
 turn_handler phone_take_visit;
 
-/* alarm.c: the ledger's page of one alarm, laid out so that taking it cannot be missed. */
+/* alarm.c: writes the <main> of a ledger's page if that is the page of one alarm, and returns
+ * whether it is. `news` may be NULL. */
+bool phone_put_alarm(struct turn *turn, struct html *html, const struct studio_view *ledger,
+                     const struct outline_part *news);
 turn_handler phone_show_alarm;
 
 #endif

@@ -10,6 +10,9 @@
 
 const char *ledger_link(struct arena *arena, const char *path)
 {
+    if (path == NULL) {
+        return "";
+    }
     if (str_starts(path, LEDGER_TO_MATTER)) {
         return arena_printf(arena, COUNTER_ROOT "/matter/%s#matter",
                             path + strlen(LEDGER_TO_MATTER));

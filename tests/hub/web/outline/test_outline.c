@@ -10,6 +10,7 @@
 #include "core/staff/member.h"
 #include "hub/web/browser.h"
 #include "hub/web/outline/sample.h"
+#include "hub/web/page_studio.h"
 #include "lib/db/db.h"
 #include "support/check.h"
 
@@ -318,6 +319,34 @@ static void test_kiosk_change(struct kiosk *kiosk)
     CHECK(strstr(kiosk->access.body, "\"path\":\"sample/edit/li\"") != NULL);
 }
 
+/* Fields and filters are left out, because only ledger_field and ledger_filter make them. */
+static void test_parts_without_texts(struct store *store)
+{
+    enum { KINDS = OUTLINE_FIELD };
+    struct arena arena = {0};
+    struct html html = {.arena = &arena, .store = store};
+    for (unsigned i = 0; i < KINDS * KINDS * KINDS; i++) {
+        const struct outline_part parts[] = {{.kind = i % KINDS},
+                                             {.kind = i / KINDS % KINDS, .opens_here = true},
+                                             {.kind = i / KINDS / KINDS, .mark = OUTLINE_RED},
+                                             {.kind = OUTLINE_NOTE, .label = "The end"}};
+        const struct studio_view view = {.root = COUNTER_LEDGER,
+                                         .outline = {.parts = parts, .n = 4},
+                                         .address = &(struct ledger_address){"", "", "", "", ""}};
+        outline_put_tools(&html, &view);
+        outline_put(&html, &view);
+        const char *page = html_end(&html);
+        CHECK(strstr(page, "The end") != NULL && strstr(page, "<a ") == NULL);
+        arena_reset(&arena);
+    }
+    CHECK_STR(ledger_link_with(&arena, NULL, "?a=b"), "");
+    CHECK_STR(studio_link(&arena, "demo", NULL), "");
+    CHECK_STR(html_say_word(&html, "reason", NULL), "");
+    CHECK_STR(text_fmt(&arena, LANG_ZH, MSG_QUEUE_WAITING, NULL),
+              html_say(&html, MSG_QUEUE_WAITING, ""));
+    arena_fini(&arena);
+}
+
 int main(void)
 {
     static struct counter_world home;
@@ -348,6 +377,7 @@ int main(void)
     test_ticks(&head);
     test_export(&head, &li);
     test_kiosk_change(&kiosk);
+    test_parts_without_texts(home.world.hub.store);
     arena_fini(&kiosk.arena);
     close_browser(&head);
     close_browser(&li);
