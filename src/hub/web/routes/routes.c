@@ -87,7 +87,6 @@ static const struct route {
     {"/visit", NULL, phone_take_visit, NAV_TODAY, 0},
     {"/entry/*", outbox_answer_state, NULL, NAV_NONE, ROUTE_PUBLIC},
     {"/photo/*", photos_show, NULL, NAV_REQUESTS, 0},
-    {COUNTER_LEDGER "/alarm/one/*", phone_show_alarm, NULL, NAV_NONE, 0},
 
     /* Searching */
     {"/search", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
