@@ -140,10 +140,11 @@ def build(target: Target) -> list[Path]:
                ["ninja", "-C", BUILD])
     run_inside(target, "making the packages", ["rm", "-rf", made],
                ["cpack", "--config", BUILD + "/CPackConfig.cmake", "-B", made])
-    for old in (*target.packages.glob("*.deb"), *target.packages.glob("*.update")):
+    for old in (*target.packages.glob("*.deb"), *target.packages.glob("*.update"),
+                *target.packages.glob("yizhan-symbols_*")):
         old.unlink()
     return [Path(shutil.copy(package, target.packages))
-            for package in sorted(Path(f"{target.root}{made}").glob("*.deb"))]
+            for package in sorted(Path(f"{target.root}{made}").glob("yizhan-*"))]
 
 
 def read_arguments() -> tuple[Target, list[str]]:

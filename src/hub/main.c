@@ -7,6 +7,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/crash.h"
+#include "base/crash_file.h"
 #include "base/options.h"
 #include "base/service.h"
 #include "base/signals.h"
@@ -494,9 +496,14 @@ int main(int argc, char **argv)
     }
     set_signals(&signals);
     umask(077); /* sealed or not, the database is nobody else's business */
+    char crashes[PATH_MAX];
+    location_name_file(crashes, settings.db, CRASH_ENDING);
+    crash_file_trim(crashes);
+    crash_watch(crashes);
     if (run(&settings, &signals, why) != OK) {
         fprintf(stderr, "yizhan-hub: %s\n", why);
         return EXIT_FAILED;
     }
+    crash_remove_all_marks(); /* The next start may be that of a mended version. */
     return EXIT_SUCCESS;
 }

@@ -1,4 +1,5 @@
 #include "kiosk/data_dir.h"
+#include "base/crash.h"
 #include "service/registry/features.h"
 
 #include <errno.h>
@@ -261,6 +262,12 @@ static enum status renew_key(const struct kiosk_options *options, const struct e
         snprintf(why, why_size, "%s: %s", path, status_text(status));
     }
     return status;
+}
+
+void kiosk_data_name_crash_file(const struct kiosk_options *options, char out[PATH_MAX])
+{
+    (void)snprintf(out, PATH_MAX, "%s/%s" CRASH_ENDING, options->data,
+                   options->hub == NULL ? "yizhan.db" : "kiosk.db");
 }
 
 /* Earlier releases kept a search index in a file; they make it again if they miss it. */

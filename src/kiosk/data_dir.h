@@ -36,6 +36,9 @@ struct kiosk_data {
     bool has_content;
 };
 
+/* The file of crash reports, where yizhanctl also looks for that of a stand-alone kiosk. */
+void kiosk_data_name_crash_file(const struct kiosk_options *options, char out[PATH_MAX]);
+
 /* Opens what the first screen needs; it may run on any thread. env outlives the data. On failure
  * `why` has one sentence for the operator. */
 enum status kiosk_data_open(const struct kiosk_options *options, const struct env *env,

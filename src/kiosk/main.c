@@ -6,7 +6,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/crash.h"
+#include "base/crash_file.h"
 #include "core/crypto/json_wipe.h"
+#include "kiosk/data_dir.h"
 #include "kiosk/options.h"
 #include "kiosk/shell.h"
 
@@ -24,6 +27,10 @@ int main(int argc, char **argv)
     (void)mallopt(M_ARENA_MAX, 1);
     struct sigaction ignore = {.sa_handler = SIG_IGN};
     sigaction(SIGPIPE, &ignore, NULL);
+    char crashes[PATH_MAX];
+    kiosk_data_name_crash_file(&options, crashes);
+    crash_file_trim(crashes);
+    crash_watch(crashes);
     exit_status = shell_run(&options);
     if (exit_status == SHELL_RESTART) {
         execvp(argv[0], argv);

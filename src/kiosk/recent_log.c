@@ -100,15 +100,16 @@ static void write_file(struct recent_log *log, const struct buf *added)
     log->file_len = !is_written ? FILE_MAX : is_whole ? text->len : log->file_len + text->len;
 }
 
-static void take_line(void *ctx, const char *text, size_t len)
+static void keep(struct recent_log *log, const char *text, size_t len, bool masks_numbers)
 {
-    struct recent_log *log = ctx;
     struct buf line = {0};
     append_valid(&line, text, len);
     if (line.len == 0) {
         return;
     }
-    mask_numbers(line.data);
+    if (masks_numbers) {
+        mask_numbers(line.data);
+    }
     pthread_mutex_lock(&log->mutex);
     buf_append(&log->lines, line.data, line.len);
     drop_old_lines(&log->lines);
@@ -117,6 +118,16 @@ static void take_line(void *ctx, const char *text, size_t len)
     }
     pthread_mutex_unlock(&log->mutex);
     buf_fini(&line);
+}
+
+static void take_line(void *ctx, const char *text, size_t len)
+{
+    keep(ctx, text, len, true);
+}
+
+void recent_log_add(struct recent_log *log, const char *text)
+{
+    keep(log, text, strlen(text), false);
 }
 
 struct recent_log *recent_log_start(void)

@@ -12,6 +12,8 @@ struct recent_log;
 struct recent_log *recent_log_start(void);
 /* Puts the lines of earlier runs before those, and keeps the file up to date from now on. */
 void recent_log_use_file(struct recent_log *log, const char *dir);
+/* Keeps lines that hold nothing personal, with their numbers. */
+void recent_log_add(struct recent_log *log, const char *text);
 /* Appends whole lines of valid UTF-8, at most REMOTE_LOG_MAX bytes. */
 void recent_log_read(struct recent_log *log, struct buf *out);
 /* Call it when no other thread logs any more. */

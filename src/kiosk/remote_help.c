@@ -1,3 +1,4 @@
+#include "base/crash_file.h"
 #include "kiosk/state.h"
 
 #include "base/version.h"
@@ -74,9 +75,24 @@ static void wake(void *ctx)
     post_merged(&shell->post);
 }
 
+/* The report goes into the log, so that a technician can fetch it without a visit. */
+static void note_last_crash(struct shell *shell)
+{
+    struct arena arena = {0};
+    char path[PATH_MAX];
+    kiosk_data_name_crash_file(shell->options, path);
+    struct crashes crashes = crash_file_read_recent(&arena, path, shell->env.wall(shell->env.ctx));
+    if (crashes.count > 0) {
+        shell->crashed_at = crashes.at;
+        recent_log_add(shell->remote.log, crashes.report);
+    }
+    arena_fini(&arena);
+}
+
 void remote_help_start(struct shell *shell)
 {
     recent_log_use_file(shell->remote.log, shell->options->data);
+    note_last_crash(shell);
     LOG_INFO("the kiosk has started, version %s", version_text);
     shell->remote.agent = remote_agent_open(
         &(struct remote_agent_setup){shell->options->data, &shell->env, shell, wake, run_command});

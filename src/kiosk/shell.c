@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/crash.h"
 #include "base/service.h"
 #include "core/store/replica.h"
 #include "kiosk/app/visit.h"
@@ -104,6 +105,7 @@ static void handle(struct shell *shell, const SDL_Event *sdl)
 
 void shell_show(struct shell *shell)
 {
+    crash_set_place((struct crash_place){"screen:", app_screen_name(&shell->app), 0});
     (void)foresight_fulfil(shell->foresight, &shell->app);
     const struct draw_list *list = app_frame(&shell->app);
     if (shell->has_entered && !shell->app.has_entered) {

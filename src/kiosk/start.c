@@ -190,6 +190,7 @@ static struct vitals vitals_of(const struct shell *shell)
                    printer_state_name((enum printer_state)shell->app.printer));
     (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));
     vitals.has_voice_failed = shell->app.setup.has_voice_failed;
+    vitals.crashed_at = shell->crashed_at;
     vitals.takes_commands = true;
     vitals.is_paused = shell->app.pause.is_on;
     vitals.monitor = shell->window.lacks_display ? MONITOR_UNPLUGGED : shell->options->monitor;

@@ -77,6 +77,7 @@ struct shell {
     struct effects effects;
     struct worker *worker;
     struct link *link;    /* NULL: alone */
+    instant crashed_at;   /* see struct vitals */
     struct vitals vitals; /* as it was told last */
     struct printer *printer;
     struct desk desk;

@@ -4,6 +4,7 @@ remedy cures it. Where the machine allows it, the hub's disk is a small one in a
 import json
 import os
 import re
+import signal
 import socket
 import sqlite3
 import subprocess
@@ -163,6 +164,11 @@ class HealthTest(TableTest):
         self.stage.clocks.pass_s(7 * 3600)
         self.hub.start()
 
+    def crash(self):
+        self.hub.process.send_signal(signal.SIGABRT)
+        self.hub.process.wait(PATIENCE_S)
+        self.hub.start()
+
     def set_vitals(self, **values):
         vitals = {"version": "1", "printer": "ok", "desk_printer": "none", "disk_free": 1 << 40,
                   "clock_ahead": 0, "queue": 0, "touched_at": 0, "commands": True, **values}
@@ -265,6 +271,8 @@ class HealthTest(TableTest):
                  self.ballast.unlink),
             Case("reserve", "in_use", "problem", lambda: self.leave_room(1 << 19), "Make room",
                  self.ballast.unlink),
+            Case("crash", "recent", "warning", self.crash, "to the developers",
+                 Path(self.hub.db + ".crash").unlink),
             Case("outage", "ended", "warning", self.stop_for_a_night, "called for help",
                  lambda: clocks.pass_s(DAY_S)),
             Case("backup", "old", "problem", lambda: clocks.pass_s(DAY_S), "start yizhan-backup",

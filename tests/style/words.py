@@ -140,7 +140,8 @@ def notes(tree):
 
 # A setting of the process that is set once at start: declared, not forgotten.
 GLOBALS_ALLOWED = {("src/base/log.c", "threshold"), ("src/base/log.c", "copy"),
-                   ("src/base/arena.c", "budget_in_force")}
+                   ("src/base/arena.c", "budget_in_force"),
+                   ("src/base/crash.c", "watch"), ("src/base/crash.c", "current_place")}
 GLOBAL = (r"^[ \t]*static\s+(?!const\b|inline\b|_Noreturn\b|void\b[^*]*\()"
           r"(?![^;={(]*\bconst\s+\**\w+\s*(?:\[|=|;))"
           r"[^;={()]*?\b(\w+)\s*(?:\[[^;=]*\])?\s*(?:=|;)")

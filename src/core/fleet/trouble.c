@@ -6,6 +6,7 @@
 
 #include <jansson.h>
 
+#include "base/crash_file.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/text.h"
@@ -66,6 +67,7 @@ size_t troubles_of(const struct fleet_status *status, const struct vitals *vital
         llabs(vitals->clock_ahead_s) >= CLOCK_OFF_S ? "clock_off" : NULL,
         vitals->has_voice_failed ? "voice_failed" : NULL,
         update_state_is_failure(vitals->update_state) ? "update_failed" : NULL,
+        crash_is_recent(vitals->crashed_at, now + vitals->clock_ahead_s) ? "crashed" : NULL,
     };
     size_t n = 0;
     for (size_t i = 0; i < TROUBLES_OF_ONE_MAX; i++) {

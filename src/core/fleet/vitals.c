@@ -35,6 +35,9 @@ void vitals_put(const struct vitals *vitals, struct buf *out)
         buf_printf(out, ",\"commands\":true,\"paused\":%s,\"address\":\"%s\"",
                    vitals->is_paused ? "true" : "false", vitals->address);
     }
+    if (vitals->crashed_at != 0) {
+        buf_printf(out, ",\"crashed_at\":%" PRId64, vitals->crashed_at);
+    }
     if (vitals->width_px > 0) {
         buf_printf(out, ",\"width\":%d,\"height\":%d", vitals->width_px, vitals->height_px);
     }
@@ -95,6 +98,7 @@ bool vitals_take(const json_t *object, struct vitals *out)
     out->clock_ahead_s = take_number(object, "clock_ahead", -SECONDS_MAX, SECONDS_MAX, 0);
     out->queue = take_number(object, "queue", 0, INT32_MAX, 0);
     out->touched_at = take_number(object, "touched_at", 0, SECONDS_MAX, 0);
+    out->crashed_at = take_number(object, "crashed_at", 0, SECONDS_MAX, 0);
     out->has_voice_failed = json_is_true(json_object_get(object, "voice_failed"));
     out->takes_commands = json_is_true(json_object_get(object, "commands"));
     out->is_paused = json_is_true(json_object_get(object, "paused"));
@@ -124,7 +128,8 @@ bool vitals_differ(const struct vitals *a, const struct vitals *b)
            a->is_paused != b->is_paused || !str_equal(a->address, b->address) ||
            a->has_voice_failed != b->has_voice_failed || a->width_px != b->width_px ||
            a->height_px != b->height_px || !str_equal(a->update_id, b->update_id) ||
-           a->update_state != b->update_state || a->monitor != b->monitor;
+           a->update_state != b->update_state || a->monitor != b->monitor ||
+           a->crashed_at != b->crashed_at;
 }
 
 static void name_of(const char *kiosk, char out[NAME_SIZE])

@@ -38,6 +38,7 @@ struct vitals {
     int64_t clock_ahead_s;               /* of the hub's; 0 while that is not measured */
     int64_t queue;                       /* ops that wait behind those of this request */
     instant touched_at;                  /* by the hub's clock; 0: not since its start */
+    instant crashed_at;                  /* by its own clock; 0: not in the day before its start */
     bool has_voice_failed;               /* the command of --voice or --voice-en */
     bool takes_commands;                 /* of remote help */
     bool is_paused;                      /* staff have taken it out of service */

@@ -1,4 +1,6 @@
 /* The checks of the hub itself: its files, its process, its clock and its standbys. */
+#include "base/crash.h"
+#include "base/crash_file.h"
 #include "base/file.h"
 #include "core/fleet/trouble.h"
 #include "core/store/damage.h"
@@ -61,9 +63,36 @@ static void check_disk(struct health *health, enum fault fault)
     check_reserve(health);
 }
 
+static void check_crashes(struct health *health)
+{
+    char path[PATH_MAX];
+    location_name_file(path, health->db, CRASH_ENDING);
+    struct crashes crashes = crash_file_read_recent(health->arena, path, health->now);
+    if (crashes.count == 0) {
+        return;
+    }
+    struct health_finding finding = {
+        HEALTH_CRASH,
+        HEALTH_WARNING,
+        "recent",
+        .remedy = HEALTH_FILL(health, MSG_CRASH_HUB_DO, path),
+        .audience = HEALTH_TECHNICIANS,
+        .is_for_all_staff = true,
+        .what = HEALTH_FILL(health, MSG_CRASH_HUB, text_number(health->arena, crashes.count),
+                            health_format_time(health->arena, crashes.at)),
+        .reason = crashes.summary,
+        .is_event = true};
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        finding.says.in[lang] = text_fmt(health->arena, lang, MSG_CRASH_HUB_WHY,
+                                         finding.what.in[lang], crashes.summary);
+    }
+    health_add(health, finding);
+}
+
 void health_check_files(struct health *health)
 {
     char reason[DAMAGE_REASON_SIZE];
+    check_crashes(health);
     if (damage_read(health->db, reason)) {
         health_add(health,
                    (struct health_finding){HEALTH_DATABASE, HEALTH_PROBLEM, "damaged",

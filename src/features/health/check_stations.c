@@ -177,7 +177,7 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     struct trouble trouble = {.heard_at = check->status->last_contact};
     (void)str_copy(trouble.word, sizeof trouble.word, word);
     (void)str_copy(trouble.tickets, sizeof trouble.tickets, tickets);
-    bool is_silent = str_equal(word, "silent");
+    bool is_silent = str_equal(word, "silent"), has_crashed = str_equal(word, "crashed");
     bool may_be_switched_off = is_silent || str_equal(word, "screen_off");
     bool is_problem = may_be_switched_off
                           ? !is_closed(health, check->status->kiosk.station)
@@ -186,7 +186,9 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     struct health_finding finding = {.level = is_problem ? HEALTH_PROBLEM : HEALTH_WARNING,
                                      .trouble = arena_strdup(health->arena, word),
                                      .remedy = health_say_help(word),
-                                     .audience = is_silent ? HEALTH_TECHNICIANS : HEALTH_NOBODY};
+                                     .audience = is_silent || has_crashed ? HEALTH_TECHNICIANS
+                                                                          : HEALTH_NOBODY,
+                                     .is_event = has_crashed};
     if (is_silent && health_find(health, HEALTH_HUB, "stopped") != NULL) {
         finding.remedy = health_say(MSG_HEALTH_STOPPED_DO);
     }

@@ -21,6 +21,7 @@
     X(HUB, "hub")                                                                                  \
     X(JOURNAL, "journal")                                                                          \
     X(OUTAGE, "outage")                                                                            \
+    X(CRASH, "crash")                                                                              \
     X(RESTORE, "restore")                                                                          \
     X(CLOCK, "clock")                                                                              \
     X(KEYS, "keys")                                                                                \
@@ -64,6 +65,7 @@ enum health_check { HEALTH_CHECK_LIST(HEALTH_CHECK_ENUM) HEALTH_CHECKS };
     X(JOURNAL, "unwritten")                                                                        \
     X(JOURNAL, "set_aside")                                                                        \
     X(OUTAGE, "ended")                                                                             \
+    X(CRASH, "recent")                                                                             \
     X(RESTORE, "loss")                                                                             \
     X(CLOCK, "behind")                                                                             \
     X(STANDBY_HUB, "none")                                                                         \
@@ -130,7 +132,8 @@ struct health_finding {
     const char
         *variant; /* Advice returns when this changes. It is in no language, and may be NULL. */
     bool lacks_channels; /* It says that alarms have no channel at all. */
-    bool is_in_banner;   /* The page that is being written has said it already. */
+    bool is_event; /* It has happened and cannot pass by itself, so its message is sent at once. */
+    bool is_in_banner; /* The page that is being written has said it already. */
 };
 
 enum health_part {

@@ -12,7 +12,8 @@
 #include "features/notifications/notification.h"
 
 #define META_ALIVE_AT "health_alive_at"
-/* A JSON object with a member for each trouble that is being followed. Its name is CHECK/SUBJECT:
+/* A JSON object with a member for each trouble that is being followed. Its name is CHECK/SUBJECT,
+ * or TROUBLE/SUBJECT for an event, which must not hide its subject's other troubles:
  *   since     when it was first seen
  *   gone_at   when it was first missed, or 0
  *   level     the level that was reported, or 0
@@ -37,7 +38,8 @@ static bool is_due(const struct report *report, const struct health_finding *fin
                    const json_t *entry)
 {
     /* The files show damage and a full disk for certain. Other troubles may pass by themselves. */
-    bool is_certain = finding->stops_service && finding->check <= HEALTH_DISK;
+    bool is_certain =
+        finding->is_event || (finding->stops_service && finding->check <= HEALTH_DISK);
     instant patience_s = finding->patience_s > 0 ? finding->patience_s : HEALTH_SETTLE_S;
     return finding->level > row_int(entry, "level") &&
            (is_certain || llabs(report->now - row_int(entry, "since")) >= patience_s);
@@ -46,10 +48,12 @@ static bool is_due(const struct report *report, const struct health_finding *fin
 static void follow(struct report *report, const struct health_finding *finding)
 {
     const char *id = health_check_id(finding->check);
-    const char *name = arena_printf(report->arena, "%s/%s", id, finding->subject);
+    const char *name = arena_printf(report->arena, "%s/%s",
+                                    finding->is_event ? finding->trouble : id, finding->subject);
     json_t *entry = json_object_get(report->followed, name);
     /* A kiosk may be switched off while its station is closed. */
-    bool is_excused = finding->check == HEALTH_KIOSK && finding->level != HEALTH_PROBLEM;
+    bool is_excused =
+        finding->check == HEALTH_KIOSK && finding->level != HEALTH_PROBLEM && !finding->is_event;
     if (is_excused && row_int(entry, "level") == 0) {
         return;
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/crash.h"
 #include "base/str.h"
 #include "hub/serve/metrics.h"
 
@@ -40,8 +41,11 @@ struct passage {
 #define PASSAGE_OF(pointer, member)                                                                \
     ((struct passage *)(void *)((char *)(pointer)-offsetof(struct passage, member)))
 
-static void read_clock(struct route_call *call)
+static void begin_step(struct passage *passage)
 {
+    struct route_call *call = &passage->call;
+    crash_set_place(
+        (struct crash_place){passage->route->path, passage->route->is_prefix ? "*" : "", 0});
     call->now = call->host->env->wall(call->host->env->ctx);
 }
 
@@ -91,7 +95,7 @@ static void answer_busy(struct passage *passage)
 static void run_finish(struct reader_job *step, struct store *reader)
 {
     struct passage *passage = PASSAGE_OF(step, step);
-    read_clock(&passage->call);
+    begin_step(passage);
     store_hold(reader);
     int64_t outages = store_outages(reader);
     passage->route->finish(&passage->call, reader);
@@ -136,8 +140,9 @@ static void on_committed(struct shell_job *job, const struct hub_answer *answer)
 static void run_change(void *ctx, struct store *store)
 {
     struct passage *passage = ctx;
-    read_clock(&passage->call);
+    begin_step(passage);
     passage->route->change(&passage->call, store);
+    crash_set_place((struct crash_place){0});
 }
 
 static void begin_change(struct passage *passage)
@@ -162,7 +167,7 @@ static void run_read(struct reader_job *step, struct store *reader)
 {
     struct passage *passage = PASSAGE_OF(step, step);
     wait_in_lane(passage->route->service->read_gap_ms);
-    read_clock(&passage->call);
+    begin_step(passage);
     store_hold(reader);
     int64_t outages = store_outages(reader);
     enum route_next next = passage->route->read(&passage->call, reader);
@@ -206,7 +211,7 @@ void dispatch_handle(struct dispatch *dispatch, const struct route *route,
                             .body = request->body != NULL ? request->body : "",
                             .body_len = request->body_len,
                             .client = client};
-    read_clock(call);
+    begin_step(passage);
     http_each_query(request, route_keep_value, call);
     if (route->arrive != NULL && route->arrive(route, call, request) == ROUTE_ANSWERS) {
         http_defer(request);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/crash.h"
 #include "base/str.h"
 #include "base/thread.h"
 #include "core/store/reserve.h"
@@ -35,6 +36,7 @@ struct caller {
     uint64_t lane; /* of the member who asks */
     struct counter_request asked;
     struct counter_job work;
+    struct crash_place place; /* It follows the request from thread to thread. */
     struct preview_order preview;
     struct counter_answer undrawn; /* It waits for that preview, with its texts in the arena. */
     struct arena undrawn_arena;
@@ -139,6 +141,7 @@ static void end_preview(struct caller *caller, bool has_time)
 {
     struct arena arena = caller->undrawn_arena; /* The caller is gone after the answer. */
     struct counter_answer answer = caller->undrawn;
+    crash_set_place(caller->place);
     preview_draw(&caller->preview, has_time, &arena, &answer);
     free(caller->preview.input);
     send_answer(caller->door, caller->request, &answer);
@@ -192,6 +195,7 @@ static void end_with(struct caller *caller, end_job *end)
 {
     struct arena arena = {0};
     struct counter_answer answer;
+    crash_set_place(caller->place);
     end(&caller->work, caller->is_stored, &arena, &answer);
     answer_caller(caller, &answer);
     arena_wipe(&arena);
@@ -280,6 +284,7 @@ static void run_read(struct reader_job *step, struct store *reader)
 {
     struct caller *caller = caller_of(step);
     struct arena_budget budget;
+    crash_set_place(caller->place);
     int64_t outages = store_outages(reader);
     store_hold(reader);
     (void)store_catalogue(reader); /* the store keeps it, so it must not be cut short */
@@ -321,7 +326,9 @@ static void begin_file(struct caller *caller)
 
 static void work_on(struct door *door, struct caller *caller)
 {
+    crash_set_place(caller->place);
     counter_unlock(&caller->work);
+    crash_set_place((struct crash_place){0});
     if (caller->work.next == COUNTER_CHANGES) {
         begin_change(caller);
     } else if (caller->work.status == ERR_AUTH) {
@@ -433,7 +440,9 @@ static void begin_unlock(struct door *door, struct caller *caller)
 static void change(void *ctx, struct store *store)
 {
     struct caller *caller = ctx;
+    crash_set_place(caller->place);
     counter_change(&caller->work, store);
+    crash_set_place((struct crash_place){0});
 }
 
 /* A change gives up its place in the writer's queue. Returns the one that gets it, or NULL. */
@@ -518,7 +527,9 @@ static void run_ask(struct reader_job *step, struct store *reader)
     struct counter_answer answer;
     int64_t outages = store_outages(reader);
     store_hold(reader);
+    crash_set_place((struct crash_place){.name = COUNTER_ROOT "*"});
     enum counter_next next = ask(caller, reader, &arena, &answer);
+    caller->place = crash_get_place();
     store_let_go(reader);
     caller->must_repeat = store_outages(reader) != outages;
     if (caller->must_repeat && next != COUNTER_ANSWERS && next != COUNTER_WRITES) {

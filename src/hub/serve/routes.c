@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/crash.h"
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
 #include "core/store/damage.h"
@@ -340,6 +341,7 @@ static void handle_added(struct routes *routes, const struct route *route,
 {
     if (is_allowed(route->allow, request->method)) {
         dispatch_handle(routes->dispatch, route, request, http_client(request, routes->proxy));
+        crash_set_place((struct crash_place){0});
     } else {
         refuse_method(routes, request, route->allow);
     }
@@ -348,6 +350,7 @@ static void handle_added(struct routes *routes, const struct route *route,
 static void handle_route(struct routes *routes, const struct own_route *route,
                          struct http_request *request)
 {
+    crash_set_place((struct crash_place){route->path, route->match == MATCH_PREFIX ? "*" : "", 0});
     if (!is_allowed(route->allow, request->method)) {
         refuse_method(routes, request, route->allow);
     } else if (route->handle == handle_call) {
@@ -358,6 +361,7 @@ static void handle_route(struct routes *routes, const struct own_route *route,
         arena_reset(&routes->arena);
         pthread_mutex_unlock(&routes->pages);
     }
+    crash_set_place((struct crash_place){0});
 }
 
 static void handle(void *ctx, struct http_request *request)

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/crash.h"
 #include "base/hash.h"
 
 #define LOG_MODULE "readers"
@@ -144,6 +145,7 @@ static void *run(void *ctx)
         dispatch(readers);
         pthread_mutex_unlock(&readers->mutex);
         job->run(job, reader->store);
+        crash_set_place((struct crash_place){0});
         pthread_mutex_lock(&readers->mutex);
         reader->is_busy = false;
     }

@@ -408,6 +408,22 @@ void frame_begin(struct turn *turn, struct html *html, const char *title, const 
     html_write(html, "<main id=\"main\" class=\"%s\">\n", classes);
 }
 
+void frame_begin_bare(const struct turn *turn, struct html *html)
+{
+    init_page(turn, html);
+    if (turn->member.role == MEMBER_WARDEN) {
+        put_warden_head(html);
+    } else {
+        put_head(turn, html, NULL);
+        html_write(html, "<header class=\"pinned\"><div id=\"alerts\" role=\"alert\"></div>");
+        put_stale(html);
+        outbox_put_box(html);
+        html_write(html, "</header>\n");
+        alerts_put_silence(html);
+    }
+    html_write(html, "<main id=\"main\" class=\"refusal stack unframed\">\n");
+}
+
 enum counter_next frame_end(struct turn *turn, struct html *html)
 {
     html_write(html, "</main>\n");

@@ -13,6 +13,9 @@ void frame_begin(struct turn *turn, struct html *html, const char *title, const 
  * frame_end_side adds the guide, the language and signing out to that bar. Alerts still show. */
 void frame_begin_side(struct turn *turn, struct html *html, const char *title);
 void frame_end_side(const struct turn *turn, struct html *html, const char *classes);
+/* Opens a page that reads no records, in case the frame is what crashes. Its script fetches the
+ * alerts. */
+void frame_begin_bare(const struct turn *turn, struct html *html);
 /* Closes <main>, and makes the page the answer. */
 enum counter_next frame_end(struct turn *turn, struct html *html);
 

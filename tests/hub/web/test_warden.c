@@ -406,7 +406,7 @@ static void test_everything_else_is_refused(void)
     int64_t ops = count(&stage, "op");
     for (const char *path; (path = routes_find_path(n)) != NULL; n++) {
         if (strlen(path) > 1 && !str_equal(path, "/in") && !str_equal(path, "/out") &&
-            !str_equal(path, "/link/*")) {
+            !str_equal(path, "/link/*") && !str_equal(path, "/retry")) {
             int len = (int)strcspn(path, "*");
             check_refused(&stage, TEXT(&stage, "%.*s%s", len, path,
                                        path[len] == '*' ? stage.home.ticket : ""));

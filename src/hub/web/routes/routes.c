@@ -33,6 +33,7 @@
 #include "hub/web/requests/job_slip.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
+#include "hub/web/routes/paused.h"
 #include "hub/web/search/search.h"
 #include "hub/web/setup/setup.h"
 #include "hub/web/timetable/timetable.h"
@@ -68,6 +69,7 @@ static const struct route {
     {"/here", counter_answer_here, NULL, NAV_NONE, ROUTE_PUBLIC},
     {COUNTER_PULSE, counter_answer_pulse, NULL, NAV_NONE, ROUTE_PUBLIC},
     {COUNTER_ALERTS, counter_answer_alerts, NULL, NAV_NONE, ROUTE_PUBLIC},
+    {PAUSED_RETRY, NULL, paused_take_retry, NAV_NONE, ROUTE_NO_DRAFT | ROUTE_SETUP},
 
     /* Logins */
     {"/in", NULL, login_take_sign_in, NAV_NONE, ROUTE_PUBLIC},
@@ -211,6 +213,7 @@ static const struct route warden_routes[] = {
     {"/", warden_show_home, NULL, NAV_NONE, 0},
     {WARDEN_VISIT, NULL, warden_take_visit, NAV_NONE, ROUTE_NO_DRAFT},
     {WARDEN_REPORT, warden_show_report, warden_take_report, NAV_NONE, ROUTE_NO_DRAFT},
+    {PAUSED_RETRY, NULL, paused_take_retry, NAV_NONE, ROUTE_NO_DRAFT},
     {"/in", NULL, login_take_sign_in, NAV_NONE, ROUTE_NO_DRAFT},
     {"/out", NULL, login_take_sign_out, NAV_NONE, ROUTE_NO_DRAFT},
     {COUNTER_LINK "/*", login_show_link, login_take_link, NAV_NONE, ROUTE_NO_DRAFT},
@@ -297,6 +300,9 @@ static enum counter_next dispatch_warden(struct turn *turn)
         counter_refuse(turn, 403, MSG_WARDEN_NOT_YOURS);
         return COUNTER_ANSWERS;
     }
+    if (paused_intercept(turn, route->path)) {
+        return COUNTER_ANSWERS;
+    }
     return turn->request->form != NULL ? take_form(turn, route) : route->show(turn);
 }
 
@@ -324,6 +330,9 @@ static enum counter_next dispatch(struct turn *turn)
     }
     const struct route *route = find_route(turn, routes, sizeof routes / sizeof routes[0]);
     turn->entry = route != NULL ? route->entry : NAV_NONE;
+    if (route != NULL && paused_intercept(turn, route->path)) {
+        return COUNTER_ANSWERS;
+    }
     if (route != NULL && (route->flags & (ROUTE_PUBLIC | ROUTE_SETUP)) == 0 &&
         turn->found == SESSION_IN && setup_is_needed(turn->store)) {
         return turn_go(turn, SETUP_ROOT);

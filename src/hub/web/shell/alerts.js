@@ -17,14 +17,16 @@ const plainTitle = document.title;
 let shownAlerts = alerts.innerHTML, failures = 0, isMuted = false, isRinging = false;
 let sound = null, soundTimer = 0;
 
+/* The hub does not make this page, because it has crashed on it (hub/web/routes/paused.h). */
+const isPaused = () => Boolean(document.getElementById("paused"));
 const alertLines = () => [...alerts.children];
 
 function showState() {
   const titles = [...new Set(alertLines().map(line => line.dataset.title))];
   document.title = titles.length ? "⚠ " + titles.join(" · ") + " | " + plainTitle : plainTitle;
-  /* A line need not lead to the page that is open. */
+  /* A line need not lead to the page that is open, as long as that page works. */
   for (const line of alertLines()) {
-    line.hidden = line.firstChild.getAttribute("href").startsWith(root + "/ledger/") &&
+    line.hidden = !isPaused() && line.firstChild.getAttribute("href").startsWith(root + "/ledger/") &&
       location.pathname.startsWith(line.firstChild.pathname);
   }
   const why = failures >= FAILURES_TO_TELL ? "offline"

@@ -42,7 +42,7 @@ async function askHub(address, patienceMs = 8000) {
   const answer = await fetch(address, {headers: {"Yizhan-Refresh": "1"}, signal: control.signal});
   const text = await answer.text();
   clearTimeout(timer);
-  if (!answer.ok) throw new Error(answer.status);
+  if (!answer.ok) throw Object.assign(new Error(answer.status), {text});
   return text;
 }
 

@@ -8,7 +8,9 @@
       seconds. Without `wait` it answers at once. NEXT is the next request's NUMBER.
    3. After news, and otherwise once a minute, a visible page fetches itself. A page in a background
       tab fetches only /counter/alerts.
-   4. The next pulse begins when that is done, and at least a second after the last one began. */
+   4. The next pulse begins when that is done, and at least a second after the last one began.
+   5. If the hub answers with the notice #paused, the page shows it, and from then on fetches
+      /counter/alerts instead of itself. */
 "use strict";
 
 /* Some things change without news, such as a request that becomes late. They wait for STILL_MS. */
@@ -70,6 +72,12 @@ function replaceWaiting() {
 
 /* A page without live data of its own takes the navigation's counts from a page that costs little. */
 async function refresh() {
+  if (isPaused()) {
+    await checkAlerts();
+    isBehind = failures > 0;
+    document.body.classList.toggle("old", isBehind);
+    return;
+  }
   const isLive = document.querySelector("main [data-live]");
   const address = new URL(isLive ? location.href : root + "/more", location.href);
   address.searchParams.set("lang", lang);
@@ -86,9 +94,14 @@ async function refresh() {
     }
     replaceWaiting();
     document.body.classList.remove("old");
-  } catch {
-    isBehind = true;
-    document.body.classList.add("old");
+  } catch (error) {
+    const notice = parse(error.text || "").getElementById("paused");
+    if (notice) {
+      if (!isLive) notice.querySelector("[name=link]").value = location.pathname.slice(root.length) + location.search;
+      document.getElementById("stale").after(notice);
+    }
+    isBehind = !notice;
+    document.body.classList.toggle("old", isBehind);
     await checkAlerts();
   } finally {
     isRefreshing = false;

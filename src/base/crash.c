@@ -1,0 +1,265 @@
+/* For dl_iterate_phdr, sigaltstack and sigabbrev_np. */
+#define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+#include "base/crash.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <link.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+#include <unwind.h>
+
+#include "base/str.h"
+#include "base/version.h"
+
+#define MARK_INFIX "-mark-"
+
+enum { FRAMES_MAX = 32, STACK_SIZE = 64 << 10, PATIENCE_S = 10, FILE_MODE = 0600 };
+
+/* A signal handler has no argument for its state. */
+static struct {
+    char path[PATH_MAX]; /* "": crashes are not watched */
+    struct sigaction former[NSIG];
+    pthread_key_t stack_key;
+    atomic_bool is_reporting;
+} watch;
+static _Thread_local struct crash_place current_place;
+
+/* ---- text without the heap or stdio, which a crash may have left locked ---- */
+
+struct line {
+    char text[PATH_MAX + 32];
+    size_t len;
+};
+
+static void add_text(struct line *line, const char *text)
+{
+    for (; text != NULL && *text != '\0' && line->len + 1 < sizeof line->text; text++) {
+        line->text[line->len++] = *text;
+    }
+}
+
+static void add_number(struct line *line, uint64_t number, unsigned base)
+{
+    char digits[24] = "", *at = &digits[sizeof digits - 1];
+    do {
+        *--at = "0123456789abcdef"[number % base];
+        number /= base;
+    } while (number != 0);
+    add_text(line, at);
+}
+
+/* Each line is written at once, because a spoilt stack can end the report at any frame. */
+static void write_line(int fd, struct line *line)
+{
+    add_text(line, "\n");
+    (void)!write(fd, line->text, line->len);
+    (void)!write(STDERR_FILENO, line->text, line->len);
+}
+
+/* ---- marks ---- */
+
+static const char *name_mark(struct line *line, uint64_t mark)
+{
+    add_text(line, watch.path);
+    add_text(line, MARK_INFIX);
+    add_number(line, mark, 16);
+    return line->text;
+}
+
+bool crash_has_mark(uint64_t mark)
+{
+    return watch.path[0] != '\0' && access(name_mark(&(struct line){0}, mark), F_OK) == 0;
+}
+
+void crash_remove_mark(uint64_t mark)
+{
+    if (crash_has_mark(mark)) {
+        (void)unlink(name_mark(&(struct line){0}, mark));
+    }
+}
+
+void crash_remove_all_marks(void)
+{
+    char folder[PATH_MAX] = "";
+    memcpy(folder, watch.path, (size_t)(basename(watch.path) - watch.path));
+    DIR *dir = opendir(folder[0] != '\0' ? folder : ".");
+    if (dir == NULL) {
+        return;
+    }
+    for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
+        if (strstr(entry->d_name, MARK_INFIX) != NULL) {
+            crash_remove_mark(strtoull(strrchr(entry->d_name, '-') + 1, NULL, 16));
+        }
+    }
+    closedir(dir);
+}
+
+/* ---- the stack ---- */
+
+struct walk {
+    int fd, frames;
+    uintptr_t address;
+};
+
+static void add_build_id(struct line *line, uintptr_t base, const ElfW(Phdr) * notes)
+{
+    // NOLINTNEXTLINE(performance-no-int-to-ptr): the loader gives addresses as numbers.
+    const unsigned char *bytes = (const unsigned char *)(base + notes->p_vaddr);
+    size_t pad = notes->p_align == 8 ? 7 : 3;
+    ElfW(Nhdr) note;
+    for (size_t at = 0; at + sizeof note <= notes->p_memsz;) {
+        memcpy(&note, bytes + at, sizeof note);
+        at = (at + sizeof note + note.n_namesz + pad) & ~pad;
+        for (size_t i = 0; note.n_type == NT_GNU_BUILD_ID && i < note.n_descsz; i++) {
+            add_number(line, bytes[at + i] / 16U, 16);
+            add_number(line, bytes[at + i] % 16U, 16);
+        }
+        at = (at + note.n_descsz + pad) & ~pad;
+    }
+}
+
+/* Returns 1 if the frame's address is in this program or library. */
+static int write_frame(struct dl_phdr_info *module, size_t size, void *ctx)
+{
+    (void)size;
+    const struct walk *walk = ctx;
+    struct line line = {"  ", 2};
+    uintptr_t offset = walk->address - module->dlpi_addr;
+    bool is_inside = false;
+    for (size_t i = 0; i < module->dlpi_phnum; i++) {
+        const ElfW(Phdr) *part = &module->dlpi_phdr[i];
+        is_inside =
+            is_inside || (part->p_type == PT_LOAD && offset - part->p_vaddr < part->p_memsz);
+        if (part->p_type == PT_NOTE) {
+            add_build_id(&line, module->dlpi_addr, part);
+        }
+    }
+    if (is_inside) {
+        add_text(&line, " 0x");
+        add_number(&line, offset, 16);
+        add_text(&line, " ");
+        add_text(&line, module->dlpi_name[0] != '\0' ? basename(module->dlpi_name)
+                                                     : program_invocation_short_name);
+        write_line(walk->fd, &line);
+    }
+    return is_inside;
+}
+
+/* The handler's own frames are left out. A return address is moved back into its call. */
+static _Unwind_Reason_Code take_frame(struct _Unwind_Context *context, void *ctx)
+{
+    struct walk *walk = ctx;
+    int is_interrupted = 0;
+    walk->address = _Unwind_GetIPInfo(context, &is_interrupted);
+    walk->address -= is_interrupted ? 0 : 1;
+    if (is_interrupted || walk->frames > 0) {
+        walk->frames++;
+        (void)dl_iterate_phdr(write_frame, walk);
+    }
+    return walk->frames < FRAMES_MAX ? _URC_NO_REASON : _URC_END_OF_STACK;
+}
+
+/* ---- the signal ---- */
+
+static void write_report(int number, struct crash_place place)
+{
+    struct walk walk = {.fd = open(watch.path, O_WRONLY | O_CREAT | O_APPEND, FILE_MODE)};
+    struct line line = {0};
+    struct timespec now;
+    clock_gettime(CLOCK_REALTIME, &now);
+    add_text(&line, "crash ");
+    add_number(&line, (uint64_t)now.tv_sec, 10);
+    const char *words[] = {" SIG",
+                           sigabbrev_np(number),
+                           " ",
+                           version_text,
+                           " ",
+                           place.prefix,
+                           place.name != NULL ? place.name : "-"};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        add_text(&line, words[i]);
+    }
+    write_line(walk.fd, &line);
+    (void)_Unwind_Backtrace(take_frame, &walk);
+}
+
+static void handle_signal(int number, siginfo_t *info, void *context)
+{
+    (void)context;
+    /* A signal from another process, such as the watchdog, hits a thread that is not to blame. */
+    bool is_fault = info->si_code > 0;
+    struct crash_place place =
+        is_fault || info->si_pid == getpid() ? current_place : (struct crash_place){0};
+    alarm(PATIENCE_S); /* It ends the process if the report gets stuck. */
+    if (place.mark != 0) {
+        (void)creat(name_mark(&(struct line){0}, place.mark), FILE_MODE);
+    }
+    while (atomic_exchange(&watch.is_reporting, true)) {
+        pause();
+    }
+    write_report(number, place);
+    alarm(0);
+    /* A sanitizer's handler gets the fault itself, which happens again after the return. */
+    bool is_passed_on = is_fault && (watch.former[number].sa_flags & SA_SIGINFO) != 0;
+    sigaction(number,
+              is_passed_on ? &watch.former[number] : &(struct sigaction){.sa_handler = SIG_DFL},
+              NULL);
+    atomic_store(&watch.is_reporting, !is_passed_on);
+    if (!is_passed_on) {
+        (void)raise(number);
+    }
+}
+
+static void free_signal_stack(void *memory)
+{
+    stack_t stack;
+    if (sigaltstack(NULL, &stack) == 0 && stack.ss_sp == memory) {
+        (void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+    }
+    free(memory);
+}
+
+/* A sanitizer has given the thread such a stack already, and must find it again. */
+static void add_signal_stack(void)
+{
+    stack_t former, stack = {.ss_sp = malloc(STACK_SIZE), .ss_size = STACK_SIZE};
+    (void)pthread_setspecific(watch.stack_key, stack.ss_sp);
+    if (stack.ss_sp != NULL && sigaltstack(NULL, &former) == 0 && former.ss_flags == SS_DISABLE) {
+        (void)sigaltstack(&stack, NULL);
+    }
+}
+
+void crash_set_place(struct crash_place place)
+{
+    current_place = place;
+    if (watch.path[0] != '\0' && pthread_getspecific(watch.stack_key) == NULL) {
+        add_signal_stack();
+    }
+}
+
+struct crash_place crash_get_place(void)
+{
+    return current_place;
+}
+
+void crash_watch(const char *path)
+{
+    static const int numbers[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGABRT, SIGTRAP, SIGSYS};
+    struct sigaction action = {.sa_sigaction = handle_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK};
+    sigfillset(&action.sa_mask);
+    sigdelset(&action.sa_mask, SIGALRM);
+    (void)pthread_key_create(&watch.stack_key, free_signal_stack);
+    (void)str_copy(watch.path, sizeof watch.path, path);
+    add_signal_stack();
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        sigaction(numbers[i], &action, &watch.former[numbers[i]]);
+    }
+}

@@ -1,0 +1,137 @@
+#include "hub/web/routes/paused.h"
+
+#include "base/crash.h"
+#include "base/hash.h"
+#include "base/str.h"
+#include "hub/form/form.h"
+#include "hub/web/alerts.h"
+#include "hub/web/frame.h"
+
+enum { CONFLICT = 409, FIELD_SIZE = 40 };
+
+static uint64_t make_mark(const struct turn *turn, const char *name)
+{
+    return hash_part(hash_part(HASH_BEGIN, turn->member.id), name);
+}
+
+/* A page is the same one in both languages and in every tab. Only some links to it name the
+ * station. */
+static const char *make_link(const struct turn *turn, bool has_station)
+{
+    const struct counter_request *request = turn->request;
+    const char *link = request->path[0] != '\0' ? request->path : "/", *separator = "?";
+    for (size_t i = 0; i < request->query_len; i++) {
+        const struct counter_query *one = &request->query[i];
+        if (!str_equal(one->name, "lang") && !str_equal(one->name, "tab") &&
+            (has_station || !str_equal(one->name, "station"))) {
+            link = arena_printf(turn->arena, "%s%s%s=%s", link, separator, one->name, one->value);
+            separator = "&";
+        }
+    }
+    return link;
+}
+
+/* Taking an alarm leads to its page, and the member must learn whether that has worked. */
+static void put_outcome(struct turn *turn, struct html *html)
+{
+    struct ledger_outcome *deed = &turn->session->deed;
+    if (deed->is_there && !turn->request->is_by_itself) {
+        struct outline_part news =
+            ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
+        html_outcome(html, news.tone == OUTLINE_GOOD ? "good" : "bad", news.label);
+        deed->is_there = false;
+    }
+}
+
+/* shell/live.js moves this notice into a page that is open already. */
+static void answer_page(struct turn *turn, const char *name, const char *link)
+{
+    struct html html;
+    frame_begin_bare(turn, &html);
+    put_outcome(turn, &html);
+    html_write(&html, "<h1>%s</h1><div id=\"paused\" role=\"alert\"><p>%s</p>",
+               html_say(&html, MSG_CRASH_PAGE_TITLE), html_say(&html, MSG_CRASH_PAGE));
+    html_form(&html, PAUSED_RETRY, "");
+    html_hidden(&html, "page", name);
+    html_hidden(&html, "link", draft_link_is_good(link) ? link : turn->request->path);
+    html_submit(&html, html_say(&html, MSG_CRASH_RETRY), "little");
+    html_write(&html, "</div><p>");
+    html_button(&html, (struct web_button){html_say(&html, MSG_CRASH_OTHER_PAGES),
+                                           .href = turn->member.role == MEMBER_WARDEN ||
+                                                           str_equal(link, "/more")
+                                                       ? COUNTER_ROOT
+                                                       : COUNTER_ROOT "/more"});
+    html_write(&html, "</p></main>\n");
+    counter_answer_page(turn->answer, CONFLICT, html_end(&html));
+}
+
+/* These are the lines of a locked page, which sound but need none of an alarm's details. */
+static void answer_brief_alerts(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    struct html html = {
+        .arena = turn->arena, .store = turn->store, .lang = turn->lang, .now = env->wall(env->ctx)};
+    alerts_put(&(struct watcher){&html, &turn->member, .station = turn->session->station});
+    counter_answer_page(turn->answer, 200, html_end(&html));
+}
+
+static bool has_crashed(const struct turn *turn, const char *name)
+{
+    struct crash_place place = crash_get_place();
+    place.mark = make_mark(turn, name);
+    crash_set_place(place);
+    return crash_has_mark(place.mark);
+}
+
+static bool intercept_form(struct turn *turn)
+{
+    char entry[FIELD_SIZE], part[FIELD_SIZE];
+    const char *form = turn->request->form;
+    bool takes_alarm = form_take(form, "part", part, sizeof part) && str_equal(part, "alarm.take");
+    if (takes_alarm || !form_take(form, "entry", entry, sizeof entry) || entry[0] == '\0' ||
+        !has_crashed(turn, entry)) {
+        return false;
+    }
+    counter_refuse(turn, CONFLICT, MSG_CRASH_ENTRY);
+    return true;
+}
+
+bool paused_intercept(struct turn *turn, const char *pattern)
+{
+    crash_set_place((struct crash_place){COUNTER_ROOT, pattern, 0});
+    /* Without these two answers, a page would neither hear of an alarm nor send a form. */
+    if (turn->found != SESSION_IN || str_equal(pattern, COUNTER_PULSE) ||
+        str_equal(pattern, "/here")) {
+        return false;
+    }
+    if (turn->request->form != NULL) {
+        return intercept_form(turn);
+    }
+    /* The full lines have the button that takes an alarm, so they get a second chance. */
+    if (str_equal(pattern, COUNTER_ALERTS)) {
+        bool is_brief = has_crashed(turn, "alerts") && has_crashed(turn, "alerts again");
+        if (is_brief) {
+            answer_brief_alerts(turn);
+        }
+        return is_brief;
+    }
+    char name[HASH_NAME_SIZE];
+    const char *link = make_link(turn, false);
+    hash_name(link, strlen(link), name);
+    bool is_paused = has_crashed(turn, name);
+    if (is_paused) {
+        answer_page(turn, name, make_link(turn, true));
+    }
+    return is_paused;
+}
+
+enum counter_next paused_take_retry(struct turn *turn)
+{
+    char name[HASH_NAME_SIZE], link[DRAFT_LINK_SIZE];
+    if (form_take(turn->request->form, "page", name, sizeof name)) {
+        crash_remove_mark(make_mark(turn, name));
+    }
+    bool has_link =
+        form_take(turn->request->form, "link", link, sizeof link) && draft_link_is_good(link);
+    return turn_go(turn, has_link ? link : "");
+}
