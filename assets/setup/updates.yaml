@@ -34,3 +34,4 @@ reasons:
   - {edition: 4, of: [requests/home-repair], why: {zh: 以前答应的日子，居民可能还不在家。新版按居民选的半天算期限。, en: A visit could be promised for a day before the resident is at home. The deadline now follows the half-days that the resident chose.}}
   - {edition: 5, of: [requests/fire-risk, requests/flood, requests/jot, sensors], why: {zh: 新版写明了哪些情况危及生命、要马上发警报。, en: The new version says which cases are a danger to life and raise an alarm.}}
   - {edition: 4, of: [requests/key-keep, requests/child-mind], why: {zh: 这项服务有了自己的表单，不再和别的事共用一张。, en: This service now has a form of its own.}}
+  - {edition: 6, of: [calendar/2027], why: {zh: 国务院公布了 2027 年的放假和调休。不更新，春节里还能约活动，办理时限也会算错。, en: "The official holidays of 2027 are out. Without them, activities can be booked during the Spring Festival and due times are wrong."}}

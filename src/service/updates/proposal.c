@@ -310,7 +310,7 @@ void proposal_choose(struct updates *updates, const struct update *only, bool ma
     for (const struct update *one = updates->all; has_room && one != NULL; one = one->next) {
         if ((only != NULL ? one == only : !one->is_declined) &&
             (may_edit_shared || !one->is_shared)) {
-            has_room = choose_update(&choosing, one);
+            has_room = choose_update(&choosing, one) && !one->is_urgent;
         }
     }
     json_decref(choosing.content);

@@ -6,8 +6,9 @@
 #include "service/updates/updates.h"
 
 /* Chooses objects by setting their `step`, until a publication is full. They are those of one
- * update, or with NULL of all that are not declined. An object brings the others that it needs, and
- * a change that would still cause an error gets an `obstacle`. Call it once for a list. */
+ * update, or with NULL of all that are not declined; an urgent one fills the publication. An object
+ * brings the others that it needs, and a change that would still cause an error gets an `obstacle`.
+ * Call it once for a list. */
 void proposal_choose(struct updates *updates, const struct update *only, bool may_edit_shared);
 /* Returns how many of the update's objects are chosen, or how many are not. */
 size_t proposal_count(const struct updates *updates, const struct update *update, bool are_chosen);

@@ -185,11 +185,14 @@ static struct update *find_or_add(struct updates *updates, const struct descenda
     if (update != NULL) {
         return update;
     }
-    while (*at != NULL && ((*at)->is_shared || !of->is_shared)) {
+    bool is_urgent = json_is_true(json_object_get(of->shipped, "announced"));
+    while (*at != NULL &&
+           ((*at)->is_urgent || (!is_urgent && ((*at)->is_shared || !of->is_shared)))) {
         at = &(*at)->next;
     }
     update = arena_alloc(updates->wording.arena, sizeof *update);
-    *update = (struct update){.key = of->update, .is_shared = of->is_shared, .next = *at};
+    *update = (struct update){
+        .key = of->update, .is_shared = of->is_shared, .is_urgent = is_urgent, .next = *at};
     describe(updates, of, update);
     *at = update;
     return update;

@@ -36,6 +36,8 @@ struct update {
     const char *icon;
     const char *stamp; /* changes when the shipped content of its objects does */
     bool is_shared, is_declined, has_promise, has_clash;
+    /* A year's official holidays. They may call off bookings, so they are published alone. */
+    bool is_urgent;
     size_t changes;
     struct update *next;
 };
@@ -44,7 +46,7 @@ struct update {
 struct updates {
     struct lineage lineage;
     struct wording wording; /* knows the new objects too */
-    struct update *all;     /* The shared ones come first. */
+    struct update *all;     /* The urgent ones come first, and then the shared ones. */
     struct update_object *objects;
 };
 

@@ -80,18 +80,17 @@ static void test_staffing(const struct catalogue *catalogue)
 static void test_report(const struct demo *demo)
 {
     CHECK_INT(demo->report.errors, 0);
-    CHECK_INT(demo->report.warnings, 5);
-    CHECK_STR(content_note_line((struct arena *)&demo->arena, &demo->report.notes[0]),
-              "kiosk-config/calendar-2026.yaml:8:3: warning: the calendar ends on 2026-12-31; "
-              "expected next year's calendar 60 days before that");
+    CHECK_INT(demo->report.warnings, 4);
     CHECK_STR(
-        content_note_line((struct arena *)&demo->arena, &demo->report.notes[1]),
-        "kiosk-config/calendar-2027.yaml:6:3: warning: the holidays for 2027 are not announced "
+        content_note_line((struct arena *)&demo->arena, &demo->report.notes[0]),
+        "kiosk-config/calendar-2028.yaml:5:3: warning: the holidays for 2028 are not announced "
         "yet; expected them here once they are");
     struct arena arena = {0};
-    struct content_report early;
-    CHECK_INT(content_check(mechanisms, "kiosk-config/", day(2026, 10, 1), &arena, &early), OK);
-    CHECK_INT(early.warnings, 4);
+    struct content_report late;
+    CHECK_INT(content_check(mechanisms, "kiosk-config/", day(2027, 11, 23), &arena, &late), OK);
+    CHECK_STR(content_note_line(&arena, &late.notes[0]),
+              "kiosk-config/calendar-2027.yaml:4:3: warning: the calendar ends on 2027-12-31; "
+              "expected next year's calendar 60 days before that");
     arena_fini(&arena);
 }
 
@@ -100,7 +99,7 @@ static void test_feasts(const struct catalogue *catalogue)
 {
     for (size_t i = 0; i < catalogue->series_len; i++) {
         const struct recurrence *when = &catalogue->series[i].bookable.recurrence;
-        for (int32_t year = 2026; year <= 2027 && when->skips_holidays; year++) {
+        for (int32_t year = 2026; year <= 2028 && when->skips_holidays; year++) {
             CHECK(!recurrence_has_day(when, &catalogue->calendar, day(year, 1, 1)));
             CHECK(!recurrence_has_day(when, &catalogue->calendar, day(year, 5, 1)));
             CHECK(!recurrence_has_day(when, &catalogue->calendar, day(year, 10, 1)));

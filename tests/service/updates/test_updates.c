@@ -217,7 +217,7 @@ static void test_privacy_is_never_lowered(void)
 static void test_calendars(void)
 {
     struct examples *files = &editions.ways[EDITION_FILES];
-    struct example *year = examples_find(files, "calendar/2027", NULL);
+    struct example *year = examples_find(files, "calendar/2028", NULL);
     struct example *next = arena_alloc(&arena, sizeof *next);
     release();
     *next = *year;
@@ -226,19 +226,21 @@ static void test_calendars(void)
         parse("{id: 2099, announced: false, terms: [{from: 2099-03-01, until: 2099-07-01}],"
               " holidays: [{name: 元旦, from: 2099-01-01, until: 2099-01-01}]}");
     year->next = next;
-    ship("calendar/2027", "{announced: true, holidays.2: '', workdays: [2027-02-20]}");
-    size_t holidays = json_array_size(get("calendar/2027", "holidays"));
+    ship("calendar/2028", "{announced: true, holidays.2: '', workdays: [2028-02-20]}");
+    size_t holidays = json_array_size(get("calendar/2028", "holidays"));
     json_array_append_new(
-        get("calendar/2027", "holidays"),
-        json_pack("{s:s, s:s, s:s}", "name", "站庆", "from", "2027-11-11", "until", "2027-11-11"));
-    CHECK_STR(list("demo"), " shared.calendar.2027 shared.calendar.2099");
+        get("calendar/2028", "holidays"),
+        json_pack("{s:s, s:s, s:s}", "name", "站庆", "from", "2028-11-11", "until", "2028-11-11"));
+    CHECK_STR(list("demo"), " shared.calendar.2028 shared.calendar.2099");
     proposal_choose(&updates, NULL, false);
     CHECK_INT(proposal_count(&updates, updates.all, true), 0);
     take_all();
-    CHECK(json_is_true(get("calendar/2027", "announced")));
-    CHECK_INT(json_array_size(get("calendar/2027", "holidays")), holidays);
-    CHECK_STR(json_word(json_array_get(get("calendar/2027", "holidays"), holidays - 1), "name"),
+    CHECK(json_is_true(get("calendar/2028", "announced")));
+    CHECK_INT(json_array_size(get("calendar/2028", "holidays")), holidays);
+    CHECK_STR(json_word(json_array_get(get("calendar/2028", "holidays"), holidays - 1), "name"),
               "站庆");
+    CHECK_STR(list("demo"), " shared.calendar.2099");
+    take_all();
     CHECK(get("calendar/2099", "holidays") != NULL && get("calendar/2099", "terms") == NULL);
     CHECK_STR(list("demo"), "");
 }

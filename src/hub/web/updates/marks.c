@@ -37,6 +37,9 @@ static json_t *summarise(const struct updates *updates)
     }
     for (const struct update *one = updates->all; one != NULL; one = one->next) {
         waiting[one->is_shared] += !one->is_declined;
+        if (one->is_urgent && !one->is_declined) {
+            json_object_set_new(marks, "urgent", json_integer(1));
+        }
     }
     json_object_set_new(marks, "own", json_integer(waiting[0]));
     json_object_set_new(marks, "shared", json_integer(waiting[1]));
@@ -134,6 +137,7 @@ void updates_put_reminders(const struct turn *turn, struct html *html)
         }
         int64_t n = shown == 0 || row_int(marks, "own") > 0 ? updates_count(turn, marks) : 0;
         if (n > 0) {
+            bool is_urgent = row_int(marks, "urgent") != 0 && n > row_int(marks, "own");
             html_write(html,
                        "<li class=\"updates\">%s<a class=\"open light grow\" href=\"" COUNTER_ROOT
                        "%s\"><span>%s%s</span> <small>%s</small></a>%s</li>\n",
@@ -141,7 +145,8 @@ void updates_put_reminders(const struct turn *turn, struct html *html)
                        ENCODED(updates_make_link(html->arena, station->id, "")),
                        names_station ? html_some(html, "%s · ", station->name) : MARKUP(""),
                        html_say(html, MSG_CONTENT_UPDATE_TODAY, n),
-                       html_say(html, MSG_CONTENT_UPDATE_TODAY_LINE),
+                       html_say(html, is_urgent ? MSG_CONTENT_UPDATE_TODAY_HOLIDAYS
+                                                : MSG_CONTENT_UPDATE_TODAY_LINE),
                        markup_icon_as(html, "next", "i caret"));
             shown++;
         }

@@ -92,7 +92,7 @@ static void put_row(struct html *html, const struct updating *updating, const st
                markup_icon_as(html, "next", "i caret"));
 }
 
-/* Updates with a stated reason matter most, so they come first. */
+/* Urgent updates and those with a stated reason matter most, so they come first. */
 static struct markup make_rows(struct html *html, const struct updating *updating,
                                bool are_declined)
 {
@@ -100,7 +100,7 @@ static struct markup make_rows(struct html *html, const struct updating *updatin
     for (int has_reason = 1; has_reason >= 0; has_reason--) {
         for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
             if (one->is_declined == are_declined &&
-                (one->reason[LANG_ZH][0] != '\0') == has_reason &&
+                (one->is_urgent || one->reason[LANG_ZH][0] != '\0') == has_reason &&
                 (updating->may_edit_shared || !one->is_shared)) {
                 put_row(html, updating, one);
             }
@@ -184,7 +184,7 @@ static bool propose(const struct turn *turn, struct updating *updating)
 }
 
 struct extent {
-    bool has_any, has_shared, has_promise, is_partial;
+    bool has_any, has_shared, has_promise, is_partial, is_urgent;
 };
 
 static struct extent measure(const struct updating *updating)
@@ -200,6 +200,7 @@ static struct extent measure(const struct updating *updating)
             continue;
         }
         extent.has_any = true;
+        extent.is_urgent |= update != NULL && update->is_urgent;
         extent.has_shared |= one->of->is_shared;
         for (const struct update_change *change = one->changes; change; change = change->next) {
             extent.has_promise |= change->is_promise && change->obstacle == NULL;
@@ -261,7 +262,8 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
         html_notice(&html, "warn", html_say(&html, MSG_CONTENT_UPDATE_SHARED_ONLY));
         return frame_end(turn, &html);
     }
-    html_notice(&html, "", extent.is_partial ? html_say(&html, MSG_CONTENT_UPDATE_PART) : NULL);
+    enum msg part = extent.is_urgent ? MSG_CONTENT_UPDATE_HOLIDAYS_FIRST : MSG_CONTENT_UPDATE_PART;
+    html_notice(&html, "", extent.is_partial ? html_say(&html, part) : NULL);
     html_form(&html, arena_printf(turn->arena, UPDATES_ROOT "/%s", turn->rest), "card proposal");
     html_hidden(&html, "station", updating->place.sitting->station);
     html_hidden(&html, "seen", updating->stamp);
