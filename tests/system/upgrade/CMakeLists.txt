@@ -1,5 +1,5 @@
 # What earlier releases left behind, used by today's programs. Each NAME.tar.xz is one release.
-foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
+foreach(release 6ec1134 9652cf89 78d5200c 110ee341 8f451ba1)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${release}.tar.xz)
   file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}.tar.xz
     DESTINATION ${CMAKE_CURRENT_BINARY_DIR})
@@ -54,10 +54,13 @@ endfunction()
 
 kept_tests_on_both_engines(78d5200c programs features held care)
 kept_tests_on_both_engines(110ee341 programs features held later care)
+kept_tests_on_both_engines(8f451ba1 programs features held later care planned holidays timetable
+  publications updates)
 kept_test(kept_care_9652cf89 test_care.py 9652cf89)
 yizhan_long_tests(kept_care_9652cf89)
-yizhan_extra_tests(kept_programs_110ee341_postgres kept_features_110ee341
-  kept_features_110ee341_postgres kept_held_110ee341 kept_held_110ee341_postgres)
+foreach(subject programs features held later care)
+  yizhan_extra_tests(kept_${subject}_110ee341 kept_${subject}_110ee341_postgres)
+endforeach()
 
 add_test(NAME released_names COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_names.py)
 set_tests_properties(released_names PROPERTIES
@@ -72,9 +75,9 @@ endforeach()
 kept_test(kept_updates_110ee341_postgres test_updates.py 110ee341-postgres
   ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
 kept_test(kept_update_pages test_update_pages.py 78d5200c)
-yizhan_long_tests(kept_updates_110ee341 kept_update_pages)
+yizhan_long_tests(kept_update_pages)
 yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d5200c
-  kept_updates_110ee341_postgres)
+  kept_updates_110ee341 kept_updates_110ee341_postgres)
 
 # On PostgreSQL, CI opens only the latest release's data.
 yizhan_extra_tests(kept_programs_78d5200c_postgres kept_features_78d5200c_postgres
@@ -82,4 +85,4 @@ yizhan_extra_tests(kept_programs_78d5200c_postgres kept_features_78d5200c_postgr
 
 # For these subjects, CI has the oldest and the latest release.
 yizhan_extra_tests(kept_timetable_9652cf89 kept_timetable_78d5200c kept_publications_78d5200c
-  kept_care_78d5200c)
+  kept_care_78d5200c kept_timetable_110ee341 kept_publications_110ee341)

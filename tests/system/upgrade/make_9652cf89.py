@@ -170,12 +170,16 @@ def keep(top, files, hub, kiosk, facts):
         json.dump(facts, file, ensure_ascii=False, indent=1)
 
 
+def disown(info):
+    info.uid, info.gid, info.uname, info.gname = 0, 0, "", ""
+    return info
+
+
 def pack(folder, *names):
     """The archive is named after the first of these subfolders."""
     with tarfile.open(os.path.join(HERE, names[0] + ".tar.xz"), "w:xz", preset=9) as tar:
         for name in names:
-            tar.add(os.path.join(folder, name), name,
-                    filter=lambda info: info.replace(uid=0, gid=0, uname="", gname="", deep=False))
+            tar.add(os.path.join(folder, name), name, filter=disown)
 
 
 def main():

@@ -1,8 +1,9 @@
 """`test_care.py FOLDER`: a release's care data opens with the same entries, alerts, snapshots and
 past figures.
 
-care.json holds the alerts and figures that the programs of 110ee341 show for each folder. To add a
-folder, run this test with YIZHAN_BIN set to the programs of its release and YIZHAN_RECORD=1."""
+care.json holds the alerts and figures that the programs of 110ee341, or of a later folder's own
+release, show. To add a folder, run this test with YIZHAN_BIN set to the programs of its release
+and YIZHAN_RECORD=1."""
 
 import csv
 import json

@@ -41,8 +41,10 @@ class LaterTest(HeldTest):
         expect(self.open_request(work["passed"]), work["job_words"])
         request = call_api(self.hub, FACTS["api_key"], "/requests/" + work["passed"])
         step = request["history"][1]
-        self.assertEqual((step["step"], step.get("note"), step["note_is_personal"]),
-                         ("transfer", None, True))
+        # Later releases tell staff that the other system reads the note.
+        self.assertEqual((step["step"], step.get("note"), step.get("note_is_personal")),
+                         ("transfer", None, True) if FACTS["commit"] == "110ee341"
+                         else ("transfer", work["job_words"], None))
         self.assertEqual(request["personal_withheld"], "declined")
 
     def merged_requests_end_together(self, work):

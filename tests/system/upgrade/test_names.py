@@ -42,12 +42,12 @@ def list_working_columns():
 
 
 def list_working_webhooks():
-    """The types about an alarm, a request or a care alert are put together from two words."""
+    """The types about an alarm, a request or a care alert are put together from several words."""
     words = names.list_literals(*(ROOT / "src/features" / folder
                                   for folder in ("escalation", "health", "notifications")),
                                 ROOT / "src/core/domain")
     return [(scope, word) for scope, word in names.list_webhooks(ROOT)
-            if re.sub(r"^(alarm|request|care)\.", "", word) in words]
+            if {*filter(None, re.split(r"^(?:alarm|request|care)\.(danger_)?", word))} <= words]
 
 
 def list_working_api():

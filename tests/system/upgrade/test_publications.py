@@ -1,5 +1,5 @@
 """`test_publications.py FOLDER`: a release's publications replay to the same content and can be
-taken back. Its pages take merged edits. The recorded data has no pending publication."""
+taken back. Its pages take merged edits."""
 
 import datetime
 import json
