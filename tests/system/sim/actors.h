@@ -30,11 +30,10 @@ struct saying {
 void actors_say_as(struct world *world, struct kiosk_node *kiosk, struct rng *rng,
                    const struct saying *saying);
 /* … of staff at the hub itself. */
-void actors_say_at_hub(struct world *world, enum op_kind kind, const char *ticket,
-                       const char *body);
+void actors_say_at_hub(struct world *world, enum op_kind kind, const char *body);
 /* The same with an envelope: of `secret`, or if that is NULL, of the body's typed texts. */
-void actors_seal_at_hub(struct world *world, enum op_kind kind, const char *ticket,
-                        struct buf *body, const char *secret);
+void actors_seal_at_hub(struct world *world, enum op_kind kind, struct buf *body,
+                        const char *secret);
 /* Copies the first column of the first row of a query with one number. False: there is none. */
 bool actors_pick_at_hub(struct world *world, const char *sql, int64_t number, char *out,
                         size_t size);

@@ -81,7 +81,7 @@ static void work(struct scene *scene, struct saying saying)
         actors_say_as(scene->world, scene->kiosk, scene->rng, &saying);
     } else if (is_there(scene)) {
         snprintf(members, sizeof members, "{\"by\":\"%s\",%s}", by, saying.members);
-        actors_say_at_hub(scene->world, saying.kind, "", members);
+        actors_say_at_hub(scene->world, saying.kind, members);
     }
 }
 

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "features/help_calls/call.h"
@@ -61,6 +63,10 @@ static void staff_submit_with(struct world *world, struct told told, const char 
     struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
     struct op_id op;
     struct verdict verdict;
+    json_t *members = json_loads(body, 0, NULL);
+    const char *ticket = json_string_value(json_object_get(members, "ticket"));
+    str_copy(told.ticket, sizeof told.ticket, ticket != NULL ? ticket : "");
+    json_decref(members);
     size_t position = model_add_told(&world->model, &told);
     enum status status = store_submit(hub->ctl, told.kind, body, envelope, &context, &op, &verdict);
     world->operations++;
@@ -83,22 +89,20 @@ static void staff_submit(struct world *world, struct told told, const char *body
     staff_submit_with(world, told, body, NULL);
 }
 
-void actors_say_at_hub(struct world *world, enum op_kind kind, const char *ticket, const char *body)
+void actors_say_at_hub(struct world *world, enum op_kind kind, const char *body)
 {
     struct told told = {.kiosk = "hub", .at_ms = world->now_ms, .kind = kind};
-    str_copy(told.ticket, sizeof told.ticket, ticket);
     staff_submit(world, told, body);
 }
 
-void actors_seal_at_hub(struct world *world, enum op_kind kind, const char *ticket,
-                        struct buf *body, const char *secret)
+void actors_seal_at_hub(struct world *world, enum op_kind kind, struct buf *body,
+                        const char *secret)
 {
     struct told told = {.kiosk = "hub", .at_ms = world->now_ms, .kind = kind};
     const struct env *env = &world->hub.env.env;
     struct envelope envelope = {0};
     struct buf plain = {0};
     unsigned char *box = NULL;
-    str_copy(told.ticket, sizeof told.ticket, ticket);
     buf_puts(&plain, secret != NULL ? secret : "");
     enum status status =
         secret != NULL ? envelope_seal(world->hub.ctl, env, NULL, &plain, "", &box, &envelope)

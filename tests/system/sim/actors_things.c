@@ -91,7 +91,7 @@ static void forgive(struct world *world)
     db_clear(db);
     if (ticket[0] != '\0') {
         snprintf(body, sizeof body, "{\"ticket\":\"%s\",\"by\":\"officer-1\"}", ticket);
-        actors_say_at_hub(world, OP_FORGIVE, ticket, body);
+        actors_say_at_hub(world, OP_FORGIVE, body);
     }
 }
 
@@ -129,14 +129,14 @@ static void at_pc(struct world *world, struct rng *rng)
     snprintf(body, sizeof body, "{%s%s,\"station\":\"demo\",\"%s\":\"officer-1\"}",
              kind == OP_RETURN ? pick_release(rng) : "", found,
              kind == OP_LOAN_EXTEND ? "by" : "helper");
-    actors_say_at_hub(world, kind, ticket, body);
+    actors_say_at_hub(world, kind, body);
     if (world->hub.is_up && rng_chance(rng, 400) &&
         find_text(world,
                   "SELECT lower(hex(id)) FROM op WHERE kiosk = 'hub'"
                   " AND kind IN('lend', 'return', 'loan_extend') ORDER BY n DESC LIMIT 1",
                   found, sizeof found)) {
         snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"officer-1\"}", found);
-        actors_say_at_hub(world, OP_LOAN_UNDO, "", body);
+        actors_say_at_hub(world, OP_LOAN_UNDO, body);
     }
 }
 
@@ -157,7 +157,7 @@ static void at_hub(struct world *world, struct rng *rng)
              dice < 60                          ? ""
              : str_equal(pick->station, "demo") ? ",\"to\":\"west\""
                                                 : ",\"to\":\"demo\"");
-    actors_say_at_hub(world, dice < 60 ? OP_COUNT : OP_MOVE, "", body);
+    actors_say_at_hub(world, dice < 60 ? OP_COUNT : OP_MOVE, body);
 }
 
 void actors_things(struct world *world)

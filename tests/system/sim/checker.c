@@ -235,6 +235,11 @@ static void check_ops(struct world *world, struct db *db)
             }
             continue;
         }
+        /* After a cut commit, the model would have to know the op by its ticket. */
+        if (!str_equal(told->ticket, query_text(query, 3))) {
+            violation(world, "H", "op %s (%s %s) has the ticket \"%s\" in the model", id, kind,
+                      query_text(query, 3), told->ticket);
+        }
         if (told->stage == OP_TOLD && verdict_is_final(told->code) &&
             strcmp(verdict_code_word(told->code), query_text(query, 4)) != 0) {
             violation(world, "H", "op %s (%s %s) was told %s, is %s", id, kind, told->ticket,

@@ -96,7 +96,7 @@ void editors_work_together(struct world *world, struct rng *rng)
         }
         actors_say(world, kiosk, rng, OP_EDIT, text, true, false);
     } else {
-        actors_say_at_hub(world, OP_EDIT, "", text);
+        actors_say_at_hub(world, OP_EDIT, text);
     }
     free(text);
     json_decref(body);

@@ -40,7 +40,7 @@ static void move_request(struct world *world, const char *id, enum op_kind kind,
     const struct env *env = &world->hub.env.env;
     struct buf body = {0};
     actors_staff_say(&body, ticket, id, "", env->wall(env->ctx));
-    actors_say_at_hub(world, kind, ticket, body.data);
+    actors_say_at_hub(world, kind, body.data);
     buf_fini(&body);
 }
 
@@ -55,7 +55,7 @@ void departures_act(struct world *world)
         hire(world);
     } else if (rng_chance(&rng, 150)) {
         snprintf(body, sizeof body, "{\"member\":\"%s\"}", id);
-        actors_say_at_hub(world, OP_MEMBER_END, "", body);
+        actors_say_at_hub(world, OP_MEMBER_END, body);
     } else if (rng_chance(&rng, 200) &&
                read_text(db_query(db,
                                   "SELECT r.ticket FROM request r JOIN member m ON m.id = r.owner"

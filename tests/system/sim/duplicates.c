@@ -36,7 +36,7 @@ void duplicates_act(struct world *world)
     query_end(pair);
     db_clear(db);
     if (body.len > 0) {
-        actors_say_at_hub(world, is_merge ? OP_MERGE : OP_RECLASSIFY, ticket, body.data);
+        actors_say_at_hub(world, is_merge ? OP_MERGE : OP_RECLASSIFY, body.data);
     }
     buf_fini(&body);
 }

@@ -86,7 +86,7 @@ static void publish_and_close(struct world *world, struct studio *studio)
 {
     struct studio_next next = objects_publish(studio, LANG_ZH);
     if (next.body != NULL) {
-        actors_say_at_hub(world, next.kind, "", next.body);
+        actors_say_at_hub(world, next.kind, next.body);
     }
     studio_close(studio);
 }
@@ -132,7 +132,7 @@ static void take_back(struct world *world, struct rng *rng)
     query_end(query);
     db_clear(db);
     if (body.len > 0) {
-        actors_say_at_hub(world, OP_EDIT_BACK, "", body.data);
+        actors_say_at_hub(world, OP_EDIT_BACK, body.data);
     }
     buf_fini(&body);
 }

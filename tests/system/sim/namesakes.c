@@ -34,7 +34,7 @@ void namesakes_act(struct world *world)
     }
     db_clear(db);
     if (body.len > 0) {
-        actors_seal_at_hub(world, OP_RESIDENT, "", &body, "{\"name\":\"Wang\"}");
+        actors_seal_at_hub(world, OP_RESIDENT, &body, "{\"name\":\"Wang\"}");
     }
     buf_fini(&body);
 }

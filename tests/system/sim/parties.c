@@ -25,7 +25,7 @@ static void submit(struct world *world, enum op_kind kind, const struct job_body
 {
     struct buf body = {0};
     job_put_body(world->hub.ctl, step, &body);
-    actors_seal_at_hub(world, kind, step->ticket, &body, kind == OP_JOB_PHOTO ? "photo" : NULL);
+    actors_seal_at_hub(world, kind, &body, kind == OP_JOB_PHOTO ? "photo" : NULL);
     buf_fini(&body);
 }
 
@@ -62,7 +62,7 @@ static void close_request(struct world *world, enum op_kind kind, const char *ti
     struct buf body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"officer-1\",\"note\":\"asked\"%s}", ticket,
                is_referred ? ",\"referred\":1" : "");
-    actors_seal_at_hub(world, kind, ticket, &body, NULL);
+    actors_seal_at_hub(world, kind, &body, NULL);
     buf_fini(&body);
 }
 
@@ -89,7 +89,7 @@ static void note_consent(struct world *world, struct rng *rng, const struct job 
              "{\"ticket\":\"%s\",\"by\":\"officer-1\",\"reader\":\"" JOB_READER "%s\","
              "\"number\":%d}",
              job->ticket, job->party, rng_chance(rng, 700));
-    actors_say_at_hub(world, OP_CONSENT, job->ticket, body);
+    actors_say_at_hub(world, OP_CONSENT, body);
 }
 
 static void follow_up(struct world *world, struct rng *rng, const struct link *link,

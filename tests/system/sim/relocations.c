@@ -81,7 +81,7 @@ void relocations_act(struct world *world)
     db_clear(db);
     if (body != NULL) {
         char *text = json_dumps(body, JSON_COMPACT);
-        actors_say_at_hub(world, OP_EDIT, "", text);
+        actors_say_at_hub(world, OP_EDIT, text);
         free(text);
     }
     json_decref(body);

@@ -49,8 +49,7 @@ void second_thoughts_act(struct world *world, struct rng *rng)
     } else {
         buf_printf(&body, "{\"ticket\":\"%s\",%s}", row, members);
     }
-    actors_seal_at_hub(world, kind, kind == OP_STRIKE ? "" : row, &body,
-                       kind == OP_VISITOR_PHOTO ? personal_name_mark : NULL);
+    actors_seal_at_hub(world, kind, &body, kind == OP_VISITOR_PHOTO ? personal_name_mark : NULL);
     buf_fini(&body);
 }
 

@@ -84,7 +84,7 @@ void sensors_act(struct world *world)
     }
     snprintf(body, sizeof body,
              "{\"station\":\"demo\",\"source\":\"aep\",\"code\":\"%s\",\"type\":\"smoke\"}", code);
-    actors_say_at_hub(world, OP_SENSOR_ATTACH, "", body);
+    actors_say_at_hub(world, OP_SENSOR_ATTACH, body);
 }
 
 void sensors_check(struct world *world, struct db *db)

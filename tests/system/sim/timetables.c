@@ -133,11 +133,11 @@ static void add_dates(json_t *body, struct rng *rng, instant now)
     }
 }
 
-static void send(struct world *world, enum op_kind kind, const char *ticket, json_t *body)
+static void send(struct world *world, enum op_kind kind, json_t *body)
 {
     char *text = json_dumps(body, JSON_COMPACT);
     trace(world, "H", "will send %s", text);
-    actors_say_at_hub(world, kind, ticket, text);
+    actors_say_at_hub(world, kind, text);
     free(text);
     json_decref(body);
 }
@@ -158,7 +158,7 @@ static void edit(struct world *world, struct editing *editing, instant now, stru
         if (rng_chance(editing->rng, 500)) {
             add_dates(body, editing->rng, now);
         }
-        send(world, OP_EDIT, "", body);
+        send(world, OP_EDIT, body);
     }
     json_decref(editing->edits);
     json_decref(editing->copy);
@@ -172,7 +172,7 @@ static void take_back(struct world *world, struct rng *rng)
                            " AND station = 'demo' AND edits LIKE '%\"was\"%'"
                            " ORDER BY at DESC, op LIMIT 1 OFFSET ?1",
                            rng_range(rng, 0, 2), op, sizeof op)) {
-        send(world, OP_EDIT_BACK, "",
+        send(world, OP_EDIT_BACK,
              json_pack("{ss ss ss}", "op", op, "station", "demo", "by", world->staff[0].member.id));
     }
 }
@@ -191,7 +191,7 @@ static void tell(struct world *world, struct rng *rng, instant now)
     db_clear(store_db(world->hub.ctl));
     if (is_ready) {
         bool is_held = catalogue_find_session(catalogue, row->session, &plan);
-        send(world, OP_TELL, row->ticket,
+        send(world, OP_TELL,
              json_pack("{ss ss ss sI sI ss si}", "ticket", row->ticket, "by", "officer-1", "note",
                        "told", "starts_at", (json_int_t)row->starts_at, "ends_at",
                        (json_int_t)row->ends_at, "where",

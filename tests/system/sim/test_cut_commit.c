@@ -1,0 +1,54 @@
+/* The power goes while the hub commits a clerk's op. The op may survive although the clerk was told
+ * of a failure, and the checker must know it by the ticket in its body. */
+#include "lib/db/db.h"
+#include "support/check.h"
+
+#include "actors.h"
+#include "checker.h"
+#include "hub_node.h"
+
+enum { TRIES_MAX = 400 };
+
+static int64_t count_extensions(struct world *world)
+{
+    return db_int(store_db(world->hub.ctl), 0, "SELECT count(*) FROM op WHERE kind = 'loan_extend'",
+                  "");
+}
+
+/* Returns whether an op has survived that was reported as failed. */
+static bool cut_commits(struct world *world)
+{
+    for (int tries = 0, calls = 1; tries < TRIES_MAX; tries++) {
+        int64_t before = count_extensions(world);
+        vfs_cut_after(world->hub.vfs, calls);
+        actors_say_at_hub(world, OP_LOAN_EXTEND,
+                          "{\"ticket\":\"000AWFWSCE\",\"by\":\"officer-1\"}");
+        vfs_cut_after(world->hub.vfs, 0);
+        hub_boot(world);
+        bool has_failed = world->model.told[world->model.told_len - 1].stage == OP_TRIED;
+        if (has_failed && count_extensions(world) > before) {
+            return true;
+        }
+        calls += has_failed ? 1 : -1; /* The cuts close in on the commit's last call. */
+    }
+    return false;
+}
+
+int main(void)
+{
+    static struct world world;
+    rng_init(&world.rng, 1);
+    hub_init(&world, NULL, 0);
+    hub_boot(&world);
+    CHECK(cut_commits(&world));
+    checker_look(&world);
+    CHECK_STR(world.first_violation, "");
+    /* An op that nobody has tried is still a violation. */
+    model_fini(&world.model);
+    checker_look(&world);
+    CHECK(world.violations > 0);
+    hub_fini(&world.hub);
+    queue_fini(&world.queue);
+    buf_fini(&world.past.lines);
+    return check_done();
+}
