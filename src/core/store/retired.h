@@ -2,9 +2,9 @@
  * last version of each, so that its records keep their names and stay open to the same staff. A
  * kiosk keeps none. All results are in the arena or in the store's catalogue.
  *
- * Walls and their pages, matchings, kinds of help, partners, teams, occasions and hardship classes
- * are kept too. The catalogue has them in `retired`, where the catalogue_recall_* functions of
- * their features find them. Their rows have the time of the removal in "retired_at". */
+ * Walls and their pages, matchings, kinds of help, partners, teams, occasions, hardship classes and
+ * estates are kept too. The catalogue has them in `retired`, where the catalogue_recall_* functions
+ * of their features find them. Their rows have the time of the removal in "retired_at". */
 #ifndef CORE_STORE_RETIRED_H
 #define CORE_STORE_RETIRED_H
 

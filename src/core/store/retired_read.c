@@ -50,7 +50,7 @@ bool retired_kind_is_recalled(int kind)
 {
     return kind == CONTENT_WALL || kind == CONTENT_PAGE || kind == CONTENT_MATCHING ||
            kind == CONTENT_HELP || kind == CONTENT_PARTNER || kind == CONTENT_TEAM ||
-           kind == CONTENT_OCCASION || kind == CONTENT_HARDSHIP;
+           kind == CONTENT_OCCASION || kind == CONTENT_HARDSHIP || kind == CONTENT_ESTATE;
 }
 
 void retired_add_recalled(struct store *store, struct catalogue *catalogue, struct arena *arena)

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/pages/form.h"
 #include "core/pages/privacy.h"
 #include "core/store/body.h"
@@ -69,7 +70,7 @@ const char *care_move_say_last_seen(struct ledger_call *call, const char *person
 
 void care_move_put_facts(struct ledger_call *call, const struct care_move *move)
 {
-    const struct estate *estate = catalogue_find_estate(call->catalogue, move->estate);
+    const struct estate *estate = catalogue_recall_estate(call->catalogue, move->estate);
     json_t *sealed = ledger_open(call, move->op);
     ledger_fact(call, LT(call, MSG_MOVE_NEW_ADDRESS),
                 care_join(call, estate != NULL ? text_in(estate->name, call->lang) : move->estate,

@@ -66,7 +66,7 @@ static struct text say_charge(struct store *store, const json_t *body, struct ar
                                  "s", row_text(body, "by"));
     const struct estate *estate =
         query_next(row) && row_int(body, "away") == 0
-            ? catalogue_find_estate(store_catalogue_locked(store), query_text(row, 0))
+            ? catalogue_recall_estate(store_catalogue_locked(store), query_text(row, 0))
             : NULL;
     struct text where =
         estate != NULL ? say_building(estate, query_int(row, 1), arena) : (struct text){"", ""};
@@ -78,7 +78,7 @@ static struct text say_charge(struct store *store, const json_t *body, struct ar
 static struct text say_place(const struct catalogue *catalogue, const struct field *field,
                              const json_t *place, struct arena *arena)
 {
-    const struct estate *estate = catalogue_find_estate(catalogue, row_text(place, "estate"));
+    const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     const struct landmark *landmark =
         road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
@@ -86,7 +87,7 @@ static void add_option(struct reading *reading, const struct field *field, bool 
 static void add_place(struct reading *reading, const struct catalogue *catalogue,
                       const json_t *place)
 {
-    const struct estate *estate = catalogue_find_estate(catalogue, row_text(place, "estate"));
+    const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     const struct landmark *landmark =
         road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;

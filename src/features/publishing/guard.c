@@ -108,7 +108,7 @@ void guard_vet(struct application *a)
     bool changes_content = a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
                            a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
     if (changes_content && is_hub(a->store) && !guard_merges(a)) {
-        a->verdict.limit = GUARD_MERGES;
+        a->verdict.limit = GUARD_KEEPS_ESTATES;
     }
 }
 
@@ -124,6 +124,9 @@ bool guard_merges(const struct application *a)
 
 bool guard_keeps(const struct application *a, const char *kind_word)
 {
+    if (content_kind_parse(kind_word) == CONTENT_ESTATE) {
+        return a->verdict.limit >= GUARD_KEEPS_ESTATES;
+    }
     return retired_is_kept(kind_word) || (a->verdict.limit != 0 && retired_is_recalled(kind_word));
 }
 

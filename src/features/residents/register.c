@@ -219,7 +219,7 @@ bool people_building(struct store *store, const char *estate, int32_t number, st
 const char *people_building_words(const struct catalogue *catalogue, enum lang lang,
                                   const char *estate, int32_t building, struct arena *arena)
 {
-    const struct estate *of = catalogue_find_estate(catalogue, estate);
+    const struct estate *of = catalogue_recall_estate(catalogue, estate);
     const struct estate removed = {.name = {estate, ""}};
     return building_address(of != NULL ? of : &removed, building, BUILDING_REGISTER, lang, arena);
 }

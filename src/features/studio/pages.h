@@ -27,7 +27,7 @@
     X(when)     /* … from or until which day */                                                  \
     X(records)  /* records.c: what was published */                                                \
     X(record)   /* … one of them */                                                              \
-    X(back)     /* … before one goes back that people may have booked by */                      \
+    X(back)     /* … the warnings before one is taken back */                                    \
     X(close)    /* timetable.c: the days on which a room is closed */                              \
     X(activity) /* new_activity.c */
 
@@ -101,6 +101,9 @@ void plans_put_conflicts(struct maker *maker);
 json_t *plans_foresee(const struct studio *studio, day_number first, day_number last);
 /* Offers the draft's edits for the seasons and stations that have a copy of the edited things. */
 void copies_put_offers(struct maker *maker);
+/* Shows what the review would warn of if a draft did the same as a take-back of this publication.
+ * Returns whether there is any warning. */
+bool review_put_back_warnings(struct maker *maker, const struct publication *publication);
 /* Others' drafts. */
 void records_put_drafts(struct maker *maker);
 #endif

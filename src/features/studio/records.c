@@ -20,11 +20,6 @@ void records_send(struct studio *studio, enum op_kind kind, const char *id)
                studio->station, studio->member.id);
 }
 
-static void take_back(struct doing *doing, const struct studio_deed *deed)
-{
-    records_send(doing->studio, OP_EDIT_BACK, deed->word);
-}
-
 static const struct record *find_record(const struct studio *studio, const char *id)
 {
     for (size_t i = 0; i < studio->records_n; i++) {
@@ -33,6 +28,23 @@ static const struct record *find_record(const struct studio *studio, const char 
         }
     }
     return NULL;
+}
+
+/* A trial is too slow for each drawing of the button, so the touch looks for warnings. */
+static void take_back(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    struct maker unseen = {.studio = studio,
+                           .lang = doing->lang,
+                           .arena = doing->arena,
+                           .wording = {studio->features, studio->copy, doing->lang,
+                                       studio_today(studio), doing->arena}};
+    if (!str_equal(doing->place.page, "back") &&
+        review_put_back_warnings(&unseen, &find_record(studio, deed->word)->publication)) {
+        doing->next = FORMAT(doing, "back/_/%s", deed->word);
+    } else {
+        records_send(studio, OP_EDIT_BACK, deed->word);
+    }
 }
 
 static void take_with_days(struct studio *studio, const char *edits, const struct publication *from)
@@ -458,6 +470,7 @@ bool studio_make_back(struct maker *maker)
                 T(maker, MSG_STUDIO_BACK_LATER_LINE));
         }
     }
+    (void)review_put_back_warnings(maker, &record->publication);
     put_end(maker, &record->publication, edits);
     json_decref(edits);
     return true;

@@ -492,6 +492,43 @@ static void put_stale_choices(struct maker *maker)
     json_decref(followed);
 }
 
+static void put_impact(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    for (const struct impact_note *note = studio->impact->notes[maker->lang]; note != NULL;
+         note = note->next) {
+        maker_put_note(maker, OUTLINE_CAUTION, maker_keep(maker, note->label),
+                       note->line != NULL ? maker_keep(maker, note->line) : NULL);
+    }
+}
+
+static void put_left_behind(struct maker *maker)
+{
+    put_dangling(maker);
+    put_stale_sentences(maker);
+    put_stale_choices(maker);
+}
+
+bool review_put_back_warnings(struct maker *maker, const struct publication *publication)
+{
+    const struct studio *own = maker->studio;
+    size_t first = maker->page.n;
+    bool warns = false;
+    maker->studio = studio_try_back(own, publication);
+    maker->wording.copy = maker->studio->copy;
+    maker_put_problems(maker, NULL);
+    put_impact(maker);
+    plans_put_conflicts(maker);
+    put_left_behind(maker);
+    for (size_t i = first; i < maker->page.n; i++) {
+        maker->parts[i].go = NULL; /* There is no draft to correct. */
+        warns = warns || maker->parts[i].tone != OUTLINE_INFO;
+    }
+    maker->studio = own;
+    maker->wording.copy = own->copy;
+    return warns;
+}
+
 static void put_cautions(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -512,11 +549,7 @@ static void put_cautions(struct maker *maker)
             maker_put_note(maker, OUTLINE_CAUTION, why, words_of_holder(&maker->wording, &object));
         }
     }
-    for (const struct impact_note *note = studio->impact->notes[maker->lang]; note != NULL;
-         note = note->next) {
-        maker_put_note(maker, OUTLINE_CAUTION, maker_keep(maker, note->label),
-                       note->line != NULL ? maker_keep(maker, note->line) : NULL);
-    }
+    put_impact(maker);
     if (ends_too_soon(studio)) {
         day_number start =
             studio->first > studio_today(studio) ? studio->first : studio_today(studio);
@@ -566,9 +599,7 @@ bool studio_make_review(struct maker *maker)
     plans_put_conflicts(maker);
     copies_put_offers(maker);
     timetable_put_question(maker);
-    put_dangling(maker);
-    put_stale_sentences(maker);
-    put_stale_choices(maker);
+    put_left_behind(maker);
     if (timetable_is_edited(studio) ||
         (has_leftovers && has_edits && json_array_size(studio->clashes) == 0)) {
         maker_put_heading(maker, T(maker, MSG_STUDIO_REVIEW));

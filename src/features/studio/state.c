@@ -11,6 +11,7 @@
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/outcome.h"
+#include "features/publishing/turn.h"
 #include "features/studio/clashes.h"
 #include "features/studio/impact.h"
 
@@ -366,6 +367,8 @@ static void read_records(struct studio *studio, struct store *store)
     struct record *records = arena_array(&studio->read, studio->records_n, sizeof *records);
     for (size_t i = 0; i < studio->records_n; i++) {
         records[i].publication = list[i];
+        records[i].publication.is_going_back |=
+            studio->taken_back != NULL && str_equal(list[i].id, studio->taken_back);
         if (str_equal(list[i].origin, studio->station)) {
             records[i].terminals_n =
                 publication_terminals(store, list[i].id, &studio->read, &records[i].terminals);
@@ -527,7 +530,10 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     studio->is_alone = world->is_alone;
     studio->may_edit_shared = publication_may(world->store, &studio->member, "");
     follow_content(studio, world->store, is_new_day);
+    studio_close(studio->back != NULL ? studio->back->studio : NULL);
     arena_reset(&studio->read);
+    studio->back = arena_alloc(&studio->read, sizeof *studio->back);
+    *studio->back = (struct back_trial){.world = *world};
     read_records(studio, world->store);
     read_drafts(studio, world->store);
     replace(&studio->stations, unpublished_stations(world->store, studio->station));
@@ -580,6 +586,51 @@ void studio_open(const struct studio_world *world, const struct member *member, 
     *out = studio;
 }
 
+/* Makes the end of the publication the draft, for each station at which it would end. */
+static void load_end(struct studio *trial, struct store *store, const struct publication *ending)
+{
+    struct publication_rows rows = publication_rows_of(store, ending->id);
+    struct publication_rows others = publication_rows_current(store, trial->station);
+    for (size_t i = 0; i < rows.n; i++) {
+        struct publication_row *row = &rows.all[i];
+        if (row->state == PUBLICATION_IN_FORCE && str_equal(row->station, trial->station)) {
+            json_t *after =
+                turn_foresee(trial->features, row, others, trial->base, studio_today(trial));
+            studio_step_to(trial, edits_between(trial->features, trial->base, after));
+            json_decref(after);
+        } else if (row->state == PUBLICATION_IN_FORCE && trial->member.station[0] == '\0' &&
+                   str_equal(ending->origin, trial->station)) {
+            json_array_append_new(trial->to, json_string(row->station));
+        }
+    }
+    publication_rows_fini(&others);
+    publication_rows_fini(&rows);
+}
+
+const struct studio *studio_try_back(const struct studio *studio,
+                                     const struct publication *publication)
+{
+    struct back_trial *back = studio->back;
+    if (back->publication == publication) {
+        return back->studio;
+    }
+    studio_close(back->studio);
+    studio_open(&back->world, &studio->member, studio->station, &back->studio);
+    back->publication = publication;
+    struct studio *trial = back->studio;
+    /* Its own planned end will not come. */
+    for (size_t i = 0; i < trial->pending.n; i++) {
+        if (str_equal(trial->pending.all[i].id, publication->id)) {
+            trial->pending.all[i].state = PUBLICATION_BACK;
+        }
+    }
+    trial->taken_back = publication->id;
+    studio_begin_anew(trial);
+    load_end(trial, back->world.store, publication);
+    studio_follow(trial, &back->world);
+    return trial;
+}
+
 void studio_close(struct studio *studio)
 {
     if (studio == NULL) {
@@ -591,6 +642,7 @@ void studio_close(struct studio *studio)
     for (size_t i = 0; i < sizeof owned / sizeof owned[0]; i++) {
         json_decref(owned[i]);
     }
+    studio_close(studio->back->studio);
     publication_rows_fini(&studio->pending);
     arena_fini(&studio->derived);
     arena_fini(&studio->read);

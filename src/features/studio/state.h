@@ -16,6 +16,13 @@ struct record {
     size_t terminals_n;
 };
 
+/* The take-back that was last tried since studio_follow. */
+struct back_trial {
+    struct studio_world world;
+    const struct publication *publication;
+    struct studio *studio; /* owned, or NULL */
+};
+
 struct studio {
     const struct mechanism *const *features;
     struct member member;
@@ -55,6 +62,8 @@ struct studio {
     struct promises promises; /* read only if the draft could affect bookings */
     struct catalogue in_force;
     const struct impact *impact;
+    struct back_trial *back;
+    const char *taken_back; /* In such a trial, the id of its publication; else NULL. */
     /* All stations with the draft if it goes to several or changes the calendar; else NULL. */
     const struct catalogue *everywhere;
     bool lacks_references; /* this is a kiosk, which knows only some of those records */
@@ -103,5 +112,9 @@ void studio_begin_anew(struct studio *studio);
 struct publication_row studio_make_row(const struct studio *studio, json_t *edits);
 /* Sets the first and the last day of the publication. */
 void studio_set_days(struct studio *studio, day_number first, day_number last);
+/* Returns a studio whose draft is what a take-back of this publication would change now. It is
+ * valid until another one is tried, or until studio_follow. */
+const struct studio *studio_try_back(const struct studio *studio,
+                                     const struct publication *publication);
 
 #endif

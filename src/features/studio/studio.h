@@ -76,7 +76,7 @@ static inline struct outline studio_outline(const struct studio_page *page)
 
 /* What the caller knows of the world. */
 struct studio_world {
-    struct store *store; /* read during the call */
+    struct store *store; /* read during the call, and by pages and touches until the next one */
     instant now;
     bool is_offline;  /* this is a terminal that does not reach its hub */
     bool is_at_kiosk; /* and not on the staff web page */

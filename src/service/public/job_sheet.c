@@ -102,7 +102,7 @@ static const char *say_answer(const struct job_reader *reader, const struct fiel
 static const char *name_place(const struct job_reader *reader, const json_t *place, bool is_open)
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
-    const struct estate *estate = catalogue_find_estate(catalogue, row_text(place, "estate"));
+    const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     int64_t building = is_open ? row_int(place, "building") : 0;
     if (estate != NULL) {

@@ -2,10 +2,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
 #include "core/store/journal.h"
+#include "features/residents/enter.h"
+#include "features/residents/people.h"
 #include "features/studio/editor.h"
 #include "support/check.h"
 
@@ -40,6 +44,48 @@ static void test_studio_names_due_requests(void)
     CHECK(!editor_reads(&editor, "改成了休息日"));
     editor_do(&editor, "@thing/calendar/2026 new =灯会 day.2026-11-26 day.2026-11-26 @review");
     CHECK(editor_reads(&editor, "11月26日 周四 改成了休息日，有 1 件事那天到期"));
+    editor_close(&editor);
+    world_stop(&world);
+}
+
+static void publish_estate(struct editor *editor)
+{
+    static const char members[] =
+        HERE "\"edits\":[{\"kind\":\"estate\",\"id\":\"e1\",\"now\":{\"id\":\"e1\"," HERE
+             "\"name\":{\"zh\":\"新苑\",\"en\":\"New Court\"},\"grid\":\"g1\","
+             "\"buildings\":[{\"first\":1,\"last\":2}]}}]";
+    station_wait(editor->world, 1);
+    CHECK_INT(editor_send(editor, OP_EDIT, members).reason, REASON_NONE);
+}
+
+static void test_take_back_is_reviewed(void)
+{
+    struct world world;
+    struct clerk head;
+    struct editor editor;
+    struct verdict verdict;
+    station_start(&world);
+    struct store *hub = world.hub.store;
+    hire(&world, "li", MEMBER_HEAD, "", &head);
+    editor_open(&editor, &world, &head, AT_HUB);
+    publish_estate(&editor);
+    editor_do(&editor, "@records back.*");
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL); /* Nobody lived there. */
+
+    publish_estate(&editor);
+    CHECK_INT(
+        people_enter(hub, NULL, OP_RESIDENT,
+                     json_pack("{ss ss si}", "station", "demo", "estate", "e1", "building", 1),
+                     json_pack("{ss}", "name", "Wang"), NULL, &verdict),
+        OK);
+    editor_do(&editor, "@tiles/menu/resident/rooms rename =草稿 @records back.*");
+    CHECK(editor_reads(&editor, "“新苑”没有了，名册里还有 1 位居民"));
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
+    editor_do(&editor, "back @review");
+    CHECK(editor_reads(&editor, "草稿") && !editor_reads(&editor, "新苑"));
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
+    CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
+              "新苑 1栋");
     editor_close(&editor);
     world_stop(&world);
 }
@@ -97,6 +143,7 @@ static void test_schedules_run_out(void)
 int main(void)
 {
     test_studio_names_due_requests();
+    test_take_back_is_reviewed();
     test_schedules_run_out();
     return check_done();
 }

@@ -10,6 +10,14 @@
 #include "core/parse/numerals.h"
 #include "core/parse/sign.h"
 
+const struct estate *catalogue_recall_estate(const struct catalogue *catalogue, const char *id)
+{
+    const struct estate *found = catalogue_find_estate(catalogue, id);
+    return found == NULL && catalogue->retired != NULL
+               ? catalogue_find_estate(catalogue->retired, id)
+               : found;
+}
+
 const struct building_run *building_find_run(const struct estate *estate, int64_t number)
 {
     for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {

@@ -8,6 +8,10 @@
 
 struct json_t;
 
+/* For wording the address in a record: returns the estate in force, or else the retired one, or
+ * else NULL. */
+const struct estate *catalogue_recall_estate(const struct catalogue *catalogue, const char *id);
+
 /* These return NULL if the estate has no such building, or the building has no label. */
 const struct building_run *building_find_run(const struct estate *estate, int64_t number);
 const char *building_find_label(const struct estate *estate, int64_t number, enum lang lang);

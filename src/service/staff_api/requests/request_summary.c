@@ -189,7 +189,7 @@ static const char *say_what(struct answers *answers, const struct request_kind *
 static const char *name_place(const struct request_reader *reader,
                               const struct catalogue *catalogue, const json_t *place)
 {
-    const struct estate *estate = catalogue_find_estate(catalogue, row_text(place, "estate"));
+    const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
     const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
     int64_t building = row_int(place, "building");
     if (estate != NULL) {
