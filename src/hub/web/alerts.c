@@ -74,11 +74,12 @@ static void put_take(const struct watcher *watcher, const char *path)
     if (take == NULL || take->deed == NULL) {
         return;
     }
-    const struct studio_view view = {.root = COUNTER_LEDGER,
-                                     .path = page.path,
-                                     .station = page.station,
-                                     .turn = text_number(html->arena, alarm.lapsed_at)};
-    part_begin_deed(html, &view, take, "");
+    html_form(html, COUNTER_LEDGER, "");
+    html_hidden(html, "at", page.path);
+    html_hidden(html, "station", page.station);
+    html_hidden(html, "turn", text_number(html->arena, alarm.lapsed_at));
+    html_hidden(html, "part", take->id);
+    html_hidden(html, "deed", ledger_deed_mark(html->arena, take));
     html_submit(html, take->label, NULL);
 }
 

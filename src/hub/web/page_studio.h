@@ -51,9 +51,6 @@ void page_stations(struct html *html);
 /* parts.c: the address of a path; those that lead out of the studio are the counter's own pages. */
 const char *studio_link(struct arena *arena, const char *station, const char *path);
 void part_begin_form(struct html *html, const struct studio_view *view, const char *classes);
-/* Begins the form that sends the deed of this part. */
-void part_begin_deed(struct html *html, const struct studio_view *view,
-                     const struct outline_part *part, const char *classes);
 /* Writes the form's main button, and closes the form. */
 void part_end_form(struct html *html, const char *icon, enum msg label);
 /* Its link or button, with icon and words. */

@@ -20,7 +20,6 @@
 #include "hub/web/ledger/ledger_private.h"
 #include "hub/web/outline/ledger_answers.h"
 #include "hub/web/page_studio.h"
-#include "hub/web/phone/phone.h"
 
 /* ---- pages ---- */
 
@@ -267,7 +266,7 @@ static void show(struct turn *turn, struct showing *showing)
     /* Other ledgers can take long to make, and do not change from second to second. */
     view.is_live = page->input.kind == LEDGER_NO_INPUT && !answers_are_asked(&page->outline) &&
                    !showing->has_inner && navigation_is_live(page->path);
-    if (showing->has_inner || !phone_put_alarm(turn, &html, &view, showing->note)) {
+    if (showing->has_inner || !ledger_put_alarm(turn, &html, &view, showing->note)) {
         put_main(turn, &html, &view,
                  showing->has_inner && showing->is_note_within ? NULL : showing->note);
     }

@@ -57,4 +57,10 @@ bool export_begin_recording(struct turn *turn, const struct access *access, cons
  * was meant for the duplicate must not open for somebody else. False: it is another path. */
 bool ledger_go_to_kept(struct turn *turn, const char *path);
 
+struct studio_view;
+/* alarm_layout.c: writes the <main> of a ledger's page if that is the page of one alarm, and
+ * returns whether it is. `news` may be NULL. */
+bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_view *ledger,
+                      const struct outline_part *news);
+
 #endif

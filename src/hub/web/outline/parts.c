@@ -76,16 +76,6 @@ void part_begin_form(struct html *html, const struct studio_view *view, const ch
     }
 }
 
-void part_begin_deed(struct html *html, const struct studio_view *view,
-                     const struct outline_part *part, const char *classes)
-{
-    part_begin_form(html, view, classes);
-    html_hidden(html, "part", part->id);
-    if (view->root != NULL) {
-        html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
-    }
-}
-
 static const char *part_mark_class(enum outline_mark mark)
 {
     static const char *const of[] = {[OUTLINE_UNMARKED] = "",
@@ -184,7 +174,11 @@ void part_put(struct html *html, const struct studio_view *view, const struct ou
                    html_attribute(html, "aria-expanded", part_is_open(view, part) ? "true" : NULL),
                    own, words);
     } else if (part->deed != NULL) {
-        part_begin_deed(html, view, part, "deed");
+        part_begin_form(html, view, "deed");
+        html_hidden(html, "part", part->id);
+        if (view->root != NULL) {
+            html_hidden(html, "deed", ledger_deed_mark(html->arena, part));
+        }
         html_write(html, "<button%a%a>%s</button></form>",
                    html_attribute(html, "aria-pressed", chosen), own, words);
     } else {

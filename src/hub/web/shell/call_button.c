@@ -1,7 +1,8 @@
+#include "hub/web/shell/call_button.h"
+
 #include <string.h>
 
 #include "core/domain/phone.h"
-#include "hub/web/phone/phone.h"
 
 void phone_put_call(struct html *html, const char *number, const char *label, bool is_icon)
 {

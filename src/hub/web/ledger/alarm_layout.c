@@ -7,8 +7,9 @@
 #include "features/emergency/alarm.h"
 #include "features/escalation/on_duty.h"
 #include "features/sensors/danger.h"
+#include "hub/web/ledger/ledger_private.h"
 #include "hub/web/page_studio.h"
-#include "hub/web/phone/phone.h"
+#include "hub/web/shell/call_button.h"
 
 enum place { AT_DOOR, AT_START, AT_BUTTONS, AT_CLOSING, AT_END };
 
@@ -141,8 +142,8 @@ static void find_danger(struct turn *turn, const struct ledger_page *page, struc
     }
 }
 
-bool phone_put_alarm(struct turn *turn, struct html *html, const struct studio_view *ledger,
-                     const struct outline_part *news)
+bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_view *ledger,
+                      const struct outline_part *news)
 {
     static const char prefix[] = "alarm/one/";
     struct alarm_view view = {.html = html, .ledger = *ledger};
@@ -170,9 +171,4 @@ bool phone_put_alarm(struct turn *turn, struct html *html, const struct studio_v
     put_cards(&view, AT_END, "stack loose");
     html_write(html, "</div></div></main>\n");
     return true;
-}
-
-enum counter_next phone_show_alarm(struct turn *turn)
-{
-    return counter_show_ledger(turn);
 }
