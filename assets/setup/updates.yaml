@@ -35,3 +35,4 @@ reasons:
   - {edition: 5, of: [requests/fire-risk, requests/flood, requests/jot, sensors], why: {zh: 新版写明了哪些情况危及生命、要马上发警报。, en: The new version says which cases are a danger to life and raise an alarm.}}
   - {edition: 4, of: [requests/key-keep, requests/child-mind], why: {zh: 这项服务有了自己的表单，不再和别的事共用一张。, en: This service now has a form of its own.}}
   - {edition: 6, of: [calendar/2027], why: {zh: 国务院公布了 2027 年的放假和调休。不更新，春节里还能约活动，办理时限也会算错。, en: "The official holidays of 2027 are out. Without them, activities can be booked during the Spring Festival and due times are wrong."}}
+  - {edition: 6, of: [calendar/2028], why: {zh: 先填上 2028 年的法定假日。这是暂定的，调休要等国务院的通知。, en: These are the statutory holidays of 2028. They are provisional until the official notice is out.}}
