@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "core/content/catalogue/staffing.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/crypto/env_real.h"
 #include "core/i18n/text.h"
@@ -53,8 +52,9 @@ static void print_unkept(const struct catalogue *catalogue, const char *dir, enu
         const struct station *station = &catalogue->stations[i];
         for (size_t k = 0; k < catalogue->requests_len; k++) {
             /* Any week will do that has no dated duties. */
+            enum { ANY_DAY = 21 }; /* The sentence names only a weekday. */
             const char *sentence = unkept_say(catalogue, station, &catalogue->requests[k],
-                                              (instant)STAFFING_DAYS * DAY_S, lang, arena);
+                                              (instant)ANY_DAY * DAY_S, lang, arena);
             if (sentence != NULL) {
                 printf("%s: %s: %s\n", dir, station->id, sentence);
             }

@@ -140,8 +140,7 @@ struct desk_hours {
     int32_t opens_s, closes_s; /* seconds of the station's day */
 };
 
-/* Never before filed_at. */
-instant term_due(const struct term *term, const struct calendar *calendar,
-                 const struct desk_hours *desk, instant filed_at);
+/* Never before filed_at. Working days are counted by core/content/catalogue/working_time.h. */
+instant term_due(const struct term *term, const struct desk_hours *desk, instant filed_at);
 
 #endif

@@ -197,6 +197,8 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(CHANGE, "change") /* another place or time */                                                \
     X(CLOSED, "closed") /* something falls out */
 
+#define DUTY_ATTENDS_LIST(X) X(AT_STATION, "at_station") X(BY_PHONE, "by_phone")
+
 /* In the order of enum weekday, enum recurrence_kind and enum term_unit of core/domain/calendar.h.
  */
 #define WEEKDAY_LIST(X)                                                                            \

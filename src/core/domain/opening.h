@@ -25,9 +25,9 @@ struct opening_week {
 const char *opening_row_word(int row);
 const char *opening_kind_word(enum opening_kind kind);
 
+/* Returns that day's hours, one entry for each kind. */
 const struct opening_day *opening_find_day(const struct opening_week *week,
-                                           const struct calendar *calendar, day_number day,
-                                           enum opening_kind kind);
+                                           const struct calendar *calendar, day_number day);
 /* Whether one span has all the time from from_s until before until_s. */
 bool opening_day_covers(const struct opening_day *day, int32_t from_s, int32_t until_s);
 bool opening_day_equal(const struct opening_day *a, const struct opening_day *b);
@@ -36,13 +36,5 @@ bool opening_has_any(const struct opening_week *week, enum opening_kind kind);
 /* From the earliest start to the latest end of the staffed hours. A station that is never staffed
  * gets office hours, because somebody elsewhere deals with its requests. */
 struct desk_hours opening_find_desk(const struct opening_week *week);
-
-/* As calendar_add_working_days and term_due, but a working day is a day with staffed hours, and
- * desk hours pass only while somebody is there. A week that is never staffed counts by the
- * calendar. */
-day_number opening_add_working_days(const struct opening_week *week,
-                                    const struct calendar *calendar, day_number day, int32_t n);
-instant opening_due(const struct opening_week *week, const struct calendar *calendar,
-                    const struct term *term, instant filed_at);
 
 #endif

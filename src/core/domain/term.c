@@ -2,17 +2,6 @@
 
 #include <assert.h>
 
-/* Nobody is promised a time that is over: once the desk has closed, counting starts tomorrow. */
-static instant due_on_working_day(int32_t n, const struct calendar *calendar,
-                                  const struct desk_hours *desk, instant filed_at)
-{
-    day_number day = day_of_instant(filed_at);
-    if (n == 0 && second_of_instant(filed_at) >= desk->closes_s) {
-        day++;
-    }
-    return instant_of_day(calendar_add_working_days(calendar, day, n), desk->closes_s);
-}
-
 static instant due_in_desk_hours(const struct term *term, const struct desk_hours *desk,
                                  instant filed_at)
 {
@@ -36,8 +25,7 @@ static instant due_same_day(const struct term *term, instant filed_at)
     return instant_of_day(day_of_instant(filed_at) + (is_late ? 1 : 0), term->hour * HOUR_S);
 }
 
-instant term_due(const struct term *term, const struct calendar *calendar,
-                 const struct desk_hours *desk, instant filed_at)
+instant term_due(const struct term *term, const struct desk_hours *desk, instant filed_at)
 {
     assert(term->n >= 0);
     switch (term->unit) {
@@ -46,12 +34,12 @@ instant term_due(const struct term *term, const struct calendar *calendar,
     case TERM_HOURS:
         return filed_at + (instant)term->n * HOUR_S;
     case TERM_WORKING_DAYS:
-        return due_on_working_day(term->n, calendar, desk, filed_at);
+        break;
     case TERM_DESK_HOURS:
         return due_in_desk_hours(term, desk, filed_at);
     case TERM_SAME_DAY:
         return due_same_day(term, filed_at);
     }
-    assert(false && "a term of no unit");
+    assert(false && "working days need a station");
     return filed_at;
 }

@@ -126,6 +126,7 @@ struct verdict {
     /* A posting or an offer follows this op by today's rules. The ops of the releases lack this,
      * and so keep their effects. */
     bool is_followed;
+    int32_t rules; /* The version of the rules (rules_version.h), if the effect depends on it. */
 };
 
 /* Stored words: "accepted" … "parked" and the words above. */

@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "core/content/diff/later_keys.h"
+#include "core/fleet/manage.h"
+#include "core/fleet/name.h"
+#include "core/i18n/text.h"
 
 #define PREFIX "content_keys."
 
@@ -36,4 +39,20 @@ bool known_keys_lack(struct store *store, const char *kiosk, const char *key)
         }
     }
     return false;
+}
+
+const char *known_keys_name_lacking(struct store *store, const char *station, const char *key,
+                                    instant now, enum lang lang, struct arena *arena)
+{
+    struct kiosk_health *kiosks = NULL;
+    size_t len = 0, n = kiosk_list(store, station, now, arena, &kiosks);
+    const char **names = arena_array(arena, n, sizeof *names);
+    for (size_t i = 0; i < n; i++) {
+        const struct kiosk_row *kiosk = &kiosks[i].status.kiosk;
+        if (kiosk->is_active && kiosks[i].status.last_contact != 0 &&
+            known_keys_lack(store, kiosk->id, key)) {
+            names[len++] = kiosk_name(store, arena, lang, kiosk->id);
+        }
+    }
+    return len > 0 ? text_join(arena, lang, names, len) : NULL;
 }

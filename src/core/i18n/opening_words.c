@@ -1,6 +1,5 @@
 #include "core/i18n/opening_words.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -118,37 +117,4 @@ const char *opening_say_week(struct arena *arena, enum lang lang, const struct o
         }
     }
     return say_sentence(arena, lang, week, OPENING_OPEN, MSG_HOURS_SAY_BOTH);
-}
-
-static const char *replace_word(struct arena *arena, enum lang lang, const char *text,
-                                enum msg from, enum msg to)
-{
-    const char *word = text_get(lang, from), *other = text_get(lang, to);
-    if (lang == LANG_EN && text[0] == toupper((unsigned char)word[0]) &&
-        strncmp(text + 1, word + 1, strlen(word) - 1) == 0) {
-        text = arena_printf(arena, "%c%s%s", toupper((unsigned char)other[0]), other + 1,
-                            text + strlen(word));
-    }
-    for (const char *at = strstr(text, word); at != NULL; at = strstr(text, word)) {
-        text = arena_printf(arena, "%.*s%s%s", (int)(at - text), text, other, at + strlen(word));
-    }
-    return text;
-}
-
-const char *opening_say_promise(struct arena *arena, const struct opening_week *week,
-                                const char *promise)
-{
-    bool has_day_off = false;
-    for (int row = MONDAY; week != NULL && row <= FRIDAY; row++) {
-        has_day_off = has_day_off || week->days[row][OPENING_STAFFED].n == 0;
-    }
-    if (promise == NULL || !has_day_off || !opening_has_any(week, OPENING_STAFFED)) {
-        return promise;
-    }
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        promise = replace_word(arena, lang, promise, MSG_HOURS_WORKING_DAY, MSG_HOURS_STAFFED_DAY);
-        promise =
-            replace_word(arena, lang, promise, MSG_HOURS_WORKING_HOUR, MSG_HOURS_STAFFED_HOUR);
-    }
-    return promise;
 }

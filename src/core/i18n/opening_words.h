@@ -16,9 +16,4 @@ const char *opening_say_fully(struct arena *arena, enum lang lang, const struct 
 /* Both kinds of hours in one line. */
 const char *opening_say_week(struct arena *arena, enum lang lang, const struct opening_week *week);
 
-/* A promise in working days or hours is counted in staffed ones. Where nobody comes on some of the
- * usual working days, this returns it with that word instead. The week may be NULL. */
-const char *opening_say_promise(struct arena *arena, const struct opening_week *week,
-                                const char *promise);
-
 #endif

@@ -592,6 +592,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_43_leftovers},
     {format_44_cards},
     {format_45_envelopes},
+    {format_46_hours},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

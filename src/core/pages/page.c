@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/diff/later_keys.h"
 #include "core/crypto/keys.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
@@ -97,6 +98,7 @@ void ledger_place_put(const struct ledger_place *place, struct buf *out)
     put_text(out, "station", place->station);
     put_text(out, "path", place->path);
     put_int(out, "kinds", KINDS);
+    put_int(out, "content_keys", (int64_t)later_keys_count());
     put_int(out, "typed_most", LEDGER_TYPED_MAX);
     buf_puts(out, ",\"typed\":{");
     for (size_t i = 0; i < LEDGER_TYPED_MAX && place->typed[i].name[0] != '\0'; i++) {
@@ -115,6 +117,7 @@ void ledger_place_take(const json_t *question, struct ledger_place *out)
     memset(out, 0, sizeof *out);
     (void)str_copy(out->station, sizeof out->station, row_text(question, "station"));
     (void)str_copy(out->path, sizeof out->path, ledger_path_is_good(path) ? path : "");
+    out->lacks_closures = row_int(question, "content_keys") <= LATER_KEYS_OF_8F451BA1;
     out->keeps_few = row_int(question, "typed_most") < LEDGER_TYPED_MAX;
     json_object_foreach(typed, name, text)
     {

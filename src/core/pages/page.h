@@ -56,7 +56,9 @@ struct ledger_place {
     struct ledger_typed {
         char name[16], text[LEDGER_TEXT_SIZE];
     } typed[LEDGER_TYPED_MAX];
-    bool keeps_few; /* the kiosk that asks keeps only LEDGER_TYPED_FIRST of them */
+    bool keeps_few;      /* the kiosk that asks keeps only LEDGER_TYPED_FIRST of them */
+    bool lacks_closures; /* That kiosk would refuse to publish a `closure`, or a duty with
+                            `attends`. */
 };
 
 /* What a touch does: an op that the member signs. */

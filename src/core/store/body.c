@@ -234,6 +234,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
         buf_puts(out, ",\"next\":");
         buf_put_json(out, v->next);
     }
+    if (v->rules != 0) {
+        put_int(out, "rules", v->rules);
+    }
     if (v->is_followed) {
         put_int(out, "followed", 1);
     }
@@ -294,6 +297,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
         !take_text(object, "pool", v.pool, sizeof v.pool) || !take_promoted(object, &v)) {
         return ERR_PARSE;
     }
+    v.rules = (int32_t)row_int(object, "rules");
     v.is_followed = row_int(object, "followed") != 0;
     v.left = (int32_t)left;
     v.has_no_turn = row_int(object, "no_turn") != 0;

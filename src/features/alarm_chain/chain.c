@@ -1,7 +1,7 @@
 #include "features/alarm_chain/chain.h"
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/alarm_chain/rehearsal.h"
 #include "features/alarm_chain/rota.h"
@@ -22,33 +22,11 @@ const char *alarm_chain_link_name(enum chain_link_kind kind)
 
 /* ---- the night ---- */
 
-static instant sooner(instant next, instant after, int32_t second)
-{
-    instant at = instant_of_day(day_of_instant(after), second % DAY_S);
-    at += at <= after ? DAY_S : 0;
-    return at < next ? at : next;
-}
-
 /* The next moment at which other people may be on duty. */
 static instant find_change(const struct chain_question *question, instant after)
 {
-    const struct catalogue *catalogue = question->catalogue;
-    const struct station *station = catalogue_find_station(catalogue, question->station);
-    instant next = sooner(after + DAY_S, after, station->desk.opens_s);
-    next = sooner(next, after, station->desk.closes_s);
-    for (day_number day = day_of_instant(after); day <= day_of_instant(after) + 1; day++) {
-        struct opening_day desk = staffing_find_desk(catalogue, station, day);
-        for (int32_t i = 0; i < desk.n; i++) {
-            next = sooner(sooner(next, after, desk.spans[i].from_s), after, desk.spans[i].until_s);
-        }
-    }
-    for (size_t i = 0; i < catalogue->duties_len; i++) {
-        const struct duty *duty = &catalogue->duties[i];
-        if (catalogue_is_for(duty->station, question->station)) {
-            next = sooner(sooner(next, after, duty->starts_s), after, duty->ends_s);
-        }
-    }
-    return next;
+    return presence_find_edge(
+        question->catalogue, catalogue_find_station(question->catalogue, question->station), after);
 }
 
 static bool is_same_shift(const struct chain_question *question, instant first, instant second)

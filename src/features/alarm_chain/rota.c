@@ -1,6 +1,5 @@
 #include "features/alarm_chain/rota.h"
 
-#include "base/str.h"
 #include "core/staff/member.h"
 
 static void add(const struct chain_question *question, struct rota *rota, struct on_duty on,
@@ -16,40 +15,20 @@ static void add(const struct chain_question *question, struct rota *rota, struct
                       !(member_find(question->store, on.member, &member) && member.is_active))};
 }
 
-/* A copy of the catalogue in which none of the station's duties is vacant. */
-static struct catalogue copy_written(const struct chain_question *question)
-{
-    struct catalogue written = *question->catalogue;
-    struct duty *duties = arena_array(question->arena, written.duties_len + 1, sizeof *duties);
-    size_t n = 0;
-    for (size_t i = 0; i < written.duties_len; i++) {
-        const struct duty *duty = &written.duties[i];
-        if (catalogue_is_for(duty->station, question->station)) {
-            duties[n] = *duty;
-            duties[n++].is_vacant = false;
-        }
-    }
-    written.duties = duties;
-    written.duties_len = n;
-    return written;
-}
-
 struct rota rota_read(const struct chain_question *question, instant at)
 {
     struct rota rota = {0};
-    struct on_duty present[ON_DUTY_MAX], all[ON_DUTY_MAX];
-    struct catalogue written = copy_written(question);
+    struct on_duty present[ON_DUTY_MAX];
+    struct present_duty all[PRESENCE_DUTIES_MAX];
     size_t n = on_duty_list(question->catalogue, question->station, at, present);
     for (size_t i = 0; i < n; i++) {
         add(question, &rota, present[i], false);
     }
-    for (size_t k = on_duty_list(&written, question->station, at, all); k-- > 0;) {
-        bool is_vacant = all[k].duty != NULL;
-        for (size_t i = 0; is_vacant && i < n; i++) {
-            is_vacant = present[i].duty == NULL || !str_equal(present[i].duty->id, all[k].duty->id);
-        }
-        if (is_vacant) {
-            add(question, &rota, all[k], true);
+    const struct station *station = catalogue_find_station(question->catalogue, question->station);
+    for (size_t k = presence_list_duties(question->catalogue, station, at, all);
+         k-- > 0 && rota.n < sizeof rota.entries / sizeof rota.entries[0];) {
+        if (all[k].duty->is_vacant) {
+            add(question, &rota, on_duty_of_rota(all[k]), true);
         }
     }
     return rota;

@@ -2,6 +2,7 @@
 #include "features/care/page.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/presence.h"
 #include "core/store/vault.h"
 
 enum { TROUBLES_MAX = 7 };
@@ -18,7 +19,10 @@ struct troubles {
 
 const char *care_duty_words(struct ledger_call *call)
 {
-    const struct duty *duty = catalogue_find_duty(call->catalogue, call->station, call->now);
+    const struct duty *duty =
+        presence_find(call->catalogue, catalogue_find_station(call->catalogue, call->station),
+                      call->now)
+            .phone.duty;
     return duty != NULL ? LF(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
                         : LT(call, MSG_CARE_ANYBODY_GOES);
 }

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/presence.h"
 #include "core/store/internal.h"
 #include "features/care/page.h"
 
@@ -123,7 +124,10 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
 static void add_station(struct ledger_call *call, struct candidates *list)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
-    const struct duty *duty = catalogue_find_duty(call->catalogue, call->station, call->now);
+    const struct duty *duty =
+        presence_find(call->catalogue, catalogue_find_station(call->catalogue, call->station),
+                      call->now)
+            .phone.duty;
     bool is_on_duty = duty != NULL && str_equal(duty->member, call->member->id) &&
                       care_may_be_steward(call->member, call->station);
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {

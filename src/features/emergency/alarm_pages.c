@@ -10,7 +10,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
 #include "core/pages/ringing.h"
@@ -288,7 +288,7 @@ static void put_whom_to_ask(struct ledger_call *call, const struct alarm *alarm)
     const struct station *station = catalogue_find_station(call->catalogue, alarm->station);
     const char *name = text_in(origin_of(call, alarm).name, call->lang);
     const char *phone =
-        station != NULL ? staffing_find_phone(call->catalogue, station, call->now).number : "";
+        station != NULL ? presence_find(call->catalogue, station, call->now).phone.number : "";
     if (alarm->closed_at == 0) {
         ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_DANGER_ASK_STATION, name),
                     phone[0] != '\0' ? LF(call, MSG_ESCALATION_PHONE, phone) : NULL);

@@ -2,7 +2,7 @@
 #ifndef FEATURES_ESCALATION_ON_DUTY_H
 #define FEATURES_ESCALATION_ON_DUTY_H
 
-#include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/presence.h"
 
 enum { ON_DUTY_MAX = 8 };
 
@@ -13,13 +13,13 @@ struct on_duty {
     const struct duty *duty; /* NULL unless the kind is ON_DUTY_ROTA */
     const char *phone;
     const char *member; /* the staff account that the duty names, or "" */
-    /* False for a weekly duty on a holiday. Its phone is worth trying, but nobody may rely on it.
-     */
-    bool is_certain;
+    bool is_certain;    /* as in struct present_duty */
 };
+struct on_duty on_duty_of_rota(struct present_duty present);
 
 /* Lists everybody whom the rota names at this moment. If none of them is certain, it adds the desk
- * during its hours, and otherwise the night phone. Returns how many there are. */
+ * during its hours, and otherwise the night phone. During a closure the night phone comes first.
+ * Returns how many there are. */
 size_t on_duty_list(const struct catalogue *catalogue, const char *station, instant at,
                     struct on_duty out[ON_DUTY_MAX]);
 /* The first phone of that list on which one can rely, or "" if there is none. */
@@ -28,7 +28,6 @@ const char *on_duty_phone(const struct catalogue *catalogue, const char *station
 bool on_duty_is_mobile(const char *phone);
 
 /* Whether visitors can get to a kiosk, by the station's week or else by the escalation's `open`. */
-enum station_door { STATION_DOOR_UNKNOWN, STATION_DOOR_OPEN, STATION_DOOR_SHUT };
 enum station_door on_duty_find_door(const struct catalogue *catalogue, const char *station,
                                     instant at);
 

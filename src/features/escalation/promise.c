@@ -1,6 +1,6 @@
 #include "features/escalation/promise.h"
 
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/store/query.h"
 #include "features/escalation/reach.h"
 #include "features/requests/outside_ticket.h"
@@ -9,7 +9,8 @@
 static instant find_first_limit(const struct station *station, const struct request_kind *kind,
                                 instant since, instant due_at)
 {
-    if (station == NULL || station->week == NULL || kind == NULL || kind->answer_hours == 0) {
+    if (station == NULL || station_find_hours(station, since).week == NULL || kind == NULL ||
+        kind->answer_hours == 0) {
         return due_at;
     }
     instant answer_by = since + (instant)kind->answer_hours * HOUR_S;
@@ -20,7 +21,8 @@ static instant foretell(const struct catalogue *catalogue, const struct station 
                         const struct urgency *urgency, instant now)
 {
     instant due_at = catalogue_due(catalogue, station, &urgency->term, now);
-    for (size_t i = 0; station->week != NULL && i < catalogue->requests_len; i++) {
+    bool has_week = station_find_hours(station, now).week != NULL;
+    for (size_t i = 0; has_week && i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         for (size_t k = 0; k < kind->urgencies_len; k++) {
             if (&kind->urgencies[k] == urgency) {
@@ -34,19 +36,14 @@ static instant foretell(const struct catalogue *catalogue, const struct station 
 static bool is_message_read(const struct catalogue *catalogue, const struct station *station,
                             instant from, instant until)
 {
-    if (station->week == NULL || station->night_phone[0] != '\0') {
-        return true;
-    }
-    struct station office = *station;
-    office.week = NULL;
-    return !opening_has_any(station->week, OPENING_STAFFED) &&
-           staffing_is_there_between(catalogue, &office, from, until);
+    return presence_holds_between(catalogue, station, PRESENCE_PHONE, from, until) ||
+           presence_holds_between(catalogue, station, PRESENCE_WORKING, from, until);
 }
 
 bool promise_rests_on_message(const struct catalogue *catalogue, const struct station *station,
                               const struct urgency *urgency, instant now)
 {
-    return station->week == NULL ||
+    return !presence_find(catalogue, station, now).phone.is_unanswered ||
            is_message_read(catalogue, station, now, foretell(catalogue, station, urgency, now));
 }
 
@@ -66,7 +63,8 @@ const struct station *promise_find_unreached(struct store *store, const struct c
     instant due_at = find_first_limit(station, catalogue_find_request(catalogue, request->kind),
                                       request->since, request->due_at);
     instant until = now < due_at ? due_at : now + 1;
-    if (station == NULL || staffing_is_there_between(catalogue, station, request->since, until)) {
+    if (station == NULL ||
+        presence_holds_between(catalogue, station, PRESENCE_THERE, request->since, until)) {
         return NULL;
     }
     reach_find(store, REACH_REQUEST, request->number, &reach);
@@ -79,5 +77,5 @@ bool promise_is_staffed(const struct catalogue *catalogue, const struct station 
                         const struct urgency *urgency, instant now)
 {
     instant due_at = foretell(catalogue, station, urgency, now);
-    return staffing_is_there_between(catalogue, station, now, due_at);
+    return presence_holds_between(catalogue, station, PRESENCE_THERE, now, due_at);
 }

@@ -128,7 +128,9 @@ bool recipients_call_on_duty(const struct recipients *recipients, const char *st
             send(recipients, station, MESSAGING_TEXT, to);
         }
     }
-    return is_staffed;
+    const struct station *found =
+        is_staffed ? catalogue_find_station(context->catalogue, station) : NULL;
+    return found != NULL && presence_find(context->catalogue, found, context->now).closure == NULL;
 }
 
 void recipients_call_managers(const struct recipients *recipients, const char *station,

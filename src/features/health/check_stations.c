@@ -212,13 +212,35 @@ static void check_building_labels(const struct kiosk_check *check,
     }
 }
 
+/* Whether a kiosk that knows no closures, planned weeks or duties by phone would say otherwise. */
+static bool has_newer_hours(const struct catalogue *catalogue, const struct station *station,
+                            instant now)
+{
+    bool has = false;
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        has = has || (now < one->until && one->until != INT64_MAX);
+    }
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        const struct duty *duty = &catalogue->duties[i];
+        has =
+            has ||
+            (str_equal(duty->station, station->id) &&
+             (duty->attends == DUTY_BY_PHONE ||
+              (duty->attends == DUTY_UNCHOSEN && (duty->dates_len == 0 || duty->ends_s > DAY_S))) &&
+             presence_exceeds_desk(catalogue, station, duty, now));
+    }
+    return has;
+}
+
 /* Such a kiosk asks visitors to wait for staff who are not there. */
 static void check_week(const struct kiosk_check *check, const struct catalogue *catalogue)
 {
     const struct kiosk_row *kiosk = &check->status->kiosk;
     const struct station *station = catalogue_find_station(catalogue, kiosk->station);
-    if (station != NULL && station->week != NULL &&
-        known_keys_lack(check->health->store, kiosk->id, "week")) {
+    if (station != NULL &&
+        ((station->week != NULL && known_keys_lack(check->health->store, kiosk->id, "week")) ||
+         (has_newer_hours(catalogue, station, check->health->now) &&
+          known_keys_lack(check->health->store, kiosk->id, "closure")))) {
         add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,
                                                  .trouble = "old_hours",
                                                  .what = health_say(MSG_HOURS_OLDER_KIOSK),

@@ -1,29 +1,24 @@
 #include "features/lending/due.h"
 
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 
 instant loan_find_due(const struct catalogue *catalogue, const char *station,
                       const struct loan_term *term, instant lent_at)
 {
-    enum { LAST_S = DAY_S - MINUTE_S };
     const struct station *found =
         catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
     instant due_at = loan_due(term, lent_at);
-    if (found == NULL || found->week == NULL || staffing_is_open(catalogue, found, due_at - 1)) {
+    instant from = term->days > 0 ? due_at - second_of_instant(due_at) : due_at - 1;
+    if (found == NULL || presence_holds_between(catalogue, found, PRESENCE_OPEN, from, due_at)) {
         return due_at;
     }
-    for (day_number first = day_of_instant(due_at), day = first; day < first + STAFFING_DAYS;
-         day++) {
-        const struct opening_day *open =
-            opening_find_day(found->week, &catalogue->calendar, day, OPENING_OPEN);
-        for (int32_t i = 0; i < open->n; i++) {
-            int32_t until_s = open->spans[i].until_s;
-            instant end =
-                instant_of_day(day, term->days > 0 || until_s > LAST_S ? LAST_S : until_s);
-            if (end >= due_at) {
-                return end;
-            }
-        }
-    }
-    return due_at;
+    /* Without a week, only the desk's hours are known to be open. */
+    enum presence_aspect aspect =
+        station_find_hours(found, due_at).week != NULL ? PRESENCE_OPEN : PRESENCE_WORKING;
+    instant opens_at = presence_find_change(catalogue, found, aspect, due_at - 1);
+    instant last = instant_of_day(day_of_instant(opens_at), DAY_S - MINUTE_S);
+    return opens_at == 0 ? due_at
+           : term->days > 0 || opens_at >= last
+               ? last
+               : presence_find_span(catalogue, found, aspect, opens_at, last).until;
 }

@@ -1,6 +1,7 @@
 #include "features/publishing/forecast.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
@@ -11,7 +12,9 @@ bool forecast_is_concerned(const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edit_is_of_timetable(&edit)) {
+        enum content_kind kind = thing_kind(&edit.thing);
+        if (edit_is_of_timetable(&edit) || kind == CONTENT_DUTY ||
+            (kind == CONTENT_STATION && !edit_is_face(&edit))) {
             return true;
         }
     }
@@ -39,6 +42,27 @@ static json_t *make_value(const char *name, const json_t *object)
     return value;
 }
 
+bool forecast_is_of_hours(const char *name)
+{
+    return copy_is_of_kind(name, "station") || copy_is_of_kind(name, "duty");
+}
+
+/* All duties of a station are one value, because a dated duty replaces the weekly ones. */
+static void add_rotas(json_t *values, const json_t *copy)
+{
+    json_t *duties = copy_list(copy, "duty");
+    for (size_t i = 0; i < json_array_size(duties); i++) {
+        char name[THING_NAME_SIZE];
+        const json_t *duty = json_array_get(duties, i);
+        thing_name(&(struct thing){.kind = "duty", .id = json_word(duty, "station")}, name);
+        if (json_object_get(values, name) == NULL) {
+            json_object_set_new(values, name, json_array());
+        }
+        json_array_append_new(json_object_get(values, name), make_value(name, duty));
+    }
+    json_decref(duties);
+}
+
 /* Returns the value of each timeline that the copy could have, by its name. */
 static json_t *list_values(const json_t *copy)
 {
@@ -52,11 +76,15 @@ static json_t *list_values(const json_t *copy)
             json_object_set_new(years, name, make_value(name, year));
             json_decref(year);
         } else if (is_programme(name) || copy_is_of_kind(name, "change") ||
-                   (copy_is_of_kind(name, "notice") &&
-                    json_object_get(object, "sessions") != NULL)) {
+                   (copy_is_of_kind(name, "notice") && notice_has_effect(object))) {
             json_object_set_new(values, name, make_value(name, object));
+        } else if (copy_is_of_kind(name, "station")) {
+            json_object_set_new(values, name,
+                                json_pack("{s:O*, s:O*}", "week", json_object_get(object, "week"),
+                                          "desk", json_object_get(object, "desk")));
         }
     }
+    add_rotas(values, copy);
     return values;
 }
 
@@ -143,10 +171,13 @@ static json_t *make_timeline(const struct forecast *forecast, const json_t *step
     const json_t *past = json_object_get(old, "periods");
     json_t *periods = json_array();
     bool is_ever_absent = json_object_get(forecast->today, name) == NULL, is_planned = false;
-    if (old == NULL) {
+    /* The rota keeps its own past (features/rota/past.h), and a new station has none. */
+    bool has_past = !copy_is_of_kind(name, "duty") &&
+                    (value_before != NULL || !copy_is_of_kind(name, "station"));
+    if (has_past && old == NULL) {
         (void)add_period(periods, 0, value_before);
     }
-    for (size_t i = 0; i < json_array_size(past); i++) {
+    for (size_t i = 0; has_past && i < json_array_size(past); i++) {
         json_t *period = json_array_get(past, i);
         if (i == 0 || json_integer_value(json_array_get(period, 0)) < forecast->now) {
             json_array_append(periods, period);
@@ -154,12 +185,16 @@ static json_t *make_timeline(const struct forecast *forecast, const json_t *step
     }
     for (size_t i = 0; i < json_array_size(steps); i++) {
         const json_t *step = json_array_get(steps, i);
-        is_ever_absent |= add_period(periods, row_int(step, "at"),
-                                     json_object_get(json_object_get(step, "values"), name));
+        is_ever_absent |=
+            add_period(periods, json_array_size(periods) > 0 ? row_int(step, "at") : 0,
+                       json_object_get(json_object_get(step, "values"), name));
     }
     if (json_array_size(periods) == 1) {
         json_decref(periods);
         return NULL;
+    }
+    if (forecast_is_of_hours(name)) {
+        return json_pack("{s:s, s:o}", "station", strchr(name, '/') + 1, "periods", periods);
     }
     json_t *object = find_object(forecast, steps, name, &is_planned);
     bool keeps_object = is_programme(name) && is_ever_absent;

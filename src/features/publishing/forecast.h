@@ -7,8 +7,10 @@
 #include "core/content/diff/edit.h"
 #include "features/publishing/publication_row.h"
 
-/* Whether one of the edits could change a session. */
+/* Whether one of the edits could change a session, a station's hours or its rota. */
 bool forecast_is_concerned(const json_t *edits);
+/* Whether the timeline of this name has a station's hours or its rota. */
+bool forecast_is_of_hours(const char *name);
 
 struct forecast {
     const struct mechanism *const *features;
@@ -17,8 +19,8 @@ struct forecast {
     struct publication_rows rows; /* from publication_rows_pending */
     instant now;
 };
-/* Returns all timelines, which the caller owns. The two copies need only the kinds that decide
- * sessions, but `today` must be whole if one of the rows is concerned. */
+/* Returns all timelines, which the caller owns. The two copies need only the kinds that have
+ * timelines, but `today` must be whole if one of the rows is concerned. */
 json_t *forecast_timelines(const struct forecast *forecast);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/privacy.h"
+#include "core/domain/rules_version.h"
 #include "core/store/internal.h"
 #include "core/store/parts.h"
 #include "core/store/retired.h"
@@ -108,7 +109,10 @@ void guard_vet(struct application *a)
     bool changes_content = a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
                            a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
     if (changes_content && is_hub(a->store) && !guard_merges(a)) {
-        a->verdict.limit = GUARD_KEEPS_ESTATES;
+        a->verdict.limit = GUARD_MERGES;
+    }
+    if ((changes_content || a->kind == OP_TIMELINES) && is_hub(a->store)) {
+        a->verdict.rules = RULES_LATEST;
     }
 }
 
@@ -125,7 +129,7 @@ bool guard_merges(const struct application *a)
 bool guard_keeps(const struct application *a, const char *kind_word)
 {
     if (content_kind_parse(kind_word) == CONTENT_ESTATE) {
-        return a->verdict.limit >= GUARD_KEEPS_ESTATES;
+        return a->verdict.rules >= RULES_KEPT_ESTATES;
     }
     return retired_is_kept(kind_word) || (a->verdict.limit != 0 && retired_is_recalled(kind_word));
 }

@@ -26,7 +26,6 @@ enum guard_mark {
     GUARD_KEEPS_DATES = 2, /* The op also writes timelines (timeline.h). */
     GUARD_MERGES,          /* It also merges its edits (outcome.h). */
     GUARD_IN_PART,         /* The same, but the hub has accepted only some of its edits. */
-    GUARD_KEEPS_ESTATES,   /* As GUARD_MERGES, and it also keeps a removed estate. */
 };
 bool guard_has_dates(const struct application *a);
 bool guard_merges(const struct application *a);

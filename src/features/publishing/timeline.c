@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/rules_version.h"
 #include "core/store/replica.h"
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
@@ -79,7 +80,8 @@ static json_t *read_copy(struct store *store, bool is_whole)
     json_t *copy = json_object();
     struct query *query = db_query(store->db,
                                    "SELECT kind, id, body FROM content WHERE ?1 <> 0"
-                                   " OR kind IN('series', 'room', 'change', 'notice', 'calendar')"
+                                   " OR kind IN('series', 'room', 'change', 'notice', 'calendar',"
+                                   "  'station', 'duty')"
                                    " ORDER BY kind, id",
                                    "i", (int64_t)is_whole);
     while (query_next(query)) {
@@ -102,6 +104,20 @@ json_t *timeline_begin(struct application *a)
                : NULL;
 }
 
+/* An op of an earlier release starts no timeline of hours, so that it replays as it did. */
+static void drop_new_hours(json_t *timelines, const json_t *old)
+{
+    const char *name = NULL;
+    json_t *timeline = NULL;
+    void *next = NULL;
+    json_object_foreach_safe(timelines, next, name, timeline)
+    {
+        if (forecast_is_of_hours(name) && json_object_get(old, name) == NULL) {
+            json_object_del(timelines, name);
+        }
+    }
+}
+
 bool timeline_follow(struct application *a, json_t *before)
 {
     if (before == NULL) {
@@ -119,6 +135,9 @@ bool timeline_follow(struct application *a, json_t *before)
                                                            : revision_in_force(store);
     json_t *timelines =
         forecast_timelines(&(struct forecast){store->mechanisms, old, before, today, rows, now});
+    if (a->verdict.rules < RULES_DATED_HOURS) {
+        drop_new_hours(timelines, old);
+    }
     bool has_changed = write_changed(store, old, timelines);
     if (has_changed) {
         publication_amended(store);

@@ -7,10 +7,9 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
-#include "core/i18n/opening_words.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
 #include "core/staff/twin.h"
@@ -515,11 +514,11 @@ bool matter_put_opened(struct store *store, const struct hub_keys *keys,
     const struct urgency *urgency = of != NULL && !retired_is_discreet(store, true, kind)
                                         ? request_find_urgency(of, query_text(query, URGENCY))
                                         : NULL;
-    struct text promise = urgency != NULL ? urgency->promise : (struct text){"", ""};
-    const struct opening_week *week =
-        staffing_find_week(store_catalogue_locked(store), query_text(query, STATION));
-    put_text(out, "promise", opening_say_promise(&arena, week, text_in(promise, LANG_ZH)));
-    put_text(out, "promise_en", opening_say_promise(&arena, week, text_in(promise, LANG_EN)));
+    const struct station *station =
+        catalogue_find_station(store_catalogue_locked(store), query_text(query, STATION));
+    instant filed_at = query_int(query, FILED_AT);
+    put_text(out, "promise", promise_words_say(station, urgency, filed_at, LANG_ZH, &arena));
+    put_text(out, "promise_en", promise_words_say(station, urgency, filed_at, LANG_EN, &arena));
     put_int(out, "is_to_ring",
             of != NULL && is_to_ring(store, member, query, of->follow_up_days,
                                      store->env->wall(store->env->ctx)));

@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/domain/opening.h"
+#include "core/content/catalogue/working_time.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
@@ -232,10 +232,7 @@ static instant move_to_working_day(struct application *a, const struct request_r
         return at;
     }
     const struct station *station = station_of(a, row->kiosk);
-    day_number day =
-        station != NULL && station->week != NULL
-            ? opening_add_working_days(station->week, &catalogue->calendar, day_of_instant(at), 0)
-            : calendar_add_working_days(&catalogue->calendar, day_of_instant(at), 0);
+    day_number day = working_time_add_days(catalogue, station, day_of_instant(at), 0);
     return instant_of_day(day, second_of_instant(at));
 }
 
@@ -248,9 +245,8 @@ static bool is_within_reach(struct application *a, const struct request_row *row
     }
     const struct station *station = station_of(a, row->kiosk);
     const struct term longest = {.unit = TERM_WORKING_DAYS, .n = STAFFED_DAYS_MAX};
-    return station != NULL && station->week != NULL &&
-           until <=
-               catalogue_due(store_catalogue_locked(a->store), station, &longest, a->judged_at);
+    return station != NULL && until <= catalogue_due(store_catalogue_locked(a->store), station,
+                                                     &longest, a->judged_at);
 }
 
 /* Put off is to a day to come, and not for ever. */

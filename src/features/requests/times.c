@@ -2,6 +2,8 @@
 
 #include <assert.h>
 
+#include "core/content/catalogue/working_time.h"
+
 static const struct {
     int from_h, until_h;
 } hours[COMING_TIMES] = {
@@ -23,11 +25,12 @@ instant times_delayed(const struct catalogue *catalogue, const char *station, in
 {
     instant from = due_at > now ? due_at : now;
     const struct station *found = catalogue_find_station(catalogue, station);
-    if (found != NULL && found->week != NULL) {
+    instant until =
+        instant_of_day(working_time_add_days(catalogue, found, day_of_instant(from), days),
+                       second_of_instant(from));
+    if (found != NULL && presence_find(catalogue, found, until).is_exact) {
         return catalogue_due(catalogue, found, &(struct term){.unit = TERM_WORKING_DAYS, .n = days},
                              from);
     }
-    return instant_of_day(
-        calendar_add_working_days(&catalogue->calendar, day_of_instant(from), days),
-        second_of_instant(from));
+    return until;
 }

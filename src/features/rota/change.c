@@ -1,17 +1,13 @@
 #include "features/rota/change.h"
 
 #include "base/str.h"
-#include "core/content/diff/edit.h"
+#include "core/content/catalogue/presence.h"
 #include "core/domain/phone.h"
 #include "core/store/internal.h"
+#include "features/publishing/page_edit.h"
 #include "features/rota/week.h"
 
 static const char *const weekdays[WEEK_DAYS] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
-
-struct editor {
-    struct ledger_call *call;
-    json_t *before, *after;
-};
 
 bool rota_is_person_of(const struct duty *duty, const struct rota_person *person)
 {
@@ -38,30 +34,14 @@ const char *rota_find_phone(const struct ledger_call *call, const struct rota_ch
 
 /* ---- the copy ---- */
 
-static struct editor begin(struct ledger_call *call)
-{
-    struct content_row *rows = NULL;
-    size_t n = store_content(call->store, call->station, call->arena, &rows);
-    json_t *before = copy_of_rows(rows, n);
-    return (struct editor){call, before, json_copy(before)};
-}
-
-static json_t *end(struct editor *editor)
-{
-    json_t *edits = edits_between(editor->call->store->mechanisms, editor->before, editor->after);
-    json_decref(editor->after);
-    json_decref(editor->before);
-    return edits;
-}
-
 /* A duty as the editor has it now, for `put`. */
-static json_t *take(const struct editor *editor, const char *id)
+static json_t *take(const struct page_edit *editor, const char *id)
 {
     return json_deep_copy(copy_object(editor->after, content_kind_word(CONTENT_DUTY), id));
 }
 
 /* Takes over the duty. One that has no day left is removed. */
-static void put(struct editor *editor, json_t *duty)
+static void put(struct page_edit *editor, json_t *duty)
 {
     struct thing thing = {content_kind_word(CONTENT_DUTY), json_word(duty, "id"), "", ""};
     bool has_days = json_array_size(json_object_get(duty, "dates")) > 0 ||
@@ -71,7 +51,7 @@ static void put(struct editor *editor, json_t *duty)
 }
 
 /* Adds the day to the duty's dates or weekdays, or takes it out. Dates before the last week go. */
-static void set_day(const struct editor *editor, json_t *duty, day_number day, bool is_in)
+static void set_day(const struct page_edit *editor, json_t *duty, day_number day, bool is_in)
 {
     const json_t *dates = json_object_get(duty, "dates");
     json_t *days = json_array();
@@ -101,7 +81,7 @@ static void set_day(const struct editor *editor, json_t *duty, day_number day, b
     json_object_set_new(duty, "dates", days);
 }
 
-static void change_day(struct editor *editor, const char *id, day_number day, bool is_in)
+static void change_day(struct page_edit *editor, const char *id, day_number day, bool is_in)
 {
     json_t *duty = take(editor, id);
     set_day(editor, duty, day, is_in);
@@ -115,12 +95,13 @@ static bool is_alike(const json_t *a, const json_t *b)
            str_equal(json_word(a, "station"), json_word(b, "station")) &&
            str_equal(json_word(a, "member"), json_word(b, "member")) &&
            str_equal(json_word(a, "phone"), json_word(b, "phone")) &&
+           str_equal(json_word(a, "attends"), json_word(b, "attends")) &&
            str_equal(json_word(a, "starts"), json_word(b, "starts")) &&
            str_equal(json_word(a, "ends"), json_word(b, "ends"));
 }
 
 /* Gives the day to a duty like this one, which is taken over. It is new only if there is none. */
-static void give(struct editor *editor, json_t *like, day_number day, bool is_weekly)
+static void give(struct page_edit *editor, json_t *like, day_number day, bool is_weekly)
 {
     struct ledger_call *call = editor->call;
     const char *kind = content_kind_word(CONTENT_DUTY);
@@ -151,7 +132,8 @@ static void give(struct editor *editor, json_t *like, day_number day, bool is_we
 
 /* ---- changes ---- */
 
-static void set_person(const struct editor *editor, json_t *duty, const struct rota_change *change)
+static void set_person(const struct page_edit *editor, json_t *duty,
+                       const struct rota_change *change)
 {
     const struct rota_person *person = &change->person;
     json_object_set_new(duty, "name", json_make_text(person->name.zh, person->name.en));
@@ -162,7 +144,15 @@ static void set_person(const struct editor *editor, json_t *duty, const struct r
     }
 }
 
-static void replace_all(struct editor *editor, const struct rota_change *change)
+bool rota_exceeds_desk(const struct ledger_call *call, const struct duty *duty)
+{
+    return !page_edit_is_for_older_kiosk(call) &&
+           presence_exceeds_desk(call->catalogue,
+                                 catalogue_find_station(call->catalogue, call->station), duty,
+                                 call->now);
+}
+
+static void replace_all(struct page_edit *editor, const struct rota_change *change)
 {
     const struct ledger_call *call = editor->call;
     struct rota_person old = {change->replaced->name, change->replaced->member, ""};
@@ -184,7 +174,7 @@ static void replace_all(struct editor *editor, const struct rota_change *change)
 
 /* A dated duty replaces all weekly ones of its day, so the others get the date too. Not on a
  * holiday: nobody has agreed to come then. */
-static void keep_others(struct editor *editor, const struct rota_change *change)
+static void keep_others(struct page_edit *editor, const struct rota_change *change)
 {
     const struct ledger_call *call = editor->call;
     for (size_t i = 0;
@@ -192,7 +182,12 @@ static void keep_others(struct editor *editor, const struct rota_change *change)
         const struct duty *duty = &call->catalogue->duties[i];
         if (duty != change->replaced &&
             week_lists(call->catalogue, duty, call->station, change->day)) {
-            give(editor, take(editor, duty->id), change->day, false);
+            json_t *dated = take(editor, duty->id);
+            /* The date alone would put its person at the station. */
+            if (duty->attends == DUTY_UNCHOSEN && rota_exceeds_desk(call, duty)) {
+                json_object_set_new(dated, "attends", json_string("by_phone"));
+            }
+            give(editor, dated, change->day, false);
         }
     }
 }
@@ -204,27 +199,27 @@ static const char *write_clock(struct ledger_call *call, int32_t second)
 
 json_t *rota_edit(struct ledger_call *call, const struct rota_change *change)
 {
-    struct editor editor = begin(call);
+    struct page_edit editor = page_edit_begin(call);
     bool is_weekly = change->scope == ROTA_WEEKLY;
     if (change->scope == ROTA_ALL) {
         replace_all(&editor, change);
-        return end(&editor);
+        return page_edit_end(&editor);
     }
     if (!is_weekly && !week_is_dated(call->catalogue, call->station, change->day)) {
         keep_others(&editor, change);
     } else if (change->replaced != NULL) {
         change_day(&editor, change->replaced->id, change->day, false);
     }
-    json_t *duty =
-        json_pack("{ss ss ss so*}", "station", call->station, "starts",
-                  write_clock(call, change->starts_s), "ends", write_clock(call, change->ends_s),
-                  "overnight", change->ends_s >= DAY_S ? json_true() : NULL);
+    json_t *duty = json_pack(
+        "{ss ss ss so* ss*}", "station", call->station, "starts",
+        write_clock(call, change->starts_s), "ends", write_clock(call, change->ends_s), "overnight",
+        change->ends_s >= DAY_S ? json_true() : NULL, "attends", change->attends);
     set_person(&editor, duty, change);
     give(&editor, duty, change->day, is_weekly);
-    return end(&editor);
+    return page_edit_end(&editor);
 }
 
-static void change_dated(struct editor *editor, day_number of, day_number day, bool is_in)
+static void change_dated(struct page_edit *editor, day_number of, day_number day, bool is_in)
 {
     const struct ledger_call *call = editor->call;
     for (size_t i = 0; i < call->catalogue->duties_len; i++) {
@@ -237,9 +232,9 @@ static void change_dated(struct editor *editor, day_number of, day_number day, b
 
 json_t *rota_edit_usual(struct ledger_call *call, day_number day)
 {
-    struct editor editor = begin(call);
+    struct page_edit editor = page_edit_begin(call);
     change_dated(&editor, day, day, false);
-    return end(&editor);
+    return page_edit_end(&editor);
 }
 
 bool rota_can_repeat(const struct ledger_call *call, day_number day)
@@ -253,11 +248,11 @@ bool rota_can_repeat(const struct ledger_call *call, day_number day)
 
 json_t *rota_edit_repeat(struct ledger_call *call, day_number monday)
 {
-    struct editor editor = begin(call);
+    struct page_edit editor = page_edit_begin(call);
     for (day_number day = monday; day < monday + WEEK_DAYS; day++) {
         if (rota_can_repeat(call, day)) {
             change_dated(&editor, day, day + WEEK_DAYS, true);
         }
     }
-    return end(&editor);
+    return page_edit_end(&editor);
 }

@@ -25,7 +25,12 @@ struct rota_change {
     const struct duty *replaced; /* NULL: the shift has nobody */
     struct rota_person person;
     enum rota_scope scope;
+    const char *attends; /* the value of that key, or NULL */
 };
+
+/* Whether it matters that the duty is at the station or by phone, and the page can publish which.
+ */
+bool rota_exceeds_desk(const struct ledger_call *call, const struct duty *duty);
 
 /* The public phone that the shift has after the change. It is never somebody else's mobile. */
 const char *rota_find_phone(const struct ledger_call *call, const struct rota_change *change);

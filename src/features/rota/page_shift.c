@@ -203,6 +203,7 @@ bool rota_show_shift(struct ledger_call *call, const struct week *week,
     }
     bool is_chosen = ask_person(call, week, cell, &change.person);
     change.scope = ask_scope(call, cell, replaced);
+    change.attends = rota_ask_attends(call, &change);
     struct ledger_deed *deed = NULL;
     if (is_chosen && ledger_form_is_good(call)) {
         deed = rota_publish(call, rota_edit(call, &change), cell->day,

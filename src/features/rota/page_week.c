@@ -4,8 +4,10 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/catalogue/presence.h"
 #include "core/parse/spans.h"
 #include "core/store/mechanism.h"
+#include "features/publishing/page_edit.h"
 #include "features/publishing/publication.h"
 #include "features/rota/change.h"
 #include "features/rota/past.h"
@@ -40,9 +42,7 @@ const char *rota_say_hours(struct ledger_call *call, int32_t starts_s, int32_t e
 struct ledger_deed *rota_publish(struct ledger_call *call, json_t *edits, day_number day,
                                  const char *said)
 {
-    json_t *body =
-        json_pack("{ss so sb}", "station", call->station, "edits", edits, "keeps_draft", 1);
-    return ledger_deed(call, OP_EDIT, body, NULL, rota_path(call, day), said);
+    return page_edit_publish(call, edits, rota_path(call, day), said);
 }
 
 static bool may_change(const struct ledger_call *call)
@@ -88,6 +88,10 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
                                     const struct week_cell *cell)
 {
     struct outline_part part = {.kind = OUTLINE_CELL, .label = say_names(call, cell)};
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    const struct notice *closure =
+        station_find_closure(station, instant_of_day(cell->day, cell->starts_s),
+                             instant_of_day(cell->day, cell->ends_s));
     switch (cell->state) {
     case WEEK_OVER:
         part.label = say_past_names(call, *cell);
@@ -95,10 +99,12 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
         part.label = part.label[0] != '\0' ? part.label : LT(call, MSG_ROTA_OVER);
         break;
     case WEEK_MANNED:
-        part.line = cell->ends_s != row->ends_s ? rota_say_hours(call, cell->starts_s, cell->ends_s)
-                    : instant_of_day(cell->day, cell->starts_s) <= call->now
-                        ? LT(call, MSG_ROTA_NOW)
-                        : NULL;
+        part.line =
+            cell->duties[0]->attends == DUTY_BY_PHONE ? LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE)
+            : closure != NULL                         ? text_in(closure->title, call->lang)
+            : cell->ends_s != row->ends_s ? rota_say_hours(call, cell->starts_s, cell->ends_s)
+            : instant_of_day(cell->day, cell->starts_s) <= call->now ? LT(call, MSG_ROTA_NOW)
+                                                                     : NULL;
         break;
     case WEEK_LEFT:
         part.mark = OUTLINE_RED;
@@ -115,11 +121,9 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
                                                 : NULL;
         break;
     case WEEK_DESK: {
-        struct opening_day staffed = week_find_staffed(
-            call->catalogue, catalogue_find_station(call->catalogue, call->station), row,
-            cell->day);
+        struct opening_day staffed = week_find_staffed(call->catalogue, station, row, cell->day);
         part.label = LT(call, MSG_ROTA_DESK);
-        if (staffed.n > 0) {
+        if (station->week != NULL || closure != NULL) {
             part.line = spans_write(call->arena, &staffed, "–");
         }
         break;
@@ -273,6 +277,7 @@ static void show_week(struct ledger_call *call, const struct station *station,
                     text_date(call->arena, call->lang, instant_of_day(week->monday + SUNDAY, 0))));
     call->page.up = "";
     put_verdict(call, station, week);
+    rota_remind_attends(call);
     put_tools(call, week->monday);
     put_table(call, week);
     print_days(call, week);
@@ -335,6 +340,9 @@ static bool show(struct ledger_call *call)
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     day_number today = day_of_instant(call->now), day = today;
     struct date date;
+    if (str_equal(call->args[0], "attends")) {
+        return may_change(call) && rota_show_attends(call);
+    }
     if (call->args[0][0] != '\0') {
         day = date_parse(call->args[0], &date) ? day_of_date(date) : 0;
     }
@@ -364,5 +372,5 @@ static void offer(struct ledger_call *call)
                                            .go = "rota"});
 }
 
-static const struct ledger pages = {"rota", offer, NULL, show};
+static const struct ledger pages = {"rota", offer, rota_remind_attends, show};
 const struct mechanism mechanism_rota = {.ledger = &pages, .heard = rota_hear, .due = rota_due};

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 
 bool week_duty_has_date(const struct duty *duty, day_number day)
 {
@@ -17,21 +17,15 @@ static bool is_of(const struct duty *duty, const char *station)
 
 bool week_is_dated(const struct catalogue *catalogue, const char *station, day_number day)
 {
-    for (size_t i = 0; i < catalogue->duties_len; i++) {
-        if (is_of(&catalogue->duties[i], station) &&
-            week_duty_has_date(&catalogue->duties[i], day)) {
-            return true;
-        }
-    }
-    return false;
+    return station_rota_is_dated((struct station_rota){catalogue->duties, catalogue->duties_len},
+                                 station, day);
 }
 
 bool week_lists(const struct catalogue *catalogue, const struct duty *duty, const char *station,
                 day_number day)
 {
-    bool has_weekday = (duty->weekday_mask >> (unsigned)weekday_of_day(day) & 1U) != 0;
-    return is_of(duty, station) && (week_duty_has_date(duty, day) ||
-                                    (has_weekday && !week_is_dated(catalogue, station, day)));
+    return station_rota_lists((struct station_rota){catalogue->duties, catalogue->duties_len}, duty,
+                              station, day);
 }
 
 bool week_is_holiday(const struct catalogue *catalogue, day_number day)
@@ -121,36 +115,47 @@ struct opening_day week_find_staffed(const struct catalogue *catalogue,
                                      const struct station *station, const struct week_row *row,
                                      day_number day)
 {
-    struct opening_day desk = staffing_find_desk(catalogue, station, day), within = {0};
-    for (int32_t i = 0; station->week != NULL && i < desk.n; i++) {
-        struct opening_span span = desk.spans[i];
-        span.from_s = span.from_s > row->starts_s ? span.from_s : row->starts_s;
-        span.until_s = span.until_s < row->ends_s ? span.until_s : row->ends_s;
-        if (span.from_s < span.until_s) {
-            within.spans[within.n++] = span;
+    struct opening_day within = {0};
+    instant midnight = instant_of_day(day, 0),
+            end = midnight + (row->ends_s < DAY_S ? row->ends_s : DAY_S);
+    struct presence_span span = {.until = midnight + row->starts_s};
+    while (within.n < OPENING_SPANS_MAX && station_is_ever_staffed(station, 0, span.until)) {
+        span = presence_find_span(catalogue, station, PRESENCE_WORKING, span.until, end);
+        if (span.until == 0) {
+            break;
         }
+        within.spans[within.n++] = (struct opening_span){(int32_t)(span.from - midnight),
+                                                         (int32_t)(span.until - midnight)};
     }
     return within;
+}
+
+static bool is_covered(const struct catalogue *catalogue, const struct station *station,
+                       instant from, instant until)
+{
+    for (instant at = from; at < until; at = presence_find_edge(catalogue, station, at)) {
+        struct station_presence presence = presence_find(catalogue, station, at);
+        if (!presence.is_there && presence.phone.duty == NULL) {
+            return false;
+        }
+    }
+    return true;
 }
 
 static enum week_state judge_empty(const struct catalogue *catalogue, const struct station *station,
                                    const struct week *week, const struct week_row *row,
                                    day_number day)
 {
-    struct staffing staffing =
-        staffing_find(catalogue, station, instant_of_day(day, row->starts_s));
-    bool is_staffed =
-        staffing.is_there &&
-        (staffing.changes_at == 0 || staffing.changes_at >= instant_of_day(day, row->ends_s));
-    struct opening_day desk = staffing_find_desk(catalogue, station, day);
-    if (opening_day_covers(&desk, row->starts_s, row->ends_s) ||
-        week_find_staffed(catalogue, station, row, day).n > 0) {
+    instant from = instant_of_day(day, row->starts_s), until = instant_of_day(day, row->ends_s);
+    bool is_exact = presence_find(catalogue, station, until - 1).is_exact;
+    struct opening_day desk = week_find_staffed(catalogue, station, row, day);
+    if (is_exact ? desk.n > 0 : opening_day_covers(&desk, row->starts_s, row->ends_s)) {
         return WEEK_DESK;
     }
-    if (is_staffed || is_within_others(week, row)) {
+    if (is_covered(catalogue, station, from, until) || is_within_others(week, row)) {
         return WEEK_OTHER;
     }
-    if (station->week != NULL) {
+    if (is_exact) {
         return station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_UNSTAFFED;
     }
     return row->is_filler && station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_GAP;

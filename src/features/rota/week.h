@@ -53,7 +53,7 @@ bool week_lists(const struct catalogue *catalogue, const struct duty *duty, cons
                 day_number day);
 bool week_is_holiday(const struct catalogue *catalogue, day_number day);
 
-/* The staffed hours of the station's week that fall in this row on this day. */
+/* The desk's hours that fall in this row on this day. */
 struct opening_day week_find_staffed(const struct catalogue *catalogue,
                                      const struct station *station, const struct week_row *row,
                                      day_number day);

@@ -4,14 +4,12 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/services.h"
-#include "core/content/catalogue/staffing.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/known_keys.h"
-#include "core/fleet/manage.h"
-#include "core/fleet/name.h"
-#include "core/i18n/opening_words.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/content.h"
@@ -186,7 +184,7 @@ static void note_promises(struct survey *survey)
         }
         if (n++ < NAMED_MAX) {
             const char *advice = n == 1 ? text_get(survey->lang, MSG_HOURS_UNKEPT_LINE) : NULL;
-            add_note(survey, sentence, opening_say_promise(survey->arena, now->week, advice));
+            add_note(survey, sentence, promise_words_fit(now, advice, studio->now, survey->arena));
         } else {
             others = join(survey, others, text_in(form->name, survey->lang));
         }
@@ -216,8 +214,9 @@ static void note_stranded_requests(struct survey *survey)
                  "s", studio->station);
     while (query_next(query)) {
         instant due_at = query_int(query, 0), from = due_at > tomorrow ? tomorrow : studio->now;
-        if (due_at > from && staffing_is_there_between(survey->before, was, from, due_at) &&
-            !staffing_is_there_between(survey->after, now, from, due_at)) {
+        if (due_at > from &&
+            presence_holds_between(survey->before, was, PRESENCE_THERE, from, due_at) &&
+            !presence_holds_between(survey->after, now, PRESENCE_THERE, from, due_at)) {
             first = n++ == 0 ? due_at : first;
         }
     }
@@ -235,8 +234,7 @@ static instant find_shut_session(const struct survey *survey, const struct catal
 {
     const struct station *station = catalogue_find_station(catalogue, survey->studio->station);
     return station != NULL && series != NULL && catalogue_is_for(series->station, station->id)
-               ? unkept_find_session(station->week, &catalogue->calendar, &series->bookable,
-                                     survey->studio->now)
+               ? unkept_find_session(catalogue, station, &series->bookable, survey->studio->now)
                : 0;
 }
 
@@ -347,20 +345,11 @@ static void note_tiles(struct survey *survey)
 static void note_kiosks(struct survey *survey, const char *key, enum msg line)
 {
     const struct studio *studio = survey->studio;
-    struct kiosk_health *kiosks = NULL;
-    const char *names = NULL;
     /* Only the hub knows the kiosks' releases. */
-    size_t n = studio->is_at_kiosk ? 0
-                                   : kiosk_list(survey->store, studio->station, studio->now,
-                                                survey->arena, &kiosks);
-    for (size_t i = 0; i < n; i++) {
-        const struct kiosk_row *kiosk = &kiosks[i].status.kiosk;
-        if (kiosk->is_active && kiosks[i].status.last_contact != 0 &&
-            known_keys_lack(survey->store, kiosk->id, key)) {
-            names = join(survey, names,
-                         kiosk_name(survey->store, survey->arena, survey->lang, kiosk->id));
-        }
-    }
+    const char *names = studio->is_at_kiosk
+                            ? NULL
+                            : known_keys_name_lacking(survey->store, studio->station, key,
+                                                      studio->now, survey->lang, survey->arena);
     if (names != NULL) {
         add_note(survey, SAY(survey, MSG_SHARED_OLDER_KIOSKS, names), text_get(survey->lang, line));
     }
@@ -422,6 +411,11 @@ static void note_rules(struct survey *survey)
     if (edits_station(survey->studio, "week")) {
         note_stranded_requests(survey);
         note_kiosks(survey, "week", MSG_HOURS_OLDER_LINE);
+    }
+    if ((edits_station(survey->studio, "week") || edits_station(survey->studio, "desk.opens") ||
+         edits_station(survey->studio, "desk.closes")) &&
+        (survey->studio->first != 0 || survey->studio->last != 0)) {
+        note_kiosks(survey, "closure", MSG_HOURS_OLDER_PLAN);
     }
     if (hides_shared_form(survey)) {
         note_kiosks(survey, "declines", MSG_SHARED_OLDER_LINE);

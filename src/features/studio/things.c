@@ -254,6 +254,11 @@ static void put_object(struct maker *maker, const char *kind, const json_t *obje
     } else if (thing_kind(&thing) == CONTENT_NOTICE) {
         label = maker_keep(maker, json_text(json_object_get(object, "title"), maker->lang));
     }
+    /* The title of a closure says its days, so both are set on one page. */
+    if (json_object_get(object, "closure") != NULL) {
+        line = T(maker, MSG_CLOSURE_EDITED_ELSEWHERE);
+        go = NULL;
+    }
     bool may = maker_may(maker, &thing);
     put_link(maker, FORMAT(maker, "item.%s", thing.id),
              icon[0] != '\0' ? maker_keep(maker, icon) : NULL, label,

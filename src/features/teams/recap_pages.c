@@ -50,10 +50,16 @@ static int compare_waiting(const void *a, const void *b)
     return later != 0 ? (later > 0 ? 1 : -1) : strcmp(left->event, right->event);
 }
 
-/* The last week's sessions that ended after `since`, the latest first. What takes place every day
- * waits with its last date only, and only after a week without a note. */
-static size_t list_waiting(struct ledger_call *call, instant since, struct waiting **out)
+/* The last week's sessions that ended after the first content was loaded, the latest first. What
+ * takes place every day waits with its last date only, and only after a week without a note. */
+static size_t list_waiting(struct ledger_call *call, struct waiting **out)
 {
+    /* A kiosk has only its own ops. `wall` is stored before an op's long body, and `arrived_at`
+     * after it. */
+    instant since = db_int(call->store->db, call->now,
+                           "SELECT CASE WHEN kiosk = 'hub' THEN wall ELSE arrived_at END FROM op"
+                           " WHERE kind = 'publish' OR kiosk <> 'hub' ORDER BY n LIMIT 1",
+                           "");
     const struct catalogue *catalogue = call->catalogue;
     day_number today = day_of_instant(call->now);
     struct waiting *all = arena_array(
@@ -103,17 +109,10 @@ static void offer(struct ledger_call *call)
     }
 }
 
-/* Nobody is reminded of what was over before this database had its first op. */
 static void remind(struct ledger_call *call)
 {
     struct waiting *waiting = NULL;
-    /* The first op is usually all the content. `wall` is stored before that body and `arrived_at`
-     * after it, and the hub's own ops arrive when they are made. */
-    instant since = db_int(call->store->db, call->now,
-                           "SELECT CASE WHEN kiosk = 'hub' THEN wall ELSE arrived_at END FROM op"
-                           " WHERE n = (SELECT min(n) FROM op)",
-                           "");
-    size_t n = teams_are_kept(call) ? list_waiting(call, since, &waiting) : 0;
+    size_t n = teams_are_kept(call) ? list_waiting(call, &waiting) : 0;
     if (n > 0) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_ROW,
@@ -142,7 +141,7 @@ static void put_tabs(struct ledger_call *call, bool is_waiting)
 static bool show_waiting(struct ledger_call *call)
 {
     struct waiting *waiting = NULL;
-    size_t n = list_waiting(call, 0, &waiting);
+    size_t n = list_waiting(call, &waiting);
     ledger_title(call, LT(call, MSG_RECAP_TITLE), NULL);
     put_tabs(call, true);
     for (size_t i = 0; i < n; i++) {

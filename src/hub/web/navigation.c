@@ -105,6 +105,7 @@ static const struct {
     {"matching", NAV_MATCHING, 0},
     {"volunteers", NAV_TEAMS, 0},
     {"roster", NAV_TEAMS, 0},
+    {"closures", NAV_CONTENT, 0},
     {"expiry", NAV_CONTENT, 0},
     {"ended", NAV_CONTENT, 0},
     {"posters", NAV_CONTENT, 0},

@@ -1,8 +1,8 @@
 #include "kiosk/app/promise.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/domain/request.h"
-#include "core/i18n/opening_words.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
 #include "kiosk/app/screen.h"
@@ -39,14 +39,26 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
     return true;
 }
 
-const char *promise_say(const struct app *app, struct arena *arena, const char *promise)
+/* A kiosk has no content of other stations. */
+static const struct station *find_promiser(const struct app *app)
 {
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
-    bool is_elsewhere =
-        app_location(app)->screen == SCREEN_TICKET && app->visit.lookup.home.is_elsewhere;
-    return opening_say_promise(arena, station != NULL && !is_elsewhere ? station->week : NULL,
-                               promise);
+    return app_location(app)->screen == SCREEN_TICKET && app->visit.lookup.home.is_elsewhere
+               ? NULL
+               : catalogue_find_station(app->setup.catalogue, app->setup.station);
+}
+
+const char *promise_say(const struct app *app, const struct urgency *urgency, enum lang lang,
+                        struct arena *arena)
+{
+    instant filed_at =
+        app_location(app)->screen == SCREEN_TICKET ? app->visit.lookup.ticket.created_at : 0;
+    return promise_words_say(find_promiser(app), urgency, filed_at != 0 ? filed_at : app->setup.now,
+                             lang, arena);
+}
+
+const char *promise_fit(const struct app *app, const char *text, struct arena *arena)
+{
+    return promise_words_fit(find_promiser(app), text, app->setup.now, arena);
 }
 
 static bool is_unreached(const struct app *app, const struct untaken_request *request)

@@ -14,7 +14,9 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
 void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket);
 void promise_check_submission(struct app *app);
 
-/* The words of a promise as they hold at this station (opening_say_promise). */
-const char *promise_say(const struct app *app, struct arena *arena, const char *promise);
+/* The words of a promise as they hold at this station (promise_words.h). */
+const char *promise_say(const struct app *app, const struct urgency *urgency, enum lang lang,
+                        struct arena *arena);
+const char *promise_fit(const struct app *app, const char *text, struct arena *arena);
 
 #endif

@@ -139,12 +139,11 @@ const char *answers_due_words(const struct canvas *canvas, const struct request_
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)
 {
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
-    return (struct banner){
-        TONE_BLUE, "clock",
-        promise_holds(canvas->app, urgency)
-            ? promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise))
-            : promise_text_warning(canvas),
-        NULL};
+    return (struct banner){TONE_BLUE, "clock",
+                           promise_holds(canvas->app, urgency)
+                               ? promise_say(canvas->app, urgency, canvas->lang, canvas->arena)
+                               : promise_text_warning(canvas),
+                           NULL};
 }
 
 /* What the visitor read of a request goes with it. */

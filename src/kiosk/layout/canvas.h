@@ -2,7 +2,7 @@
 #ifndef KIOSK_LAYOUT_CANVAS_H
 #define KIOSK_LAYOUT_CANVAS_H
 
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/i18n/text.h"
 #include "kiosk/app/screen.h"
 #include "lib/ui/card.h"

@@ -66,7 +66,7 @@ const char *promise_text_line(const struct canvas *canvas, const struct request_
                               const char *line)
 {
     if (kind == NULL || !promises_too_much(canvas, kind, line)) {
-        return kind != NULL ? promise_say(canvas->app, canvas->arena, line) : line;
+        return kind != NULL ? promise_fit(canvas->app, line, canvas->arena) : line;
     }
     struct desk_phone phone = desk_phone(canvas->app);
     return phone.is_unanswered ? T(canvas, MSG_CALL_EMPTY)
@@ -89,9 +89,9 @@ struct readout promise_text_figure(const struct canvas *canvas, bool is_unreache
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     struct desk_phone phone = desk_phone(app);
-    instant at = phone.is_unanswered
-                     ? staffing_find(app->setup.catalogue, station, app->setup.now).changes_at
-                     : 0;
+    instant at = phone.is_unanswered ? presence_find_change(app->setup.catalogue, station,
+                                                            PRESENCE_THERE, app->setup.now)
+                                     : 0;
     return promise_text_figure_of(canvas, is_unreached, phone, at);
 }
 

@@ -185,7 +185,7 @@ struct desk_phone desk_phone(const struct app *app)
         return (struct desk_phone){.number = has_night ? station->night_phone : station->phone,
                                    .is_night = has_night};
     }
-    return staffing_find_phone(app->setup.catalogue, station, app->setup.now);
+    return presence_find(app->setup.catalogue, station, app->setup.now).phone;
 }
 
 const char *desk_phone_words(const struct canvas *canvas, const struct desk_phone *phone,
@@ -194,7 +194,8 @@ const char *desk_phone_words(const struct canvas *canvas, const struct desk_phon
     if (phone->is_unanswered) {
         return T(canvas, MSG_HOURS_PHONE_LATER);
     }
-    return phone->duty ? TF(canvas, MSG_CALL_ON_DUTY, canvas_text(canvas, phone->duty->name))
+    return phone->duty ? TF(canvas, phone->is_on_call ? MSG_CALL_ON_CALL : MSG_CALL_ON_DUTY,
+                            canvas_text(canvas, phone->duty->name))
                        : T(canvas, phone->is_night ? MSG_SOS_DUTY_PHONE : otherwise);
 }
 
@@ -215,10 +216,10 @@ struct banner warning_banner(const struct canvas *canvas, const struct draft_war
 
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)
 {
-    struct text promise = catalogue_promise(canvas->app->setup.catalogue, request, urgency);
-    return text_is_empty(promise)
-               ? T(canvas, MSG_RESULT_DUE)
-               : promise_say(canvas->app, canvas->arena, canvas_text(canvas, promise));
+    const char *promise =
+        promise_say(canvas->app, catalogue_promise(canvas->app->setup.catalogue, request, urgency),
+                    canvas->lang, canvas->arena);
+    return promise[0] != '\0' ? promise : T(canvas, MSG_RESULT_DUE);
 }
 
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])

@@ -1,6 +1,6 @@
 #include "kiosk/layout/written.h"
 
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "kiosk/layout/promise_text.h"
 
 static const struct station *station_of(const struct app *app)
@@ -15,8 +15,14 @@ enum desk_state written_find_desk(const struct app *app)
     if (!station || app->setup.has_lost_time) {
         return DESK_UNKNOWN;
     }
-    return staffing_find(app->setup.catalogue, station, app->setup.now).is_there ? DESK_STAFFED
+    return presence_find(app->setup.catalogue, station, app->setup.now).is_there ? DESK_STAFFED
                                                                                  : DESK_EMPTY;
+}
+
+bool written_is_surely_empty(const struct app *app)
+{
+    return written_find_desk(app) == DESK_EMPTY &&
+           presence_find(app->setup.catalogue, station_of(app), app->setup.now).is_exact;
 }
 
 struct banner written_tell_desk(const struct canvas *canvas)
@@ -28,13 +34,13 @@ struct banner written_tell_desk(const struct canvas *canvas)
         return (struct banner){TONE_BLUE, "clock",
                                station ? canvas_text(canvas, station->hours) : NULL, NULL};
     }
-    struct staffing staffing = staffing_find(app->setup.catalogue, station, now);
-    instant at = staffing.changes_at;
+    struct station_presence presence = presence_find(app->setup.catalogue, station, now);
+    instant at = presence_find_change(app->setup.catalogue, station, PRESENCE_THERE, now);
     const char *moment = at == 0 ? NULL
-                         : day_of_instant(at) == day_of_instant(now) && staffing.is_there
+                         : day_of_instant(at) == day_of_instant(now) && presence.is_there
                              ? text_clock(canvas->arena, at)
                              : text_moment(canvas->arena, canvas->lang, at, now);
-    if (staffing.is_there) {
+    if (presence.is_there) {
         return (struct banner){TONE_GOOD, "user",
                                moment ? TF(canvas, MSG_CALL_STAFFED_UNTIL, moment)
                                       : T(canvas, MSG_CALL_STAFFED),
@@ -52,6 +58,20 @@ void written_put_desk(const struct canvas *canvas, struct column *column)
     }
 }
 
+void written_put_closure(const struct canvas *canvas, struct column *column, instant until)
+{
+    const struct app *app = canvas->app;
+    const struct notice *notice = written_find_desk(app) != DESK_UNKNOWN
+                                      ? station_find_closure(station_of(app), app->setup.now, until)
+                                      : NULL;
+    if (notice != NULL) {
+        column_banner(column,
+                      &(struct banner){
+                          TONE_YELLOW, "calendar", canvas_text(canvas, notice->title),
+                          text_is_empty(notice->body) ? NULL : canvas_text(canvas, notice->body)});
+    }
+}
+
 void written_put_number(const struct canvas *canvas, struct column *column)
 {
     const struct station *station = station_of(canvas->app);
@@ -66,7 +86,7 @@ void written_put_message(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct request_kind *kind =
-        staffing_find_message(app->setup.catalogue, app->setup.station);
+        catalogue_find_message(app->setup.catalogue, app->setup.station);
     if (!kind || app->link.is_refused || app->pause.is_on || clerk_is_in(&app->visit.staff.clerk)) {
         return;
     }

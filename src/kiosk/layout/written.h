@@ -8,6 +8,10 @@
 /* By the desk's hours, the holidays and the rota. Neither is said while nobody knows the time. */
 enum desk_state { DESK_UNKNOWN, DESK_STAFFED, DESK_EMPTY };
 enum desk_state written_find_desk(const struct app *app);
+/* Whether a week or a closure says that nobody is there. */
+bool written_is_surely_empty(const struct app *app);
+/* Shows the notice of the first closure between now and then, if there is one. */
+void written_put_closure(const struct canvas *canvas, struct column *column, instant until);
 /* Its title says whether somebody is there; until or from when is said by its line, or at once. */
 struct banner written_tell_desk(const struct canvas *canvas);
 void written_put_desk(const struct canvas *canvas, struct column *column);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/content/catalogue/promise_words.h"
 #include "core/i18n/text.h"
 #include "features/lending/content.h"
 #include "features/riders/content.h"
@@ -47,7 +48,8 @@ static void add_series(struct speak_texts *out, const struct series *series, siz
     }
 }
 
-static void add_request(struct speak_texts *out, const struct request_kind *kind)
+static void add_request(struct speak_texts *out, const struct station *station,
+                        const struct request_kind *kind)
 {
     add(out, kind->name);
     add(out, kind->shown);
@@ -62,11 +64,14 @@ static void add_request(struct speak_texts *out, const struct request_kind *kind
     }
     for (size_t i = 0; i < kind->urgencies_len; i++) {
         add(out, kind->urgencies[i].name);
-        add(out, kind->urgencies[i].promise);
+        /* These are the words that remain after all planned changes. */
+        add_string(out, promise_words_say(station, &kind->urgencies[i], INT64_MAX / 2, out->lang,
+                                          &out->arena));
     }
 }
 
-static void add_offers(struct speak_texts *out, const struct catalogue *catalogue)
+static void add_offers(struct speak_texts *out, const struct catalogue *catalogue,
+                       const char *station)
 {
     add_series(out, catalogue->series, catalogue->series_len);
     add_series(out, catalogue->rooms, catalogue->rooms_len);
@@ -76,7 +81,7 @@ static void add_offers(struct speak_texts *out, const struct catalogue *catalogu
         add_facts(out, &catalogue->services[i].facts);
     }
     for (size_t i = 0; i < catalogue->requests_len; i++) {
-        add_request(out, &catalogue->requests[i]);
+        add_request(out, catalogue_find_station(catalogue, station), &catalogue->requests[i]);
     }
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         add(out, catalogue->categories[i].name);
@@ -208,7 +213,7 @@ void speak_texts_make(const struct catalogue *catalogue, const char *station, en
     }
     made->messages_n = made->n;
     if (catalogue) {
-        add_offers(made, catalogue);
+        add_offers(made, catalogue, station);
         add_pages(made, catalogue);
         add_words(made, catalogue);
         add_recordings(made, catalogue, station);

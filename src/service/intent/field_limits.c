@@ -1,6 +1,6 @@
 #include "service/intent/field_limits.h"
 
-#include "core/domain/halves.h"
+#include "core/content/catalogue/working_time.h"
 
 enum { TEXT_MAX_DEFAULT = 60, NUMBER_MAX_DEFAULT = 99, HALFDAYS_DAYS_MAX = 14 };
 
@@ -25,16 +25,11 @@ int32_t field_number_most(const struct field *field)
     return field->max > field->min ? field->max : NUMBER_MAX_DEFAULT;
 }
 
-static const struct opening_week *find_week(const struct catalogue *catalogue, const char *station)
-{
-    const struct station *found = catalogue_find_station(catalogue, station);
-    return found != NULL ? found->week : NULL;
-}
-
 unsigned field_find_halves(const struct field *field, const struct catalogue *catalogue,
                            const char *station, day_number day)
 {
-    return halves_find(find_week(catalogue, station), &catalogue->calendar, field->days, day);
+    return working_time_find_halves(catalogue, catalogue_find_station(catalogue, station),
+                                    field->days, day);
 }
 
 static int32_t days_to_contact(const struct field *field, const struct catalogue *catalogue,
@@ -45,12 +40,9 @@ static int32_t days_to_contact(const struct field *field, const struct catalogue
     if (field->contact_days <= 0) {
         return -1;
     }
-    const struct opening_week *week = find_week(catalogue, station);
-    if (week == NULL) {
-        return calendar_add_working_days(&catalogue->calendar, today, field->contact_days) - today;
-    }
-    int32_t days =
-        opening_add_working_days(week, &catalogue->calendar, today, field->contact_days) - today;
+    int32_t days = working_time_add_days(catalogue, catalogue_find_station(catalogue, station),
+                                         today, field->contact_days) -
+                   today;
     return field->kind == FIELD_HALFDAYS && days > WAIT_DAYS_MAX ? WAIT_DAYS_MAX : days;
 }
 
@@ -67,10 +59,12 @@ size_t field_list_days(const struct field *field, const struct catalogue *catalo
     size_t n = 0;
     int32_t ahead = 0, contact = days_to_contact(field, catalogue, station, today);
     /* If staff return only after the last day, the first day after their contact is offered. */
-    bool must_offer = contact >= 0 && find_week(catalogue, station) != NULL;
+    bool must_offer = contact >= 0;
+    const struct station *found = catalogue_find_station(catalogue, station);
     for (int32_t d = 0; d < FIELD_DAYS_MAX && (ahead <= field->max || must_offer); d++) {
-        bool works = halves_find(find_week(catalogue, station), &catalogue->calendar,
-                                 (struct service_days){.are_working = true}, today + d) != 0;
+        bool works =
+            working_time_find_halves(catalogue, found, (struct service_days){.are_working = true},
+                                     today + d) != 0;
         ahead = field->days.are_working ? ahead + (d > 0 && works) : d;
         if (d > contact && ahead >= field->min && (ahead <= field->max || must_offer) &&
             field_find_halves(field, catalogue, station, today + d) != 0) {

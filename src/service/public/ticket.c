@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/domain/request.h"
 #include "core/store/retired.h"
 #include "features/escalation/promise.h"
@@ -78,7 +78,7 @@ static const char *find_phone_to_call(struct store *store, const struct ticket_v
                                       .due_at = view->due_at,
                                       .kind = view->programme};
     const struct station *station = promise_find_unreached(store, catalogue, &request, now);
-    return station != NULL ? staffing_find_phone(catalogue, station, now).number : NULL;
+    return station != NULL ? presence_find(catalogue, station, now).phone.number : NULL;
 }
 
 static const char *choose_date(const struct public_ticket *ticket, const char *date, instant now)

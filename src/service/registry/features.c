@@ -111,13 +111,7 @@
     X(concern_words)                                                                               \
     X(strike)                                                                                      \
     X(data_rights)                                                                                 \
-    X(rota)                                                                                        \
-    X(contact)                                                                                     \
-    X(correction)                                                                                  \
-    X(ticket)                                                                                      \
-    X(erasure)                                                                                     \
-    X(shared)                                                                                      \
-    X(tidy)
+    X(rota) X(closures) X(contact) X(correction) X(ticket) X(erasure) X(shared) X(tidy)
 
 #define DECLARE(name) extern const struct mechanism mechanism_##name;
 MECHANISM_LIST(DECLARE)

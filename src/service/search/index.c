@@ -218,7 +218,7 @@ static void add_functions(struct build *build, const struct station *station)
     } rows[] = {FUNCTION_LIST(FUNCTION_ROW)};
 #undef FUNCTION_ROW
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if (rows[i].function == FUNCTION_HOURS && (station == NULL || station->week == NULL)) {
+        if (rows[i].function == FUNCTION_HOURS && station == NULL) {
             continue;
         }
         size_t owner = add_item(build->index, rows[i].function, CONTENT_MENU, rows[i].id);

@@ -15,7 +15,7 @@ struct questions {
     const struct examples *examples;
     const struct programme *programme;
     enum lang lang;
-    const struct opening_week *week; /* A page may set it, so that limits are worded for it. */
+    const struct station *station; /* A page may set it, so that limits are worded for it. */
 };
 
 /* Required questions have no answer yet, and the others have a suggested one. */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
@@ -138,7 +138,7 @@ static void put_station(struct handling *h, const char *number, bool shows_detai
     }
     buf_printf(out, ",\"station\":{\"id\":\"%s\"", station->id);
     if (!str_equal(station->id, h->session->station)) {
-        struct desk_phone phone = staffing_find_phone(catalogue, station, now_of(h));
+        struct desk_phone phone = presence_find(catalogue, station, now_of(h)).phone;
         put_words(out, "name", station->name);
         put_words(out, "address", station->address);
         put_text(out, "phone", station->phone);
@@ -146,7 +146,8 @@ static void put_station(struct handling *h, const char *number, bool shows_detai
         put_text(out, "text_phone", station->text_phone);
         if (phone.is_unanswered) {
             put_int(out, "is_unanswered", 1);
-            put_int(out, "staffed_at", staffing_find(catalogue, station, now_of(h)).changes_at);
+            put_int(out, "staffed_at",
+                    presence_find_change(catalogue, station, PRESENCE_THERE, now_of(h)));
         }
         if (shows_details) {
             put_facts(catalogue, &ticket.view, out);

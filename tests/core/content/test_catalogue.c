@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/promise_words.h"
 #include "service/registry/features.h"
 
 static enum status load(struct arena *arena, const struct content_row *rows, size_t n,
@@ -104,8 +106,10 @@ static void test_overnight(void)
 
 static const char *on_duty(const struct catalogue *catalogue, struct date date, int32_t hour)
 {
+    const struct station station = {.id = "s", .phone = "", .night_phone = ""};
     const struct duty *duty =
-        catalogue_find_duty(catalogue, "s", instant_of_day(day_of_date(date), hour * HOUR_S));
+        presence_find(catalogue, &station, instant_of_day(day_of_date(date), hour * HOUR_S))
+            .phone.duty;
     return duty != NULL ? duty->id : "";
 }
 
@@ -241,9 +245,10 @@ static void test_promise(void)
     struct catalogue catalogue;
     char why[200];
     CHECK_INT(load(&arena, rows, 2, &catalogue, why), OK);
-    CHECK_STR(text_in(catalogue_promise(&catalogue, "a", "u"), LANG_ZH), "P");
-    CHECK(text_is_empty(catalogue_promise(&catalogue, "a", "gone")));
-    CHECK(text_is_empty(catalogue_promise(&catalogue, "b", "u")));
+    CHECK_STR(promise_words_say(NULL, catalogue_promise(&catalogue, "a", "u"), 0, LANG_ZH, &arena),
+              "P");
+    CHECK(catalogue_promise(&catalogue, "a", "gone") == NULL);
+    CHECK(catalogue_promise(&catalogue, "b", "u") == NULL);
     arena_fini(&arena);
 }
 

@@ -9,7 +9,7 @@
 #include "base/file.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/working_time.h"
 #include "core/content/load/content.h"
 #include "service/registry/features.h"
 
@@ -67,12 +67,11 @@ static void test_staffing(const struct catalogue *catalogue)
         instant at = 0;
         char said[MINUTE_TEXT_SIZE];
         CHECK(minute_read(all[i].at, &at));
-        struct staffing staffing =
-            staffing_find(catalogue, catalogue_find_station(catalogue, all[i].station), at);
-        minute_write(staffing.changes_at, said);
-        CHECK_INT(staffing.is_there, all[i].is_there);
+        const struct station *station = catalogue_find_station(catalogue, all[i].station);
+        minute_write(presence_find_change(catalogue, station, PRESENCE_THERE, at), said);
+        CHECK_INT(presence_find(catalogue, station, at).is_there, all[i].is_there);
         CHECK_STR(said, all[i].changes_at);
-        CHECK(staffing_find_message(catalogue, all[i].station) != NULL);
+        CHECK(catalogue_find_message(catalogue, all[i].station) != NULL);
     }
 }
 
@@ -154,8 +153,7 @@ static instant due(const struct catalogue *catalogue, const char *kind, const ch
     }
     const struct urgency *found = request_find_urgency(request, urgency);
     CHECK(found != NULL);
-    return found == NULL ? 0
-                         : term_due(&found->term, &catalogue->calendar, &station->desk, filed_at);
+    return found == NULL ? 0 : working_time_find_limit(catalogue, station, &found->term, filed_at);
 }
 
 /* The promises that have figures. */

@@ -1,5 +1,6 @@
 /* A station's week: how it is typed and said, and the time limits that follow from it. */
 #include "core/content/catalogue/week_json.h"
+#include "core/content/catalogue/working_time.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/later_keys.h"
 #include "core/i18n/opening_words.h"
@@ -82,7 +83,10 @@ static const char *due(struct arena *arena, const struct opening_week *week, enu
     char *text = arena_alloc(arena, MINUTE_TEXT_SIZE);
     instant at = 0;
     CHECK(minute_read(arena_printf(arena, "2026-11-%s", filed), &at));
-    minute_write(opening_due(week, &calendar, &(struct term){.unit = unit, .n = n}, at), text);
+    const struct station station = {.desk = opening_find_desk(week), .week = week};
+    minute_write(working_time_find_limit(&(struct catalogue){.calendar = calendar}, &station,
+                                         &(struct term){.unit = unit, .n = n}, at),
+                 text);
     return text + sizeof "2026-11";
 }
 

@@ -1,3 +1,4 @@
+#include "core/content/catalogue/working_time.h"
 #include "sample.h"
 #include "support/check.h"
 
@@ -52,6 +53,12 @@ static const struct row rows[] = {
     {TERM(TERM_SAME_DAY, 0, 17, 15), "2025-12-31 23:59:59", "2026-01-01 17:00:00"},
 };
 
+static instant find_due(const struct term *term, const struct calendar *calendar, instant filed_at)
+{
+    return working_time_find_limit(&(struct catalogue){.calendar = *calendar},
+                                   &(struct station){.desk = desk}, term, filed_at);
+}
+
 /* Whatever the hour of filing, nobody is promised the past, and filing later never makes it due
  * earlier. */
 static void test_due_never_precedes_filing(const struct calendar *calendar)
@@ -61,7 +68,7 @@ static void test_due_never_precedes_filing(const struct calendar *calendar)
         instant last_due = 0;
         for (instant filed_at = at("2025-09-26 00:00:00"); filed_at < at("2025-10-13 00:00:00");
              filed_at += 601) {
-            instant due_at = term_due(&rows[i].term, calendar, &desk, filed_at);
+            instant due_at = find_due(&rows[i].term, calendar, filed_at);
             CHECK(due_at > filed_at);
             CHECK(can_fall || due_at >= last_due);
             last_due = due_at;
@@ -74,7 +81,7 @@ int main(void)
     struct sample sample;
     sample_init(&sample);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        instant due_at = term_due(&rows[i].term, &sample.calendar, &desk, at(rows[i].filed_at));
+        instant due_at = find_due(&rows[i].term, &sample.calendar, at(rows[i].filed_at));
         if (due_at != at(rows[i].due_at)) {
             CHECK_STR(rows[i].filed_at, rows[i].due_at);
         }

@@ -1,6 +1,7 @@
 #include "support/check.h"
 
 #include "base/utf8.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/domain/calendar.h"
 #include "core/domain/verdict.h"
 #include "core/i18n/door.h"
@@ -172,8 +173,9 @@ static void test_words_that_depend_on_the_case(void)
     struct arena arena = {0};
     struct opening_week mondays = {0};
     mondays.days[MONDAY][OPENING_STAFFED].n = 1;
-    CHECK_STR(opening_say_promise(&arena, &mondays, "Working days"), "Staffed days");
-    CHECK_STR(opening_say_promise(&arena, NULL, "Working days"), "Working days");
+    CHECK_STR(promise_words_fit(&(struct station){.week = &mondays}, "Working days", 0, &arena),
+              "Staffed days");
+    CHECK_STR(promise_words_fit(&(struct station){0}, "Working days", 0, &arena), "Working days");
     arena_fini(&arena);
 }
 

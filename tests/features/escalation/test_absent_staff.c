@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/emergency/content.h"
@@ -56,6 +56,28 @@ static void test_only_a_person_counts_as_told(void)
     stage_stop(&stage);
 }
 
+/* The person on the rota is still tried, in case she is there after all. */
+static void test_a_closure_calls_the_manager_first(void)
+{
+    static const char away[] =
+        ",[\"notice\",\"n\",{\"id\":\"n\",\"station\":\"demo\",\"title\":\"T\","
+        "\"until\":\"2026-11-24\",\"closure\":{\"first\":\"2026-11-24\"}}]";
+    for (int is_away = 0; is_away < 2; is_away++) {
+        struct stage stage;
+        char id[ALARM_ID_SIZE];
+        stage_start_with(&stage, NULL, is_away ? away : "");
+        stage_leap(&stage, 0, 19);
+        stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
+        stage_set_phone(&stage, "head", HEAD_MOBILE);
+        stage_clear(&stage);
+        raise_sos(&stage, id);
+        const char *routes = stage_take_routes(&stage);
+        CHECK(strstr(routes, "call " DUTY_LANDLINE) != NULL);
+        CHECK_INT(strstr(routes, "call " HEAD_MOBILE) != NULL, is_away);
+        stage_stop(&stage);
+    }
+}
+
 /* ---- the content ---- */
 
 #define EVERY_DAY "'weekdays':['mon','tue','wed','thu','fri','sat','sun']"
@@ -98,8 +120,8 @@ static void expect_content(struct world *world, bool has_her)
         const char *phone = has_her ? "13800000001" : station->phone;
         const struct hotline *hotline =
             catalogue_find_emergency(catalogue, "demo")->responses[0].phones;
-        CHECK_STR(staffing_find_phone(catalogue, station, TEST_NOW).number, phone);
-        CHECK_STR(staffing_find_phone(catalogue, station, TEST_NOW + 12L * HOUR_S).number,
+        CHECK_STR(presence_find(catalogue, station, TEST_NOW).phone.number, phone);
+        CHECK_STR(presence_find(catalogue, station, TEST_NOW + 12L * HOUR_S).phone.number,
                   "13800000002");
         CHECK_STR(catalogue->grids[0].steward_phone, phone);
         CHECK_STR(catalogue->grids[0].steward.zh, has_her ? "网格员刘姐" : station->name.zh);
@@ -229,6 +251,7 @@ static void test_closing_a_file_ends_no_alert(void)
 int main(void)
 {
     test_only_a_person_counts_as_told();
+    test_a_closure_calls_the_manager_first();
     test_the_station_takes_her_place();
     test_a_taking_is_dropped_without_a_channel();
     test_closing_a_file_ends_no_alert();

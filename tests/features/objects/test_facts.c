@@ -1,6 +1,7 @@
 /* A fact that the editor changes follows everywhere, or the review quotes the sentence that has it.
  */
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/i18n/text.h"
 #include "features/objects/office.h"
 #include "support/check.h"
@@ -93,7 +94,8 @@ static void test_a_form_and_its_service(struct office *office)
     CHECK(review_says(head, STALE "“只要 1 个工作日”"));
     (void)office_publish(office, head);
     const struct request_kind *kind = catalogue_find_request(read_kiosk(office), form);
-    CHECK_STR(kind->urgencies[0].promise.en, "Contact within 3 working days");
+    CHECK_STR(promise_words_say(NULL, kind->urgencies, 0, LANG_EN, &office->arena),
+              "Contact within 3 working days");
     CHECK_STR(kind->facts.when.zh, "11 个工作日内办完");
     CHECK_STR(catalogue_find_service(read_kiosk(office), service)->facts.when.zh,
               "3 个工作日内回话");

@@ -15,7 +15,7 @@ static const char later_keys[] = " subjects urgency.before duty.member by_phone 
                                  " field.weekdays urgency.as_chosen request.wording"
                                  " urgency.days_after_contact station.no_phone_lookup"
                                  " station.week station.declines request.replaces"
-                                 " urgency.danger_to_life estate.labels ";
+                                 " urgency.danger_to_life estate.labels duty.attends ";
 /* These texts were required then. Kiosks of every release read a missing text as an empty one. */
 static const char optional_since[] =
     " request.cost grid.portrait grid.plan grid.steward grid.steward_hours ";

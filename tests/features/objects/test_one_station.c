@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/later_keys.h"
 #include "core/content/diff/offer.h"
 #include "core/fleet/known_keys.h"
@@ -42,7 +43,8 @@ static const struct catalogue *in_force(struct office *office)
 static const char *promised(struct office *office, const char *id, const char *station)
 {
     const struct request_kind *form = catalogue_find_offered(in_force(office), id, station);
-    return form != NULL ? form->urgencies[0].promise.zh : "not offered";
+    return form != NULL ? promise_words_say(NULL, form->urgencies, 0, LANG_ZH, &office->arena)
+                        : "not offered";
 }
 
 static bool review_says(struct editor *editor, const char *words)

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/notices.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/pages/ledger.h"
@@ -368,7 +368,7 @@ static bool is_out_of_order(const struct look *look)
 static bool is_on_duty(const struct look *look)
 {
     const struct station *station = catalogue_find_station(look->catalogue, "demo");
-    const struct duty *duty = staffing_find_phone(look->catalogue, station, look->now).duty;
+    const struct duty *duty = presence_find(look->catalogue, station, look->now).phone.duty;
     return duty != NULL && str_equal(duty->id, look->id);
 }
 

@@ -40,7 +40,7 @@ from x11 import Hand, screenshot
 
 # How long whatever has to come may take: sanitized programs on a busy machine. Tests wait for states
 # and never say how long something takes.
-PATIENCE_S = 180
+PATIENCE_S = int(os.environ.get("YIZHAN_PATIENCE_S", 180))
 
 _libc = ctypes.CDLL(None)
 _PR_SET_PDEATHSIG = 1

@@ -32,6 +32,7 @@ class PlannedTest(KeptTest):
         for work in FACTS["later"]:
             manager = Manager(self.hub, work["station_manager"], work["station"])
             self.the_rota_is_kept(manager)
+            self.the_planned_hours_are_foreseen(manager, work["planned_day"])
             self.the_stopped_programme_starts_again(manager)
         self.planned_changes_begin_on_their_day()
         self.promised_times_are_kept()
@@ -84,6 +85,12 @@ class PlannedTest(KeptTest):
             self.assertRegex(read_words(manager.client.get(LEDGER + "rota/" + monday)),
                              "17:30–次日 8:30 小杜 13900001111 .*周四 8:30–17:30 许站长 .*夜间电话"
                              ".*周五 8:30–17:30 " + friday)
+
+    def the_planned_hours_are_foreseen(self, manager, day):
+        monday = datetime.date.fromisoformat(day) + datetime.timedelta(7)
+        wait_until(lambda: "10:00–16:00" in text(manager.client.get(f"{LEDGER}rota/{monday}")),
+                   "the planned hours on the rota")
+        expect(manager.client.get("/counter"), "这些班，人在站里吗")
 
     def the_stopped_programme_starts_again(self, manager):
         name = f"lendable/{manager.station}-umbrellas"

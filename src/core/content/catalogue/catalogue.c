@@ -193,12 +193,26 @@ const struct landmark *road_find_landmark(const struct road *road, const char *i
     FIND(road->landmarks, road->landmarks_len, id);
 }
 
-struct text catalogue_promise(const struct catalogue *catalogue, const char *request,
-                              const char *urgency)
+const struct request_kind *catalogue_find_message(const struct catalogue *catalogue,
+                                                  const char *station)
+{
+    const struct request_kind *found = NULL;
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (kind->is_for_messages && kind->visitors != 0 && request_is_offered(kind, station) &&
+            (found == NULL || kind->station[0] != '\0')) {
+            found = kind;
+        }
+    }
+    return found;
+}
+
+const struct urgency *catalogue_promise(const struct catalogue *catalogue, const char *request,
+                                        const char *urgency)
 {
     const struct request_kind *kind = catalogue_find_request(catalogue, request);
     const struct urgency *found = kind ? request_find_urgency(kind, urgency) : NULL;
-    return found && !request_is_discreet(catalogue, kind) ? found->promise : (struct text){"", ""};
+    return found && !request_is_discreet(catalogue, kind) ? found : NULL;
 }
 
 const struct urgency *request_pick_urgency(const struct request_kind *kind,

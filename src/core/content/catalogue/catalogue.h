@@ -96,9 +96,11 @@ struct station {
     const char *id;
     struct text name, area, address, hours;
     const char *phone, *night_phone, *text_phone;
-    struct desk_hours desk;          /* for catalogue_due */
+    /* These two and `hours` are as in today's content. To learn who is there, ask presence.h. */
+    struct desk_hours desk;
     const struct opening_week *week; /* If it is not NULL, `hours` and `desk` are made from it. */
-    const char *const *declines;     /* the ids of shared forms that are not offered here */
+    const struct station_period *periods; /* station_periods.h */
+    const char *const *declines;          /* the ids of shared forms that are not offered here */
     size_t declines_len;
     struct printer_facts printer;
     /* Behind the counter, where orders come out for staff: tcp://HOST[:PORT]; "": there is none. */
@@ -228,7 +230,8 @@ struct field {
 /* From the most urgent to the ordinary one; ops name it by id. */
 struct urgency {
     const char *id;
-    struct text name, promise; /* promise: what happens by when, in words, for screen and slip */
+    struct text name;
+    const struct promise_words *promise; /* what happens by when (promise_words.h) */
     struct term term;
     bool is_arrival; /* it is kept when staff begin the work, not only when that is done */
     bool is_danger, is_danger_assumed; /* to life; the content does not say (inferred.h) */
@@ -297,8 +300,9 @@ struct notice {
     day_number from, until;      /* shown on these days */
     const char *const *sessions; /* ids of sessions that fall out */
     size_t sessions_len;
-    const char *photo, *series; /* of a poster (look.h); otherwise "" or NULL */
-    bool is_warning;            /* for everybody who is outside: who checks in reads it */
+    const struct closure *closure; /* that it announces (station_periods.h), or NULL */
+    const char *photo, *series;    /* of a poster (look.h); otherwise "" or NULL */
+    bool is_warning;               /* for everybody who is outside: who checks in reads it */
     bool is_sudden;   /* staff called off its one session; the title says no more than why */
     bool has_periods; /* They decide which sessions fall out (timetable.h). */
 };
@@ -323,6 +327,12 @@ struct staff {
     bool is_retired;
 };
 
+/* An unchosen duty is at the station in the desk's hours and on a date that it names, and otherwise
+ * by phone. */
+#define X(name, word) DUTY_##name,
+enum duty_attends { DUTY_UNCHOSEN, DUTY_ATTENDS_LIST(X) };
+#undef X
+
 /* 值班: who answers for a station, and by which phone. */
 struct duty {
     const char *id, *station;
@@ -334,6 +344,7 @@ struct duty {
     uint32_t weekday_mask;    /* bit 0 Monday … */
     const day_number *dates;  /* days that have an order of their own, sorted */
     size_t dates_len;
+    enum duty_attends attends;
     bool is_vacant; /* Its member has left (departed.h), so it counts for no hour. */
 };
 
@@ -402,6 +413,7 @@ struct catalogue {
     const struct timetable_period *periods; /* the past and planned timetables (timetable.h) */
     const struct absent_programme *absent;
     size_t periods_len, absent_len;
+    bool has_closures;
     const struct staff *staff;
     size_t staff_len;
     const struct duty *duties;
@@ -502,11 +514,10 @@ const struct request_kind *catalogue_find_jot(const struct catalogue *catalogue,
 /* What a ticket is for, as slips and lists name it: of a request, else of a series or room; empty
  * when content does not know it. */
 struct text catalogue_programme(const struct catalogue *catalogue, bool is_request, const char *id);
-/* What is promised until a request's due time, in the words of its urgency: not every one is
- * settled by then. Empty where content does not know it, and where it would tell what is
- * confidential. */
-struct text catalogue_promise(const struct catalogue *catalogue, const char *request,
-                              const char *urgency);
+/* Returns the urgency whose promise a ticket shows (promise_words.h). Returns NULL if the content
+ * does not know it, or if it would reveal what is confidential. */
+const struct urgency *catalogue_promise(const struct catalogue *catalogue, const char *request,
+                                        const char *urgency);
 /* When a request that is filed at this station at `filed_at` is due: at the end of its term, or at
  * the start of the meeting that the term names, if that comes first. A meeting on the day of filing
  * does not count, nor does one that is called off. */
@@ -527,6 +538,9 @@ struct chosen_times {
 instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct station *station,
                                 const struct term *term, instant filed_at,
                                 const struct chosen_times *chosen);
+/* Returns the form for a message to staff, the station's own before a shared one, or NULL. */
+const struct request_kind *catalogue_find_message(const struct catalogue *catalogue,
+                                                  const char *station);
 /* What a broken amenity is filed as there; NULL: content has no such kind. */
 const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
                                                  const char *station);
@@ -546,10 +560,8 @@ bool point_is_open(const struct plan_point *point, int32_t second);
 const struct staff *catalogue_find_staff(const struct catalogue *catalogue, const char *id);
 /* Whose badge has this hash; also one of another station, or retired. */
 const struct staff *catalogue_find_badge(const struct catalogue *catalogue, const char *hash);
-/* Who is on duty there at this time; NULL: the rota says nothing. Of several the first counts. */
-const struct duty *catalogue_find_duty(const struct catalogue *catalogue, const char *station,
-                                       instant at);
-/* Whose duty begins on this day, in the order of the rota; returns how many, at most max. */
+/* Lists the duties that begin on this day and are not vacant, in the order of the rota. Returns how
+ * many, at most max. */
 size_t catalogue_list_duties(const struct catalogue *catalogue, const char *station, day_number day,
                              const struct duty **out, size_t max);
 /* The station's menu for this visitor, else its first one, else NULL. */

@@ -1,15 +1,15 @@
 /* The due time of a request, for the rule and for the screens that foretell it. */
 #include "core/content/catalogue/catalogue.h"
-#include "core/domain/halves.h"
+#include "core/content/catalogue/working_time.h"
 
 enum { NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366 };
 
 /* An afternoon ends when the desk closes. A week may end at any hour, so it does not decide. */
 static instant end_of(const struct station *station, struct chosen_time time)
 {
-    int32_t evening_s = station->week == NULL && station->desk.closes_s > NOON_S
-                            ? station->desk.closes_s
-                            : EVENING_S;
+    struct station_hours hours = station_find_hours(station, instant_of_day(time.day, DAY_S - 1));
+    int32_t evening_s =
+        hours.week == NULL && hours.desk.closes_s > NOON_S ? hours.desk.closes_s : EVENING_S;
     return instant_of_day(time.day, time.is_afternoon ? evening_s : NOON_S);
 }
 
@@ -19,7 +19,7 @@ static instant move_to_service_day(const struct catalogue *catalogue, const stru
 {
     day_number first = day_of_instant(due_at);
     for (day_number day = first; day < first + AHEAD_DAYS_MAX; day++) {
-        unsigned halves = halves_find(station->week, &catalogue->calendar, term->days, day);
+        unsigned halves = working_time_find_halves(catalogue, station, term->days, day);
         if (halves != 0) {
             return day == first
                        ? due_at
@@ -32,9 +32,7 @@ static instant move_to_service_day(const struct catalogue *catalogue, const stru
 instant catalogue_due(const struct catalogue *catalogue, const struct station *station,
                       const struct term *term, instant filed_at)
 {
-    instant limit = station->week != NULL
-                        ? opening_due(station->week, &catalogue->calendar, term, filed_at)
-                        : term_due(term, &catalogue->calendar, &station->desk, filed_at);
+    instant limit = working_time_find_limit(catalogue, station, term, filed_at);
     instant due_at = move_to_service_day(catalogue, station, term, limit);
     const struct series *meeting =
         term->before[0] != '\0' ? catalogue_find_series(catalogue, term->before) : NULL;
@@ -65,7 +63,7 @@ instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct 
         struct chosen_time time = chosen->all[i];
         instant end = end_of(station, time);
         if (end <= filed_at || time.day > day_of_instant(filed_at) + AHEAD_DAYS_MAX ||
-            halves_find(station->week, &catalogue->calendar, term->days, time.day) == 0) {
+            working_time_find_halves(catalogue, station, term->days, time.day) == 0) {
             continue;
         }
         if (end <= limit) {

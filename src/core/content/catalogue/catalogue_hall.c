@@ -1,6 +1,7 @@
 /* What goes on in a station's house: what comes next, and queues and their hours. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/timetable.h"
 
 /* Whoever comes early for an event may queue already. */
@@ -47,9 +48,11 @@ bool catalogue_queue_is_open(const struct catalogue *catalogue, const struct que
         const struct series *series = catalogue_find_series(catalogue, queue->during);
         return series != NULL && is_on(catalogue, series, at, at + QUEUE_BEFORE_S + 1);
     }
+    const struct station *station = catalogue_find_station(catalogue, queue->station);
     int32_t second = second_of_instant(at);
     return recurrence_has_day(&queue->recurrence, &catalogue->calendar, day_of_instant(at)) &&
-           second >= queue->starts_s && second < queue->ends_s;
+           second >= queue->starts_s && second < queue->ends_s &&
+           (station == NULL || presence_find(catalogue, station, at).closure == NULL);
 }
 
 instant catalogue_next_start(const struct catalogue *catalogue, const struct series *series,
@@ -77,10 +80,16 @@ instant catalogue_queue_opens(const struct catalogue *catalogue, const struct qu
         instant at = catalogue_next_start(catalogue, series, now);
         return at != 0 ? at - QUEUE_BEFORE_S : 0;
     }
+    const struct station *station = catalogue_find_station(catalogue, queue->station);
     for (day_number day = day_of_instant(now); day < day_of_instant(now) + AHEAD_DAYS; day++) {
-        if (instant_of_day(day, queue->ends_s) > now &&
-            recurrence_has_day(&queue->recurrence, &catalogue->calendar, day)) {
-            return instant_of_day(day, queue->starts_s);
+        struct presence_span span = {instant_of_day(day, queue->starts_s),
+                                     instant_of_day(day, queue->ends_s)};
+        if (station != NULL) {
+            span = presence_find_span(catalogue, station, PRESENCE_SERVING,
+                                      span.from > now ? span.from : now, span.until);
+        }
+        if (span.until > now && recurrence_has_day(&queue->recurrence, &catalogue->calendar, day)) {
+            return span.from;
         }
     }
     return 0;

@@ -7,6 +7,7 @@
 #include "core/content/catalogue/not_at.h"
 #include "core/content/catalogue/parsed.h"
 #include "core/content/catalogue/part.h"
+#include "core/content/catalogue/station_periods.h"
 
 /* Where the objects of one of the core's kinds go. */
 struct list {
@@ -316,6 +317,7 @@ static enum status load_rows(const struct mechanism *const *features,
     mark_used_photos(parsed, len, &catalogue);
     complete_services(&catalogue);
     not_at_fill(&catalogue, arena);
+    station_periods_load(&catalogue, NULL, arena);
     keep_subjects(arena, rows, n, &catalogue);
     read_subject_references(&reader, parsed, len, &catalogue);
     size_t count;

@@ -1,5 +1,6 @@
 /* What people read and tap: stations, grids, services, menus, pages, places, notices. */
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/i18n/opening_words.h"
 
@@ -353,6 +354,20 @@ void read_road(struct reader *reader, const json_t *row, void *out)
     }
 }
 
+static const struct closure *read_closure(struct reader *reader, const json_t *json,
+                                          day_number last)
+{
+    struct closure *closure = arena_alloc(reader->arena, sizeof *closure);
+    closure->from =
+        instant_of_day(read_day(reader, json, "first"), read_clock(reader, json, "starts"));
+    closure->until = instant_of_day(
+        last, json_object_get(json, "ends") != NULL ? read_clock(reader, json, "ends") : DAY_S);
+    closure->is_shut = read_bool(reader, json, "shut");
+    closure->except =
+        read_strings(reader, json, closure->is_shut ? "keeps" : "calls_off", &closure->except_len);
+    return closure;
+}
+
 void read_notice(struct reader *reader, const json_t *row, void *out)
 {
     struct notice *notice = out;
@@ -367,6 +382,8 @@ void read_notice(struct reader *reader, const json_t *row, void *out)
     notice->series = read_string(reader, row, "series");
     notice->is_warning = read_bool(reader, row, "warning");
     notice->sessions = read_strings(reader, row, "sessions", &notice->sessions_len);
+    const json_t *closure = json_object_get(row, "closure");
+    notice->closure = closure != NULL ? read_closure(reader, closure, notice->until) : NULL;
 }
 
 void read_staff(struct reader *reader, const json_t *row, void *out)

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/inferred.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/rhythm_words.h"
 
 enum {
@@ -200,7 +201,7 @@ static struct urgency *read_urgencies(struct reader *reader, const json_t *row,
         const json_t *urgency = json_array_get(array, i);
         list[i].id = read_string(reader, urgency, "id");
         list[i].name = read_text(reader, urgency, "name");
-        list[i].promise = read_text(reader, urgency, "promise");
+        list[i].promise = promise_words_make(read_text(reader, urgency, "promise"), reader->arena);
         list[i].term = read_term(reader, urgency);
         list[i].is_arrival = read_bool(reader, urgency, "arrival");
         list[i].is_danger = inferred_is_danger(urgency);

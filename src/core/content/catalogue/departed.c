@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/part.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/domain/mechanism.h"
 
 static bool works_at(const struct member *member, const char *station)
@@ -131,16 +132,27 @@ static void replace_in_grid(const struct catalogue *catalogue, const struct coll
     grid->steward_phone = is_vacant ? station->phone : grid->written.phone;
 }
 
-/* The lists lie in the arena of the catalogue's owner, so they may be changed. */
-void departed_replace(struct catalogue *catalogue, const struct colleagues *staff)
+static void mark_vacant(struct station_rota rota, const struct colleagues *staff)
 {
-    for (size_t d = 0; d < catalogue->duties_len; d++) {
-        struct duty *duty = (struct duty *)&catalogue->duties[d];
+    for (size_t d = 0; d < rota.n; d++) {
+        struct duty *duty = (struct duty *)&rota.all[d];
         duty->is_vacant = false;
         for (size_t i = 0; !duty->is_vacant && i < staff->len; i++) {
             duty->is_vacant = !staff->all[i].is_active &&
                               departed_is_in_duty(staff, &staff->all[i], duty) &&
                               departed_has_left(staff, &staff->all[i], duty->station);
+        }
+    }
+}
+
+/* The lists lie in the arena of the catalogue's owner, so they may be changed. */
+void departed_replace(struct catalogue *catalogue, const struct colleagues *staff)
+{
+    mark_vacant((struct station_rota){catalogue->duties, catalogue->duties_len}, staff);
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        for (const struct station_period *one = catalogue->stations[i].periods; one != NULL;
+             one = one->next) {
+            mark_vacant(one->rota, staff);
         }
     }
     for (size_t g = 0; g < catalogue->grids_len; g++) {

@@ -4,7 +4,10 @@ enum { RANKS = 4 };
 
 static int rank_of(const struct notice *notice, day_number today)
 {
-    return notice->is_sudden ? 0 : notice->from == today ? 1 : notice->kind == NOTICE_NEWS ? 3 : 2;
+    return notice->is_sudden || notice->closure != NULL ? 0
+           : notice->from == today                      ? 1
+           : notice->kind == NOTICE_NEWS                ? 3
+                                                        : 2;
 }
 
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,

@@ -1,7 +1,7 @@
 #include "core/content/catalogue/services.h"
 
 #include "base/str.h"
-#include "core/i18n/opening_words.h"
+#include "core/content/catalogue/promise_words.h"
 
 const struct request_kind *services_find_form(const struct catalogue *catalogue,
                                               const struct service *service, const char *station)
@@ -24,7 +24,7 @@ bool services_promise_differs(const struct request_kind *was, const struct reque
     for (size_t i = 0; was != NULL && now != NULL && i < was->urgencies_len; i++) {
         const struct urgency *old = &was->urgencies[i], *kept = request_find_urgency(now, old->id);
         if (kept == NULL || kept->term.unit != old->term.unit || kept->term.n != old->term.n ||
-            !str_equal(kept->promise.zh, old->promise.zh)) {
+            !promise_words_equal(kept, old)) {
             return true;
         }
     }
@@ -67,13 +67,10 @@ struct facts services_read_facts(const struct catalogue *catalogue, const struct
     return facts;
 }
 
-struct facts services_word_facts(const struct catalogue *catalogue, struct facts facts,
-                                 const char *station, struct arena *arena)
+struct facts services_word_facts(const struct station *station, struct facts facts, instant at,
+                                 struct arena *arena)
 {
-    const struct station *found = catalogue_find_station(catalogue, station);
-    if (found != NULL) {
-        facts.when = (struct text){opening_say_promise(arena, found->week, facts.when.zh),
-                                   opening_say_promise(arena, found->week, facts.when.en)};
-    }
+    facts.when = (struct text){promise_words_fit(station, facts.when.zh, at, arena),
+                               promise_words_fit(station, facts.when.en, at, arena)};
     return facts;
 }

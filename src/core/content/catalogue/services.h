@@ -21,8 +21,8 @@ struct text services_read_line(const struct catalogue *catalogue, const struct s
 struct facts services_read_facts(const struct catalogue *catalogue, const struct service *service,
                                  const char *station);
 /* Returns the facts of a form, or of a service that opens one, with their time worded like the
- * station's promises (opening_say_promise). */
-struct facts services_word_facts(const struct catalogue *catalogue, struct facts facts,
-                                 const char *station, struct arena *arena);
+ * station's promises (promise_words.h). */
+struct facts services_word_facts(const struct station *station, struct facts facts, instant at,
+                                 struct arena *arena);
 
 #endif

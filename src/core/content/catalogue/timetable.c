@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/station_periods.h"
 
 /* ---- the content at an instant ---- */
 
@@ -308,6 +309,10 @@ static bool plan_until(const struct catalogue *catalogue, const struct series *s
         return false;
     }
     plan->notice = find_notice(&question, decision.at);
+    const struct station *station =
+        catalogue->has_closures ? catalogue_find_station(catalogue, series->station) : NULL;
+    const struct notice *closure = station != NULL ? station_find_call_off(station, plan) : NULL;
+    plan->notice = closure != NULL ? closure : plan->notice;
     plan->user = plan->series->is_room
                      ? catalogue_room_user(catalogue, series->id, plan->starts_at, plan->ends_at)
                      : NULL;

@@ -5,6 +5,7 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/timetable.h"
 
 enum { WHY_SIZE = 200 };
@@ -193,4 +194,5 @@ void timetable_load(struct catalogue *catalogue, const json_t *timelines, struct
     }
     catalogue->periods = keep(&loading.periods, arena);
     catalogue->absent = keep(&loading.absent, arena);
+    station_periods_load(catalogue, timelines, arena);
 }

@@ -11,8 +11,8 @@ const char *unkept_say(const struct catalogue *catalogue, const struct station *
                        const struct request_kind *kind, instant now, enum lang lang,
                        struct arena *arena);
 /* Returns the start of the first session within a year during which the door is not open all the
- * time, or 0. The week may be NULL. */
-instant unkept_find_session(const struct opening_week *week, const struct calendar *calendar,
+ * time, or 0. A closure has already decided about its own sessions. */
+instant unkept_find_session(const struct catalogue *catalogue, const struct station *station,
                             const struct bookable *times, instant now);
 /* Whether the station's door is shut for a part of that time, up to midnight. */
 bool unkept_is_shut(const struct catalogue *catalogue, const char *station, instant from,

@@ -167,6 +167,12 @@ const char *edit_station(const json_t *copy, const struct edit *edit)
     return json_word(object, thing_kind(&edit->thing) == CONTENT_STATION ? "id" : "station");
 }
 
+bool notice_has_effect(const json_t *notice)
+{
+    return json_object_get(notice, "sessions") != NULL ||
+           json_object_get(notice, "closure") != NULL;
+}
+
 bool edit_is_face(const struct edit *edit)
 {
     switch (thing_kind(&edit->thing)) {
@@ -176,8 +182,7 @@ bool edit_is_face(const struct edit *edit)
     case CONTENT_AMENITY:
         return true;
     case CONTENT_NOTICE:
-        return json_object_get(edit->was, "sessions") == NULL &&
-               json_object_get(edit->now, "sessions") == NULL;
+        return !notice_has_effect(edit->was) && !notice_has_effect(edit->now);
     case CONTENT_STATION:
         return !str_starts(edit->thing.key, "desk.") && !str_equal(edit->thing.key, "week");
     default:
@@ -369,7 +374,8 @@ static bool is_older_removal(const json_t *copy, const struct edit *edit)
 {
     const struct thing *thing = &edit->thing;
     if (edit->now != NULL || thing->key[0] != '\0' || !later_keys_concern(thing->kind, 0) ||
-        (is_whole(thing) && !edit_comes_and_goes(thing_kind(thing)))) {
+        (is_whole(thing) && !edit_comes_and_goes(thing_kind(thing)) &&
+         thing_kind(thing) != CONTENT_DUTY)) {
         return false;
     }
     char name[THING_NAME_SIZE];

@@ -48,6 +48,8 @@ size_t edits_limit(const json_t *edits);
 size_t edits_measure(const struct mechanism *const *features, const json_t *edits);
 /* Whose it is: a station's id, "" what counts for all. NULL: its object is not in the copy. */
 const char *edit_station(const json_t *copy, const struct edit *edit);
+/* Whether a notice, which may be NULL, calls off sessions or announces a closure. */
+bool notice_has_effect(const json_t *notice);
 /* Whether no rule judges by it, so that a terminal may show it before its hub has heard. */
 bool edit_is_face(const struct edit *edit);
 bool edits_are_face(const json_t *edits);

@@ -43,7 +43,7 @@ static const struct editable_kind kinds[] = {
     {CONTENT_ESCALATION, true, true, SHELF_SAFETY, ""},
     {CONTENT_SENSOR, true, true, SHELF_SAFETY, ""},
     {CONTENT_LOOK, false, true, SHELF_PLACES, ""},
-    {CONTENT_NOTICE, false, true, SHELF_PLACES, " sessions "},
+    {CONTENT_NOTICE, false, true, SHELF_PLACES, " sessions closure "},
     {CONTENT_AMENITY, false, true, SHELF_PLACES, ""},
     {CONTENT_GIFT, false, true, SHELF_PLACES, ""},
     {CONTENT_ROAD, true, true, SHELF_PLACES, ""},

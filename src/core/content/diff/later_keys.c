@@ -31,6 +31,8 @@ static const struct later_key keys[] = {
     /* No kiosk edits an estate, but the hub must know which kiosks lack the labels. */
     {"estate", "labels"},
     /* Release 8f451ba1 ends here. */
+    {"notice", "closure"},
+    {"duty", "attends"},
 };
 
 size_t later_keys_count(void)

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/printer_uri.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/content/load/check.h"
 #include "core/content/load/rules_labels.h"
 
@@ -261,9 +262,31 @@ void check_dates(struct checker *checker, const struct node *node)
     }
 }
 
+static void check_closure(struct checker *checker, const struct node *notice)
+{
+    const struct node *node = yaml_get(notice, "closure");
+    day_number first, last;
+    int32_t starts_s = 0, ends_s = DAY_S;
+    if (node == NULL || !node_day(node, "first", &first) || !node_day(notice, "until", &last)) {
+        return;
+    }
+    (void)clock_parse(node_word(node, "starts"), &starts_s);
+    (void)clock_parse(node_word(node, "ends"), &ends_s);
+    if (instant_of_day(last, ends_s) <= instant_of_day(first, starts_s)) {
+        check_say(checker, node->at, MSG_CLOSURE_BACKWARDS);
+    } else if (last - first > CLOSURE_DAYS_MAX) {
+        check_say(checker, node->at, MSG_CLOSURE_TOO_FAR);
+    } else if (checker->station[0] == '\0') {
+        check_say(checker, node->at, MSG_CLOSURE_NO_STATION);
+    } else if (yaml_get(node, node_flag(node, "shut") ? "calls_off" : "keeps") != NULL) {
+        check_say(checker, node->at, MSG_CLOSURE_WRONG_LIST);
+    }
+}
+
 void check_notice(struct checker *checker, const struct node *node)
 {
     check_dates(checker, node);
+    check_closure(checker, node);
     const struct node *sessions = yaml_get(node, "sessions");
     if (sessions == NULL || sessions->kind != NODE_LIST) {
         return;

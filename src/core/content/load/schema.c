@@ -420,6 +420,18 @@ static const struct rule plan_rules[] = {
 };
 SHAPE(plan, "a plan", check_plan);
 
+/* These are no references, so that a programme can go while a closure names it. */
+static const struct rule programme_item = {.type = VALUE_ID};
+static const struct rule closure_rules[] = {
+    DATE("first", REQUIRED),
+    CLOCK("starts", OPTIONAL),
+    CLOCK("ends", OPTIONAL),
+    FLAG("shut"),
+    LIST_OF("keeps", OPTIONAL, &programme_item, 1, MANY),
+    LIST_OF("calls_off", OPTIONAL, &programme_item, 1, MANY),
+};
+SHAPE(closure, "a closure", NULL);
+
 static const struct rule session_item = {.type = VALUE_NAME};
 static const struct rule notice_rules[] = {
     ID,
@@ -432,6 +444,7 @@ static const struct rule notice_rules[] = {
     FLAG("warning"),
     REF("photo", OPTIONAL, KIND(PHOTO)),
     REF("series", OPTIONAL, KIND(SERIES)),
+    OBJECT("closure", OPTIONAL, &closure_shape),
 };
 DAILY_SHAPE(notice, "a notice", check_notice, "title body from until kind warning");
 
@@ -505,6 +518,7 @@ static const struct rule staff_rules[] = {
 };
 SHAPE(staff, "a staff member", check_staff);
 
+VOCABULARY(duty_attends, DUTY_ATTENDS_LIST);
 static const struct rule duty_rules[] = {
     ID,
     TEXT("name", REQUIRED, TILE),
@@ -515,6 +529,7 @@ static const struct rule duty_rules[] = {
     CLOCK("starts", REQUIRED),
     CLOCK("ends", REQUIRED),
     FLAG("overnight"),
+    VALUE_OF("attends", OPTIONAL, duty_attends),
 };
 SHAPE(duty, "a duty", check_duty);
 

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "base/url.h"
 #include "core/content/catalogue/look.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/fleet/safekeeping.h"
 #include "hub/public/files.h"
 #include "service/public/station_pages.h"
@@ -132,7 +132,7 @@ void public_put_contact(struct public_visit *visit)
         return;
     }
     const char *phone =
-        staffing_find_phone(store_catalogue(html->store), station, html->now).number;
+        presence_find(store_catalogue(html->store), station, html->now).phone.number;
     struct markup call =
         html_some(html, "<a class=\"open\" href=\"tel:%s\">%s <span class=\"whole\">%s</span></a>",
                   phone, html_say(html, MSG_PHONES_CALL), phone);
@@ -142,7 +142,8 @@ void public_put_contact(struct public_visit *visit)
     html_write(html, "<ul class=\"rows\"><li>%s<span class=\"grow\">%s%s%s</span></li></ul>",
                markup_icon(html, markup_is_empty(call) ? "pin" : "phone"), call,
                html_some(html, "<small>%s</small>", station->address),
-               html_some(html, "<small>%s</small>", station->hours));
+               html_some(html, "<small>%s</small>",
+                         station_say_hours(station, html->now, html->lang, html->arena)));
     html_card_end(html);
 }
 

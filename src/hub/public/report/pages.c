@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
-#include "core/i18n/opening_words.h"
+#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/body.h"
 #include "core/store/request_status.h"
@@ -173,12 +173,13 @@ static void put_promise(struct report *report)
     if (can_keep_promises(report)) {
         html_write(html, "%s",
                    html_some(html, "<p class=\"muted\">%s</p>",
-                             opening_say_promise(html->arena, report->visit.station->week,
-                                                 text_in(report->form.kind->line, html->lang))));
+                             promise_words_fit(report->visit.station,
+                                               text_in(report->form.kind->line, html->lang),
+                                               html->now, html->arena)));
         return;
     }
     struct desk_phone phone =
-        staffing_find_phone(store_catalogue(html->store), report->visit.station, html->now);
+        presence_find(store_catalogue(html->store), report->visit.station, html->now).phone;
     const char *warning = phone.is_unanswered ? html_say(html, MSG_HOURS_UNANSWERED)
                                               : html_say(html, MSG_FORM_UNREACHED, phone.number);
     html_notice_box(html, (struct web_notice){"warn", html_format(html, "%s", warning),

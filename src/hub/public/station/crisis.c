@@ -1,5 +1,5 @@
 /* The help that the search shows in a crisis. Each number is a link that dials it. */
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "hub/public/station/station.h"
 
 static void put_lines(struct station_visit *page, const struct crisis_help *help)
@@ -37,7 +37,7 @@ void station_put_crisis(struct station_visit *page, enum crisis crisis)
 {
     struct html *html = &page->visit.html;
     const struct crisis_help *help = crisis_find_help(crisis);
-    struct desk_phone desk = staffing_find_phone(page->catalogue, page->visit.station, html->now);
+    struct desk_phone desk = presence_find(page->catalogue, page->visit.station, html->now).phone;
     const char *phone = desk.is_unanswered ? "" : desk.number;
     html_write(html, "<section id=\"crisis\" class=\"crisis stack close %s\"><h2>%s</h2>",
                help->is_red ? "bad" : "calm", SAY(page, help->title));

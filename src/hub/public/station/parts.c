@@ -108,7 +108,7 @@ void station_put_facts(struct station_visit *page, const struct facts *facts)
 
 void station_put_form_facts(struct station_visit *page, const struct facts *facts)
 {
-    const struct facts worded = services_word_facts(
-        page->catalogue, *facts, page->visit.station->id, page->visit.html.arena);
+    const struct facts worded = services_word_facts(page->visit.station, *facts,
+                                                    page->visit.html.now, page->visit.html.arena);
     station_put_facts(page, &worded);
 }

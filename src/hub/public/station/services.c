@@ -6,9 +6,10 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/notices.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/search_items.h"
 #include "core/content/catalogue/services.h"
-#include "core/i18n/opening_words.h"
+#include "core/content/catalogue/station_periods.h"
 #include "features/wall/content.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
@@ -69,7 +70,8 @@ static const char *say_line(const struct station_visit *page, const struct searc
 {
     const char *line = first_line(page, item->line);
     return item->kind == CONTENT_REQUEST
-               ? opening_say_promise(page->visit.html.arena, page->visit.station->week, line)
+               ? promise_words_fit(page->visit.station, line, page->visit.html.now,
+                                   page->visit.html.arena)
                : line;
 }
 
@@ -186,7 +188,10 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     for (size_t i = 0; i < hits_n && i < HITS_MAX; i++) {
         has_hours = has_hours || (hits[i].function == FUNCTION_HOURS && !hits[i].is_only_related);
     }
-    html_notice(html, "good", has_hours ? SAY_TEXT(page, page->visit.station->hours) : NULL);
+    html_notice(html, "good",
+                has_hours
+                    ? station_say_hours(page->visit.station, html->now, html->lang, html->arena)
+                    : NULL);
     for (size_t i = 0; i < hits_n && listed < HITS_MAX; i++) {
         struct station_row row =
             hits[i].function != FUNCTION_NONE

@@ -1,5 +1,5 @@
 /* The pages for a ticket that the hub does not have. */
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "hub/public/ticket/parts.h"
 #include "service/public/station_pages.h"
 
@@ -36,7 +36,7 @@ static void put_station(struct public_visit *visit, const struct station *statio
 {
     struct html *html = &visit->html;
     const char *phone =
-        staffing_find_phone(store_catalogue(html->store), station, html->now).number;
+        presence_find(store_catalogue(html->store), station, html->now).phone.number;
     const char *home = arena_printf(html->arena, STATION_PAGES_PATH "%s", station->id);
     html_card_begin(html, (struct web_card){.title = text_in(station->name, html->lang)});
     html_write(html, "<ul class=\"rows\">");

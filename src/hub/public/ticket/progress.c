@@ -2,10 +2,10 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
-#include "core/i18n/opening_words.h"
 #include "core/i18n/passed_words.h"
 #include "features/emergency/life.h"
 #include "features/requests/photos.h"
@@ -203,9 +203,8 @@ static void put_due(struct html *html, const struct public_ticket *ticket)
                   ticket_moment(html, view->closed_at));
     } else if (view->due_at != 0 && ticket->phone_to_call == NULL &&
                public_ticket_is_timed(ticket)) {
-        const char *words = promise != NULL ? text_in(promise->promise, html->lang) : NULL;
-        words = opening_say_promise(html->arena,
-                                    ticket->station != NULL ? ticket->station->week : NULL, words);
+        const char *words =
+            promise_words_say(ticket->station, promise, view->created_at, html->lang, html->arena);
         html_fact_markup(
             html, html_say(html, MSG_PAGE_DUE),
             html_format(html, "%s%s",
@@ -250,8 +249,8 @@ static void put_facts(struct html *html, const struct public_ticket *ticket)
         html_notice(html, "bad", danger);
     }
     if (ticket->phone_to_call != NULL && ticket->station != NULL &&
-        staffing_find_phone(store_catalogue(html->store), ticket->station, html->now)
-            .is_unanswered) {
+        presence_find(store_catalogue(html->store), ticket->station, html->now)
+            .phone.is_unanswered) {
         html_notice(html, "warn", html_say(html, MSG_HOURS_UNANSWERED));
     } else if (ticket->phone_to_call != NULL) {
         const char *phone = ticket->phone_to_call;

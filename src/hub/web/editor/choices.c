@@ -2,10 +2,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/schema_rules.h"
-#include "core/i18n/opening_words.h"
 #include "core/staff/member.h"
 #include "features/stats/indicators/measure_list.h"
 #include "hub/web/editor/sheet.h"
@@ -291,8 +290,8 @@ const char *sheet_fit_words(const struct sheet *sheet, struct level level, const
     if (!key_list_has("within urgency field", level.shape->word)) {
         return words;
     }
-    return opening_say_promise(
-        sheet->arena, staffing_find_week(store_catalogue(sheet->store), sheet->station), words);
+    return promise_words_fit(catalogue_find_station(store_catalogue(sheet->store), sheet->station),
+                             words, instant_of_day(sheet->today, DAY_S - 1), sheet->arena);
 }
 
 struct choices sheet_choices(const struct sheet *sheet, struct level level, const struct rule *rule)

@@ -2,11 +2,10 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/shared.h"
-#include "core/i18n/opening_words.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
@@ -283,9 +282,9 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
         json_t *object = objects_get(studio, place->kind, entry->id);
         const char *summary = editor_summarise(html, object);
         if (place->kind == CONTENT_REQUEST) {
-            summary = opening_say_promise(
-                html->arena,
-                staffing_find_week(store_catalogue(html->store), place->sitting->station), summary);
+            summary = promise_words_fit(
+                catalogue_find_station(store_catalogue(html->store), place->sitting->station),
+                summary, html->now, html->arena);
         }
         if (strstr(entry->name, words) != NULL || strstr(summary, words) != NULL) {
             put_row(place, html, entry, json_word(object, "icon"), summary);

@@ -8,6 +8,7 @@
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
 #include "core/i18n/opening_words.h"
+#include "features/publishing/publication.h"
 #include "features/studio/object_batch.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/place.h"
@@ -115,11 +116,23 @@ static bool has_weekly_duty(const struct catalogue *catalogue, const char *stati
 {
     for (size_t i = 0; i < catalogue->duties_len; i++) {
         if (catalogue->duties[i].weekday_mask != 0 &&
+            catalogue->duties[i].attends == DUTY_AT_STATION &&
             str_equal(catalogue->duties[i].station, station)) {
             return true;
         }
     }
     return false;
+}
+
+void hours_put_closure_button(const struct turn *turn, struct html *html, const char *station,
+                              const char *classes)
+{
+    if (publication_may(turn->store, &turn->member, station)) {
+        const char *href =
+            html_address(html->arena, COUNTER_ROOT COUNTER_LEDGER "/closures?station=%s", station);
+        html_button(html, (struct web_button){html_say(html, MSG_CLOSURE_TITLE), "calendar",
+                                              classes, .href = href});
+    }
 }
 
 enum counter_next hours_show(struct turn *turn)
@@ -134,6 +147,7 @@ enum counter_next hours_show(struct turn *turn)
     turn->query = strchr(visit.draft.link, '?');
     frame_begin(turn, &html, title, "editing");
     place_begin_head(&visit.place, &html, NULL, NULL, title);
+    hours_put_closure_button(turn, &html, visit.place.sitting->station, "");
     html_button(&html, (struct web_button){html_say(&html, MSG_EDITOR_PUBLISH), "send", "primary",
                                            .more = ATTRIBUTES(" form=\"hours\"")});
     html_write(&html, "</div>");

@@ -11,4 +11,8 @@ enum counter_next hours_take(struct turn *turn);
 /* Draws the form that was sent, and stores nothing. */
 enum counter_next hours_follow(struct turn *turn);
 
+/* Writes the button that leads to the closures, if the member may publish one. */
+void hours_put_closure_button(const struct turn *turn, struct html *html, const char *station,
+                              const char *classes);
+
 #endif

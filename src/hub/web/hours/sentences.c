@@ -1,6 +1,7 @@
 #include "hub/web/hours/sentences.h"
 
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/i18n/opening_words.h"
 #include "hub/html/components.h"
 
@@ -17,9 +18,9 @@ struct example {
 static instant find_visit(const struct example *example, bool is_staffed)
 {
     for (instant at = example->start; at < example->start + WEEK_S; at += STEP_S) {
-        if (staffing_is_open(&example->catalogue, &example->station, at) &&
-            staffing_is_there_between(&example->catalogue, &example->station, at, at + 1) ==
-                is_staffed) {
+        struct station_presence presence =
+            presence_find(&example->catalogue, &example->station, at);
+        if (presence.door == STATION_DOOR_OPEN && presence.is_there == is_staffed) {
             return at;
         }
     }
@@ -73,7 +74,11 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
     const struct term one_day = {.unit = TERM_WORKING_DAYS, .n = 1};
     day_number today = day_of_instant(html->now);
     const struct example example = {
-        .station = {.id = "", .week = week},
+        .station = {.id = "",
+                    .phone = "",
+                    .night_phone = night_phone,
+                    .desk = opening_find_desk(week),
+                    .week = week},
         .start = instant_of_day(today - (day_number)weekday_of_day(today), FIRST_S)};
     instant staffed = find_visit(&example, true), empty = find_visit(&example, false);
     warn_of_shut_door(html, week);
@@ -87,7 +92,8 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
                   html_say(html, MSG_CALL_STAFFED), NULL);
     }
     if (empty != 0) {
-        instant back = staffing_find(&example.catalogue, &example.station, empty).changes_at;
+        instant back =
+            presence_find_change(&example.catalogue, &example.station, PRESENCE_THERE, empty);
         put_quote(
             html,
             html_say(html, MSG_HOURS_ON_PRESS, say_time(html, empty), html_say(html, MSG_NAV_CALL)),
@@ -95,10 +101,11 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
             back != 0 ? html_say(html, MSG_CALL_EMPTY_UNTIL, say_later(html, back, empty)) : NULL);
     }
     instant left = empty != 0 ? empty : example.start;
-    instant due_at = opening_due(week, &example.catalogue.calendar, &one_day, left);
+    instant due_at = catalogue_due(&example.catalogue, &example.station, &one_day, left);
     put_quote(html,
-              opening_say_promise(html->arena, week,
-                                  html_say(html, MSG_HOURS_ON_MESSAGE, say_time(html, left))),
+              promise_words_fit(&example.station,
+                                html_say(html, MSG_HOURS_ON_MESSAGE, say_time(html, left)), left,
+                                html->arena),
               html_say(html, MSG_HOURS_REPLY_BY, say_later(html, due_at, left)),
               opening_has_any(week, OPENING_STAFFED) ? NULL
                                                      : html_say(html, MSG_HOURS_NEEDS_CHANNEL));

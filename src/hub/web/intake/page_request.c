@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
-#include "core/i18n/opening_words.h"
+#include "core/content/catalogue/promise_words.h"
+#include "core/content/catalogue/services.h"
 #include "features/requests/jot.h"
 #include "features/wall/answered.h"
 #include "features/wall/posting.h"
@@ -81,11 +81,9 @@ static void put_kiosk_warning(struct intake *intake)
     }
 }
 
-static struct text say_promise(const struct intake *intake, struct text promise)
+static const struct station *find_station(const struct intake *intake)
 {
-    const struct opening_week *week = staffing_find_week(intake->catalogue, intake->call.station);
-    return (struct text){opening_say_promise(intake->html.arena, week, promise.zh),
-                         opening_say_promise(intake->html.arena, week, promise.en)};
+    return catalogue_find_station(intake->catalogue, intake->call.station);
 }
 
 static void put_promises(struct intake *intake)
@@ -96,7 +94,8 @@ static void put_promises(struct intake *intake)
     html_write(html, "<div class=\"body\"><dl class=\"facts\">");
     for (size_t i = 0; i < kind->urgencies_len; i++) {
         html_fact(html, text_in(kind->urgencies[i].name, html->lang),
-                  text_in(say_promise(intake, kind->urgencies[i].promise), html->lang));
+                  promise_words_say(find_station(intake), &kind->urgencies[i], html->now,
+                                    html->lang, html->arena));
     }
     html_write(html, "</dl></div>");
     html_card_end(html);
@@ -112,7 +111,9 @@ static enum counter_next show(struct intake *intake)
         return frame_end(intake->staff->turn, html);
     }
     html_write(html, "<div class=\"split wide\">");
-    intake_begin_form(intake, kind->name, say_promise(intake, kind->line));
+    const char *line = promise_words_fit(find_station(intake), text_in(kind->line, html->lang),
+                                         html->now, html->arena);
+    intake_begin_form(intake, kind->name, (struct text){line, line});
     if (kind->answer_hours > 0) {
         html_notice(html, "", html_say(html, MSG_STAFF_IS_PUBLIC));
     }
@@ -129,7 +130,7 @@ static enum counter_next show(struct intake *intake)
     if (is_listed(intake, kind) || intake->call.posting != NULL) {
         put_promises(intake);
         struct facts facts = kind->facts;
-        facts.when = say_promise(intake, facts.when);
+        facts = services_word_facts(find_station(intake), facts, html->now, html->arena);
         intake_put_facts(intake, &facts);
     } else {
         put_kinds(intake);

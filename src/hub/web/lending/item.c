@@ -104,7 +104,11 @@ static void put_contact(struct html *html, const struct contact_policy *contact,
 static void put_day(struct lending_place *place, int32_t days, instant chosen)
 {
     struct html *html = &place->html;
-    instant at = loan_due(&(struct loan_term){.days = days}, place->now);
+    const struct loan_term term = {.days = days};
+    instant at = loan_due(&term, place->now);
+    if (at != loan_find_due(place->catalogue, place->station->id, &term, place->now)) {
+        return; /* The door is shut on that day. */
+    }
     html_option(html, text_number(html->arena, at),
                 html_say(html, MSG_LOAN_DESK_FOR_DAYS, text_day(html->arena, html->lang, at), days),
                 at == chosen);

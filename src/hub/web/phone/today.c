@@ -11,6 +11,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/health/findings.h"
+#include "hub/web/hours/page.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/phone/phone.h"
 #include "hub/web/requests/parts.h"
@@ -262,7 +263,7 @@ static void put_banners(const struct officer_page *page)
 }
 
 /* An alarm is never kept for later, so the phone on duty is beside it. */
-static void put_help(struct html *html, const char *station)
+static void put_help(const struct turn *turn, struct html *html, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     html_write(html, "<div class=\"help\" id=\"help\" data-live>");
@@ -278,7 +279,9 @@ static void put_help(struct html *html, const char *station)
     }
     struct web_button desk = {html_say(html, MSG_PHONE_TO_DESK), .classes = "plain",
                               .href = COUNTER_ROOT "?desk"};
-    html_write(html, "</div><p class=\"centre\">%s</p>\n", markup_button(html, desk));
+    html_write(html, "</div><p class=\"centre\">");
+    hours_put_closure_button(turn, html, station, "plain");
+    html_write(html, "%s</p>\n", markup_button(html, desk));
 }
 
 enum counter_next phone_show_today(struct turn *turn)
@@ -299,7 +302,7 @@ enum counter_next phone_show_today(struct turn *turn)
     put_list(&page, &day.lists[OFFICER_WAITING], true);
     phone_put_round(&html, &page.reader, ROUND_MAX, page.nonce);
     put_list(&page, &day.lists[OFFICER_LATER], false);
-    put_help(&html, station);
+    put_help(turn, &html, station);
     html_write(&html, "</div>\n");
     request_rows_record(turn, &page.reader, "today");
     return frame_end(turn, &html);

@@ -4,7 +4,6 @@
 
 #include "base/hash.h"
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
 #include "core/content/diff/words.h"
 #include "features/publishing/overlap.h"
 #include "hub/form/form.h"
@@ -28,7 +27,7 @@ bool programme_enter(struct turn *turn, struct programme_page *page)
     const struct sitting *sitting = page->place.sitting;
     adoption_begin(&page->adoption, &page->examples, sitting->station,
                    objects_content(sitting->studio));
-    page->week = staffing_find_week(store_catalogue(turn->store), sitting->station);
+    page->station = catalogue_find_station(store_catalogue(turn->store), sitting->station);
     page->list = installed_list(&page->adoption);
     turn->query = strchr(place_start(&page->place), '?');
     return true;

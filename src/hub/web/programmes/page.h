@@ -14,8 +14,8 @@ struct programme_page {
     struct turn *turn;
     struct editor_place place;
     struct examples examples;
-    struct adoption adoption;        /* has begun on the content with the member's draft */
-    const struct opening_week *week; /* the station's, or NULL */
+    struct adoption adoption; /* has begun on the content with the member's draft */
+    const struct station *station;
     struct installed_list list;
     /* These are set on the pages of one programme. */
     const char *key;

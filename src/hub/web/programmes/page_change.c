@@ -1,7 +1,7 @@
 /* The page of a running programme: its facts, and the way to the form of each of its objects. */
 #include "base/hash.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/words.h"
-#include "core/i18n/opening_words.h"
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/question_fields.h"
 
@@ -45,9 +45,9 @@ static void put_object(const struct programme_page *page, struct html *html,
                         : html_format(html, "%s", name),
         html_some(html, "<small>%s</small>",
                   address != NULL
-                      ? opening_say_promise(html->arena,
-                                            object->kind == CONTENT_REQUEST ? page->week : NULL,
-                                            editor_summarise(html, object->json))
+                      ? promise_words_fit(object->kind == CONTENT_REQUEST ? page->station : NULL,
+                                          editor_summarise(html, object->json), html->now,
+                                          html->arena)
                       : html_say(html, MSG_EDITOR_NOT_YOURS)));
 }
 
@@ -77,7 +77,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     const char *summary = "";
     if (page->programme != NULL) {
         questions = questions_list(&page->examples, page->programme, turn->lang);
-        questions.week = page->week;
+        questions.station = page->station;
         questions_read(&questions, page->adoption.content);
         summary = questions_summarise(&questions, page->adoption.content);
     }

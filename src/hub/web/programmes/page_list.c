@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/i18n/opening_words.h"
+#include "core/content/catalogue/promise_words.h"
 #include "features/booking/guest.h"
 #include "features/publishing/publication.h"
 #include "hub/web/page_studio.h"
@@ -218,8 +218,8 @@ static void put_row(const struct programme_page *page, struct html *html, const 
     put_tag(html, first && first->is_shared && store_catalogue(html->store)->stations_len > 1, "",
             MSG_EDITOR_IS_SHARED);
     html_write(html, "<small>%s",
-               opening_say_promise(html->arena, has_timetable(one) ? NULL : page->week,
-                                   say_line(page, html, row)));
+               promise_words_fit(has_timetable(one) ? NULL : page->station,
+                                 say_line(page, html, row), html->now, html->arena));
     if (row->untold > 0) {
         html_write(
             html, " · <a href=\"" COUNTER_ROOT "/tell?station=%s\">%s</a>", page->adoption.station,

@@ -43,7 +43,7 @@ static struct start make_start(const struct programme_page *page, const struct s
     struct start start = {stopping_start(&page->adoption, page->key), .is_answered = true};
     if (page->row == NULL) {
         start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
-        start.questions.week = page->week;
+        start.questions.station = page->station;
         bool is_sent = question_fields_take(page->turn, &start.questions);
         start.is_answered = questions_fill(&start.questions, start.addition.content);
         fit_to_hours(page, kinds, start.addition.content);

@@ -2,10 +2,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/describe.h"
 #include "core/content/load/key_forms.h"
-#include "core/i18n/opening_words.h"
 
 /* No visitor reads these keys, and they decide nothing that is promised. */
 static const char technical_keys[] =
@@ -74,7 +74,8 @@ static const char *fit_to_week(const struct wording *wording, const char *words)
     json_t *stations = copy_list(wording->copy, "station");
     bool has_week = week_read_json(json_object_get(json_array_get(stations, 0), "week"), &week);
     json_decref(stations);
-    return opening_say_promise(wording->arena, has_week ? &week : NULL, words);
+    return promise_words_fit(&(struct station){.week = has_week ? &week : NULL}, words,
+                             instant_of_day(wording->today, 0), wording->arena);
 }
 
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value);

@@ -1,7 +1,7 @@
 #include "hub/web/setup/question_fields.h"
 
 #include "base/str.h"
-#include "core/i18n/opening_words.h"
+#include "core/content/catalogue/promise_words.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "service/setup/rhythm_codes.h"
@@ -39,7 +39,7 @@ static void put_ticks(struct html *html, const struct question *question)
 }
 
 static void put_list(struct html *html, const struct question *question,
-                     const struct web_field *field, const struct opening_week *week)
+                     const struct web_field *field, const struct station *station)
 {
     const struct question_choice *all = NULL;
     size_t n = question_list_choices(question, &all);
@@ -54,9 +54,10 @@ static void put_list(struct html *html, const struct question *question,
         if (is_rhythm && (i == 0 || !str_equal(all[i].group, all[i - 1].group))) {
             html_write(html, "<optgroup label=\"%s\">", all[i].group);
         }
-        html_option(html, all[i].value,
-                    opening_say_promise(html->arena, is_rhythm ? NULL : week, all[i].label),
-                    str_equal(all[i].value, field->value));
+        html_option(
+            html, all[i].value,
+            promise_words_fit(is_rhythm ? NULL : station, all[i].label, html->now, html->arena),
+            str_equal(all[i].value, field->value));
         if (is_rhythm && (i + 1 == n || !str_equal(all[i].group, all[i + 1].group))) {
             html_write(html, "</optgroup>");
         }
@@ -68,7 +69,7 @@ static void put_list(struct html *html, const struct question *question,
 }
 
 static void put_question(struct html *html, const struct question *question,
-                         const struct opening_week *week)
+                         const struct station *station)
 {
     struct web_field field = {question->label, question->name, get_typed(question),
                               .id = question->name, .error = question->problem};
@@ -83,7 +84,7 @@ static void put_question(struct html *html, const struct question *question,
     case QUESTION_RHYTHM:
     case QUESTION_LIMIT:
     case QUESTION_PERIOD:
-        put_list(html, question, &field, week);
+        put_list(html, question, &field, station);
         break;
     default:
         field.more = html_attribute(html, "placeholder", question->hint);
@@ -95,7 +96,7 @@ static void put_some(struct html *html, const struct questions *questions, bool 
 {
     for (size_t i = 0; i < questions->n; i++) {
         if (questions->all[i].is_folded == are_folded) {
-            put_question(html, &questions->all[i], questions->week);
+            put_question(html, &questions->all[i], questions->station);
         }
     }
 }

@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
 #include "core/content/facts/stated.h"
-#include "core/i18n/opening_words.h"
 #include "hub/form/form.h"
 #include "hub/preview/card.h"
 #include "hub/web/setup/promises.h"
@@ -95,8 +95,9 @@ static bool is_outside_hours(const struct trial *trial, struct html *html,
         if (row->questions.all[i].type == QUESTION_HOURS &&
             json_object_get(object, "repeat") != NULL) {
             const struct bookable times = stated_read_times(object, html->arena);
-            return unkept_find_session(&trial->wizard->hours.week, &(struct calendar){0}, &times,
-                                       html->now) != 0;
+            return unkept_find_session(&(struct catalogue){0},
+                                       &(struct station){.week = &trial->wizard->hours.week},
+                                       &times, html->now) != 0;
         }
     }
     return false;
@@ -104,27 +105,27 @@ static bool is_outside_hours(const struct trial *trial, struct html *html,
 
 static void put_row(const struct trial *trial, struct html *html, const struct setup_row *row)
 {
+    const struct station station = {.week = &trial->wizard->hours.week};
     const char *warning = !row->is_ticked     ? NULL
                           : !row->is_answered ? html_say(html, MSG_SETUP_UNANSWERED)
                           : is_outside_hours(trial, html, row) ? html_say(html, MSG_HOURS_SHUT_TAG)
                                                                : NULL;
-    html_write(
-        html,
-        "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
-        "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
-        "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
-        name_tick(html, row), html_flag(row->is_ticked, "checked"),
-        html_flag(row->is_found, "autofocus"), row->key, row->name,
-        html_some(html, "<span class=\"tag yellow\">%s</span>", warning),
-        opening_say_promise(html->arena, &trial->wizard->hours.week, say_promise(trial, html, row)),
-        row->name);
+    html_write(html,
+               "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
+               "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
+               "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
+               name_tick(html, row), html_flag(row->is_ticked, "checked"),
+               html_flag(row->is_found, "autofocus"), row->key, row->name,
+               html_some(html, "<span class=\"tag yellow\">%s</span>", warning),
+               promise_words_fit(&station, say_promise(trial, html, row), html->now, html->arena),
+               row->name);
     if (row->asks_handling) {
         put_handling(trial, html, row);
     } else if (row->members != NULL) {
         put_members(html, row);
     } else if (row->questions.n > 0) {
         struct questions questions = row->questions;
-        questions.week = &trial->wizard->hours.week;
+        questions.station = &station;
         question_fields_put(html, &questions);
     }
     html_write(html, "</div></li>\n");

@@ -1,13 +1,14 @@
 /* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/name.h"
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
 #include "features/escalation/on_duty.h"
+#include "features/publishing/publication.h"
 #include "hub/web/health/findings.h"
 #include "hub/web/studio/editing.h"
 #include "hub/web/today/today.h"
@@ -63,13 +64,13 @@ static instant find_relief(const struct html *html, const char *station, const c
 static const char *say_staffing(const struct html *html, const struct station *station)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    struct staffing staffing = staffing_find(catalogue, station, html->now);
-    const char *state = html_say(html, staffing.is_there ? MSG_CALL_STAFFED : MSG_CALL_EMPTY);
-    instant at = staffing.changes_at;
-    if (staffing.is_there && at != 0) {
+    bool is_there = presence_find(catalogue, station, html->now).is_there;
+    const char *state = html_say(html, is_there ? MSG_CALL_STAFFED : MSG_CALL_EMPTY);
+    instant at = presence_find_change(catalogue, station, PRESENCE_THERE, html->now);
+    if (is_there && at != 0) {
         state = html_say(html, MSG_HOURS_DUTY_UNTIL,
                          text_moment(html->arena, html->lang, at, html->now));
-        at = staffing_find(catalogue, station, at).changes_at;
+        at = presence_find_change(catalogue, station, PRESENCE_THERE, at);
     }
     return at != 0 ? html_say(html, MSG_HOURS_DUTY_NEXT, state,
                               text_moment(html->arena, html->lang, at, html->now))
@@ -87,13 +88,26 @@ void today_put_duty(const struct turn *turn, struct html *html)
         station = station[0] != '\0' ? station : catalogue->stations[0].id;
         const char *names = name_duties(html, station, html->now);
         instant relief = find_relief(html, station, names);
-        now = names[0] != '\0' ? html_say(html, MSG_WEB_DUTY_NOW, names) : NULL;
         const struct station *found = catalogue_find_station(catalogue, station);
-        if (found != NULL && found->week != NULL) {
+        struct station_presence presence = found != NULL
+                                               ? presence_find(catalogue, found, html->now)
+                                               : (struct station_presence){0};
+        now = names[0] != '\0'
+                  ? html_say(html, presence.phone.is_on_call ? MSG_CALL_ON_CALL : MSG_WEB_DUTY_NOW,
+                             names)
+                  : NULL;
+        if (presence.is_exact) {
             now = now != NULL ? now : say_staffing(html, found);
             link = html_some(html, " <a href=\"" COUNTER_ROOT HOURS_PAGE "?station=%s\">%s</a>",
                              turn->member.role == MEMBER_HEAD ? station : NULL,
                              html_say(html, MSG_HOURS_CHANGE));
+        }
+        if (found != NULL && publication_may(turn->store, &turn->member, station)) {
+            link = html_format(html,
+                               "%s%s<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER
+                               "/closures?station=%s\">%s</a>",
+                               link, now != NULL || relief != 0 ? " · " : "", station,
+                               html_say(html, MSG_CLOSURE_TITLE));
         }
         if (relief != 0) {
             const char *when = day_of_instant(relief) == day_of_instant(html->now)

@@ -1,6 +1,6 @@
 /* 我的楼 and 报个情况. */
 #include "base/str.h"
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "hub/web/warden/warden.h"
 
 /* ---- what both pages have ---- */
@@ -58,7 +58,7 @@ static void put_call(const struct turn *turn, struct html *html, const struct es
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station = find_station(turn);
     const char *phone =
-        station != NULL ? staffing_find_phone(catalogue, station, html->now).number : "";
+        station != NULL ? presence_find(catalogue, station, html->now).phone.number : "";
     const char *label = html_say(html, MSG_WARDEN_CALL_STATION);
     for (size_t i = 0; estate != NULL && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];

@@ -173,10 +173,7 @@ static bool is_cut_off(const struct app *app)
 static bool is_unstaffed(const struct app *app)
 {
     const struct queue *queue = queue_taken(app);
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
-    return queue != NULL && queue->during[0] == '\0' && station != NULL && station->week != NULL &&
-           written_find_desk(app) == DESK_EMPTY;
+    return queue != NULL && queue->during[0] == '\0' && written_is_surely_empty(app);
 }
 
 static const char *ahead_words(const struct canvas *canvas)

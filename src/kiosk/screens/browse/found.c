@@ -117,7 +117,9 @@ static const char *function_line(const struct canvas *canvas, enum search_functi
         catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
     switch (function) {
     case FUNCTION_HOURS:
-        return station != NULL ? canvas_text(canvas, station->hours) : "";
+        return station != NULL
+                   ? station_say_hours(station, canvas->app->setup.now, canvas->lang, canvas->arena)
+                   : "";
     case FUNCTION_TICKETS:
         return T(canvas, MSG_SEARCH_TICKETS_LINE);
     case FUNCTION_LOUDER:

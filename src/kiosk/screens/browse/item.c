@@ -87,7 +87,8 @@ static void body_service(const struct canvas *canvas, struct column *column)
     const struct app_setup *setup = &canvas->app->setup;
     struct facts stated = services_read_facts(setup->catalogue, service, setup->station);
     if (service->action == SERVICE_ACTION_REQUEST) {
-        stated = services_word_facts(setup->catalogue, stated, setup->station, canvas->arena);
+        stated = services_word_facts(catalogue_find_station(setup->catalogue, setup->station),
+                                     stated, setup->now, canvas->arena);
     }
     size_t n = facts_of(canvas, &stated, facts);
     if (service->ways_len > 0) { /* each says its own conditions */
@@ -192,15 +193,14 @@ static void put_promises(const struct canvas *canvas, const struct request_kind 
     struct fact *facts = arena_array(canvas->arena, kind->urgencies_len, sizeof *facts);
     size_t n = 0;
     for (size_t i = 0; i < kind->urgencies_len; i++) {
-        if (text_is_empty(kind->urgencies[i].promise) ||
-            !promise_holds(canvas->app, &kind->urgencies[i])) {
+        const char *promise =
+            promise_say(canvas->app, &kind->urgencies[i], canvas->lang, canvas->arena);
+        if (promise[0] == '\0' || !promise_holds(canvas->app, &kind->urgencies[i])) {
             continue;
         }
-        facts[n++] =
-            (struct fact){.icon = "clock",
-                          .label = canvas_text(canvas, kind->urgencies[i].name),
-                          .value = promise_say(canvas->app, canvas->arena,
-                                               canvas_text(canvas, kind->urgencies[i].promise))};
+        facts[n++] = (struct fact){.icon = "clock",
+                                   .label = canvas_text(canvas, kind->urgencies[i].name),
+                                   .value = promise};
     }
     if (n == 0) {
         return;
@@ -219,7 +219,8 @@ static void body_request(const struct canvas *canvas, struct column *column)
     const struct request_kind *kind = kind_of(canvas->app);
     struct fact facts[FACTS_MAX];
     const struct facts stated =
-        services_word_facts(catalogue, kind->facts, canvas->app->setup.station, canvas->arena);
+        services_word_facts(catalogue_find_station(catalogue, canvas->app->setup.station),
+                            kind->facts, canvas->app->setup.now, canvas->arena);
     size_t n = facts_of(canvas, &stated, facts);
     column_facts(column, FACTS_BESIDE, facts, n);
     put_promises(canvas, kind, column);
@@ -260,7 +261,7 @@ static void view_request(const struct app *app, struct canvas *canvas)
                     .line = app->link.is_refused ? T(canvas, MSG_REFUSED_LINE)
                             : !promise_holds_for_kind(app, kind)
                                 ? promise_text_warning(canvas)
-                                : promise_say(app, canvas->arena, canvas_text(canvas, kind->line)),
+                                : promise_fit(app, canvas_text(canvas, kind->line), canvas->arena),
                     .icon = kind->icon});
     chrome_column(canvas, rest, "list.request", name, body_request);
 }

@@ -1,5 +1,4 @@
 /* Tells a visitor when the station is open and when somebody is there. The search leads here. */
-#include "core/i18n/opening_words.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/written.h"
 
@@ -8,18 +7,18 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
-    column_title(column, T(canvas, MSG_HOURS_OPENING),
-                 station != NULL && station->week == NULL ? canvas_text(canvas, station->hours)
-                                                          : NULL);
-    if (station != NULL && station->week != NULL) {
+    column_title(column, T(canvas, MSG_HOURS_OPENING), NULL);
+    written_put_closure(canvas, column, app->setup.now + (instant)CLOSURE_NOTICE_DAYS * DAY_S);
+    if (station != NULL) {
         const struct fact facts[] = {
             {.icon = "clock",
              .label = T(canvas, MSG_HOURS_WHEN_OPEN),
-             .value = opening_say_fully(canvas->arena, canvas->lang, station->week, OPENING_OPEN)},
+             .value = station_say_kind(station, OPENING_OPEN, app->setup.now, canvas->lang,
+                                       canvas->arena)},
             {.icon = "user",
              .label = T(canvas, MSG_HOURS_WHEN_STAFFED),
-             .value =
-                 opening_say_fully(canvas->arena, canvas->lang, station->week, OPENING_STAFFED)}};
+             .value = station_say_kind(station, OPENING_STAFFED, app->setup.now, canvas->lang,
+                                       canvas->arena)}};
         column_facts(column, FACTS_BESIDE, facts, sizeof facts / sizeof facts[0]);
     }
     if (written_find_desk(app) != DESK_UNKNOWN) {

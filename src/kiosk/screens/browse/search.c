@@ -11,7 +11,6 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/content/catalogue/staffing.h"
 
 /* Looking for something: the field, what was found while it is typed, and the keyboard. */
 
@@ -51,7 +50,7 @@ static bool has_room_for_lines(const struct canvas *canvas, const struct column 
 /* The form for messages and its question; false: no message can be sent from here. */
 static bool find_message(const struct app *app, const struct request_kind **kind, size_t *field)
 {
-    *kind = staffing_find_message(app->setup.catalogue, app->setup.station);
+    *kind = catalogue_find_message(app->setup.catalogue, app->setup.station);
     if (*kind == NULL || app->link.is_refused) {
         return false;
     }

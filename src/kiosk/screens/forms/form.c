@@ -165,10 +165,10 @@ static void put_way(const struct canvas *canvas, struct column *column,
     }
     const char *due = answers_due_words(canvas, kind);
     if (due && has_answer && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
-        facts[n++] = (struct fact){
-            .icon = "clock",
-            .label = promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise)),
-            .value = due};
+        facts[n++] =
+            (struct fact){.icon = "clock",
+                          .label = promise_say(canvas->app, urgency, canvas->lang, canvas->arena),
+                          .value = due};
     }
     if (n > 0) {
         column_facts_if_room(column, FACTS_BESIDE, facts, n);

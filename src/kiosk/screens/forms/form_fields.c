@@ -47,7 +47,7 @@ static const char *option_line(const struct canvas *canvas, const struct request
     const struct urgency *urgency = which >= 0 ? &kind->urgencies[which] : NULL;
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     return due && urgency->term.unit != TERM_SAME_DAY
-               ? promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise))
+               ? promise_say(canvas->app, urgency, canvas->lang, canvas->arena)
                : due;
 }
 

@@ -165,8 +165,7 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     const char *due = answers_due_words(canvas, kind);
     if (due && !kind->wording.is_untimed) {
         add_line(canvas, lines, "clock",
-                 promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise)),
-                 due, EDIT_NONE);
+                 promise_say(canvas->app, urgency, canvas->lang, canvas->arena), due, EDIT_NONE);
     }
 }
 

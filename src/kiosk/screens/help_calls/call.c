@@ -184,6 +184,7 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     if (is_in_vain(canvas->app)) {
         put_emergency(canvas, column);
+        written_put_closure(canvas, column, canvas->app->setup.now + 1);
     }
     column_gap(column, style->gap_px);
     enum msg kept = canvas->app->pause.is_on ? MSG_PAUSED_KEPT : MSG_CALL_KEPT;

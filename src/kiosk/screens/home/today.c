@@ -293,13 +293,6 @@ static struct strip tomorrow_strip(const struct canvas *canvas)
         .title = title};
 }
 
-/* Only a station with a week has said exactly when nobody is there. */
-static bool is_unstaffed(const struct app *app)
-{
-    return written_find_desk(app) == DESK_EMPTY &&
-           catalogue_find_station(app->setup.catalogue, app->setup.station)->week != NULL;
-}
-
 static struct strip make_unstaffed_strip(const struct canvas *canvas)
 {
     struct banner desk = written_tell_desk(canvas);
@@ -365,8 +358,8 @@ static struct today today_of(const struct canvas *canvas, const struct wish *wis
     }
     if (wish->strips > 0) {
         /* Without rows, the banner in their place says it. */
-        bool tells_hours =
-            today.n > 0 && canvas->app->visit.visitor != VISITOR_RIDER && is_unstaffed(canvas->app);
+        bool tells_hours = today.n > 0 && canvas->app->visit.visitor != VISITOR_RIDER &&
+                           written_is_surely_empty(canvas->app);
         today.strip = tells_hours ? make_unstaffed_strip(canvas) : strip_of(canvas);
         today.strip.tap = is_read(canvas) ? (struct tap){0} : today.strip.tap;
     }
@@ -415,8 +408,9 @@ static struct banner say_no_session(const struct canvas *canvas)
         has_events =
             has_events || catalogue_is_for(setup->catalogue->series[i].station, setup->station);
     }
-    struct banner desk =
-        has_events && !is_unstaffed(canvas->app) ? (struct banner){0} : written_tell_desk(canvas);
+    struct banner desk = has_events && !written_is_surely_empty(canvas->app)
+                             ? (struct banner){0}
+                             : written_tell_desk(canvas);
     return desk.title != NULL
                ? desk
                : (struct banner){TONE_BLUE, "info", T(canvas, MSG_HOME_NONE_TODAY), NULL};

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/presence.h"
 #include "kiosk/app/screen.h"
 #include "service/staff_api/day.h"
 
@@ -25,8 +25,8 @@ static bool is_due(const struct app *app)
     int32_t second = second_of_instant(now);
     return station && station->desk_printer_uri[0] != '\0' && app->setup.store &&
            !app->setup.has_lost_time && !app->link.is_refused &&
-           (station->week != NULL
-                ? staffing_is_there_between(app->setup.catalogue, station, now, now + 1)
+           (presence_find(app->setup.catalogue, station, now).is_exact
+                ? presence_find(app->setup.catalogue, station, now).is_there
                 : second >= station->desk.opens_s && second < station->desk.closes_s);
 }
 

@@ -1,0 +1,258 @@
+#include "core/content/catalogue/presence.h"
+
+#include "base/str.h"
+
+enum { AHEAD_S = 21 * DAY_S, AHEAD_MAX_S = 2 * CLOSURE_DAYS_MAX * DAY_S };
+
+/* ---- the hours and the closures ---- */
+
+static bool has_instant(const struct opening_day *day, instant at)
+{
+    int32_t second = second_of_instant(at);
+    return opening_day_covers(day, second, second + 1);
+}
+
+static bool is_office_time(const struct calendar *calendar, struct desk_hours desk, instant at)
+{
+    int32_t second = second_of_instant(at);
+    return desk.opens_s <= second && second < desk.closes_s &&
+           calendar_is_working_day(calendar, day_of_instant(at));
+}
+
+/* Returns the answer without the rota and the phone. */
+static struct station_presence find_by_hours(const struct catalogue *catalogue,
+                                             const struct station *station, instant at)
+{
+    const struct calendar *calendar = &catalogue->calendar;
+    struct station_hours hours = station_find_hours(station, at);
+    struct station_presence presence = {.closure = station_find_closure(station, at, at + 1)};
+    if (hours.week != NULL) {
+        const struct opening_day *day = opening_find_day(hours.week, calendar, day_of_instant(at));
+        presence.door = has_instant(&day[OPENING_OPEN], at) ? STATION_DOOR_OPEN : STATION_DOOR_SHUT;
+        presence.is_desk_time = has_instant(&day[OPENING_STAFFED], at);
+    } else {
+        presence.is_desk_time = is_office_time(calendar, hours.desk, at);
+    }
+    if (presence.closure != NULL && presence.closure->closure->is_shut) {
+        presence.door = STATION_DOOR_SHUT;
+    }
+    presence.is_exact = hours.week != NULL || presence.closure != NULL;
+    presence.is_there = presence.is_desk_time && presence.closure == NULL;
+    presence.is_working = station_is_ever_staffed(station, 0, at)
+                              ? presence.is_there
+                              : is_office_time(calendar, hours.desk, at);
+    return presence;
+}
+
+/* ---- the rota ---- */
+
+size_t presence_list_duties(const struct catalogue *catalogue, const struct station *station,
+                            instant at, struct present_duty out[PRESENCE_DUTIES_MAX])
+{
+    const struct calendar *calendar = &catalogue->calendar;
+    struct station_rota rota = station_find_rota(catalogue, station, at);
+    day_number today = day_of_instant(at);
+    size_t n = 0;
+    /* A night shift of yesterday may still last. */
+    for (day_number day = today; day >= today - 1; day--) {
+        instant second = at - instant_of_day(day, 0);
+        for (size_t i = 0; i < rota.n && n < PRESENCE_DUTIES_MAX; i++) {
+            const struct duty *duty = &rota.all[i];
+            if (second < duty->starts_s || second >= duty->ends_s ||
+                !station_rota_lists(rota, duty, station->id, day)) {
+                continue;
+            }
+            bool is_dated = duty->dates_len > 0;
+            bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
+            bool is_away =
+                duty->attends != DUTY_BY_PHONE && station_find_closure(station, at, at + 1) != NULL;
+            out[n++] = (struct present_duty){
+                .duty = duty,
+                .is_certain = (is_dated || !is_holiday) && !is_away,
+                .is_at_station = duty->attends == DUTY_UNCHOSEN
+                                     ? days_contain(duty->dates, duty->dates_len, today) ||
+                                           find_by_hours(catalogue, station, at).is_desk_time
+                                     : duty->attends == DUTY_AT_STATION};
+        }
+    }
+    return n;
+}
+
+struct station_presence presence_find(const struct catalogue *catalogue,
+                                      const struct station *station, instant at)
+{
+    struct station_presence presence = find_by_hours(catalogue, station, at);
+    struct present_duty duties[PRESENCE_DUTIES_MAX];
+    const struct present_duty *first = NULL; /* A duty at the station comes before the others. */
+    size_t n = presence_list_duties(catalogue, station, at, duties);
+    for (const struct present_duty *one = duties; one < duties + n; one++) {
+        if (one->is_certain && !one->duty->is_vacant &&
+            (first == NULL || (one->is_at_station && !first->is_at_station))) {
+            first = one;
+        }
+    }
+    if (first != NULL) {
+        presence.is_there = presence.is_there || first->is_at_station;
+        presence.phone = (struct desk_phone){
+            .number = first->duty->phone, .duty = first->duty, .is_on_call = !first->is_at_station};
+    } else if (!presence.is_there && station->night_phone[0] != '\0') {
+        presence.phone = (struct desk_phone){.number = station->night_phone, .is_night = true};
+    } else {
+        presence.phone = (struct desk_phone){
+            .number = station->phone, .is_unanswered = !presence.is_there && presence.is_exact};
+    }
+    return presence;
+}
+
+/* ---- searching through time ---- */
+
+struct edge {
+    instant after, next;
+};
+
+static void offer_edges(struct edge *edge, instant from, instant until)
+{
+    edge->next = from > edge->after && from < edge->next ? from : edge->next;
+    edge->next = until > edge->after && until < edge->next ? until : edge->next;
+}
+
+static bool needs_rota(enum presence_aspect aspect)
+{
+    return aspect == PRESENCE_THERE || aspect == PRESENCE_PHONE;
+}
+
+static instant find_edge(const struct catalogue *catalogue, const struct station *station,
+                         enum presence_aspect aspect, instant at)
+{
+    instant midnight = at - second_of_instant(at);
+    struct edge edge = {at, midnight + DAY_S};
+    struct station_hours hours = station_find_hours(station, at);
+    offer_edges(&edge, midnight + hours.desk.opens_s, midnight + hours.desk.closes_s);
+    const struct opening_day *day =
+        hours.week != NULL ? opening_find_day(hours.week, &catalogue->calendar, day_of_instant(at))
+                           : NULL;
+    for (int kind = 0; day != NULL && kind < OPENING_KINDS; kind++) {
+        for (int32_t i = 0; i < day[kind].n; i++) {
+            struct opening_span span = day[kind].spans[i];
+            offer_edges(&edge, midnight + span.from_s, midnight + span.until_s);
+        }
+    }
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        offer_edges(&edge, one->from, one->until);
+    }
+    struct station_rota rota = station_find_rota(catalogue, station, at);
+    for (size_t i = 0; needs_rota(aspect) && i < rota.n; i++) {
+        const struct duty *duty = &rota.all[i];
+        if (str_equal(duty->station, station->id)) {
+            offer_edges(&edge, midnight + duty->starts_s, midnight + duty->ends_s % DAY_S);
+        }
+    }
+    return edge.next;
+}
+
+instant presence_find_edge(const struct catalogue *catalogue, const struct station *station,
+                           instant at)
+{
+    return find_edge(catalogue, station, PRESENCE_PHONE, at);
+}
+
+static bool holds(const struct catalogue *catalogue, const struct station *station,
+                  enum presence_aspect aspect, instant at)
+{
+    struct station_presence presence =
+        (needs_rota(aspect) ? presence_find : find_by_hours)(catalogue, station, at);
+    switch (aspect) {
+    case PRESENCE_OPEN:
+        return presence.door != STATION_DOOR_SHUT;
+    case PRESENCE_SERVING:
+        return presence.door != STATION_DOOR_SHUT && presence.closure == NULL;
+    case PRESENCE_WORKING:
+        return presence.is_working;
+    case PRESENCE_THERE:
+        return presence.is_there;
+    case PRESENCE_PHONE:
+        break;
+    }
+    return !presence.phone.is_unanswered;
+}
+
+/* Returns the first instant of the span at which the aspect is as wanted, or else the span's end.
+ */
+static instant find_first(const struct catalogue *catalogue, const struct station *station,
+                          enum presence_aspect aspect, bool wanted, struct presence_span span)
+{
+    instant at = span.from;
+    while (at < span.until && holds(catalogue, station, aspect, at) != wanted) {
+        /* The end may come from outside, and then lie any number of years ahead. */
+        at = at - span.from < AHEAD_MAX_S ? find_edge(catalogue, station, aspect, at) : span.until;
+    }
+    return at < span.until ? at : span.until;
+}
+
+bool presence_holds_between(const struct catalogue *catalogue, const struct station *station,
+                            enum presence_aspect aspect, instant from, instant until)
+{
+    struct presence_span span = {from, until > from ? until : from + 1};
+    return find_first(catalogue, station, aspect, true, span) < span.until;
+}
+
+struct presence_span presence_find_span(const struct catalogue *catalogue,
+                                        const struct station *station, enum presence_aspect aspect,
+                                        instant from, instant until)
+{
+    struct presence_span span = {from, until};
+    span.from = find_first(catalogue, station, aspect, true, span);
+    span.until = find_first(catalogue, station, aspect, false, span);
+    return span.from < span.until ? span : (struct presence_span){0};
+}
+
+static instant find_horizon(const struct station *station, instant at)
+{
+    instant horizon = at + AHEAD_S;
+    for (const struct station_period *one = station->periods; one != NULL;) {
+        bool extends =
+            one->from < horizon && one->until < at + AHEAD_MAX_S && one->until + AHEAD_S > horizon;
+        horizon = extends ? one->until + AHEAD_S : horizon;
+        one = extends ? station->periods : one->next;
+    }
+    return horizon;
+}
+
+instant presence_find_change(const struct catalogue *catalogue, const struct station *station,
+                             enum presence_aspect aspect, instant at)
+{
+    struct presence_span ahead = {at, find_horizon(station, at)};
+    instant end =
+        find_first(catalogue, station, aspect, !holds(catalogue, station, aspect, at), ahead);
+    if (aspect == PRESENCE_PHONE) {
+        const char *number = presence_find(catalogue, station, at).phone.number;
+        while (at < end && str_equal(presence_find(catalogue, station, at).phone.number, number)) {
+            at = find_edge(catalogue, station, aspect, at);
+        }
+        end = at;
+    }
+    return end < ahead.until ? end : 0;
+}
+
+bool presence_exceeds_desk(const struct catalogue *catalogue, const struct station *station,
+                           const struct duty *duty, instant now)
+{
+    /* A weekly duty is held against an ordinary week. */
+    const struct catalogue ordinary = {0};
+    bool is_weekly = duty->dates_len == 0;
+    const struct catalogue *days = is_weekly ? &ordinary : catalogue;
+    for (size_t i = 0; i < (is_weekly ? SUNDAY + 1 : duty->dates_len); i++) {
+        day_number day = is_weekly ? day_of_instant(now) + 1 + (day_number)i : duty->dates[i];
+        instant end = instant_of_day(day, duty->ends_s);
+        if (is_weekly ? (duty->weekday_mask >> weekday_of_day(day) & 1U) == 0 : end <= now) {
+            continue;
+        }
+        for (instant at = instant_of_day(day, duty->starts_s); at < end;
+             at = find_edge(days, station, PRESENCE_WORKING, at)) {
+            if (!find_by_hours(days, station, at).is_desk_time) {
+                return true;
+            }
+        }
+    }
+    return false;
+}

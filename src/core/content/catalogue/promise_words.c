@@ -1,0 +1,94 @@
+#include "core/content/catalogue/promise_words.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/station_periods.h"
+#include "core/i18n/text.h"
+
+struct promise_words {
+    struct text written;
+};
+
+const struct promise_words *promise_words_make(struct text written, struct arena *arena)
+{
+    struct promise_words *words = arena_alloc(arena, sizeof *words);
+    words->written = written;
+    return words;
+}
+
+bool promise_words_equal(const struct urgency *a, const struct urgency *b)
+{
+    return str_equal(a->promise->written.zh, b->promise->written.zh);
+}
+
+static bool has_day_off(const struct opening_week *week)
+{
+    bool has = false;
+    for (int row = MONDAY; week != NULL && row <= FRIDAY; row++) {
+        has = has || week->days[row][OPENING_STAFFED].n == 0;
+    }
+    return has;
+}
+
+/* Whether staff may miss a working day before a limit of so many days ends. A closure that was
+ * announced later has not moved the due time, and so does not change the words either. */
+static bool misses_days(const struct station *station, instant at, int32_t days)
+{
+    enum { HOLIDAYS_MAX = 10 };
+    instant until = at + (2 * (instant)days + HOLIDAYS_MAX) * DAY_S;
+    bool misses = has_day_off(station_find_hours(station, at).week);
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        misses = misses || (one->from < until && at < one->until &&
+                            (one->kind == CONTENT_NOTICE ? one->announced_at <= at
+                                                         : has_day_off(one->hours.week)));
+    }
+    return misses && station_is_ever_staffed(station, 0, at);
+}
+
+static const char *replace_word(struct arena *arena, enum lang lang, const char *text,
+                                enum msg from, enum msg to)
+{
+    const char *word = text_get(lang, from), *other = text_get(lang, to);
+    if (lang == LANG_EN && text[0] == toupper((unsigned char)word[0]) &&
+        strncmp(text + 1, word + 1, strlen(word) - 1) == 0) {
+        text = arena_printf(arena, "%c%s%s", toupper((unsigned char)other[0]), other + 1,
+                            text + strlen(word));
+    }
+    for (const char *at = strstr(text, word); at != NULL; at = strstr(text, word)) {
+        text = arena_printf(arena, "%.*s%s%s", (int)(at - text), text, other, at + strlen(word));
+    }
+    return text;
+}
+
+static const char *fit(const struct station *station, const char *text, instant at, int32_t days,
+                       struct arena *arena)
+{
+    /* A form's line and its promises should use the same word, so short limits are all alike. */
+    enum { USUAL_DAYS_MAX = 7 };
+    if (text == NULL || station == NULL ||
+        !misses_days(station, at, days > USUAL_DAYS_MAX ? days : USUAL_DAYS_MAX)) {
+        return text;
+    }
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        text = replace_word(arena, lang, text, MSG_HOURS_WORKING_DAY, MSG_HOURS_STAFFED_DAY);
+        text = replace_word(arena, lang, text, MSG_HOURS_WORKING_HOUR, MSG_HOURS_STAFFED_HOUR);
+    }
+    return text;
+}
+
+const char *promise_words_fit(const struct station *station, const char *text, instant at,
+                              struct arena *arena)
+{
+    return fit(station, text, at, 0, arena);
+}
+
+const char *promise_words_say(const struct station *station, const struct urgency *urgency,
+                              instant at, enum lang lang, struct arena *arena)
+{
+    return urgency != NULL && urgency->promise != NULL
+               ? fit(station, text_in(urgency->promise->written, lang), at,
+                     urgency->term.unit == TERM_WORKING_DAYS ? urgency->term.n : 0, arena)
+               : "";
+}

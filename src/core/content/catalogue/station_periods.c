@@ -1,0 +1,152 @@
+#include "core/content/catalogue/station_periods.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/i18n/opening_words.h"
+
+static bool overlaps(const struct station_period *period, enum content_kind kind, instant from,
+                     instant until)
+{
+    return period->kind == kind && period->from < until && from < period->until;
+}
+
+static const struct station_period *find_period(const struct station *station,
+                                                enum content_kind kind, instant at)
+{
+    const struct station_period *period = station->periods;
+    while (period != NULL && !overlaps(period, kind, at, at + 1)) {
+        period = period->next;
+    }
+    return period;
+}
+
+/* ---- hours ---- */
+
+struct station_hours station_find_hours(const struct station *station, instant at)
+{
+    const struct station_period *period = find_period(station, CONTENT_STATION, at);
+    return period != NULL ? period->hours : (struct station_hours){station->week, station->desk};
+}
+
+const char *station_say_kind(const struct station *station, enum opening_kind kind, instant at,
+                             enum lang lang, struct arena *arena)
+{
+    struct station_hours hours = station_find_hours(station, at);
+    if (hours.week != NULL) {
+        return opening_say_fully(arena, lang, hours.week, kind);
+    }
+    return kind == OPENING_OPEN ? text_in(station->hours, lang)
+                                : text_fmt(arena, lang, MSG_HOURS_SAY_DESK,
+                                           text_span(arena, instant_of_day(1, hours.desk.opens_s),
+                                                     instant_of_day(1, hours.desk.closes_s)));
+}
+
+const char *station_say_hours(const struct station *station, instant at, enum lang lang,
+                              struct arena *arena)
+{
+    struct station_hours hours = station_find_hours(station, at);
+    const struct notice *closure =
+        station_find_closure(station, at, at + (instant)CLOSURE_NOTICE_DAYS * DAY_S);
+    const char *text = hours.week != NULL ? opening_say_week(arena, lang, hours.week)
+                                          : text_in(station->hours, lang);
+    /* A station without a week has a text of its own, which may leave out the desk. */
+    if (hours.week == NULL &&
+        strstr(text, text_clock(arena, instant_of_day(1, hours.desk.closes_s))) == NULL) {
+        text = text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text,
+                        station_say_kind(station, OPENING_STAFFED, at, lang, arena));
+    }
+    return closure != NULL
+               ? text_fmt(arena, lang, MSG_CLOSURE_AND_USUAL, text_in(closure->title, lang), text)
+               : text;
+}
+
+static bool has_staff_on(const struct opening_week *week, unsigned weekdays)
+{
+    bool has = week == NULL;
+    for (int row = MONDAY; !has && row <= SUNDAY; row++) {
+        has = (weekdays == 0 || (weekdays >> row & 1U) != 0) &&
+              week->days[row][OPENING_STAFFED].n > 0;
+    }
+    return has;
+}
+
+bool station_is_ever_staffed(const struct station *station, unsigned weekdays, instant at)
+{
+    return has_staff_on(station_find_hours(station, at).week, weekdays) ||
+           has_staff_on(station_find_hours(station, INT64_MAX - 1).week, weekdays);
+}
+
+/* ---- the rota ---- */
+
+struct station_rota station_find_rota(const struct catalogue *catalogue,
+                                      const struct station *station, instant at)
+{
+    const struct station_period *period = find_period(station, CONTENT_DUTY, at);
+    return period != NULL ? period->rota
+                          : (struct station_rota){catalogue->duties, catalogue->duties_len};
+}
+
+static bool is_of(const struct duty *duty, const char *station)
+{
+    return duty->ends_s != 0 && str_equal(duty->station, station);
+}
+
+bool station_rota_is_dated(struct station_rota rota, const char *station, day_number day)
+{
+    for (size_t i = 0; i < rota.n; i++) {
+        const struct duty *duty = &rota.all[i];
+        if (days_contain(duty->dates, duty->dates_len, day) && is_of(duty, station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool station_rota_lists(struct station_rota rota, const struct duty *duty, const char *station,
+                        day_number day)
+{
+    return is_of(duty, station) && (days_contain(duty->dates, duty->dates_len, day) ||
+                                    ((duty->weekday_mask >> weekday_of_day(day) & 1U) != 0 &&
+                                     !station_rota_is_dated(rota, station, day)));
+}
+
+/* ---- closures ---- */
+
+bool closure_calls_off(const struct closure *closure, const char *programme)
+{
+    for (size_t i = 0; i < closure->except_len; i++) {
+        if (str_equal(closure->except[i], programme)) {
+            return !closure->is_shut;
+        }
+    }
+    return closure->is_shut;
+}
+
+const struct notice *station_find_closure(const struct station *station, instant from,
+                                          instant until)
+{
+    const struct notice *found = NULL;
+    instant first = until;
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        instant start = one->from > from ? one->from : from;
+        if (overlaps(one, CONTENT_NOTICE, from, until) &&
+            (start < first || (start == first && one->notice->closure->is_shut))) {
+            first = start;
+            found = one->notice;
+        }
+    }
+    return found;
+}
+
+const struct notice *station_find_call_off(const struct station *station,
+                                           const struct session_plan *plan)
+{
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        if (overlaps(one, CONTENT_NOTICE, plan->starts_at, plan->ends_at) &&
+            closure_calls_off(one->notice->closure, plan->series->id)) {
+            return one->notice;
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,86 @@
+/* A station's hours, rota and closures with their dates. presence.h draws the conclusions.
+ *
+ * They come from the content and from three kinds of timelines (timetable.h):
+ *
+ *   "station/ID"   the station's past and planned `week` and `desk`
+ *   "duty/ID"      the list of that station's duties, while a change of them is planned
+ *   "notice/ID"    a notice with a `closure`, which counts only while the notice is in the content.
+ *                  So removing the notice ends the closure, and leaves its past as it was. */
+#ifndef CORE_CONTENT_CATALOGUE_STATION_PERIODS_H
+#define CORE_CONTENT_CATALOGUE_STATION_PERIODS_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/opening.h"
+
+struct json_t;
+
+enum {
+    CLOSURE_DAYS_MAX = 366,
+    CLOSURE_NOTICE_DAYS = 7, /* Visitors learn of a closure so long before it. */
+};
+
+/* A time in which nobody is at the station, whatever its week and its rota say. */
+struct closure {
+    instant from, until;
+    bool is_shut; /* The door is locked too. */
+    /* The ids of events and rooms. Behind a locked door only these take place, and otherwise only
+     * these are called off. */
+    const char *const *except;
+    size_t except_len;
+};
+bool closure_calls_off(const struct closure *closure, const char *programme);
+
+struct station_hours {
+    const struct opening_week *week; /* Without one, the desk is staffed on working days. */
+    struct desk_hours desk;
+};
+
+/* It may include other stations' duties. */
+struct station_rota {
+    const struct duty *all;
+    size_t n;
+};
+
+struct station_period {
+    enum content_kind kind; /* CONTENT_STATION, CONTENT_DUTY or CONTENT_NOTICE */
+    instant from, until;
+    struct station_hours hours;
+    struct station_rota rota;
+    const struct notice *notice;
+    instant announced_at; /* when that notice was published */
+    const struct station_period *next;
+};
+
+/* Gives each station of a catalogue that was just loaded into this arena its periods. `timelines`
+ * may be NULL. A period that cannot be read is left out. */
+void station_periods_load(struct catalogue *catalogue, const struct json_t *timelines,
+                          struct arena *arena);
+
+struct station_hours station_find_hours(const struct station *station, instant at);
+/* One kind of the usual hours in words. */
+const char *station_say_kind(const struct station *station, enum opening_kind kind, instant at,
+                             enum lang lang, struct arena *arena);
+/* Both kinds in one line, after the title of a closure in the coming days. */
+const char *station_say_hours(const struct station *station, instant at, enum lang lang,
+                              struct arena *arena);
+/* Whether staff come on one of these weekdays (0: on any), by the week of that instant or by the
+ * week that remains after all planned changes. */
+bool station_is_ever_staffed(const struct station *station, unsigned weekdays, instant at);
+
+struct station_rota station_find_rota(const struct catalogue *catalogue,
+                                      const struct station *station, instant at);
+/* Whether the day has duties with its date, which replace all weekly ones. */
+bool station_rota_is_dated(struct station_rota rota, const char *station, day_number day);
+/* Whether this duty begins on that day, also if it is vacant. */
+bool station_rota_lists(struct station_rota rota, const struct duty *duty, const char *station,
+                        day_number day);
+
+/* Returns the notice of the first closure in this time, or NULL. Of two at once, it is the one that
+ * locks the door. */
+const struct notice *station_find_closure(const struct station *station, instant from,
+                                          instant until);
+/* The same for a closure that calls off this session. */
+const struct notice *station_find_call_off(const struct station *station,
+                                           const struct session_plan *plan);
+
+#endif

@@ -1,0 +1,88 @@
+/* Reads the periods of station_periods.h. */
+#include <string.h>
+
+#include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/station_periods.h"
+
+/* The stations lie in the caller's arena, so they may still be changed. */
+static void add(struct catalogue *catalogue, const char *id, struct station_period period,
+                struct arena *arena)
+{
+    struct station *station = (struct station *)catalogue_find_station(catalogue, id);
+    if (period.kind == CONTENT_NOTICE) {
+        const struct closure *closure = period.notice->closure;
+        period.announced_at = period.from;
+        period.from = closure->from > period.from ? closure->from : period.from;
+        period.until = closure->until < period.until ? closure->until : period.until;
+        catalogue->has_closures = true;
+    }
+    if (station != NULL && period.from < period.until) {
+        period.next = station->periods;
+        station->periods = memcpy(arena_alloc(arena, sizeof period), &period, sizeof period);
+    }
+}
+
+/* Returns false if the value says nothing about who is at a station. */
+static bool read_value(const json_t *value, struct arena *arena, struct station_period *out)
+{
+    char why[64];
+    struct reader reader = {arena, "", "", why, sizeof why, false};
+    if (out->kind == CONTENT_STATION && json_is_object(value)) {
+        struct station station = {0};
+        read_station(&reader, value, &station);
+        out->hours = (struct station_hours){station.week, station.desk};
+    } else if (out->kind == CONTENT_DUTY) {
+        struct duty *duties = arena_array(arena, json_array_size(value), sizeof *duties);
+        for (out->rota.all = duties; out->rota.n < json_array_size(value); out->rota.n++) {
+            read_duty(&reader, json_array_get(value, out->rota.n), &duties[out->rota.n]);
+        }
+    } else if (out->kind == CONTENT_NOTICE && json_object_get(value, "closure") != NULL) {
+        struct notice *notice = arena_alloc(arena, sizeof *notice);
+        read_notice(&reader, value, notice);
+        out->notice = notice;
+    } else {
+        return false;
+    }
+    return !reader.has_failed;
+}
+
+static void add_timeline(struct catalogue *catalogue, int kind, const json_t *timeline,
+                         struct arena *arena)
+{
+    const json_t *periods = json_object_get(timeline, "periods");
+    const char *station = json_string_value(json_object_get(timeline, "station"));
+    instant until = INT64_MAX;
+    for (size_t i = json_array_size(periods); station != NULL && kind >= 0 && i-- > 0;) {
+        const json_t *entry = json_array_get(periods, i);
+        struct station_period period = {
+            .kind = (enum content_kind)kind,
+            .from = i == 0 ? INT64_MIN : json_integer_value(json_array_get(entry, 0)),
+            .until = until};
+        if (read_value(json_array_get(entry, 1), arena, &period)) {
+            add(catalogue, station, period, arena);
+        }
+        until = period.from;
+    }
+}
+
+void station_periods_load(struct catalogue *catalogue, const json_t *timelines, struct arena *arena)
+{
+    const char *name = NULL;
+    json_t *timeline = NULL;
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        ((struct station *)catalogue->stations)[i].periods = NULL;
+    }
+    json_object_foreach((json_t *)timelines, name, timeline)
+    {
+        add_timeline(catalogue, content_kind_parse(arena_strndup(arena, name, strcspn(name, "/"))),
+                     timeline, arena);
+    }
+    for (size_t i = 0; i < catalogue->notices_len; i++) {
+        const struct notice *notice = &catalogue->notices[i];
+        if (notice->closure != NULL && !notice->has_periods) {
+            add(catalogue, notice->station,
+                (struct station_period){CONTENT_NOTICE, INT64_MIN, INT64_MAX, .notice = notice},
+                arena);
+        }
+    }
+}

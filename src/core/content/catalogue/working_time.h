@@ -1,0 +1,21 @@
+/* Counts days and hours in a station's working time (presence.h). `station` may be NULL, and then
+ * the calendar alone counts. */
+#ifndef CORE_CONTENT_CATALOGUE_WORKING_TIME_H
+#define CORE_CONTENT_CATALOGUE_WORKING_TIME_H
+
+#include "core/content/catalogue/presence.h"
+
+/* Returns the n-th day after `day` that has working time. With n = 0, `day` itself counts too. */
+day_number working_time_add_days(const struct catalogue *catalogue, const struct station *station,
+                                 day_number day, int32_t n);
+/* Returns the end of a time limit. The station must not be NULL. */
+instant working_time_find_limit(const struct catalogue *catalogue, const struct station *station,
+                                const struct term *term, instant filed_at);
+
+/* Returns the set of halves of a day in which a service comes. The calendar decides this for a
+ * service that needs no working day, or on whose weekdays the station never has staff. */
+enum { HALF_MORNING = 1, HALF_AFTERNOON = 2 };
+unsigned working_time_find_halves(const struct catalogue *catalogue, const struct station *station,
+                                  struct service_days days, day_number day);
+
+#endif

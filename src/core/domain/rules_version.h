@@ -1,0 +1,15 @@
+/* The versions of the rules. An op must replay as it was judged, so a rule that changes an op's
+ * effect gets the next number here. The hub records RULES_LATEST in `verdict.rules` of such ops,
+ * and the effect compares it. Release 8f451ba1 and those before it recorded none. */
+#ifndef CORE_DOMAIN_RULES_VERSION_H
+#define CORE_DOMAIN_RULES_VERSION_H
+
+enum rules_version {
+    RULES_UNRECORDED,
+    RULES_DATED_HOURS,  /* A change of content also writes timelines of hours and duties. */
+    RULES_KEPT_ESTATES, /* The hub keeps an estate that a change of content removes. */
+    RULES_COUNT,
+    RULES_LATEST = RULES_COUNT - 1,
+};
+
+#endif

@@ -1,0 +1,187 @@
+#include "features/closures/pages.h"
+
+#include <inttypes.h>
+
+#include "base/str.h"
+#include "core/pages/form.h"
+#include "core/store/mechanism.h"
+#include "features/publishing/page_edit.h"
+#include "features/publishing/publication.h"
+
+static const char *make_path(struct ledger_call *call, instant from, instant until)
+{
+    return LP(call, "closures/away/%" PRId64 "/%" PRId64, from, until);
+}
+
+static bool is_coming(const struct ledger_call *call, const struct notice *notice)
+{
+    return notice->closure != NULL && notice->closure->until > call->now &&
+           str_equal(notice->station, call->station);
+}
+
+static enum msg name_ending(const struct ledger_call *call, const struct notice *notice)
+{
+    return notice->closure->from <= call->now ? MSG_CLOSURE_END : MSG_CLOSURE_WITHDRAW;
+}
+
+/* ---- the first page ---- */
+
+static void put_coming(struct ledger_call *call)
+{
+    int n = 0;
+    for (size_t i = 0; i < call->catalogue->notices_len; i++) {
+        const struct notice *notice = &call->catalogue->notices[i];
+        if (!is_coming(call, notice)) {
+            continue;
+        }
+        if (n++ == 0) {
+            ledger_heading(call, LT(call, MSG_CLOSURE_COMING));
+        }
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .icon = "calendar",
+                             .label = closures_say(notice->closure, call->lang, call->arena),
+                             .line = text_in(notice->body, call->lang)});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                               .id = LP(call, "end.%d", n),
+                                               .label = LT(call, name_ending(call, notice)),
+                                               .go = LP(call, "closures/end/%s", notice->id)});
+    }
+}
+
+static void show_days(struct ledger_call *call)
+{
+    enum { DAYS_OFFERED = 8 };
+    day_number today = day_of_instant(call->now);
+    put_coming(call);
+    ledger_heading(call, LT(call, MSG_CLOSURE_WHEN));
+    for (int i = 0; i < DAYS_OFFERED; i++) {
+        instant from = i > 0 ? instant_of_day(today + i, 0) : 0;
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "day.%d", i),
+                             .label = i > 0 ? text_day(call->arena, call->lang, from)
+                                            : LT(call, MSG_CLOSURE_REST_OF_TODAY),
+                             .tag = i == 1 ? LT(call, MSG_DAY_TOMORROW) : NULL,
+                             .go = make_path(call, from, instant_of_day(today + i + 1, 0))});
+    }
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "day.other",
+                                           .label = LT(call, MSG_CLOSURE_OTHER),
+                                           .go = "closures/other"});
+}
+
+/* ---- other days or hours ---- */
+
+static const char *ask(struct ledger_call *call, enum ledger_field_kind kind, const char *name,
+                       enum msg label, const char *if_empty)
+{
+    return ledger_field(call, (struct ledger_field){.kind = kind,
+                                                    .name = name,
+                                                    .label = LT(call, label),
+                                                    .hint = if_empty,
+                                                    .is_optional = if_empty != NULL,
+                                                    .width = 2});
+}
+
+static instant read_moment(struct ledger_call *call, const char *date, const char *clock,
+                           int32_t otherwise_s)
+{
+    instant at = 0;
+    if (clock[0] == '\0' || !minute_read(LP(call, "%s %s", date, clock), &at)) {
+        at = minute_read(LP(call, "%s 00:00", date), &at) ? at + otherwise_s : 0;
+    }
+    return at;
+}
+
+static void show_other(struct ledger_call *call)
+{
+    ledger_form(call, MSG_CLOSURE_TITLE, "closures/other");
+    ledger_title(call, LT(call, MSG_CLOSURE_OTHER), NULL);
+    const char *first = ask(call, LEDGER_FIELD_DATE, "first", MSG_KEY_CLOSURE_FIRST, NULL);
+    const char *starts = ask(call, LEDGER_FIELD_TIME, "starts", MSG_KEY_CLOSURE_STARTS,
+                             LT(call, MSG_KEY_HINT_CLOSURE_STARTS));
+    const char *last =
+        ask(call, LEDGER_FIELD_DATE, "last", MSG_KEY_NOTICE_UNTIL, LT(call, MSG_CLOSURE_LAST_HINT));
+    const char *ends = ask(call, LEDGER_FIELD_TIME, "ends", MSG_KEY_CLOSURE_ENDS,
+                           LT(call, MSG_KEY_HINT_CLOSURE_ENDS));
+    instant from = read_moment(call, first, starts, 0),
+            until = read_moment(call, last[0] != '\0' ? last : first, ends, DAY_S);
+    const char *problem = ledger_form_is_good(call) ? closures_check_time(call, from, until) : NULL;
+    if (problem != NULL) {
+        ledger_field_error(call,
+                           last[0] != '\0'   ? "last"
+                           : ends[0] != '\0' ? "ends"
+                                             : "first",
+                           problem);
+    }
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_MAIN,
+                         .id = "closure.next",
+                         .label = LT(call, MSG_CLOSURE_NEXT),
+                         .go = make_path(call, from > 0 ? from : 0, until > 0 ? until : 0),
+                         .submits = true});
+}
+
+/* ---- ending one ---- */
+
+static bool show_end(struct ledger_call *call)
+{
+    for (size_t i = 0; i < call->catalogue->notices_len; i++) {
+        const struct notice *notice = &call->catalogue->notices[i];
+        if (is_coming(call, notice) && str_equal(notice->id, call->args[1])) {
+            ledger_title(call, closures_say(notice->closure, call->lang, call->arena), NULL);
+            ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_END_NOTE),
+                        LT(call, MSG_CLOSURE_END_LINE));
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                                   .id = "closure.end",
+                                                   .label = LT(call, name_ending(call, notice)),
+                                                   .deed = closures_end(call, notice)});
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- the ledger ---- */
+
+static bool may_publish(const struct ledger_call *call)
+{
+    return publication_may(call->store, call->member, call->station) &&
+           !page_edit_is_for_older_kiosk(call);
+}
+
+static bool show(struct ledger_call *call)
+{
+    const char *page = call->args[0];
+    if (!may_publish(call)) {
+        return false;
+    }
+    ledger_title(call, LT(call, MSG_CLOSURE_TITLE), LT(call, MSG_CLOSURE_LINE));
+    call->page.up = page[0] != '\0' ? "closures" : "";
+    if (call->keys == NULL) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_OFFLINE), NULL);
+    } else if (page[0] == '\0') {
+        show_days(call);
+    } else if (str_equal(page, "other")) {
+        show_other(call);
+    } else {
+        return str_equal(page, "end") ? show_end(call) : closures_show_review(call);
+    }
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    if (may_publish(call)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "ledger.closures",
+                                               .icon = "clock",
+                                               .label = LT(call, MSG_CLOSURE_TITLE),
+                                               .line = LT(call, MSG_CLOSURE_LINE),
+                                               .go = "closures"});
+    }
+}
+
+static const struct ledger pages = {"closures", offer, NULL, show};
+const struct mechanism mechanism_closures = {.ledger = &pages};

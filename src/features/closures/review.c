@@ -1,0 +1,280 @@
+/* The review of a closure: the sessions, bookings, loans and due times of exactly its time. */
+#include "base/str.h"
+#include "core/content/catalogue/timetable.h"
+#include "core/domain/request_sql.h"
+#include "core/fleet/known_keys.h"
+#include "core/pages/form.h"
+#include "core/store/internal.h"
+#include "features/booking/session_off.h"
+#include "features/closures/pages.h"
+#include "features/escalation/reach.h"
+#include "features/lending/loan_list.h"
+
+enum { SENTENCE_MOST = 60, ROWS_MAX = 40, DATES_MAX = 6 };
+
+const char *closures_check_time(const struct ledger_call *call, instant from, instant until)
+{
+    return until <= from        ? LT(call, MSG_CLOSURE_BACKWARDS)
+           : until <= call->now ? LT(call, MSG_CLOSURE_OVER)
+           : day_of_instant(until) > day_of_instant(call->now) + CLOSURE_DAYS_MAX
+               ? LT(call, MSG_CLOSURE_TOO_FAR)
+               : NULL;
+}
+
+static const char *say_moment(struct ledger_call *call, instant at)
+{
+    return text_moment(call->arena, call->lang, at, call->now);
+}
+
+/* ---- sessions and bookings ---- */
+
+/* A session that another closure calls off still counts, because this one may outlast that. */
+static bool is_concerned(const struct ledger_call *call, const struct closure *closure,
+                         const struct coming_session *session)
+{
+    const struct notice *notice =
+        session->is_withdrawn ? catalogue_find_session_notice(call->catalogue, session->id) : NULL;
+    return session->starts_at < closure->until &&
+           (!session->is_withdrawn || (notice != NULL && notice->closure != NULL));
+}
+
+static bool has_slots(const struct ledger_call *call, const struct closure *closure,
+                      const struct series *room)
+{
+    struct session_walk walk = timetable_walk(call->catalogue, room, day_of_instant(closure->from),
+                                              day_of_instant(closure->until - 1));
+    while (timetable_next(&walk)) {
+        if (walk.plan.starts_at < closure->until && closure->from < walk.plan.ends_at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the programme's sessions and bookings in that time as one line, or NULL if it has none.
+ */
+static const char *say_sessions(struct ledger_call *call, const struct closure *closure,
+                                const struct series *series, const struct coming_session *all,
+                                size_t n)
+{
+    const char *parts[DATES_MAX + 3];
+    size_t len = 0;
+    int64_t sessions = 0, seats = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(all[i].programme, series->id) && is_concerned(call, closure, &all[i])) {
+            seats += all[i].seats;
+            if (sessions++ < DATES_MAX) {
+                parts[len++] = say_moment(call, all[i].starts_at);
+            }
+        }
+    }
+    if (sessions == 0 && !(series->is_room && has_slots(call, closure, series))) {
+        return NULL;
+    }
+    if (sessions > DATES_MAX) {
+        parts[len++] = LF(call, MSG_CLOSURE_SESSIONS, LN(call, sessions));
+    }
+    if (!series->is_room && !series->is_confidential && !text_is_empty(series->facts.where)) {
+        parts[len++] = text_in(series->facts.where, call->lang);
+    }
+    parts[len++] = seats > 0 ? LF(call, MSG_CLOSURE_BOOKED, LN(call, seats))
+                             : LT(call, MSG_CLOSURE_NOT_BOOKED);
+    return text_join(call->arena, call->lang, parts, len);
+}
+
+/* Lists the programmes of that time, and sets the closure's exceptions from the member's ticks. */
+static void ask_programmes(struct ledger_call *call, struct closure *closure,
+                           const struct closure *replaced)
+{
+    const struct catalogue *catalogue = call->catalogue;
+    struct coming_session *sessions = NULL;
+    struct session_range range = {closure->from, day_of_instant(closure->until - 1) + 1, NULL};
+    size_t len = session_off_between(call->store, call->station, range, call->arena, &sessions);
+    size_t n = 0, most = catalogue->series_len + catalogue->rooms_len;
+    struct ledger_option *options = arena_array(call->arena, most, sizeof *options);
+    const char *stored = "", **except = arena_array(call->arena, most, sizeof *except);
+    for (size_t i = 0; i < most; i++) {
+        const struct series *series = timetable_programme_at(catalogue, i);
+        const char *line = str_equal(series->station, call->station)
+                               ? say_sessions(call, closure, series, sessions, len)
+                               : NULL;
+        if (line != NULL) {
+            options[n++] =
+                (struct ledger_option){series->id, text_in(series->shown, call->lang), line, false};
+            if (closure_calls_off(
+                    replaced != NULL && replaced->is_shut == closure->is_shut ? replaced : closure,
+                    series->id)) {
+                stored = LP(call, "%s%s%s", stored, stored[0] != '\0' ? "," : "", series->id);
+            }
+        }
+    }
+    if (n == 0) {
+        return;
+    }
+    const char *ticked = ledger_field(
+        call, (struct ledger_field){
+                  .kind = LEDGER_FIELD_SEVERAL,
+                  .name = "off",
+                  .label = LT(call, MSG_KEY_CLOSURE_CALLS_OFF),
+                  .hint = LT(call, closure->is_shut ? MSG_CLOSURE_OFF_SHUT : MSG_CLOSURE_OFF_AWAY),
+                  .stored = stored,
+                  .is_default = true,
+                  .is_optional = true,
+                  .width = 4,
+                  .options = options,
+                  .options_len = n});
+    closure->except = except;
+    for (size_t i = 0; i < n; i++) {
+        if (ledger_value_has(ticked, options[i].id) != closure->is_shut) {
+            except[closure->except_len++] = options[i].id;
+        }
+        /* A kiosk shows the options only when the question is opened. */
+        if (!call->is_browser) {
+            ledger_fact(call, options[i].label, options[i].line);
+        }
+    }
+}
+
+/* ---- due times ---- */
+
+/* Adds the n-th row of a list, from 0. */
+static void put_row(struct ledger_call *call, enum msg heading, int64_t n, struct outline_part row)
+{
+    if (n == 0) {
+        ledger_heading(call, LT(call, heading));
+    }
+    row.kind = OUTLINE_ROW;
+    if (n < ROWS_MAX) {
+        ledger_add(call, row);
+    }
+}
+
+static void end_list(struct ledger_call *call, int64_t n, enum msg advice)
+{
+    if (n > 0) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, advice),
+                    n > ROWS_MAX ? LF(call, MSG_CLOSURE_MORE, LN(call, n - ROWS_MAX)) : NULL);
+    }
+}
+
+static void put_requests(struct ledger_call *call, const struct closure *closure)
+{
+    int64_t n = 0;
+    struct query *query =
+        db_query(call->store->db,
+                 "SELECT " REQUEST_NEXT_DUE ", r.agreed_at, r.agreed_until, r.ticket, r.kind"
+                 " FROM request r JOIN kiosk k ON k.id = r.kiosk"
+                 " WHERE k.station = ?1 AND " REQUEST_IS_OPEN " ORDER BY 1, r.op",
+                 "s", call->station);
+    while (query_next(query)) {
+        instant due_at = query_int(query, 0), visit_at = query_int(query, 1);
+        bool has_visit = visit_at < closure->until && closure->from < query_int(query, 2);
+        if (has_visit || (closure->from < due_at && due_at <= closure->until)) {
+            const char *ticket = arena_strdup(call->arena, query_text(query, 3));
+            struct text name = catalogue_programme(call->catalogue, true, query_text(query, 4));
+            put_row(call, MSG_CLOSURE_REQUESTS, n++,
+                    (struct outline_part){
+                        .id = LP(call, "due.%s", ticket),
+                        .label = LP(call, "%s %s", text_in(name, call->lang),
+                                    text_groups(call->arena, ticket, '-')),
+                        .line = LF(call, has_visit ? MSG_CLOSURE_VISIT : MSG_CLOSURE_DUE,
+                                   say_moment(call, has_visit ? visit_at : due_at)),
+                        .go = LP(call, LEDGER_TO_MATTER "%s", ticket)});
+        }
+    }
+    end_list(call, n, MSG_CLOSURE_REQUESTS_ADVICE);
+}
+
+static void put_loans(struct ledger_call *call, const struct closure *closure)
+{
+    int64_t n = 0;
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT grp, due_at, count(*) FROM loan WHERE station = ?1 AND returned_at IS NULL"
+        " AND is_lost = 0 AND due_at > ?2 AND due_at <= ?3 GROUP BY due_at, grp ORDER BY due_at, grp",
+        "sii", call->station, closure->from, closure->until);
+    while (query_next(query)) {
+        struct text name =
+            loan_list_name_group(call->store, call->station, query_text(query, 0), call->arena);
+        put_row(call, MSG_CLOSURE_LOANS, n++,
+                (struct outline_part){
+                    .label = LF(call, MSG_CLOSURE_LOAN, text_in(name, call->lang),
+                                LN(call, query_int(query, 2))),
+                    .line = LF(call, MSG_CLOSURE_DUE, say_moment(call, query_int(query, 1)))});
+    }
+    end_list(call, n, MSG_CLOSURE_LOANS_ADVICE);
+}
+
+/* ---- the page ---- */
+
+static void put_warnings(struct ledger_call *call, const struct station *station, instant from)
+{
+    const char *older = known_keys_name_lacking(call->store, station->id, "closure", call->now,
+                                                call->lang, call->arena);
+    if (older != NULL) {
+        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_SHARED_OLDER_KIOSKS, older),
+                    LT(call, MSG_CLOSURE_OLDER_LINE));
+    }
+    if (!reach_is_possible(call->store, station->id, from)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_NO_CHANNEL), NULL);
+        return;
+    }
+    ledger_note(call, OUTLINE_INFO,
+                station->night_phone[0] != '\0'
+                    ? LF(call, MSG_CLOSURE_ALARMS_NIGHT, station->night_phone)
+                    : LT(call, MSG_CLOSURE_ALARMS),
+                NULL);
+}
+
+static void put_tab(struct ledger_call *call, const char *word, enum msg label)
+{
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_TAB,
+                         .id = LP(call, "closure.%s", word),
+                         .label = LT(call, label),
+                         .state = str_equal(call->args[0], word) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                         .go = LP(call, "closures/%s/%s/%s", word, call->args[1], call->args[2])});
+}
+
+bool closures_show_review(struct ledger_call *call)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    struct closure closure = {.is_shut = str_equal(call->args[0], "shut")};
+    if ((!closure.is_shut && !str_equal(call->args[0], "away")) ||
+        !str_to_int(call->args[1], 0, INT64_MAX, &closure.from) ||
+        !str_to_int(call->args[2], 0, INT64_MAX, &closure.until) ||
+        closures_check_time(call, closure.from, closure.until) != NULL) {
+        return false;
+    }
+    closure.from = closure.from > call->now ? closure.from : call->now - call->now % MINUTE_S;
+    const struct notice *other = station_find_closure(
+        station, closure.from > call->now ? closure.from : call->now, closure.until);
+    bool replaces = other != NULL && closures_is_same_time(other->closure, &closure, call->now);
+    ledger_form(call, MSG_CLOSURE_TITLE,
+                LP(call, "closures/%s/%s/%s", call->args[0], call->args[1], call->args[2]));
+    ledger_title(call, closures_say(&closure, call->lang, call->arena), NULL);
+    put_tab(call, "away", MSG_CLOSURE_AWAY);
+    put_tab(call, "shut", MSG_KEY_CLOSURE_SHUT);
+    if (other != NULL) {
+        ledger_note(call, OUTLINE_CAUTION,
+                    LF(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
+                       text_in(other->title, call->lang)),
+                    NULL);
+    }
+    put_warnings(call, station, closure.from);
+    put_requests(call, &closure);
+    put_loans(call, &closure);
+    ledger_heading(call, LT(call, MSG_CLOSURE_VISITORS));
+    ask_programmes(call, &closure, replaces ? other->closure : NULL);
+    const char *sentence =
+        ledger_field(call, (struct ledger_field){.name = "sentence",
+                                                 .label = LT(call, MSG_CLOSURE_SENTENCE),
+                                                 .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
+                                                 .stored = replaces ? other->body.zh : NULL,
+                                                 .most = SENTENCE_MOST,
+                                                 .is_optional = true,
+                                                 .width = 4});
+    ledger_submit(call, "closure.publish", LT(call, MSG_CLOSURE_PUBLISH),
+                  ledger_form_is_good(call) ? closures_publish(call, &closure, sentence) : NULL);
+    return true;
+}

@@ -1,0 +1,115 @@
+/* Asks whether the person of a duty is at the station, or can only be reached by phone. */
+#include "base/str.h"
+#include "core/i18n/opening_words.h"
+#include "core/pages/form.h"
+#include "features/publishing/page_edit.h"
+#include "features/rota/pages.h"
+
+#define WORD(name, word) word,
+static const char *const words[] = {NULL, DUTY_ATTENDS_LIST(WORD)};
+#undef WORD
+
+static const char *ask(struct ledger_call *call, struct ledger_field field)
+{
+    const struct ledger_option options[] = {
+        {words[DUTY_AT_STATION], LT(call, MSG_KEY_WORD_ATTENDS_AT_STATION),
+         LT(call, MSG_ROTA_AT_STATION_LINE), false},
+        {words[DUTY_BY_PHONE], LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE),
+         LT(call, MSG_ROTA_BY_PHONE_LINE), false}};
+    field.kind = LEDGER_FIELD_ONE;
+    field.is_default = true;
+    field.width = 4;
+    field.options = options;
+    field.options_len = sizeof options / sizeof options[0];
+    return ledger_field(call, field);
+}
+
+const char *rota_ask_attends(struct ledger_call *call, const struct rota_change *change)
+{
+    const struct duty shift = {.starts_s = change->starts_s,
+                               .ends_s = change->ends_s,
+                               .dates = &change->day,
+                               .dates_len = 1};
+    enum duty_attends known = change->replaced != NULL && !page_edit_is_for_older_kiosk(call)
+                                  ? change->replaced->attends
+                                  : DUTY_UNCHOSEN;
+    if (change->scope == ROTA_ALL || !rota_exceeds_desk(call, &shift)) {
+        return words[known];
+    }
+    struct desk_hours desk = catalogue_find_station(call->catalogue, call->station)->desk;
+    bool is_by_day = desk.opens_s <= shift.starts_s && shift.ends_s <= desk.closes_s;
+    enum duty_attends likely = is_by_day ? DUTY_AT_STATION : DUTY_BY_PHONE;
+    return ask(call,
+               (struct ledger_field){.name = "attends",
+                                     .label = LT(call, MSG_KEY_DUTY_ATTENDS),
+                                     .stored = words[known != DUTY_UNCHOSEN ? known : likely]});
+}
+
+/* ---- the duties of earlier releases ---- */
+
+static bool is_open_question(const struct ledger_call *call, const struct duty *duty)
+{
+    return duty->attends == DUTY_UNCHOSEN && !duty->is_vacant &&
+           str_equal(duty->station, call->station) && rota_exceeds_desk(call, duty);
+}
+
+void rota_remind_attends(struct ledger_call *call)
+{
+    bool may = call->keys != NULL && call->member->role == MEMBER_HEAD;
+    for (size_t i = 0; may && i < call->catalogue->duties_len; i++) {
+        if (is_open_question(call, &call->catalogue->duties[i])) {
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .id = "rota.attends",
+                                                   .icon = "phone",
+                                                   .label = LT(call, MSG_ROTA_ATTENDS),
+                                                   .line = LT(call, MSG_ROTA_ATTENDS_LINE),
+                                                   .go = "rota/attends"});
+            return;
+        }
+    }
+}
+
+static const char *say_days(struct ledger_call *call, const struct duty *duty)
+{
+    const char *days[WEEK_DAYS];
+    size_t n = 0;
+    for (int i = 0; i < WEEK_DAYS; i++) {
+        if ((duty->weekday_mask >> i & 1U) != 0) {
+            days[n++] = opening_say_row(call->lang, i);
+        }
+    }
+    for (size_t i = 0; i < duty->dates_len && n < WEEK_DAYS; i++) {
+        if (instant_of_day(duty->dates[i], duty->ends_s) > call->now) {
+            days[n++] = text_date(call->arena, call->lang, instant_of_day(duty->dates[i], 0));
+        }
+    }
+    return text_join(call->arena, call->lang, days, n);
+}
+
+bool rota_show_attends(struct ledger_call *call)
+{
+    enum { ASKED_MAX = LEDGER_TYPED_MAX - 4 }; /* The reminder leads to the rest. */
+    struct page_edit edit = page_edit_begin(call);
+    int asked = 0;
+    ledger_form(call, MSG_ROTA_TITLE, "rota/attends");
+    ledger_title(call, LT(call, MSG_ROTA_ATTENDS), LT(call, MSG_ROTA_ATTENDS_LINE));
+    for (size_t i = 0; i < call->catalogue->duties_len && asked < ASKED_MAX; i++) {
+        const struct duty *duty = &call->catalogue->duties[i];
+        if (!is_open_question(call, duty)) {
+            continue;
+        }
+        const char *label =
+            LP(call, "%s · %s %s", text_in(duty->name, call->lang), say_days(call, duty),
+               rota_say_hours(call, duty->starts_s, duty->ends_s));
+        json_t *answer = json_string(
+            ask(call, (struct ledger_field){.name = LP(call, "d%s", rota_name_step(call, duty)),
+                                            .label = label}));
+        (void)copy_set(edit.after, &(struct thing){"duty", duty->id, "", "attends"}, answer);
+        json_decref(answer);
+        asked++;
+    }
+    ledger_submit(
+        call, "rota.save", LT(call, MSG_FIELDS_SAVE),
+        page_edit_publish(call, page_edit_end(&edit), "rota", LT(call, MSG_ROTA_ATTENDS_SAID)));
+    return asked > 0;
+}

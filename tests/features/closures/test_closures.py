@@ -1,0 +1,145 @@
+"""A keeper says that she is away or closed, and which duties are by phone. The kiosk follows."""
+
+import datetime
+import os
+import pathlib
+import re
+
+import ending
+import stations
+from clocks import BEIJING
+from ledger_forms import fill
+from pages import SIZES, PageTest
+from stage import wait_until
+from system.upgrade.users import expect, submit, text
+
+LEDGER = "/counter/ledger/"
+SHOTS = os.environ.get("YIZHAN_SHOTS")
+
+
+class Closures(PageTest):
+    def open_station(self, answers):
+        self.own = stations.start(self.stage, answers)
+        self.hub, self.client = self.own.hub, self.own.client
+        self.kiosk = self.own.start_kiosk()
+
+    def tap(self, *controls):
+        return [self.kiosk.tap(control) for control in controls][-1]
+
+    def restart_at(self, day, hour, minute=0):
+        self.kiosk.stop()
+        moment = datetime.datetime(2027, 1, day, hour, minute, tzinfo=BEIJING)
+        self.stage.clocks.pass_s(self.stage.clocks.seconds_until(moment))
+        return self.kiosk.start().settled()
+
+    def read_kiosk(self, name):
+        if SHOTS:
+            self.kiosk.screenshot(os.path.join(SHOTS, f"kiosk-{name}.png"))
+        return self.kiosk.settled().text()
+
+    def look(self, browser, name):
+        width = browser.value("innerWidth")
+        if SHOTS:
+            browser.screenshot(os.path.join(SHOTS, f"{name}-{width}.png"))
+        self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), width)
+        self.check_with_axe(browser, name)
+
+    def leave_message(self):
+        return self.tap("menu.message", "item.go", "想问小票上的事", "form.next", "field.agree",
+                        "contact.none", "submit")
+
+    def list_due_times(self, table):
+        return [datetime.datetime.fromtimestamp(row["due_at"], BEIJING).strftime("%d %H:%M")
+                for row in self.hub.rows(f"SELECT due_at FROM {table} ORDER BY op")]
+
+    def test_away_on_wednesday_in_three_clicks(self):
+        self.open_station(stations.POINT)
+        self.leave_message()
+        self.kiosk.end_visit()
+        browser = self.open_browser()
+        self.sign_in(browser, self.own)
+        for size, says in ((SIZES[0], "明天 12:00 到期"), ((360, 900), "会代替原来的")):
+            browser.resize(size)
+            browser.open(self.page + "/counter")
+            browser.wait_for("#duty")
+            self.look(browser, "today")
+            browser.follow("main a[href*=closures]")
+            self.look(browser, "days")
+            browser.follow("[data-part='day.1']")
+            self.assertIn(says, browser.text())
+            self.look(browser, "review")
+            browser.follow("[value='closure.publish']")
+            self.assertEqual(browser.text().count("1月13日 周三 没人值班"), 1)
+        self.kiosk.wait(lambda tree: "1月16日 周六 14:00 起有人" in tree.text(), "the closure")
+        self.read_kiosk("day-before")
+        self.leave_message()
+        self.kiosk.wait_handed_over()
+        self.assertEqual(self.list_due_times("request"), ["13 12:00", "16 17:00"])
+
+        self.hub.stop()
+        self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
+        self.assertIn("already has", self.hub.ctl("load", self.own.export()))
+        self.restart_at(13, 10)
+        self.tap("nav.call")
+        said = self.read_kiosk("call")
+        self.assertRegex(said, "(?s)1月16日 周六 14:00 起有人.*1月13日 周三 没人值班")
+        self.assertNotIn("就在这里等", said)
+
+    def test_closing_calls_off_bookings_until_it_is_withdrawn(self):
+        self.open_station(stations.CENTRE)
+        self.tap("menu.lend", "雨伞", "submit")
+        self.kiosk.end_visit()
+        session, = self.tap("menu.book", "day.3").ids("session.")
+        self.tap(session, "session.book", "contact.none", "submit")
+        self.kiosk.end_visit()
+        form = self.client.get(LEDGER + "closures/other")
+        expect(fill(self.client, form, "closure.next", {"f.first": "2027-01-11"}), "已经过了")
+        review = fill(self.client, form, "closure.next",
+                      {"f.first": "2027-01-13", "f.last": "2027-01-15"})
+        review = self.client.get(next(link for link in review.links if "/shut/" in link))
+        for words in ("雨伞 1 件", "1月15日 周五 15:00", "1 人约了", "发不到任何人的手机"):
+            expect(review, words)
+        self.assertNotIn("1月19日", text(review))
+        listed = fill(self.client, review, "closure.publish", {"f.sentence": "<装修>"})
+        self.hub.wait_report("booking", state="cancelled")
+        expect(self.client.get("/counter/tell"), "微课堂")
+        self.kiosk.wait(lambda tree: "1月15日 周五 不开门" in tree.text(), "the notice")
+        self.read_kiosk("notice")
+        self.assertRegex(self.tap("menu.lend", "雨伞").text(), "1月18日.*17:30")
+
+        self.kiosk.stop()
+        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
+        self.hub.stop()
+        self.hub.execute("UPDATE meta SET value = '15' WHERE key LIKE 'content_keys.%'")
+        self.hub.start()
+        expect(self.client.sign_in(self.own.manager), "版本旧")
+        end = self.client.get(next(link for link in listed.links if "/end/" in link))
+        submit(self.client, end, "closure.end")
+        self.hub.wait_report("booking", state="booked")
+        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
+
+    def test_the_holder_of_the_night_phone_is_not_there(self):
+        self.open_station(stations.CENTRE)
+        self.assertNotIn("1月8日", text(expect(self.client.get(LEDGER + "events"), "活动")))
+        folder = self.own.export()
+        pathlib.Path(folder, self.own.id, "night.yaml").write_text(
+            "duties: [{id: night, name: 陈姐, phone: '13900004444', weekdays: [tue],"
+            " starts: '17:30', ends: '08:30', overnight: true}]", "utf-8")
+        self.hub.ctl("load", folder)
+        self.restart_at(12, 22, 30)
+        self.tap("nav.call")
+        self.assertRegex(self.read_kiosk("on-call"), "(?s)明天 9:00 起有人.*电话值班：陈姐")
+        self.kiosk.end_visit()
+
+        question = "人在站里吗"
+        expect(self.client.sign_in(self.own.manager), question)
+        form = self.client.get(LEDGER + "rota/attends")
+        fill(self.client, form, "rota.save",
+             {re.search(r'name="(f\.d\w+)"', text(form))[1]: "at_station"})
+        self.assertNotIn(question, text(expect(self.client.get("/counter"), "陈姐")))
+        wait_until(lambda: "没人值班" not in self.kiosk.settled().text(), "the changed duty")
+        self.assertIn("就在这里等", self.tap("nav.call").text())
+
+
+if __name__ == "__main__":
+    ending.main()

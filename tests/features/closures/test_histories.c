@@ -1,0 +1,377 @@
+/* Draws a week, planned weeks, holidays, duties and closures, and publishes them. Then it compares
+ * the sentences and times of the next weeks with model.h, at the hub and at a kiosk that stays
+ * offline.
+ *
+ *   test_presence_histories [SEED [COUNT]] */
+#include <inttypes.h>
+
+#include "core/content/catalogue/promise_words.h"
+#include "core/content/diff/copy.h"
+#include "features/closures/model.h"
+#include "features/escalation/on_duty.h"
+#include "features/lending/due.h"
+#include "kiosk/layout/written.h"
+#include "support/sampling.h"
+#include "support/steps.h"
+#include "support/world.h"
+#include "system/sim/rng.h"
+
+#define DESK_PHONE "010-61234567"
+#define NIGHT_PHONE "13900001111"
+#define FORMAT(h, ...) arena_printf(&(h)->arena, __VA_ARGS__)
+
+enum { SLOT_S = 30 * MINUTE_S, START = 18, LIVED_DAYS = 16, CLASS = 20 };
+
+static const char *const rows[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun", "holidays"};
+
+struct history {
+    struct world world;
+    struct arena arena;
+    struct rng rng;
+    struct model_station model;
+    struct app app;
+};
+
+static int pick(struct history *h, int least, int most)
+{
+    return (int)rng_range(&h->rng, least, most);
+}
+
+static instant at_slot(int slot)
+{
+    return TEST_NOW + (instant)(slot - START) * SLOT_S;
+}
+
+static json_t *make_day(int day)
+{
+    return json_make_day(day_of_instant(TEST_NOW) + day);
+}
+
+static const char *say_clock(struct history *h, int slot)
+{
+    return FORMAT(h, "%02d:%02d", slot / 2, slot % 2 * 30);
+}
+
+/* ---- drawing ---- */
+
+static const char *draw_spans(struct history *h, int n, uint64_t *out)
+{
+    const char *text = NULL;
+    for (int from = pick(h, 12, 24); n-- > 0;) {
+        int until = from + pick(h, 1, n > 0 ? 10 : DAY - from);
+        *out |= (UINT64_C(1) << until) - (UINT64_C(1) << from);
+        text = FORMAT(h, "%s%s%s-%s", text ? text : "", text ? " " : "", say_clock(h, from),
+                      say_clock(h, until));
+        from = until + pick(h, 1, 4);
+    }
+    return text;
+}
+
+/* A week that lasts for some days only may have no staff at all. */
+static json_t *draw_week(struct history *h, bool has_staff, struct model_week *week)
+{
+    *week = (struct model_week){.exists = true, .shifts_as_monday = pick(h, 0, 1) == 1};
+    json_t *json =
+        json_pack("{so*}", "shifted_as_monday", week->shifts_as_monday ? json_true() : NULL);
+    for (int row = 0, sure = pick(h, 0, 4); row <= HOLIDAY_ROW; row++) {
+        const char *open = draw_spans(h, pick(h, row == sure, 2), &week->open[row]);
+        const char *staffed =
+            draw_spans(h, has_staff ? pick(h, row == sure, 2) : 0, &week->staffed[row]);
+        if (open != NULL || staffed != NULL) {
+            json_object_set_new(json, rows[row],
+                                json_pack("{ss* ss*}", "open", open, "staffed", staffed));
+        }
+    }
+    return json;
+}
+
+static json_t *draw_duty(struct history *h, int i, int from, int until)
+{
+    static const char *const places[] = {NULL, "at_station", "by_phone"};
+    struct model_duty *duty = &h->model.duties[i];
+    *duty = (struct model_duty){.from = from, .until = until, .day = pick(h, 1, LIVED_DAYS)};
+    duty->weekdays = pick(h, 0, 2) == 0 ? 0 : (unsigned)pick(h, 1, 127);
+    duty->starts = pick(h, 0, DAY - 1);
+    duty->ends = duty->starts + pick(h, 2, 30);
+    duty->place = (enum model_place)pick(h, 0, 2);
+    json_t *days = duty->weekdays == 0 ? json_pack("[o]", make_day(duty->day)) : json_array();
+    for (int row = 0; row < HOLIDAY_ROW; row++) {
+        if ((duty->weekdays >> row & 1) != 0) {
+            json_array_append_new(days, json_string(rows[row]));
+        }
+    }
+    return json_pack(
+        "{ss ss ss ss so ss ss so* ss*}", "id", FORMAT(h, "d%d", i), "station", "demo", "name",
+        "Li", "phone", FORMAT(h, "1380000000%d", i), duty->weekdays == 0 ? "dates" : "weekdays",
+        days, "starts", say_clock(h, duty->starts), "ends", say_clock(h, duty->ends % DAY),
+        "overnight", duty->ends >= DAY ? json_true() : NULL, "attends", places[duty->place]);
+}
+
+static json_t *draw_calendar(struct history *h)
+{
+    int first = pick(h, 1, 12), last = first + pick(h, 0, 3), worked = first > 5 ? 5 : 11;
+    h->model.is_worked[worked] = true;
+    for (int day = first; day <= last; day++) {
+        h->model.is_holiday[day] = true;
+    }
+    return json_pack("{ss si sb s[{ss so so}] s[o]}", "id", "2026", "year", 2026, "announced", 1,
+                     "holidays", "name", "H", "from", make_day(first), "until", make_day(last),
+                     "workdays", make_day(worked));
+}
+
+/* ---- publishing ---- */
+
+/* Takes over the body. */
+static void submit(struct history *h, enum op_kind kind, json_t *body)
+{
+    struct apply_context context = {.arrived_at = h->world.clock.wall, .by_staff = true};
+    struct verdict verdict;
+    char *text = json_dumps(body, JSON_COMPACT);
+    CHECK_INT(store_submit(h->world.hub.store, kind, text, NULL, &context, NULL, &verdict), OK);
+    if (verdict.code != VERDICT_ACCEPTED) {
+        check_fail("%s: %s", reason_word(verdict.reason), text);
+    }
+    free(text);
+    json_decref(body);
+}
+
+static void load(struct history *h, json_t *week)
+{
+    h->model.has_night_phone = pick(h, 0, 1) == 1;
+    json_t *objects = json_pack(
+        "[[ss{ss ss ss ss ss ss ss* s{ss ss} sO*}] [sso] [ss{ss ss ss si s{ss} ss ss}]]", "station",
+        "demo", "id", "demo", "name", "S", "area", "A", "address", "A", "hours", "H", "phone",
+        DESK_PHONE, "night_phone", h->model.has_night_phone ? NIGHT_PHONE : NULL, "desk", "opens",
+        "08:30", "closes", "17:30", "week", week, "calendar", "2026", draw_calendar(h), "series",
+        "class", "id", "class", "station", "demo", "name", "C", "capacity", 2, "repeat", "every",
+        "day", "starts", "10:00", "ends", "11:00");
+    for (int i = 0; i < DUTIES - 1; i++) {
+        json_array_append_new(
+            objects, json_pack("[sso]", "duty", FORMAT(h, "d%d", i), draw_duty(h, i, 0, SLOTS)));
+    }
+    submit(h, OP_PUBLISH, json_pack("{si so}", "revision", 2, "objects", objects));
+}
+
+static void plan(struct history *h, int first, int end, json_t *edit)
+{
+    submit(h, OP_EDIT,
+           json_pack("{ss ss s[o] sI sI}", "station", "demo", "by", "head", "edits", edit,
+                     "starts_at", (json_int_t)at_slot(first * DAY), "ends_at",
+                     (json_int_t)(end < DAYS ? at_slot(end * DAY) : 0)));
+}
+
+static void plan_week(struct history *h, int n, json_t *was, int first, int end)
+{
+    json_t *week = draw_week(h, end == DAYS || pick(h, 0, 2) > 0, &h->model.weeks[n]);
+    plan(h, first, end,
+         json_pack("{ss ss ss sO* so}", "kind", "station", "id", "demo", "key", "week", "was", was,
+                   "now", week));
+    for (int day = first; day < end; day++) {
+        h->model.week_of[day] = n;
+    }
+}
+
+static void press(struct history *h, const char *path, const char *const *steps, const char *button)
+{
+    const struct member head = {.id = "head", .role = MEMBER_HEAD, .is_active = true};
+    struct ledger_asker asker = {h->world.hub.store, &h->world.hub.keys, &head, h->world.clock.wall,
+                                 LANG_EN};
+    struct ledger_page page = steps_walk(&asker, path, steps, &h->arena);
+    const struct outline_part *part = ledger_page_part(&page, button);
+    const struct ledger_deed *deed = part != NULL ? part->deed : NULL;
+    CHECK(deed != NULL);
+    if (deed != NULL) {
+        submit(h, deed->kind, json_loads(deed->body, 0, NULL));
+    }
+}
+
+/* The model has the closure only until `ended`. */
+static void close_station(struct history *h, int from, int until, int ended)
+{
+    bool is_shut = pick(h, 0, 1) == 1;
+    press(h,
+          FORMAT(h, "closures/%s/%" PRId64 "/%" PRId64, is_shut ? "shut" : "away", at_slot(from),
+                 at_slot(until)),
+          NULL, "closure.publish");
+    for (int slot = from; slot < ended; slot++) {
+        h->model.is_away[slot] = true;
+        h->model.is_shut[slot] |= is_shut;
+    }
+}
+
+/* Returns the slot of the last publication. */
+static int publish_all(struct history *h)
+{
+    json_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
+    int now = START + pick(h, 1, 8), first = pick(h, 1, 6), end = first + pick(h, 1, 4);
+    load(h, week);
+    close_station(h, START, 3 * DAY, now);
+    h->world.clock.wall = at_slot(now);
+    press(h, "closures", STEPS("end.1"), "closure.end");
+    plan_week(h, 1, week, first, end);
+    if (pick(h, 0, 1) == 1) {
+        plan_week(h, 2, week, end + pick(h, 0, 4), DAYS);
+    }
+    first = pick(h, 1, 8);
+    end = first + pick(h, 1, 6);
+    plan(h, first, end,
+         json_pack("{ss ss so}", "kind", "duty", "id", "d3", "now",
+                   draw_duty(h, DUTIES - 1, first * DAY, end * DAY)));
+    for (int from = now + pick(h, 0, 4 * DAY); from < LIVED_DAYS * DAY;
+         from += pick(h, DAY, 8 * DAY)) {
+        int until = from + pick(h, 1, pick(h, 0, 9) == 0 ? 25 * DAY : 2 * DAY);
+        until += pick(h, 0, 1) * (DAY - until % DAY);
+        close_station(h, from, until, until);
+    }
+    json_decref(week);
+    return now;
+}
+
+/* ---- comparing ---- */
+
+static bool has_week(const struct history *h, int slot)
+{
+    return h->model.weeks[h->model.week_of[slot / DAY]].exists;
+}
+
+static void check_sentence(struct history *h, int slot)
+{
+    const struct canvas canvas = {.app = &h->app, .arena = &h->arena, .lang = LANG_ZH};
+    bool is_there = model_is_there(&h->model, slot);
+    int next = slot;
+    while (next < SLOTS - 1 && model_is_there(&h->model, next) == is_there) {
+        next++;
+    }
+    struct banner said = written_tell_desk(&canvas);
+    const char *moment = is_there && next / DAY == slot / DAY
+                             ? text_clock(&h->arena, at_slot(next))
+                             : text_moment(&h->arena, LANG_ZH, at_slot(next), at_slot(slot));
+    /* The page for calling staff says "wait here" unless the desk is empty. */
+    CHECK_INT(written_find_desk(&h->app), is_there ? DESK_STAFFED : DESK_EMPTY);
+    CHECK_STR(is_there ? said.title : said.line,
+              TF(&canvas, is_there ? MSG_CALL_STAFFED_UNTIL : MSG_CALL_EMPTY_UNTIL, moment));
+}
+
+static void check_phones(struct history *h, const struct station *station, int slot)
+{
+    const struct model_station *model = &h->model;
+    const struct catalogue *catalogue = h->app.setup.catalogue;
+    struct desk_phone phone = desk_phone(&h->app);
+    struct on_duty called[ON_DUTY_MAX];
+    unsigned duties = model_list_duties(model, slot);
+    bool is_empty = duties == 0 && !model_is_there(model, slot);
+    if (duties != 0) {
+        CHECK(str_starts(phone.number, "138") && (duties >> (phone.number[10] - '0') & 1) != 0);
+    } else {
+        CHECK_STR(phone.number, is_empty && model->has_night_phone ? NIGHT_PHONE : DESK_PHONE);
+    }
+    CHECK_INT(phone.is_unanswered,
+              is_empty && !model->has_night_phone && (has_week(h, slot) || model->is_away[slot]));
+    instant change = presence_find_change(catalogue, station, PRESENCE_PHONE, at_slot(slot));
+    CHECK(change == 0 ||
+          str_equal(presence_find(catalogue, station, change - 1).phone.number, phone.number));
+    size_t n = on_duty_list(catalogue, "demo", at_slot(slot), called);
+    CHECK(n > 0 || (is_empty && !model->has_night_phone));
+    CHECK(!model->is_away[slot] || !model->has_night_phone ||
+          (n > 0 && called[0].kind == ON_DUTY_NIGHT));
+}
+
+/* The product says 23:59 for the end of a day. */
+static int to_slot(instant at)
+{
+    return (int)((at + MINUTE_S - at_slot(0)) / SLOT_S);
+}
+
+static void check_due_times(struct history *h, const struct station *station, int slot)
+{
+    const struct catalogue *catalogue = h->app.setup.catalogue;
+    struct term term = {.unit = TERM_WORKING_DAYS, .n = pick(h, 1, 3)};
+    int due = to_slot(catalogue_due(catalogue, station, &term, at_slot(slot)));
+    CHECK_INT(due, model_add_days(&h->model, slot, term.n));
+    /* A closure on a weekday of the limit makes "working days" untrue. */
+    for (int at = slot; at < due; at += DAY) {
+        CHECK(!h->model.is_away[at] ||
+              str_equal(promise_words_fit(station, "工作日", at_slot(slot), &h->arena), "值班日"));
+    }
+    term.unit = TERM_DESK_HOURS;
+    due = to_slot(catalogue_due(catalogue, station, &term, at_slot(slot)));
+    CHECK(!h->model.is_away[due - 1]);
+    CHECK(!has_week(h, slot) || due == model_add_hours(&h->model, slot, term.n));
+}
+
+static void check_loan(struct history *h, int slot)
+{
+    struct loan_term term = {.days = pick(h, 0, 1)};
+    term.hours = term.days == 0 ? pick(h, 1, 30) : 0;
+    int due = to_slot(loan_find_due(h->app.setup.catalogue, "demo", &term, at_slot(slot)));
+    int usual = term.days > 0 ? (slot / DAY + 2) * DAY : slot + 2 * term.hours;
+    bool is_open = false, is_usually_open = false;
+    for (int back = 1; back <= (term.days > 0 ? DAY : 1); back++) {
+        is_open = is_open || model_is_open(&h->model, due - back);
+        is_usually_open = is_usually_open || model_is_open(&h->model, usual - back);
+    }
+    CHECK(is_open && (is_usually_open ? due == usual : due > usual));
+}
+
+static void check_offers(struct history *h, int slot)
+{
+    const struct catalogue *catalogue = h->app.setup.catalogue;
+    const struct queue queue = {
+        .station = "demo", .during = "", .recurrence = {.kind = RECUR_DAILY}, .ends_s = DAY_S};
+    int opens = to_slot(catalogue_queue_opens(catalogue, &queue, at_slot(slot))),
+        day = pick(h, 0, LIVED_DAYS);
+    CHECK_INT(catalogue_queue_is_open(catalogue, &queue, at_slot(slot)), !h->model.is_away[slot]);
+    CHECK(opens >= slot && model_is_open(&h->model, opens) && !h->model.is_away[opens]);
+    char id[CONTENT_ID_SIZE];
+    struct session_plan session = {0};
+    session_id_make("class", day_of_instant(TEST_NOW) + day, -1, id);
+    CHECK(catalogue_find_session(catalogue, id, &session));
+    CHECK_INT(session.is_withdrawn,
+              h->model.is_shut[day * DAY + CLASS] || h->model.is_shut[day * DAY + CLASS + 1]);
+}
+
+static void check_store(struct history *h, struct store *store, int slot)
+{
+    h->app.setup = (struct app_setup){
+        .station = "demo", .catalogue = store_catalogue(store), .now = at_slot(slot)};
+    const struct station *station = catalogue_find_station(h->app.setup.catalogue, "demo");
+    check_sentence(h, slot);
+    check_phones(h, station, slot);
+    check_due_times(h, station, slot);
+    check_loan(h, slot);
+    check_offers(h, slot);
+}
+
+static void run_history(uint64_t seed)
+{
+    struct history *h = calloc(1, sizeof *h);
+    rng_init(&h->rng, seed);
+    world_start(&h->world, 1);
+    int slot = publish_all(h);
+    world_settle(&h->world);
+    while (slot < LIVED_DAYS * DAY && check_failures == 0) {
+        slot += pick(h, 1, 12);
+        h->world.clock.wall = at_slot(slot);
+        world_hub_time(&h->world);
+        check_store(h, h->world.hub.store, slot);
+        check_store(h, h->world.kiosks[0].store, slot);
+    }
+    if (check_failures > 0) {
+        printf("seed %" PRIu64 " fails on day %d at %s\n", seed, slot / DAY,
+               say_clock(h, slot % DAY));
+    }
+    world_stop(&h->world);
+    arena_fini(&h->arena);
+    free(h);
+}
+
+int main(int argc, char **argv)
+{
+    uint64_t first = argc > 1 ? strtoull(argv[1], NULL, 10) : 1;
+    uint64_t usual = (uint64_t)(argc > 1 ? 1 : sampling_choose(8, 60));
+    uint64_t count = argc > 2 ? strtoull(argv[2], NULL, 10) : usual;
+    for (uint64_t i = 0; i < count && check_failures == 0; i++) {
+        run_history(first + i);
+    }
+    return check_done();
+}
