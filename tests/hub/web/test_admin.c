@@ -508,8 +508,31 @@ static void test_the_log_lists_refused_attempts(void)
     look(head, "/admin/log?outcome=refused");
     CHECK(count_in_page(head, "tag red") == 4 && says(head, "/ledger/care\">探访关爱"));
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM report_access"), 2);
+
+    /* A page is named by its title, and never by its path. */
+    note_reading(&stage, "li", "demo", "moves/in/some-record");
+    note_reading(&stage, "li", "demo", "ledger/roster/some-record");
+    note_reading(&stage, "li", "demo", "unknown/some-record");
+    look(head, "/admin/log");
+    CHECK(says(head, "<td>搬家转档") && says(head, "<td>网格队伍") && says(head, "<td>值班台"));
+    CHECK(strstr(head->html, "some-record") == NULL);
     close_browser(&greeter);
     close_browser(&far);
+    end(&stage);
+}
+
+static void test_only_a_manager_is_offered_the_hours(void)
+{
+    static struct stage stage;
+    struct browser officer = {.home = &stage.home};
+    begin(&stage);
+    hire_at(&stage.home, "demo", "qian", MEMBER_OFFICER, stage.badge);
+    sign_in(&officer, stage.badge, pin);
+    look(&officer, "/more");
+    CHECK(says(&officer, "/counter/settings") && strstr(officer.html, "/counter/hours") == NULL);
+    look(&stage.head, "/more");
+    CHECK(says(&stage.head, "/counter/hours"));
+    close_browser(&officer);
     end(&stage);
 }
 
@@ -521,26 +544,26 @@ static void test_the_log(void)
     begin(&stage);
     hire_at(&stage.home, "other", "qian", MEMBER_OFFICER, stage.badge);
     hire_at(&stage.home, "", "street", MEMBER_HEAD, stage.badge);
-    note_reading(&stage, "qian", "other", "other-page");
-    note_reading(&stage, "street", "other", "other-page");
+    note_reading(&stage, "qian", "other", "roster");
+    note_reading(&stage, "street", "other", "roster");
     note_reading(&stage, "street", "demo", "people");
     note_reading(&stage, "street", "all", "guests");
     look(head, "/admin/log?station=other");
     CHECK(says(head, "/ledger/people\">居民名册") && says(head, "叫号和签到 <small>1 条"));
-    CHECK(strstr(head->html, "other-page") == NULL && strstr(head->html, "qian") == NULL);
+    CHECK(strstr(head->html, "<td>网格队伍") == NULL && strstr(head->html, "qian") == NULL);
     for (int i = 0; i < 60; i++) { /* all in the same second */
-        (void)snprintf(text, sizeof text, "page-%d", i);
+        (void)snprintf(text, sizeof text, "people/page-%d", i);
         note_reading(&stage, "li", "demo", text);
     }
     look(head, "/admin/log?who=li");
-    CHECK(count_in_page(head, "<td>page-") == 50 && says(head, "page-59 "));
+    CHECK(count_in_page(head, "people/page-") == 50 && says(head, "page-59\""));
     read_after(head, "older\" href=\"/counter", text, sizeof text);
     for (size_t from = 0, to = 0; text[from] != '\0';
          from += str_starts(text + from, "&amp;") ? 5 : 1) {
         link[to++] = text[from];
     }
     look(head, link);
-    CHECK(count_in_page(head, "<td>page-") == 10 && says(head, "page-9 "));
+    CHECK(count_in_page(head, "people/page-") == 10 && says(head, "page-9\""));
     (void)snprintf(text, sizeof text, "/admin/log?who=street&about=%s", stage.home.ticket);
     look(head, text);
     CHECK_INT(count_in_page(head, "看了有姓名的页面"), 2);
@@ -597,6 +620,7 @@ int main(void)
     test_a_linked_phone_makes_no_badge();
     test_kiosks();
     test_a_single_failure_of_a_channel_is_shown();
+    test_only_a_manager_is_offered_the_hours();
     test_the_log();
     test_the_log_lists_refused_attempts();
     test_looks_from_before_the_upgrade();

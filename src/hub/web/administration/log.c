@@ -168,7 +168,7 @@ static void put_who(const struct turn *turn, struct html *html, const struct aud
         html_option(html, members[i].id, members[i].name, is_chosen);
     }
     if (!is_listed) { /* The colleague has moved to another station. */
-        html_option(html, filter->member, filter->member, true);
+        html_option(html, filter->member, admin_name_member(turn, filter->member), true);
     }
     html_select_end(html, &field);
 }
@@ -231,6 +231,39 @@ static struct markup markup_ticket(struct html *html, const char *ticket, bool i
                : html_format(html, "%s", shown);
 }
 
+/* A refused path may be any address. One without a title is named after the staff web page. */
+static const char *name_page(struct html *html, const char *path)
+{
+    static const struct {
+        const char *step;
+        enum msg title;
+    } titles[] = {
+        {"requests.xlsx", MSG_ADMIN_LOG_EXPORT},
+        {"slip", MSG_ADMIN_PAGE_GUEST},
+        {"moves", MSG_MOVE_TITLE},
+        {"corrections", MSG_CORRECTION_TITLE},
+        {"check-ins", MSG_CHECK_INS_TITLE},
+        {"reports", MSG_PAPER_TITLE},
+        {"content", MSG_EDITOR_TITLE},
+        {"programmes", MSG_EDITOR_TITLE},
+        {"settings", MSG_PROGRAMMES_SETTINGS},
+        {"updates", MSG_CONTENT_UPDATE_TITLE},
+        {"sessions", MSG_PARTICIPANTS_TITLE},
+        {"tell", MSG_STAFF_TELL},
+        {"new", MSG_WEB_INTAKE},
+    };
+    path += str_starts(path, "ledger/") ? strlen("ledger/") : 0;
+    const char *step = arena_strndup(html->arena, path, strcspn(path, "/?"));
+    for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++) {
+        if (str_equal(step, titles[i].step)) {
+            return html_say(html, titles[i].title);
+        }
+    }
+    const char *title = text_word(html->lang, "admin_page", step);
+    title = title != NULL ? title : text_word(html->lang, step, "title");
+    return title != NULL ? title : html_say(html, MSG_COUNTER_TITLE);
+}
+
 static void put_page(struct html *html, const struct audit_entry *entry)
 {
     char ticket[TICKET_SIZE];
@@ -241,17 +274,13 @@ static void put_page(struct html *html, const struct audit_entry *entry)
     }
     const char *last = strrchr(path, '/');
     const char *first = arena_strndup(html->arena, path, strcspn(path, "/?"));
-    const char *label =
-        str_equal(first, "requests.xlsx")
-            ? text_get(html->lang, MSG_ADMIN_LOG_EXPORT)
-            : text_word(html->lang, "admin_page", str_equal(first, "slip") ? "guest" : first);
-    label = label != NULL ? label : text_word(html->lang, first, "title");
+    const char *label = name_page(html, path);
     bool is_register = str_equal(first, "people") || str_equal(first, "care");
     if (!entry->is_of_all && (is_register || str_equal(first, "resident"))) {
         html_write(html, "<a href=\"" COUNTER_ROOT "%s/%s\">%s</a>",
-                   is_register ? COUNTER_LEDGER : "", ENCODED(path), label != NULL ? label : path);
+                   is_register ? COUNTER_LEDGER : "", ENCODED(path), label);
     } else {
-        html_write(html, "%s", label != NULL ? label : path);
+        html_write(html, "%s", label);
     }
     if (!entry->is_of_all && last != NULL && number_parse(last + 1, ticket)) {
         html_write(html, " %s",

@@ -109,7 +109,7 @@ static struct select begin_select(struct html *html, const char *name, enum msg 
 static void end_select(struct select *select)
 {
     if (!select->has_chosen) {
-        offer(select, select->chosen, select->chosen);
+        offer(select, select->chosen, html_say(select->html, MSG_KEY_WORD_KIND_OTHER));
     }
     html_write(select->html, "</select>");
 }
