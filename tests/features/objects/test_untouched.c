@@ -63,7 +63,7 @@ static const struct {
     {"series/choir", "{'category':'health'}",
      "series/choir category: the category \"health\" is not for activities; expected"},
     {"series/choir", "{'repeat':{'every':'week','weekdays':['wed']}}",
-     "notice/choir-away sessions: \"choir\" has no session"},
+     "notice/choir-away sessions: \"Choir\" has no session"},
     {"request/home-service", OTHER_QUESTION, "service/bp-sugar settles: The form"},
     {"request/invite-show", OTHER_QUESTION, " settles: The form"},
     {"request/resource-offer", OTHER_QUESTION, "help/equipment answers: The form does not have"},

@@ -299,12 +299,24 @@ static bool is_stopped_wall(const struct checker *checker, const struct referenc
     return false;
 }
 
+/* Staff who edit on a screen know an object by its name, and never see its id. */
+static const char *name_target(struct checker *checker, const struct object *object, const char *id)
+{
+    const struct node *name =
+        checker->is_edit && object != NULL ? yaml_get(object_node(object), "name") : NULL;
+    if (name == NULL) {
+        return id;
+    }
+    bool is_english = checker->lang == LANG_EN && node_word(name, "en")[0] != '\0';
+    return name->kind == NODE_SCALAR ? name->text : node_word(name, is_english ? "en" : "zh");
+}
+
 static void check_reference(struct checker *checker, const struct index *index,
                             const struct reference *reference)
 {
     const struct object *object = find_target(index, reference);
     const char *kinds = kinds_in_words(checker, reference->kinds);
-    const char *id = check_quote(checker, reference->id);
+    const char *id = check_quote(checker, name_target(checker, object, reference->id));
     bool is_elsewhere = object != NULL && object->kind != CONTENT_STATION &&
                         object->station[0] != '\0' &&
                         strcmp(object->station, reference->station) != 0;
@@ -323,10 +335,12 @@ static void check_reference(struct checker *checker, const struct index *index,
         check_say(checker, reference->at, MSG_FILE_GONE, kinds, id,
                   list_fitting(checker, reference));
     } else if (is_elsewhere) {
-        check_say(checker, reference->at, MSG_CHECK_ELSEWHERE, kinds, id, object->station);
+        const struct object *station = index_find(index, CONTENT_STATION, object->station);
+        check_say(checker, reference->at, MSG_CHECK_ELSEWHERE, kinds, id,
+                  name_target(checker, station, object->station));
     } else if (reference->of != NULL &&
                strcmp(node_word(object_node(object), "of"), reference->of) != 0) {
-        check_say(checker, reference->at, MSG_FILE_CATEGORY_OF, id, reference->of,
+        check_say(checker, reference->at, MSG_FILE_CATEGORY_OF, object->id, reference->of,
                   list_fitting(checker, reference));
     } else if (reference->session != NULL &&
                !session_is_held(checker, object_node(object), reference->session)) {
