@@ -52,6 +52,6 @@ endforeach()
 
 # The staff web page of a real hub; `./yizhan fuzz` runs it for longer.
 add_test(NAME fuzz_staff_pages COMMAND ${Python3_EXECUTABLE} -B
-  ${CMAKE_CURRENT_SOURCE_DIR}/staff_pages.py --seed 1 --steps 400 --residents 600)
+  ${CMAKE_CURRENT_SOURCE_DIR}/staff_pages.py --seed 1 --seeds 1 --steps 200 --residents 60)
 set_tests_properties(fuzz_staff_pages PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_long_tests(fuzz_staff_pages)

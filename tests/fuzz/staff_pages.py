@@ -1,30 +1,32 @@
-"""Fuzzes the staff web page of a hub of its own, which has the demo's history and a full register.
+"""Crawls the staff web page of a lived-in station as every role, and then fuzzes it.
 
-A member of each role follows the links and forms that the pages offer, and changes some of them on
-the way. The run fails if the hub ends, answers with a server error, or needs too much memory for a
-page. The seed fixes the choices; ids are the hub's own, so a failure also prints the last requests.
+Each member follows the links that the pages offer, opens pages that others were shown, and sends
+forms. A seed fails on an offered link that is refused, a raw id or path in the text, and personal
+data that the member may not read. Its last requests have damaged addresses and values. At any time
+it fails if the hub ends, answers with a server error, or needs too much memory for a page.
+
+The seed fixes the choices. Ids are the hub's own, so a failure also prints the requests.
 """
 
 import argparse
-import collections
+import contextlib
+import datetime
 import http.client
 import itertools
 import os
-import pathlib
 import random
-import re
+import sqlite3
 import sys
+import tempfile
 import time
 import urllib.parse
 
-import sample
-from plain_client import Client, register, widen_content
-from stage import Hub, Stage, StageTest
+import crawl_station
+from crawl_routes import Routes
+from crawler import Crawler
+from plain_client import register
+from stage import Stage
 
-ROLES = {"greeter": ["--role", "greeter", "--station", "demo"],
-         "officer": ["--role", "officer", "--station", "demo", "--grids", "g1"],
-         "head": ["--role", "head", "--station", "demo"],
-         "head-of-all": ["--role", "head"]}
 STEPS = ["", ".", "..", "-", "0", "-1", "1", "7", "255", "65536", "2147483647", "2147483648",
          "-2147483648", "9223372036854775807", "99999999999999999999", "2000", "2099", "2099-q4",
          "2000-01", "2027-13", "2027-02-30", "0000-00-00", "9999-12-31", "a" * 63, "a" * 64,
@@ -36,28 +38,16 @@ TEXTS = ["", " ", "王", "王秀英", "13800000001", "8:30", "2400", "\"'<b>&\\"
 # or drops the connection without an answer. Each argument of the query takes room there too.
 NEARLY_TOO_LONG = 14000
 ARGUMENT_BYTES = 64
-# These forms would end the fuzzer's own logins, or change its roles.
-LOCKS_OUT = re.compile(r"^/counter/(out$|admin/(staff|renew|end)/fuzz-)")
-PLAUSIBLE = ["王", "楼道的灯不亮", "13800000001", "1", "3", "12", "830", "19410308"]
-
-
-def shape_of(target):
-    """What the addresses of one kind of page have in common."""
-    return re.sub(r"[0-9A-Fa-f]{8,}|[0-9A-Z]{6,}|\d+", "N", target)
+# Some seeds begin in the evening or days later, when visits and requests are overdue.
+HOURS_LATER = (0, 0, 6, 11, 97)
 
 
 class Fuzzer:
-    def __init__(self, hub, seed):
-        self.random = random.Random(seed)
-        self.recent = collections.deque(maxlen=12)
-        self.tried = collections.Counter()
-        self.statuses = collections.Counter()
-        self.words = list(STEPS)
-        self.members = []
-        for name, options in ROLES.items():
-            hired = hub.ctl("staff", "add", "--id", "fuzz-" + name, "--name", "李姐", *options)
-            client = Client(hub.port)
-            self.members.append((name, hired, client, [client.sign_in(hired)]))
+    def __init__(self, crawler):
+        self.crawler, self.random = crawler, crawler.random
+        self.words = list(dict.fromkeys(
+            step for patterns in crawler.offers.values() for offers in patterns.values()
+            for offer in offers.values() for step in offer.link.split("/")))
 
     def mutate_path(self, path):
         steps, choose = path.split("/"), self.random.choice
@@ -82,12 +72,9 @@ class Fuzzer:
         return bytes(table)
 
     def fill(self, form):
-        values = {name: self.random.choice(PLAUSIBLE if name in form.typed else offered)
-                  for name, offered in form.fields.items()}
-        if form.buttons:
-            values.update([self.random.choice(form.buttons)])
+        values = self.crawler.answer(form)
         names = [name for name in values if name != "token"]
-        while names and self.random.random() < 0.35:
+        while names and self.random.random() < 0.6:
             name = self.random.choice(names)
             values[name] = self.mutate_value(values[name])
         if names and self.random.random() < 0.05:
@@ -96,84 +83,71 @@ class Fuzzer:
             values["table"] = self.make_table()
         return values
 
-    def choose(self, name, page):
-        """A link or form of the page, preferring the kinds that this member has tried least."""
-        offers = {shape_of(link): link for link in self.random.sample(page.links, len(page.links))}
-        offers.update({shape_of(repr((form.action, form.fields.get("at"), form.buttons[:1]))): form
-                       for form in page.forms if not LOCKS_OUT.search(form.action)})
-        shape = self.random.choices(
-            list(offers), [1 / (1 + self.tried[name, one]) ** 2 for one in offers])[0]
-        self.tried[name, shape] += 1
-        return offers[shape]
-
     def step(self):
-        name, hired, client, pages = self.random.choice(self.members)
-        offer = self.choose(name, pages[-1] if self.random.random() < 0.85
-                            else self.random.choice(pages))
-        if isinstance(offer, str):
-            self.words += [step for step in offer.split("/") if step not in self.words[-3000:]]
-            while self.random.random() < 0.3:
-                offer = self.mutate_path(offer)
-            target = "/" + urllib.parse.quote(offer, safe="/%?=&").lstrip("/")
-            self.recent.append("%s: GET %.400s" % (name, target))
-            if len(target) + ARGUMENT_BYTES * target.count("&") > NEARLY_TOO_LONG:
-                return
-            page = client.get(target)
-        else:
-            values = self.fill(offer)
-            self.recent.append("%s: %s %s %.600r" % (name, offer.method, offer.action, values))
-            page = client.submit(offer, values)
-        self.statuses[page.status] += 1
-        if page.status >= 500:
-            raise AssertionError("the answer is %d: %.200r" % (page.status, page.body))
-        if any(form.action == "/counter/in" for form in page.forms):
-            pages[:] = [client.sign_in(hired)]
-        elif page.links:
-            pages.append(page)
-            if len(pages) > 300:
-                del pages[self.random.randrange(1, 200)]
+        member = self.crawler.pick_member()
+        link = self.crawler.pick_offer(member).link
+        self.crawler.count(member, self.crawler.pattern_of(link))
+        while self.random.random() < 0.55:
+            link = self.mutate_path(link)
+        target = "/" + urllib.parse.quote(link, safe="/%?=&").lstrip("/")
+        if len(target) + ARGUMENT_BYTES * target.count("&") > NEARLY_TOO_LONG:
+            return
+        if forms := self.crawler.list_forms(member.open(target)):
+            key = self.crawler.pick(member, forms)
+            self.crawler.count(member, key)
+            if forms[key].action != "/counter/out":
+                self.crawler.submit(member, forms[key], self.fill(forms[key]))
 
 
-def start_hub(stage, residents):
-    content, table = os.path.join(stage.folder, "content"), pathlib.Path(stage.folder, "all.csv")
-    hub = Hub(stage, content=content)
-    stage.hubs.append(hub)
-    sample.write_content(sample.SOURCE, content).check_returncode()
-    widen_content(content)
-    sample.make_history(hub.db, content).check_returncode()
-    table.write_bytes(register(residents))
-    sample.run(os.path.join(sample.BIN, "yizhanctl"), "import", str(table), "--station", "demo",
-               "--yes", "--db", hub.db).check_returncode()
-    return hub.start()
+def run_seed(station, seed, steps, routes):
+    """Returns whether the seed found nothing."""
+    later = datetime.timedelta(hours=HOURS_LATER[seed % len(HOURS_LATER)])
+    with Stage(crawl_station.PREPARED + later) as stage:
+        hub, members, pages = crawl_station.start_copy(stage, station)
+        db = sqlite3.connect("file:%s?mode=ro" % hub.db, uri=True)
+        db.row_factory = sqlite3.Row
+        crawler = Crawler(hub, db, members, seed, routes)
+        try:
+            with contextlib.closing(db):
+                crawler.crawl(pages, steps * 3 // 4)
+                crawler.checks_text = False  # The fuzzer types ids and paths into the forms.
+                crawler.repeat(Fuzzer(crawler).step, steps // 4)
+            status, log = hub.stop(), stage.tail(hub.log, 10 ** 6)
+            if status != 0 or "too much memory" in log or "runtime error: " in log:
+                raise AssertionError("the hub's log reports a failure")
+        except (AssertionError, OSError, ValueError, http.client.HTTPException) as error:
+            crawler.findings["failure"] = "%s\n%r; the hub's exit status is %d\n%s" % (
+                "\n".join(crawler.recent), error, hub.stop(), stage.tail(hub.log))
+    print(*crawler.findings.values(), (
+        "seed %d %s: %d pairs of member and kind of page, %d changes, answers %s" % (
+            seed, "FAILED" if crawler.findings else "passed", len(crawler.pairs), crawler.changes,
+            dict(sorted(crawler.statuses.items())))), sep="\n", flush=True)
+    return not crawler.findings
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seconds", type=float, default=600)
-    parser.add_argument("--steps", type=int, help="stop after so many, if that comes first")
-    parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(10 ** 6))
+    parser.add_argument("--seconds", type=float, default=600, help="begin no seed after so long")
+    parser.add_argument("--seeds", type=int, help="stop after so many, if that comes first")
+    parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(10 ** 6),
+                        help="the first seed")
+    parser.add_argument("--steps", type=int, default=800, help="the requests of each seed")
     parser.add_argument("--residents", type=int, default=6000)
+    parser.add_argument("--station", metavar="DIR",
+                        help="keep the prepared station here, or use the one that is here")
     options = parser.parse_args()
-    print("seed", options.seed, flush=True)
-    with Stage(StageTest.begins) as stage:
-        hub = start_hub(stage, options.residents)
-        fuzzer = Fuzzer(hub, options.seed)
+    routes, results = Routes(), []
+    with tempfile.TemporaryDirectory(prefix="yz-") as scratch:
+        station = options.station or scratch
+        if not os.path.exists(os.path.join(station, "crawl.json")):
+            crawl_station.prepare(station, options.residents)
         until = time.monotonic() + options.seconds
-        try:
-            for _ in itertools.islice(itertools.takewhile(
-                    lambda _: time.monotonic() < until, itertools.count()), options.steps):
-                fuzzer.step()
-            if hub.stop() != 0 or "too much memory" in stage.tail(hub.log, 10 ** 6):
-                raise AssertionError("the hub's log reports a failure")
-        except (AssertionError, OSError, ValueError, http.client.HTTPException) as error:
-            print("\n".join(fuzzer.recent))
-            hub.stop()
-            print(stage.tail(hub.log))
-            return "seed %d failed: %r" % (options.seed, error)
-    print("%d steps on %d kinds of link and form; answers: %s" % (
-        sum(fuzzer.statuses.values()), len({shape for _, shape in fuzzer.tried}),
-        dict(sorted(fuzzer.statuses.items()))))
-    return 0
+        for seed in itertools.islice(itertools.count(options.seed), options.seeds):
+            results.append(run_seed(station, seed, options.steps, routes))
+            if time.monotonic() > until:
+                break
+    print(routes.describe())
+    return 0 if all(results) else "%d of %d seeds failed" % (results.count(False), len(results))
 
 
 if __name__ == "__main__":

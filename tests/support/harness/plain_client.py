@@ -97,14 +97,19 @@ class Client:
         self.sent += 1
         headers = {"Cookie": "; ".join("%s=%s" % one for one in self.cookies.items()),
                    "X-Forwarded-For": "pc-%d-%d" % (id(self), self.sent), "Content-Type": kind}
+        answer, data = self.exchange(method, target, body, headers)
+        for name, value in re.findall(r"^(\w+)=(\w*)", answer.getheader("Set-Cookie", "")):
+            self.cookies[name] = value
+        return self.page_class(answer.status, answer.getheader("Location"), data,
+                               "text/html" in answer.getheader("Content-Type", ""))
+
+    def exchange(self, *request):
+        """Returns the answer and its body."""
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE_S)
         try:
-            connection.request(method, target, body, headers)
+            connection.request(*request)
             answer = connection.getresponse()
-            for name, value in re.findall(r"^(\w+)=(\w*)", answer.getheader("Set-Cookie", "")):
-                self.cookies[name] = value
-            return self.page_class(answer.status, answer.getheader("Location"), answer.read(),
-                                   "text/html" in answer.getheader("Content-Type", ""))
+            return answer, answer.read()
         finally:
             connection.close()
 
