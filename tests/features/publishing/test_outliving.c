@@ -582,7 +582,7 @@ static void test_publications_keep_what_they_remove(struct story *story)
     /* This is what a release would have stored for the same ops. */
     db_run(
         db,
-        "UPDATE op SET data = replace(data, ',\"limit\":5', '') WHERE kind IN('edit', 'edit_back')",
+        "UPDATE op SET data = replace(data, ',\"limit\":3', '') WHERE kind IN('edit', 'edit_back')",
         "");
     db_run(db, "DELETE FROM retired_content WHERE kind = 'occasion'", "");
     check_rebuild(story);

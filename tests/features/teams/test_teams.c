@@ -207,11 +207,14 @@ static void test_what_waits(void)
 {
     struct stage stage;
     begin(&stage);
-    CHECK(strstr(page(&stage, &stage.li, "events"), EVENT) != NULL);
-    CHECK(strstr(page(&stage, &stage.li, "events"), "large.2026-11-22") == NULL);
+    /* The station has opened only today. */
+    CHECK(strstr(page(&stage, &stage.li, "events"), "large.") == NULL);
+    stage.world.clock.wall += 2 * (instant)DAY_S;
+    CHECK(strstr(page(&stage, &stage.li, "events"), "large.2026-11-25") != NULL);
+    CHECK(strstr(page(&stage, &stage.li, "events"), "large.2026-11-24") == NULL);
     CHECK_INT(note(&stage, OF("large.2026-11-20", "2026-11-20") ",'version':1" CAME), REASON_NONE);
     CHECK(strstr(page(&stage, &stage.li, "events"), "large.") == NULL);
-    stage.world.clock.wall += 4 * (instant)DAY_S;
+    stage.world.clock.wall += 2 * (instant)DAY_S;
     CHECK(strstr(page(&stage, &stage.li, "events"), "large.2026-11-27") != NULL);
     end(&stage);
 }

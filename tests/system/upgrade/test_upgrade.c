@@ -84,6 +84,7 @@ static const char first_release[] = "6ec1134";
 static const char second_release[] = "9652cf89";
 static const char third_release[] = "78d5200c";
 static const char fourth_release[] = "110ee341";
+static const char fifth_release[] = "8f451ba1";
 
 struct place {
     char folder[FOLDER_SIZE];
@@ -336,6 +337,8 @@ int main(int argc, char **argv)
     CHECK(test_killed(third_release, STORE_KIOSK, stride) > 0);
     CHECK(test_killed(fourth_release, STORE_HUB, stride) > 0);
     CHECK(test_killed(fourth_release, STORE_KIOSK, stride) > 0);
+    CHECK(test_killed(fifth_release, STORE_HUB, stride) > 0);
+    CHECK(test_killed(fifth_release, STORE_KIOSK, stride) > 0);
     test_copy_has_its_time();
     test_no_room();
     test_hub_runs();
