@@ -12,6 +12,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <time.h>
 #include <unistd.h>
 #include <unwind.h>
@@ -198,6 +199,12 @@ static void handle_signal(int number, siginfo_t *info, void *context)
     bool is_fault = info->si_code > 0;
     struct crash_place place =
         is_fault || info->si_pid == getpid() ? current_place : (struct crash_place){0};
+    /* A sanitizer's handler gets the fault itself, which happens again after the return. */
+    bool is_passed_on = is_fault && (watch.former[number].sa_flags & SA_SIGINFO) != 0;
+    if (!is_passed_on) {
+        /* The kernel ignores LimitCORE=0 if it pipes core dumps to a program. */
+        (void)prctl(PR_SET_DUMPABLE, 0L, 0L, 0L, 0L);
+    }
     alarm(PATIENCE_S); /* It ends the process if the report gets stuck. */
     if (place.mark != 0) {
         (void)creat(name_mark(&(struct line){0}, place.mark), FILE_MODE);
@@ -207,8 +214,6 @@ static void handle_signal(int number, siginfo_t *info, void *context)
     }
     write_report(number, place);
     alarm(0);
-    /* A sanitizer's handler gets the fault itself, which happens again after the return. */
-    bool is_passed_on = is_fault && (watch.former[number].sa_flags & SA_SIGINFO) != 0;
     sigaction(number,
               is_passed_on ? &watch.former[number] : &(struct sigaction){.sa_handler = SIG_DFL},
               NULL);
@@ -248,6 +253,33 @@ void crash_set_place(struct crash_place place)
 struct crash_place crash_get_place(void)
 {
     return current_place;
+}
+
+struct start {
+    void *(*run)(void *ctx);
+    void *ctx;
+};
+
+static void *run_thread(void *memory)
+{
+    struct start start = *(struct start *)memory;
+    free(memory);
+    crash_set_place((struct crash_place){0});
+    return start.run(start.ctx);
+}
+
+int crash_start_thread(pthread_t *id, void *(*run)(void *ctx), void *ctx)
+{
+    struct start *start = malloc(sizeof *start);
+    if (start == NULL) {
+        return ENOMEM;
+    }
+    *start = (struct start){run, ctx};
+    int error = pthread_create(id, NULL, run_thread, start);
+    if (error != 0) {
+        free(start);
+    }
+    return error;
 }
 
 void crash_watch(const char *path)

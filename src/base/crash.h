@@ -8,6 +8,7 @@
 #ifndef BASE_CRASH_H
 #define BASE_CRASH_H
 
+#include <pthread.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -16,13 +17,15 @@
 
 /* Call it once, before other threads start. The file's folder need not exist yet. */
 void crash_watch(const char *path);
+/* Like pthread_create, but the thread can report an overflow of its stack. */
+int crash_start_thread(pthread_t *id, void *(*run)(void *ctx), void *ctx);
 
 /* What a thread is working on. The texts must be constants, so that they hold nothing personal. */
 struct crash_place {
     const char *prefix, *name; /* a route's pattern or a screen; either may be NULL */
     uint64_t mark;             /* A crash leaves this mark, unless it is 0. */
 };
-/* From its first call on, a thread also reports an overflow of its stack. */
+/* From its first call on, a library's thread also reports an overflow of its stack. */
 void crash_set_place(struct crash_place place);
 struct crash_place crash_get_place(void);
 

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <time.h>
 
+#include "base/crash.h"
+
 enum { MS_A_SECOND = 1000, NS_A_MS = 1000000, NS_A_SECOND = 1000000000 };
 
 void thread_init(struct thread *thread)
@@ -20,7 +22,7 @@ void thread_init(struct thread *thread)
 enum status thread_start(struct thread *thread, thread_run *run, void *ctx)
 {
     assert(!thread->is_started);
-    thread->is_started = pthread_create(&thread->id, NULL, run, ctx) == 0;
+    thread->is_started = crash_start_thread(&thread->id, run, ctx) == 0;
     return thread->is_started ? OK : ERR_LIMIT;
 }
 

@@ -18,6 +18,7 @@
 #include "base/str.h"
 
 #define LOG_MODULE "inspect"
+#include "base/crash.h"
 #include "base/log.h"
 
 enum { CLIENTS_MAX = 8, LINE_MAX_BYTES = 256 };
@@ -246,7 +247,7 @@ enum status inspect_start(const char *path, inspect_line_fn *on_line, void *ctx,
     self->ctx = ctx;
     pthread_mutex_init(&self->mutex, NULL);
     enum status status = listen_at(self, path, why, why_size);
-    if (status == OK && pthread_create(&self->thread, NULL, run, self) != 0) {
+    if (status == OK && crash_start_thread(&self->thread, run, self) != 0) {
         snprintf(why, why_size, "the thread for --inspect cannot be started");
         status = ERR_IO;
     }

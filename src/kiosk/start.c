@@ -22,6 +22,7 @@
 #include "service/sync/client.h"
 
 #define LOG_MODULE "kiosk"
+#include "base/crash.h"
 #include "base/log.h"
 
 enum { WHY_SIZE = 768 };
@@ -304,7 +305,7 @@ static void opening_start(struct opening *opening, struct shell *shell, void *(*
 {
     *opening = (struct opening){
         .shell = shell, .status = ERR_IO, .why = "the kiosk's threads cannot be started"};
-    opening->is_started = pthread_create(&opening->thread, NULL, run, opening) == 0;
+    opening->is_started = crash_start_thread(&opening->thread, run, opening) == 0;
 }
 
 /* Waits for the opening. Its failure replaces the status so far. */
@@ -348,7 +349,7 @@ static void mapping_start(struct mapping *mapping, SDL_Window *window)
     if (surface != NULL) {
         mapping->pixels = surface->pixels;
         mapping->size = (size_t)surface->pitch * (size_t)surface->h;
-        mapping->is_started = pthread_create(&mapping->thread, NULL, map_pages, mapping) == 0;
+        mapping->is_started = crash_start_thread(&mapping->thread, map_pages, mapping) == 0;
     }
 }
 

@@ -24,10 +24,10 @@ static int descend(int depth)
 static void *crash(void *ctx)
 {
     enum way way = *(enum way *)ctx;
-    crash_set_place((struct crash_place){"/a/", "*", 0});
     if (way == WAY_OVERFLOW) {
         _exit(descend(0));
     }
+    crash_set_place((struct crash_place){"/a/", "*", 0});
     if (way == WAY_WATCHDOG) {
         (void)raise(SIGSTOP);
         _exit(0);
@@ -41,10 +41,10 @@ static void check_crash(const char *path, enum way way, int number, const char *
     pid_t child = fork();
     if (child == 0) {
         pthread_t thread;
-        (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0});
+        (void)setrlimit(RLIMIT_CORE, &(struct rlimit){1 << 16, 1 << 16});
         (void)signal(SIGSEGV, SIG_DFL); /* A sanitizer must not report this one. */
         crash_watch(path);
-        if (way == WAY_OVERFLOW && pthread_create(&thread, NULL, crash, &way) == 0) {
+        if (way == WAY_OVERFLOW && crash_start_thread(&thread, crash, &way) == 0) {
             pthread_join(thread, NULL);
         }
         crash(&way);
@@ -54,7 +54,7 @@ static void check_crash(const char *path, enum way way, int number, const char *
         kill(child, SIGCONT);
         waitpid(child, &status, 0);
     }
-    CHECK(WIFSIGNALED(status) && WTERMSIG(status) == number);
+    CHECK(WIFSIGNALED(status) && WTERMSIG(status) == number && !__WCOREDUMP(status));
     struct arena arena = {0};
     struct crashes found = crash_file_read_recent(&arena, path, time(NULL));
     CHECK_INT(found.count, way + 1);
@@ -83,7 +83,7 @@ int main(void)
     char path[] = "/tmp/yizhan-crash-XXXXXX";
     int fd = mkstemp(path);
     check_crash(path, WAY_ABORT, SIGABRT, " /a/*\n");
-    check_crash(path, WAY_OVERFLOW, SIGSEGV, " /a/*\n");
+    check_crash(path, WAY_OVERFLOW, SIGSEGV, " -\n");
     check_crash(path, WAY_WATCHDOG, SIGABRT, " -\n");
     check_long_and_spoilt_file(fd, path);
     close(fd);

@@ -82,7 +82,7 @@ static bool start_thread(struct readers *readers)
 {
     struct reader *reader = &readers->all[readers->started];
     reader->readers = readers;
-    if (pthread_create(&reader->id, NULL, run, reader) != 0) {
+    if (crash_start_thread(&reader->id, run, reader) != 0) {
         return false;
     }
     readers->started++;

@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/crash.h"
 #include "base/file.h"
 #include "base/str.h"
 #include "core/store/query.h"
@@ -516,7 +517,7 @@ enum status link_start(const struct link_setup *setup, const struct link_calls *
     if (status == OK) {
         self->multi = self->lib.multi_init();
         self->curl = self->lib.easy_init();
-        if (!self->multi || !self->curl || pthread_create(&self->thread, NULL, run, self) != 0) {
+        if (!self->multi || !self->curl || crash_start_thread(&self->thread, run, self) != 0) {
             status = ERR_IO;
         }
     }

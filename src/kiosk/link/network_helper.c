@@ -21,6 +21,7 @@
 #include "base/wipe.h"
 
 #define LOG_MODULE "network"
+#include "base/crash.h"
 #include "base/log.h"
 
 /* The helper answers at its end, and its unit stops it before this time is over. */
@@ -282,7 +283,7 @@ struct network_call *network_call_start(const char *socket_path,
     struct network_call *call = xalloc(sizeof *call);
     *call = (struct network_call){
         .fd = connect_helper(socket_path), .request = *request, .listener = listener, .ctx = ctx};
-    call->has_thread = pthread_create(&call->thread, NULL, run, call) == 0;
+    call->has_thread = crash_start_thread(&call->thread, run, call) == 0;
     if (!call->has_thread) {
         LOG_WARN("cannot start a thread to ask the network helper");
         if (call->fd >= 0) {

@@ -11,6 +11,7 @@
 
 #define LOG_MODULE "printer"
 #include "base/arena.h"
+#include "base/crash.h"
 #include "base/log.h"
 #include "base/str.h"
 
@@ -301,7 +302,7 @@ enum status printer_start(const char *uri, printer_notice_fn *on_notice, void *c
     printer->first_state = printer->machine.state;
     printer_port_init(&printer->port, &target);
     printer->wake_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-    error = printer->wake_fd < 0 ? errno : pthread_create(&printer->thread, NULL, run, printer);
+    error = printer->wake_fd < 0 ? errno : crash_start_thread(&printer->thread, run, printer);
     if (error != 0) {
         (void)str_copy(why, PRINTER_WHY_SIZE, "the printer's thread cannot be started");
         LOG_ERR("cannot start the printer's thread: %s", strerror(error));
