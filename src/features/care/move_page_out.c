@@ -2,12 +2,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/building.h"
 #include "core/pages/form.h"
 #include "core/pages/privacy.h"
 #include "core/store/body.h"
 #include "features/care/move_pages.h"
 #include "features/residents/pages.h"
+#include "features/residents/people.h"
 #include "features/residents/pick.h"
 #include "lib/db/db.h"
 
@@ -70,11 +70,12 @@ const char *care_move_say_last_seen(struct ledger_call *call, const char *person
 
 void care_move_put_facts(struct ledger_call *call, const struct care_move *move)
 {
-    const struct estate *estate = catalogue_recall_estate(call->catalogue, move->estate);
     json_t *sealed = ledger_open(call, move->op);
-    ledger_fact(call, LT(call, MSG_MOVE_NEW_ADDRESS),
-                care_join(call, estate != NULL ? text_in(estate->name, call->lang) : move->estate,
-                          row_text(sealed, "address")));
+    ledger_fact(
+        call, LT(call, MSG_MOVE_NEW_ADDRESS),
+        care_join(call,
+                  people_building_words(call->catalogue, call->lang, move->estate, 0, call->arena),
+                  row_text(sealed, "address")));
     json_decref(sealed);
     ledger_fact(call, LT(call, MSG_MOVE_CONSENT),
                 text_word(call->lang, "care_consent", move->consent));

@@ -220,7 +220,7 @@ const char *people_building_words(const struct catalogue *catalogue, enum lang l
                                   const char *estate, int32_t building, struct arena *arena)
 {
     const struct estate *of = catalogue_recall_estate(catalogue, estate);
-    const struct estate removed = {.name = {estate, ""}};
+    const struct estate removed = {.name = {text_get(lang, MSG_BUILDING_REMOVED_ESTATE), ""}};
     return building_address(of != NULL ? of : &removed, building, BUILDING_REGISTER, lang, arena);
 }
 

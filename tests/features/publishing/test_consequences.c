@@ -48,14 +48,16 @@ static void test_studio_names_due_requests(void)
     world_stop(&world);
 }
 
-static void publish_estate(struct editor *editor)
+static void publish_estate(struct editor *editor, const char *dates)
 {
     static const char members[] =
         HERE "\"edits\":[{\"kind\":\"estate\",\"id\":\"e1\",\"now\":{\"id\":\"e1\"," HERE
              "\"name\":{\"zh\":\"新苑\",\"en\":\"New Court\"},\"grid\":\"g1\","
              "\"buildings\":[{\"first\":1,\"last\":2}]}}]";
+    char text[400];
+    (void)snprintf(text, sizeof text, "%s%s", dates, members);
     station_wait(editor->world, 1);
-    CHECK_INT(editor_send(editor, OP_EDIT, members).reason, REASON_NONE);
+    CHECK_INT(editor_send(editor, OP_EDIT, text).reason, REASON_NONE);
 }
 
 static void test_take_back_is_reviewed(void)
@@ -68,11 +70,11 @@ static void test_take_back_is_reviewed(void)
     struct store *hub = world.hub.store;
     hire(&world, "li", MEMBER_HEAD, "", &head);
     editor_open(&editor, &world, &head, AT_HUB);
-    publish_estate(&editor);
+    publish_estate(&editor, "");
     editor_do(&editor, "@records back.*");
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL); /* Nobody lived there. */
 
-    publish_estate(&editor);
+    publish_estate(&editor, "");
     CHECK_INT(
         people_enter(hub, NULL, OP_RESIDENT,
                      json_pack("{ss ss si}", "station", "demo", "estate", "e1", "building", 1),
@@ -83,6 +85,31 @@ static void test_take_back_is_reviewed(void)
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
     editor_do(&editor, "back @review");
     CHECK(editor_reads(&editor, "草稿") && !editor_reads(&editor, "新苑"));
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
+    CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
+              "新苑 1栋");
+    /* A kiosk keeps no removed estates, and earlier releases kept none. */
+    CHECK_STR(people_building_words(store_catalogue(hub), LANG_EN, "e2", 0, &editor.arena),
+              "Removed estate");
+    editor_close(&editor);
+    world_stop(&world);
+}
+
+static void test_estate_ends_by_itself(void)
+{
+    struct world world;
+    struct clerk head;
+    struct editor editor;
+    station_start(&world);
+    struct store *hub = world.hub.store;
+    hire(&world, "li", MEMBER_HEAD, "", &head);
+    editor_open(&editor, &world, &head, AT_HUB);
+    publish_estate(
+        &editor, arena_printf(&editor.arena, "\"ends_at\":%lld,",
+                              (long long)instant_of_day(day_of_instant(world.clock.wall) + 3, 0)));
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
+    station_wait(&world, 3);
+    world_hub_time(&world);
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
               "新苑 1栋");
@@ -144,6 +171,7 @@ int main(void)
 {
     test_studio_names_due_requests();
     test_take_back_is_reviewed();
+    test_estate_ends_by_itself();
     test_schedules_run_out();
     return check_done();
 }
