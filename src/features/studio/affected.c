@@ -12,6 +12,9 @@ struct tally {
     int64_t misinformed; /* parties that have booked at another cost */
     int64_t overfull;    /* sessions with more people than the new capacity */
     int64_t seats;       /* of the session that is being counted */
+    const char *station; /* its name, if it is not the editor's station */
+    const char **off;    /* the times of the sessions whose bookings are called off */
+    size_t off_n;
 };
 
 static void count_promise(const struct promise *promise, const struct promise_fate *fate,
@@ -28,6 +31,15 @@ static void count_promise(const struct promise *promise, const struct promise_fa
     tally->seats += is_waiting ? 0 : promise->seats;
     tally->overfull +=
         fate->capacity < promise->capacity && had_room && tally->seats > fate->capacity;
+}
+
+static void add_session(struct tally *tally, instant at, enum lang lang, struct arena *arena)
+{
+    const char *when =
+        arena_printf(arena, "%s %s", text_date(arena, lang, at), text_clock(arena, at));
+    if (tally->off_n == 0 || !str_equal(tally->off[tally->off_n - 1], when)) {
+        tally->off[tally->off_n++] = when;
+    }
 }
 
 enum { SENTENCES_A_TALLY = 8 };
@@ -53,6 +65,12 @@ static size_t describe_tally(const struct tally *tally, enum lang lang, struct a
                                 text_number(arena, parts[i].number));
         }
     }
+    if (tally->off_n > 0) {
+        const char *list = text_join(arena, lang, tally->off, tally->off_n);
+        out[0] = text_fmt(
+            arena, lang, MSG_AFFECTED_SESSIONS, out[0],
+            tally->station != NULL ? arena_printf(arena, "%s %s", tally->station, list) : list);
+    }
     return n;
 }
 
@@ -68,7 +86,7 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
     const struct promise_fate *fates = promise_decide(promises, &after, studio->now, arena);
     const char **all = arena_array(arena, SENTENCES_A_TALLY * promises->n, sizeof *all);
     size_t n = 0;
-    struct tally tally = {0};
+    struct tally tally = {.off = arena_array(arena, promises->n, sizeof *tally.off)};
     for (size_t i = 0; i < promises->n; i++) {
         const struct promise *promise = &promises->all[i];
         const struct series *series =
@@ -79,11 +97,18 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
         }
         if (series != tally.series) {
             n += describe_tally(&tally, lang, arena, all + n);
-            tally = (struct tally){.series = series};
+            tally = (struct tally){.series = series, .off = tally.off};
+            const struct station *station = catalogue_find_station(&after, series->station);
+            if (station != NULL && !str_equal(station->id, studio->station)) {
+                tally.station = text_in(station->name, lang);
+            }
         } else if (!str_equal(promise->session, promises->all[i - 1].session)) {
             tally.seats = 0;
         }
         count_promise(promise, &fates[i], &tally);
+        if (promise_find_news(promise, &fates[i]) == PROMISE_CALLED_OFF) {
+            add_session(&tally, promise->starts_at, lang, arena);
+        }
     }
     n += describe_tally(&tally, lang, arena, all + n);
     return (struct object_sentences){all, n};

@@ -16,11 +16,33 @@ size_t proposal_count(const struct updates *updates, const struct update *update
     return n;
 }
 
-const json_t *proposal_find_value(const struct updates *updates, const struct update_change *change)
+static const json_t *find_chosen(const struct updates *updates, const struct update_change *change)
 {
     return change->is_kept || change->obstacle != NULL
                ? change->own
                : updates_merge(updates, change, change->prevails);
+}
+
+/* A year is official only with its official holidays, so its other keys follow them. */
+static bool keeps_estimate(const struct updates *updates, const struct thing *thing)
+{
+    if (!str_equal(thing->key, "announced") && !str_equal(thing->key, "workdays")) {
+        return false;
+    }
+    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        for (const struct update_change *change = one->changes; change; change = change->next) {
+            if (str_equal(change->thing.key, "holidays") &&
+                str_equal(change->thing.id, thing->id)) {
+                return json_equal(find_chosen(updates, change), change->own);
+            }
+        }
+    }
+    return false;
+}
+
+const json_t *proposal_find_value(const struct updates *updates, const struct update_change *change)
+{
+    return keeps_estimate(updates, &change->thing) ? change->own : find_chosen(updates, change);
 }
 
 bool proposal_changes_promise(const struct updates *updates)

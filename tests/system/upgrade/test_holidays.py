@@ -63,12 +63,19 @@ class HolidaysTest(KeptTest):
         waiting = manager.list_waiting()
         self.assertIn("shared.calendar.2028", waiting)
         review = manager.send(expect(manager.open("all"), "先单独发布"), {"approved": "1"})
+        expect(review, "取消的场次：2月12日")
         manager.publish(expect(review, "“微课堂”有1个预约会被取消"))
         self.assertEqual(manager.list_waiting(), waiting - {KEY})
         self.assertEqual(self.hub.report("booking", session=session)[0]["state"], "cancelled")
         self.check_official_days()
         self.assertEqual(self.hub.stop(), 0)
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
+
+    def test_kept_guesses_stay_provisional(self):
+        self.hub = self.bring_hub().start()
+        manager = Manager(self.hub, FACTS["founder"], FACTS["later"][-1]["station"])
+        manager.take(manager.open(KEY), {"calendar.2027..holidays": "own"})
+        self.assertIs(read_content(self.hub)["calendar/2027"]["announced"], False)
 
 
 if __name__ == "__main__":
