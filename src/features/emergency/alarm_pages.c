@@ -389,7 +389,9 @@ static bool show_one(struct ledger_call *call)
     if (!find_concerning(call, call->args[1], alarm)) {
         return false;
     }
-    if (call->args[2][0] != '\0') {
+    /* The brief page has only the buttons, for a member whom the details have failed. */
+    bool is_brief = str_equal(call->args[2], "brief");
+    if (call->args[2][0] != '\0' && !is_brief) {
         return show_closing(call, alarm, call->args[2]);
     }
     call->page.up = "alarm";
@@ -397,6 +399,16 @@ static bool show_one(struct ledger_call *call)
         call,
         alarm_words(alarm, origin_of(call, alarm).name, call->station, call->lang, call->arena),
         alarm_say_state(call, alarm));
+    if (is_brief) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "alarm.details",
+                                               .label = LT(call, MSG_DANGER_SEE_REQUEST),
+                                               .go = LP(call, "alarm/one/%s", alarm->id)});
+        if (alarm->closed_at == 0) {
+            put_moves(call, alarm);
+        }
+        return true;
+    }
     if (alarm->closed_at == 0 && !alarm_is_told(call->store, alarm)) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_ALARM_UNTOLD), NULL);
     }

@@ -71,6 +71,7 @@ static void check_crashes(struct health *health)
     if (crashes.count == 0) {
         return;
     }
+    bool is_kiosk = health->store != NULL && !store_meta_is_absent(health->store, "kiosk");
     struct health_finding finding = {
         HEALTH_CRASH,
         HEALTH_WARNING,
@@ -78,7 +79,8 @@ static void check_crashes(struct health *health)
         .remedy = HEALTH_FILL(health, MSG_CRASH_HUB_DO, path),
         .audience = HEALTH_TECHNICIANS,
         .is_for_all_staff = true,
-        .what = HEALTH_FILL(health, MSG_CRASH_HUB, text_number(health->arena, crashes.count),
+        .what = HEALTH_FILL(health, is_kiosk ? MSG_CRASH_KIOSK : MSG_CRASH_HUB,
+                            text_number(health->arena, crashes.count),
                             health_format_time(health->arena, crashes.at)),
         .reason = crashes.summary,
         .is_event = true};

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/crash.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/pages/ringing.h"
@@ -54,6 +55,11 @@ static void bundle_add(struct bundle *bundle, struct arena *arena, const char *i
     }
 }
 
+uint64_t alerts_make_crash_mark(const struct member *member, const char *name)
+{
+    return hash_part(hash_part(HASH_BEGIN, member->id), name);
+}
+
 /* The button of the alarm's own page, so that both make the same op. The form is the same on every
  * copy of the line, because a screen reader would announce a changed line again. */
 static void put_take(const struct watcher *watcher, const char *path)
@@ -61,13 +67,16 @@ static void put_take(const struct watcher *watcher, const char *path)
     static const char prefix[] = "alarm/one/";
     struct html *html = watcher->html;
     struct alarm alarm;
-    if (!str_starts(path, prefix) || !alarm_find(html->store, path + strlen(prefix), &alarm)) {
+    if (!str_starts(path, prefix) || !alarm_find(html->store, path + strlen(prefix), &alarm) ||
+        crash_has_mark(alerts_make_crash_mark(watcher->member, ALERTS_AGAIN))) {
         return;
     }
     struct ledger_asker asker = {
         .store = html->store, .member = watcher->member, .now = html->now, .lang = html->lang};
+    bool is_brief = crash_has_mark(alerts_make_crash_mark(watcher->member, COUNTER_ALERTS));
     struct ledger_place *place = arena_alloc(html->arena, sizeof *place);
-    (void)str_copy(place->path, sizeof place->path, path);
+    (void)str_copy(place->path, sizeof place->path,
+                   is_brief ? arena_printf(html->arena, "%s/brief", path) : path);
     (void)str_copy(place->station, sizeof place->station, watcher->station);
     struct ledger_page page = ledger_make(&asker, place, html->arena);
     const struct outline_part *take = ledger_page_part(&page, "alarm.take");

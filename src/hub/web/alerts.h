@@ -15,6 +15,11 @@ struct watcher {
     bool is_signed_in;
 };
 
+/* The mark that a crash in this member's page or entry leaves (base/crash.h). After one in
+ * COUNTER_ALERTS, the member's lines read none of an alarm's details. After the next one, they have
+ * no button and only lead to the alarm. */
+#define ALERTS_AGAIN "alerts again"
+uint64_t alerts_make_crash_mark(const struct member *member, const char *name);
 void alerts_put(const struct watcher *watcher);
 /* Writes the note in which the script says why the page cannot sound. */
 void alerts_put_silence(struct html *html);

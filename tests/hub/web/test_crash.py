@@ -3,7 +3,9 @@ units would."""
 
 import http.client
 import os
+import re
 import signal
+import subprocess
 from pathlib import Path
 
 from pages import Form, PageTest
@@ -12,7 +14,7 @@ import ending
 from hub.web.test_alerts import LISTEN
 from messaging_server import MessagingServer
 from planted_crash import PlantedCrash
-from stage import PATIENCE_S, ROOT, wait_until
+from stage import BIN, PATIENCE_S, ROOT, wait_until
 
 CONTENT = os.path.join(ROOT, "kiosk-config")
 REFRESH = {"Yizhan-Refresh": "1"}
@@ -35,8 +37,8 @@ class CrashTest(PageTest):
                      "--id", "tech")
         self.report = Path(self.hub.db + ".crash")
 
-    def plant(self, *functions):
-        planted = PlantedCrash(self.stage, "hub", *functions)
+    def plant(self, *functions, layer=None):
+        planted = PlantedCrash(self.stage, "hub", *functions, layer=layer)
         self.hub.stop()
         self.hub.inside = planted.inside
         self.hub.start()
@@ -120,13 +122,10 @@ class CrashTest(PageTest):
 
     def test_only_what_crashed_is_paused(self):
         head, clerk = self.open_client(self.head), self.open_client(self.li)
-        self.plant("requests_show_list", "phone_take_visit", "counter_answer_alerts")
+        self.plant("requests_show_list", "phone_take_visit")
         self.crash(head, "/counter/requests")
         self.crash(head, "/counter/visit", {"entry": "1" * 32})
         self.assertIn("没有记上", head.ask("/counter/visit", {"entry": "1" * 32})[1])
-        for _ in range(2):
-            self.crash(head, "/counter/alerts")
-        self.assertIn("有险情", head.ask("/counter/alerts")[1])
 
         self.hub.kill9()
         self.hub.inside = []
@@ -137,6 +136,16 @@ class CrashTest(PageTest):
         self.hub.stop()
         self.hub.start()
         self.assertEqual(head.ask("/counter/requests", **REFRESH)[0], 200)
+
+    def test_an_alarm_whose_details_crash_can_be_taken(self):
+        head = self.open_client(self.head)
+        self.plant("care_alarm_describe", layer="features")
+        self.crash(head, "/counter/alerts")
+        lines = head.ask("/counter/alerts")[1]
+        self.assertNotIn("请登录", lines)
+        button = dict(re.findall(r'name="(\w+)" value="([^"]*)"', lines))
+        self.assertIn("alarm.arrive", head.ask("/counter/ledger", button)[1])
+        self.assertEqual(self.hub.rows("SELECT taken_by FROM alarm"), [{"taken_by": "wang"}])
 
     def test_a_kiosk_reports_its_crash(self):
         planted = PlantedCrash(self.stage, "kiosk", "touch_take")
@@ -153,6 +162,17 @@ class CrashTest(PageTest):
         self.assertIn("出错退出过", self.open_client(self.head).ask("/counter")[1])
         self.assertEqual(self.count_messages(), 1)
         self.wait_for_message()
+
+    def test_a_stand_alone_kiosk_names_itself(self):
+        kiosk = self.stage.start_kiosk(hub=None)
+        kiosk.process.send_signal(signal.SIGABRT)
+        kiosk.process.wait(PATIENCE_S)
+        kiosk.stop()
+        said = subprocess.run(
+            [Path(BIN, "yizhanctl"), "doctor", "--db", Path(kiosk.data, "yizhan.db"),
+             "--lang", "en"],
+            stdout=subprocess.PIPE, text=True, timeout=PATIENCE_S, check=False).stdout
+        self.assertIn("The kiosk has crashed 1 time", said)
 
 
 if __name__ == "__main__":

@@ -18,11 +18,12 @@ def run(*command):
 
 class PlantedCrash:
     """These functions of "hub" or "kiosk" begin with an illegal instruction. A Hub or Kiosk runs
-    the copy if it is given `inside`."""
+    the copy if it is given `inside`. Functions outside the program's own folder need their `layer`.
+    """
 
-    def __init__(self, stage, part, *functions):
+    def __init__(self, stage, part, *functions, layer=None):
         program = Path(BIN, "yizhan-" + part)
-        library = re.search(r"libyizhan-%s\.so => (.*) \(" % part, run("ldd", program))
+        library = re.search(r"libyizhan-%s\.so => (.*) \(" % (layer or part), run("ldd", program))
         self.original = Path(library[1]) if library else program
         copy = Path(stage.folder, "planted-" + functions[0], self.original.name)
         copy.parent.mkdir()

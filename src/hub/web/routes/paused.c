@@ -9,11 +9,6 @@
 
 enum { CONFLICT = 409, FIELD_SIZE = 40 };
 
-static uint64_t make_mark(const struct turn *turn, const char *name)
-{
-    return hash_part(hash_part(HASH_BEGIN, turn->member.id), name);
-}
-
 /* A page is the same one in both languages and in every tab. Only some links to it name the
  * station. */
 static const char *make_link(const struct turn *turn, bool has_station)
@@ -65,20 +60,10 @@ static void answer_page(struct turn *turn, const char *name, const char *link)
     counter_answer_page(turn->answer, CONFLICT, html_end(&html));
 }
 
-/* These are the lines of a locked page, which sound but need none of an alarm's details. */
-static void answer_brief_alerts(struct turn *turn)
-{
-    const struct env *env = turn->counter->env;
-    struct html html = {
-        .arena = turn->arena, .store = turn->store, .lang = turn->lang, .now = env->wall(env->ctx)};
-    alerts_put(&(struct watcher){&html, &turn->member, .station = turn->session->station});
-    counter_answer_page(turn->answer, 200, html_end(&html));
-}
-
 static bool has_crashed(const struct turn *turn, const char *name)
 {
     struct crash_place place = crash_get_place();
-    place.mark = make_mark(turn, name);
+    place.mark = alerts_make_crash_mark(&turn->member, name);
     crash_set_place(place);
     return crash_has_mark(place.mark);
 }
@@ -107,13 +92,10 @@ bool paused_intercept(struct turn *turn, const char *pattern)
     if (turn->request->form != NULL) {
         return intercept_form(turn);
     }
-    /* The full lines have the button that takes an alarm, so they get a second chance. */
+    /* The lines are never paused. Their marks make them simpler. */
     if (str_equal(pattern, COUNTER_ALERTS)) {
-        bool is_brief = has_crashed(turn, "alerts") && has_crashed(turn, "alerts again");
-        if (is_brief) {
-            answer_brief_alerts(turn);
-        }
-        return is_brief;
+        (void)(has_crashed(turn, COUNTER_ALERTS) && has_crashed(turn, ALERTS_AGAIN));
+        return false;
     }
     char name[HASH_NAME_SIZE];
     const char *link = make_link(turn, false);
@@ -129,7 +111,7 @@ enum counter_next paused_take_retry(struct turn *turn)
 {
     char name[HASH_NAME_SIZE], link[DRAFT_LINK_SIZE];
     if (form_take(turn->request->form, "page", name, sizeof name)) {
-        crash_remove_mark(make_mark(turn, name));
+        crash_remove_mark(alerts_make_crash_mark(&turn->member, name));
     }
     bool has_link =
         form_take(turn->request->form, "link", link, sizeof link) && draft_link_is_good(link);
