@@ -123,7 +123,11 @@ void check_plans(struct checker *checker, const struct object *const *objects, s
                 strcmp(objects[k]->station, objects[i]->station) == 0 &&
                 strcmp(objects[k]->id, objects[i]->id) != 0) {
                 checker->file = objects[i]->file;
-                check_say(checker, objects[i]->node->at, MSG_CHECK_PLAN_SECOND, objects[k]->id);
+                if (checker->is_edit) {
+                    check_say(checker, objects[i]->node->at, MSG_CHECK_PLAN_EXISTS);
+                } else {
+                    check_say(checker, objects[i]->node->at, MSG_CHECK_PLAN_SECOND, objects[k]->id);
+                }
             }
         }
     }

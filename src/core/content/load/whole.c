@@ -340,6 +340,10 @@ static void check_reference(struct checker *checker, const struct index *index,
                   name_target(checker, station, object->station));
     } else if (reference->of != NULL &&
                strcmp(node_word(object_node(object), "of"), reference->of) != 0) {
+        if (checker->is_edit) {
+            check_say(checker, reference->at, MSG_CHECK_CATEGORY_UNFIT, id);
+            return;
+        }
         check_say(checker, reference->at, MSG_FILE_CATEGORY_OF, object->id, reference->of,
                   list_fitting(checker, reference));
     } else if (reference->session != NULL &&
