@@ -4,7 +4,7 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 
 add_compile_options(${less_optimised})
 
-# assets/manual/develop.md describes the three sets of tests. A test is quick unless it is named here.
+# README.md describes the sets of tests. A test is quick unless it is named here.
 # For the label `tools`, the launcher installs browsers and servers, and builds optimised programs.
 function(yizhan_long_tests)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
@@ -21,6 +21,12 @@ endfunction()
 function(yizhan_extra_tests)
   yizhan_long_tests(${ARGN})
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS extra)
+endfunction()
+
+# These need root, and containers or QEMU.
+function(yizhan_root_tests)
+  yizhan_extra_tests(${ARGN})
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS root)
 endfunction()
 
 # yizhan_sample(TEST CASE…): `./yizhan test --long` runs only the methods test_CASE of this Python

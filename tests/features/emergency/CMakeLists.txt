@@ -17,6 +17,3 @@ foreach(archive ${releases})
   set(content ${PROJECT_BINARY_DIR}/tests/system/upgrade/${release}/content)
   life_table(life_table_${release} ${content} 1)
 endforeach()
-
-# CI has the first and the latest release.
-yizhan_extra_tests(life_table_9652cf89 life_table_78d5200c)

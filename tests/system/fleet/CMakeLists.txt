@@ -25,6 +25,6 @@ yizhan_test_seconds(300 fleet_images fleet fleet_updates)
 yizhan_test_seconds(30 installed)
 
 # CI builds the packages for lintian, and runs the installed programs and the packages' scripts.
-yizhan_extra_tests(fleet_images fleet fleet_updates fleet_images_removed)
+yizhan_root_tests(fleet_images fleet fleet_updates fleet_images_removed)
 
 yizhan_sample(installed under_a_prefix_that_is_moved ready_and_alive)

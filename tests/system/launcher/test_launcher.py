@@ -7,6 +7,7 @@ import contextlib
 import http.client
 import os
 import pathlib
+import re
 import shutil
 import signal
 import socket
@@ -231,6 +232,29 @@ class LauncherTest(CheckoutTest):
         self.assertNotIn("chromium", err)
         self.assertFalse((self.folder / "build/test/bin").exists())
         self.assertIn("chromium", self.call("test", "-R", "browser", PATH=path)[2])
+
+    def test_shards_divide_all_tests_and_can_be_resumed(self):
+        names = ["case_with_a_long_name_%d" % i for i in range(9)]
+        (self.folder / "CMakeLists.txt").write_text(
+            CMAKE + TESTS.replace("long;tools", "root")
+            + "".join("add_test(NAME %s COMMAND true)\n" % name for name in names))
+        (self.folder / "events").write_text("busy\nbusy\n")
+        path = self.path_without_packages()
+
+        def run(*options):
+            status, out, _ = self.call("test", *options, PATH=path)
+            return status == 0, re.findall(r"Test +#\d+: (\S+)", out)
+
+        shards = {shard: run("--all", "--shard", shard) for shard in ("1/2", "2/2")}
+        self.assertCountEqual([name for _, ran in shards.values() for name in ran],
+                              [*names, "quick"])
+        failed, = (shard for shard, (has_passed, _) in shards.items() if not has_passed)
+        self.assertIn(len(shards[failed][1]), range(2, 10))
+        (self.folder / "mended").touch()
+        for left in (["quick"], []):
+            self.assertEqual(run("--all", "--shard", failed, "--resume"), (True, left))
+        self.assertEqual(run("--root"), (True, ["browser"]))
+        self.assertEqual(run("--shard", "3/2"), (False, []))
 
     def knock(self, port, path):
         """The status with which a WebSocket is answered there."""

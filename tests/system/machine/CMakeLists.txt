@@ -7,5 +7,5 @@ add_test(NAME machine
     ${PROJECT_SOURCE_DIR}/build/packages)
 set_tests_properties(machine PROPERTIES
   ENVIRONMENT YIZHAN_BIN=${PROJECT_SOURCE_DIR}/build/release/bin TIMEOUT 10800)
-yizhan_extra_tests(machine)
+yizhan_root_tests(machine)
 yizhan_test_seconds(1500 machine)

@@ -22,5 +22,5 @@ add_test(NAME debian11_updates
 set(on_debian11 debian11_package debian11_arm64 debian11_updates)
 set_tests_properties(${on_debian11} PROPERTIES TIMEOUT 3600
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED};YIZHAN_FLEET_LIMIT_S=3500")
-yizhan_extra_tests(${on_debian11})
+yizhan_root_tests(${on_debian11})
 yizhan_test_seconds(300 ${on_debian11})

@@ -35,8 +35,14 @@ target_link_libraries(test_sim_plants PRIVATE flags sim_planted sim_world)
 add_test(NAME test_sim_plants COMMAND ${YIZHAN_OPTIMISED}/test_sim_plants)
 set_tests_properties(test_sim_plants PROPERTIES LABELS tools)
 # Some histories with sanitizers, and a hundred without, in parts that ctest runs side by side.
-add_test(NAME sim_histories COMMAND yizhan-sim --histories 1 --seed 5000 --jobs 1)
-add_test(NAME sim_histories_sanitized COMMAND yizhan-sim --histories 5 --seed 5001 --jobs 1)
+# CI sets YIZHAN_TURN, so that each commit plays other histories.
+function(sim_histories_test name program count seed)
+  add_test(NAME ${name} COMMAND sh -c
+    [[set -x; exec "$1" --histories "$2" --seed $((${YIZHAN_TURN:-0} * 10000 + $3)) --jobs 1 $4]]
+    - ${program} ${count} ${seed} ${ARGN})
+endfunction()
+sim_histories_test(sim_histories $<TARGET_FILE:yizhan-sim> 1 5000 "--hours 1")
+sim_histories_test(sim_histories_sanitized $<TARGET_FILE:yizhan-sim> 5 5001)
 yizhan_long_tests(sim_histories)
 yizhan_extra_tests(sim_histories_sanitized)
 yizhan_long_programs(yizhan-sim)
@@ -44,8 +50,7 @@ yizhan_test_seconds(40 sim_histories_sanitized)
 set(parts 1 2 3 4)
 set(sizes 1 33 33 33)
 foreach(part size IN ZIP_LISTS parts sizes)
-  add_test(NAME sim_histories_${part}
-    COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --histories ${size} --seed ${part}000 --jobs 1)
+  sim_histories_test(sim_histories_${part} ${YIZHAN_OPTIMISED}/yizhan-sim ${size} ${part}000)
   yizhan_test_seconds(60 sim_histories_${part})
 endforeach()
 yizhan_long_tests(sim_histories_1)
