@@ -593,6 +593,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_44_cards},
     {format_45_envelopes},
     {format_46_hours},
+    {format_47_cases},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

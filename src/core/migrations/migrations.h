@@ -102,6 +102,7 @@ extern const char format_43_leftovers[];
 extern const char format_44_cards[];
 extern const char format_45_envelopes[];
 extern const char format_46_hours[];
+extern const char format_47_cases[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */
