@@ -5,11 +5,12 @@
 #include "features/closures/pages.h"
 #include "features/publishing/page_edit.h"
 
+/* Chinese has no space before the time, so that two dates with times fit into a notice's title. */
 static const char *say_edge(instant at, instant of_day, enum lang lang, struct arena *arena)
 {
-    return second_of_instant(at) == 0
-               ? text_day(arena, lang, of_day)
-               : arena_printf(arena, "%s %s", text_date(arena, lang, at), text_clock(arena, at));
+    return second_of_instant(at) == 0 ? text_day(arena, lang, of_day)
+                                      : text_fmt(arena, lang, MSG_CLOSURE_MOMENT,
+                                                 text_date(arena, lang, at), text_clock(arena, at));
 }
 
 const char *closures_say(const struct closure *closure, enum lang lang, struct arena *arena)

@@ -29,11 +29,10 @@ static enum msg name_ending(const struct ledger_call *call, const struct notice 
 static void put_coming(struct ledger_call *call)
 {
     int n = 0;
-    for (size_t i = 0; i < call->catalogue->notices_len; i++) {
-        const struct notice *notice = &call->catalogue->notices[i];
-        if (!is_coming(call, notice)) {
-            continue;
-        }
+    const struct notice **all = station_list_closures(
+        catalogue_find_station(call->catalogue, call->station), call->now, INT64_MAX, call->arena);
+    for (; *all != NULL; all++) {
+        const struct notice *notice = *all;
         if (n++ == 0) {
             ledger_heading(call, LT(call, MSG_CLOSURE_COMING));
         }
@@ -96,7 +95,7 @@ static instant read_moment(struct ledger_call *call, const char *date, const cha
 
 static void show_other(struct ledger_call *call)
 {
-    ledger_form(call, MSG_CLOSURE_TITLE, "closures/other");
+    ledger_form(call, MSG_CLOSURE_TITLE, NULL);
     ledger_title(call, LT(call, MSG_CLOSURE_OTHER), NULL);
     const char *first = ask(call, LEDGER_FIELD_DATE, "first", MSG_KEY_CLOSURE_FIRST, NULL);
     const char *starts = ask(call, LEDGER_FIELD_TIME, "starts", MSG_KEY_CLOSURE_STARTS,

@@ -207,7 +207,7 @@ static void put_loans(struct ledger_call *call, const struct closure *closure)
 
 /* ---- the page ---- */
 
-static void put_warnings(struct ledger_call *call, const struct station *station, instant from)
+static void put_warnings(struct ledger_call *call, const struct station *station)
 {
     const char *older = known_keys_name_lacking(call->store, station->id, "closure", call->now,
                                                 call->lang, call->arena);
@@ -215,8 +215,16 @@ static void put_warnings(struct ledger_call *call, const struct station *station
         ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_SHARED_OLDER_KIOSKS, older),
                     LT(call, MSG_CLOSURE_OLDER_LINE));
     }
-    if (!reach_is_possible(call->store, station->id, from)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_NO_CHANNEL), NULL);
+    /* The desk's phone and those on duty there will be of no use, so they do not count. */
+    struct reach_ways ways;
+    reach_find_ways(call->store, station->id, &ways);
+    bool reaches = ways.is_always || reach_takes_phone(&ways, station->night_phone);
+    if (!reaches || !ways.can_call) {
+        ledger_note(call, OUTLINE_CAUTION,
+                    LT(call, reaches                          ? MSG_CLOSURE_NO_CALLS
+                             : ways.can_call || ways.can_text ? MSG_CLOSURE_NO_NUMBER
+                                                              : MSG_CLOSURE_NO_CHANNEL),
+                    NULL);
         return;
     }
     ledger_note(call, OUTLINE_INFO,
@@ -224,6 +232,27 @@ static void put_warnings(struct ledger_call *call, const struct station *station
                     ? LF(call, MSG_CLOSURE_ALARMS_NIGHT, station->night_phone)
                     : LT(call, MSG_CLOSURE_ALARMS),
                 NULL);
+}
+
+/* Names the other closures of that time. Returns the one that this one replaces, or NULL. */
+static const struct notice *put_others(struct ledger_call *call, const struct station *station,
+                                       const struct closure *closure)
+{
+    const struct notice *replaced = NULL;
+    const struct notice **all =
+        station_list_closures(station, closure->from > call->now ? closure->from : call->now,
+                              closure->until, call->arena);
+    for (size_t i = 0; all[i] != NULL; i++) {
+        bool replaces = closures_is_same_time(all[i]->closure, closure, call->now);
+        replaced = replaces ? all[i] : replaced;
+        if (replaces || i < DATES_MAX) {
+            ledger_note(call, OUTLINE_CAUTION,
+                        LF(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
+                           text_in(all[i]->title, call->lang)),
+                        NULL);
+        }
+    }
+    return replaced;
 }
 
 static void put_tab(struct ledger_call *call, const char *word, enum msg label)
@@ -247,33 +276,25 @@ bool closures_show_review(struct ledger_call *call)
         return false;
     }
     closure.from = closure.from > call->now ? closure.from : call->now - call->now % MINUTE_S;
-    const struct notice *other = station_find_closure(
-        station, closure.from > call->now ? closure.from : call->now, closure.until);
-    bool replaces = other != NULL && closures_is_same_time(other->closure, &closure, call->now);
     ledger_form(call, MSG_CLOSURE_TITLE,
                 LP(call, "closures/%s/%s/%s", call->args[0], call->args[1], call->args[2]));
     ledger_title(call, closures_say(&closure, call->lang, call->arena), NULL);
     put_tab(call, "away", MSG_CLOSURE_AWAY);
     put_tab(call, "shut", MSG_KEY_CLOSURE_SHUT);
-    if (other != NULL) {
-        ledger_note(call, OUTLINE_CAUTION,
-                    LF(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
-                       text_in(other->title, call->lang)),
-                    NULL);
-    }
-    put_warnings(call, station, closure.from);
+    const struct notice *replaced = put_others(call, station, &closure);
+    put_warnings(call, station);
     put_requests(call, &closure);
     put_loans(call, &closure);
     ledger_heading(call, LT(call, MSG_CLOSURE_VISITORS));
-    ask_programmes(call, &closure, replaces ? other->closure : NULL);
-    const char *sentence =
-        ledger_field(call, (struct ledger_field){.name = "sentence",
-                                                 .label = LT(call, MSG_CLOSURE_SENTENCE),
-                                                 .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
-                                                 .stored = replaces ? other->body.zh : NULL,
-                                                 .most = SENTENCE_MOST,
-                                                 .is_optional = true,
-                                                 .width = 4});
+    ask_programmes(call, &closure, replaced != NULL ? replaced->closure : NULL);
+    const char *sentence = ledger_field(
+        call, (struct ledger_field){.name = "sentence",
+                                    .label = LT(call, MSG_CLOSURE_SENTENCE),
+                                    .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
+                                    .stored = replaced != NULL ? replaced->body.zh : NULL,
+                                    .most = SENTENCE_MOST,
+                                    .is_optional = true,
+                                    .width = 4});
     ledger_submit(call, "closure.publish", LT(call, MSG_CLOSURE_PUBLISH),
                   ledger_form_is_good(call) ? closures_publish(call, &closure, sentence) : NULL);
     return true;

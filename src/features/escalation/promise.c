@@ -5,24 +5,24 @@
 #include "features/escalation/reach.h"
 #include "features/requests/outside_ticket.h"
 
-/* A concern also promises a first answer, which a station's week must allow. */
+/* A concern also promises a first answer, which a station's week and closures must allow. */
 static instant find_first_limit(const struct station *station, const struct request_kind *kind,
                                 instant since, instant due_at)
 {
-    if (station == NULL || station_find_hours(station, since).week == NULL || kind == NULL ||
-        kind->answer_hours == 0) {
+    if (station == NULL || kind == NULL || kind->answer_hours == 0) {
         return due_at;
     }
     instant answer_by = since + (instant)kind->answer_hours * HOUR_S;
-    return answer_by < due_at ? answer_by : due_at;
+    bool is_exact = station_find_hours(station, since).week != NULL ||
+                    station_find_closure(station, since, answer_by) != NULL;
+    return is_exact && answer_by < due_at ? answer_by : due_at;
 }
 
 static instant foretell(const struct catalogue *catalogue, const struct station *station,
                         const struct urgency *urgency, instant now)
 {
     instant due_at = catalogue_due(catalogue, station, &urgency->term, now);
-    bool has_week = station_find_hours(station, now).week != NULL;
-    for (size_t i = 0; has_week && i < catalogue->requests_len; i++) {
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         for (size_t k = 0; k < kind->urgencies_len; k++) {
             if (&kind->urgencies[k] == urgency) {

@@ -124,7 +124,7 @@ static void forget(struct store *store, instant before)
 
 /* ---- a station's channels, under STATION ---- */
 
-static void find_ways(struct store *store, const char *station, struct reach_ways *out)
+void reach_find_ways(struct store *store, const char *station, struct reach_ways *out)
 {
     struct query *query =
         db_query(store->db,
@@ -140,11 +140,17 @@ static void find_ways(struct store *store, const char *station, struct reach_way
     }
 }
 
+bool reach_takes_phone(const struct reach_ways *ways, const char *phone)
+{
+    return (ways->can_call && phone_is_national(phone)) ||
+           (ways->can_text && on_duty_is_mobile(phone));
+}
+
 bool reach_is_possible(struct store *store, const char *station, instant now)
 {
     struct reach_ways ways;
     struct on_duty phones[ON_DUTY_MAX];
-    find_ways(store, station, &ways);
+    reach_find_ways(store, station, &ways);
     if (ways.is_always || (!ways.can_call && !ways.can_text)) {
         return ways.is_always;
     }
@@ -155,8 +161,7 @@ bool reach_is_possible(struct store *store, const char *station, instant now)
         snprintf(member, sizeof member, " %s ", phones[i].member);
         if (phones[i].is_certain &&
             ((phones[i].member[0] != '\0' && strstr(ways.members, member) != NULL) ||
-             (ways.can_call && phone_is_national(phones[i].phone)) ||
-             (ways.can_text && on_duty_is_mobile(phones[i].phone)))) {
+             reach_takes_phone(&ways, phones[i].phone))) {
             return true;
         }
     }
@@ -178,7 +183,7 @@ void reach_set_ways(struct store *store, const char *station, const struct reach
 {
     struct reach_ways old;
     struct buf body = {0};
-    find_ways(store, station, &old);
+    reach_find_ways(store, station, &old);
     if (old.is_always == ways->is_always && old.can_call == ways->can_call &&
         old.can_text == ways->can_text && str_equal(old.members, ways->members)) {
         return;

@@ -47,6 +47,9 @@ struct reach_ways {
     bool can_call, can_text;
     char members[REACH_MEMBERS_SIZE]; /* staff with a phone number, each id between two spaces */
 };
+void reach_find_ways(struct store *store, const char *station, struct reach_ways *out);
+/* Whether these channels can call or text that number. */
+bool reach_takes_phone(const struct reach_ways *ways, const char *phone);
 void reach_set_ways(struct store *store, const char *station, const struct reach_ways *ways);
 
 #endif

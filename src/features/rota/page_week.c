@@ -180,10 +180,18 @@ static void put_table(struct ledger_call *call, const struct week *week)
     }
 }
 
-static void print_days(struct ledger_call *call, const struct week *week)
+static void print_days(struct ledger_call *call, const struct station *station,
+                       const struct week *week)
 {
     for (int i = 0; i < WEEK_DAYS; i++) {
         const char *text = "";
+        instant from = instant_of_day(week->monday + i, 0);
+        const struct notice **closures = station_list_closures(
+            station, from > call->now ? from : call->now, from + DAY_S, call->arena);
+        for (; *closures != NULL && from + DAY_S > call->now; closures++) {
+            text = LP(call, "%s%s%s", text, text[0] != '\0' ? "\n" : "",
+                      text_in((*closures)->title, call->lang));
+        }
         for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
             const struct week_cell *cell = &row->cells[i];
             if (cell->state == WEEK_OVER || cell->state == WEEK_OTHER) {
@@ -280,7 +288,7 @@ static void show_week(struct ledger_call *call, const struct station *station,
     rota_remind_attends(call);
     put_tools(call, week->monday);
     put_table(call, week);
-    print_days(call, week);
+    print_days(call, station, week);
 }
 
 /* ---- changes of whole days ---- */

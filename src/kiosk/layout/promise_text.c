@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "kiosk/app/promise.h"
+#include "kiosk/layout/written.h"
 
 const char *promise_text_warning(const struct canvas *canvas)
 {
@@ -11,7 +12,7 @@ const char *promise_text_warning(const struct canvas *canvas)
     if (desk_phone(app).is_unanswered) {
         return T(canvas, MSG_HOURS_UNANSWERED);
     }
-    if (app->link.state == LINK_OFFLINE) {
+    if (app->link.state == LINK_OFFLINE && !written_is_surely_empty(app)) {
         return T(canvas, MSG_FORM_UNTOLD);
     }
     return TF(canvas, app->setup.has_lost_time ? MSG_FORM_RING : MSG_FORM_UNREACHED,

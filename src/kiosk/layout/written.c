@@ -61,10 +61,13 @@ void written_put_desk(const struct canvas *canvas, struct column *column)
 void written_put_closure(const struct canvas *canvas, struct column *column, instant until)
 {
     const struct app *app = canvas->app;
-    const struct notice *notice = written_find_desk(app) != DESK_UNKNOWN
-                                      ? station_find_closure(station_of(app), app->setup.now, until)
-                                      : NULL;
-    if (notice != NULL) {
+    if (written_find_desk(app) == DESK_UNKNOWN) {
+        return;
+    }
+    const struct notice **all =
+        station_list_closures(station_of(app), app->setup.now, until, canvas->arena);
+    for (size_t i = 0; i <= CLOSURE_NOTICE_DAYS && all[i] != NULL; i++) {
+        const struct notice *notice = all[i];
         column_banner(column,
                       &(struct banner){
                           TONE_YELLOW, "calendar", canvas_text(canvas, notice->title),

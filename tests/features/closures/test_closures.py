@@ -9,9 +9,11 @@ import ending
 import stations
 from clocks import BEIJING
 from ledger_forms import fill
-from pages import SIZES, PageTest
+from messaging_server import MessagingServer
+from pages import SIZES, Clerk, PageTest
+from paths import ROOT
 from stage import wait_until
-from system.upgrade.users import expect, submit, text
+from system.upgrade.users import expect, sign_in, submit, text
 
 LEDGER = "/counter/ledger/"
 SHOTS = os.environ.get("YIZHAN_SHOTS")
@@ -118,11 +120,65 @@ class Closures(PageTest):
         self.hub.wait_report("booking", state="booked")
         self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
 
+    def close(self, **fields):
+        """Returns the review, and the page after publishing it."""
+        review = fill(self.client, self.client.get(LEDGER + "closures/other"), "closure.next",
+                      {"f." + name: value for name, value in fields.items()})
+        return review, expect(fill(self.client, review, "closure.publish", {}), "发布了")
+
+    def test_several_closures_and_planned_hours_are_all_told(self):
+        self.open_station(stations.CENTRE)
+        client, studio = self.client, f"/counter/studio/{self.own.id}/when/"
+        with self.subTest("the longest title"):
+            self.close(first="2027-12-28", starts="10:30", last="2027-12-30", ends="14:30")
+        with self.subTest("the next closure starts from an empty form"):
+            expect(self.close(first="2027-01-14")[1], "1月14日 周四 没人值班")
+            self.assertNotIn("没写完", text(expect(client.get("/counter"), "1月14日 周四 没人")))
+        both = "(?s)1月12日 周二 10:.. 起 没人值班.*1月14日 周四 没人值班"
+        self.assertRegex(text(self.close(first="2027-01-12")[1]), both + ".*12月28日")
+        self.assertRegex(text(client.get(LEDGER + "rota")), both)
+
+        submit(client, client.get("/counter/hours"), 'name="f.mon.open"',
+               {"f.mon.open": "", "f.mon.staffed": ""})
+        submit(client, client.get(studio + "first"), 'data-part="day.2027-01-18"')
+        review = submit(client, client.get(studio + "last"), 'data-part="day.2027-01-19"')
+        submit(client, review, 'data-part="publish"')
+        told = both + ".*1月18日 周一至1月19日 周二：周二至周五"
+        self.assertRegex(self.hub.get("/S/" + self.own.id)[1], told)
+        self.tap("home.search", *("key." + letter for letter in "kaimen"))
+        self.kiosk.wait(lambda tree: tree.has("candidate.0"), "the word")
+        self.tap("candidate.0", "found.function.hours")
+        self.kiosk.wait(lambda tree: re.search(told, tree.text()), "the coming days")
+        self.kiosk.end_visit()
+
+        self.hub.stop()
+        self.kiosk.wait(lambda tree: tree.link["state"] == "offline", "the lost hub")
+        review = self.tap("nav.call", "desk.write", "想问小票上的事", "form.next", "field.agree",
+                          "contact.none").text()
+        self.assertIn("现在没人值班，急事请打 13900001111", review)
+        self.assertNotIn("请找服务台", review)
+
+    def test_a_station_without_a_week_promises_no_more_than_it_can(self):
+        self.hub = self.stage.start_hub(content=os.path.join(ROOT, "kiosk-config"), counter=True)
+        head = Clerk(self.hub, "wang", "head")
+        self.client = sign_in(self.hub, head.badge, head.pin)
+        self.kiosk = self.stage.start_kiosk(content=self.hub.content)
+        self.assertIn("12 小时内回话", self.tap("visitor.rider").text())
+        self.kiosk.end_visit()
+        self.close(first="2027-01-12", last="2027-01-14")
+        self.kiosk.wait(lambda tree: "没人值班" in tree.text(), "the closure")
+        self.assertRegex(self.tap("visitor.rider").text(), "有话要说.*急事请打")
+
+        robot = self.enterContext(MessagingServer()).add("wecom")
+        self.hub.ctl("channel", "add", "--id", "chat", "--kind", "wecom", "--url", robot.url)
+        review = next(to for to in self.client.get(LEDGER + "closures").links if "/away/" in to)
+        wait_until(lambda: "不会打电话叫人" in text(self.client.get(review)), "the robot's limits")
+
     def test_the_holder_of_the_night_phone_is_not_there(self):
         self.open_station(stations.CENTRE)
-        self.assertNotIn("1月8日", text(expect(self.client.get(LEDGER + "events"), "活动")))
         folder = self.own.export()
         pathlib.Path(folder, self.own.id, "night.yaml").write_text(
+            "occasions: [{id: sweep, icon: stage, name: 大扫除}]\n"
             "duties: [{id: night, name: 陈姐, phone: '13900004444', weekdays: [tue],"
             " starts: '17:30', ends: '08:30', overnight: true}]", "utf-8")
         self.hub.ctl("load", folder)
@@ -133,6 +189,7 @@ class Closures(PageTest):
 
         question = "人在站里吗"
         expect(self.client.sign_in(self.own.manager), question)
+        self.assertNotIn("微课堂", text(expect(self.client.get(LEDGER + "events"), "<h1>活动记录")))
         form = self.client.get(LEDGER + "rota/attends")
         fill(self.client, form, "rota.save",
              {re.search(r'name="(f\.d\w+)"', text(form))[1]: "at_station"})

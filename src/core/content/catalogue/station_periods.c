@@ -42,12 +42,10 @@ const char *station_say_kind(const struct station *station, enum opening_kind ki
                                                      instant_of_day(1, hours.desk.closes_s)));
 }
 
-const char *station_say_hours(const struct station *station, instant at, enum lang lang,
-                              struct arena *arena)
+static const char *say_usual(const struct station *station, instant at, enum lang lang,
+                             struct arena *arena)
 {
     struct station_hours hours = station_find_hours(station, at);
-    const struct notice *closure =
-        station_find_closure(station, at, at + (instant)CLOSURE_NOTICE_DAYS * DAY_S);
     const char *text = hours.week != NULL ? opening_say_week(arena, lang, hours.week)
                                           : text_in(station->hours, lang);
     /* A station without a week has a text of its own, which may leave out the desk. */
@@ -56,9 +54,64 @@ const char *station_say_hours(const struct station *station, instant at, enum la
         text = text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text,
                         station_say_kind(station, OPENING_STAFFED, at, lang, arena));
     }
-    return closure != NULL
-               ? text_fmt(arena, lang, MSG_CLOSURE_AND_USUAL, text_in(closure->title, lang), text)
-               : text;
+    return text;
+}
+
+const char *station_say_closures(const struct station *station, instant at, enum lang lang,
+                                 struct arena *arena)
+{
+    enum { TITLES_MAX = 3 };
+    const struct notice **all =
+        station_list_closures(station, at, at + (instant)CLOSURE_NOTICE_DAYS * DAY_S, arena);
+    const char *text = NULL;
+    for (size_t i = 0; i <= TITLES_MAX && all[i] != NULL; i++) {
+        const char *title = text_in(all[i]->title, lang);
+        text = i == 0           ? title
+               : i < TITLES_MAX ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, title)
+                                : arena_printf(arena, "%s…", text);
+    }
+    return text;
+}
+
+/* Returns when the hours next read differently, or INT64_MAX. */
+static instant find_other_hours(const struct station *station, instant at, struct arena *arena)
+{
+    instant first = INT64_MAX;
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        if (one->kind == CONTENT_STATION && at < one->from && one->from < first &&
+            !str_equal(say_usual(station, at, LANG_ZH, arena),
+                       say_usual(station, one->from, LANG_ZH, arena))) {
+            first = one->from;
+        }
+    }
+    return first;
+}
+
+const char *station_say_planned(const struct station *station, instant at, enum lang lang,
+                                struct arena *arena)
+{
+    instant from = find_other_hours(station, at, arena);
+    if (from > at + (instant)CLOSURE_NOTICE_DAYS * DAY_S) {
+        return NULL;
+    }
+    instant until = find_other_hours(station, from, arena);
+    const char *days = text_day(arena, lang, from);
+    if (until != INT64_MAX && until > from + DAY_S) {
+        days = text_fmt(arena, lang, MSG_CLOSURE_SPAN, days, text_day(arena, lang, until - 1));
+    }
+    return text_fmt(arena, lang,
+                    until == INT64_MAX ? MSG_HOURS_PLANNED_FROM : MSG_HOURS_PLANNED_DAYS, days,
+                    say_usual(station, from, lang, arena));
+}
+
+const char *station_say_hours(const struct station *station, instant at, enum lang lang,
+                              struct arena *arena)
+{
+    const char *text = say_usual(station, at, lang, arena),
+               *closures = station_say_closures(station, at, lang, arena),
+               *planned = station_say_planned(station, at, lang, arena);
+    text = closures != NULL ? text_fmt(arena, lang, MSG_CLOSURE_AND_USUAL, closures, text) : text;
+    return planned != NULL ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, planned) : text;
 }
 
 static bool has_staff_on(const struct opening_week *week, unsigned weekdays)
@@ -149,4 +202,25 @@ const struct notice *station_find_call_off(const struct station *station,
         }
     }
     return NULL;
+}
+
+const struct notice **station_list_closures(const struct station *station, instant from,
+                                            instant until, struct arena *arena)
+{
+    size_t n = 0, most = 1;
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        most += overlaps(one, CONTENT_NOTICE, from, until);
+    }
+    const struct notice **all = (const struct notice **)arena_array(arena, most, sizeof(void *));
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        if (overlaps(one, CONTENT_NOTICE, from, until)) {
+            size_t i = n++;
+            for (; i > 0 && all[i - 1]->closure->from > one->notice->closure->from; i--) {
+                all[i] = all[i - 1];
+            }
+            all[i] = one->notice;
+        }
+    }
+    all[n] = NULL;
+    return all;
 }

@@ -60,7 +60,13 @@ struct station_hours station_find_hours(const struct station *station, instant a
 /* One kind of the usual hours in words. */
 const char *station_say_kind(const struct station *station, enum opening_kind kind, instant at,
                              enum lang lang, struct arena *arena);
-/* Both kinds in one line, after the title of a closure in the coming days. */
+/* The titles of the first closures in the coming days, or NULL. */
+const char *station_say_closures(const struct station *station, instant at, enum lang lang,
+                                 struct arena *arena);
+/* The dates and hours of a planned change in the coming days, or NULL. */
+const char *station_say_planned(const struct station *station, instant at, enum lang lang,
+                                struct arena *arena);
+/* All of that in one line. */
 const char *station_say_hours(const struct station *station, instant at, enum lang lang,
                               struct arena *arena);
 /* Whether staff come on one of these weekdays (0: on any), by the week of that instant or by the
@@ -82,5 +88,8 @@ const struct notice *station_find_closure(const struct station *station, instant
 /* The same for a closure that calls off this session. */
 const struct notice *station_find_call_off(const struct station *station,
                                            const struct session_plan *plan);
+/* Returns the notices of all closures in this time, the earliest first, and then NULL. */
+const struct notice **station_list_closures(const struct station *station, instant from,
+                                            instant until, struct arena *arena);
 
 #endif

@@ -30,13 +30,18 @@ static void return_to_form(struct turn *turn, const struct ledger_sent *sent, bo
     }
 }
 
+static void discard_answers(struct turn *turn)
+{
+    if (turn->job->kept.serial != 0) {
+        counter_discard_draft(turn, arena_strdup(turn->arena, turn->job->kept.key));
+    }
+}
+
 static void cancel(struct turn *turn, const struct ledger_sent *sent)
 {
     struct ledger_address list = ledger_address_closed(&sent->address);
     const char *query = ledger_query(turn, &sent->page, false);
-    if (turn->job->kept.serial != 0) {
-        counter_discard_draft(turn, arena_strdup(turn->arena, turn->job->kept.key));
-    }
+    discard_answers(turn);
     counter_redirect(turn->answer, sent->is_inner
                                        ? ledger_address_link(turn->arena, &list, query, "")
                                        : ledger_link_with(turn->arena, sent->page.up, query));
@@ -48,6 +53,10 @@ static enum counter_next submit(struct turn *turn, struct ledger_sent *sent,
     if (!answers_check(turn->arena, turn->lang, turn->request->form, &sent->page.outline)) {
         return_to_form(turn, sent, true);
     } else if (part->go != NULL) {
+        /* Without a subject the next page cannot share the answers, so the form is finished. */
+        if (sent->page.form_subject == NULL) {
+            discard_answers(turn);
+        }
         counter_redirect(turn->answer, ledger_lead_on(turn, sent, part->go, ""));
     } else if (part->deed == NULL) {
         refuse(turn, sent, MSG_LEDGER_OUTDATED);

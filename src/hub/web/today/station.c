@@ -49,16 +49,15 @@ static const char *name_duties(const struct html *html, const char *station, ins
 static instant find_relief(const struct html *html, const char *station, const char *names)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    instant first = 0;
-    for (size_t i = 0; i < catalogue->duties_len; i++) {
-        instant at = instant_of_day(day_of_instant(html->now), catalogue->duties[i].starts_s);
-        at += at <= html->now ? DAY_S : 0;
-        if (catalogue_is_for(catalogue->duties[i].station, station) && (first == 0 || at < first)) {
-            const char *then = name_duties(html, station, at);
-            first = then[0] != '\0' && !str_equal(then, names) ? at : first;
+    const struct station *found = catalogue_find_station(catalogue, station);
+    for (instant at = html->now; found != NULL && at <= html->now + DAY_S;
+         at = presence_find_edge(catalogue, found, at)) {
+        const char *then = name_duties(html, station, at);
+        if (then[0] != '\0' && !str_equal(then, names)) {
+            return at;
         }
     }
-    return first;
+    return 0;
 }
 
 static const char *say_staffing(const struct html *html, const struct station *station)
@@ -82,7 +81,7 @@ void today_put_duty(const struct turn *turn, struct html *html)
     const struct catalogue *catalogue = store_catalogue(html->store);
     const char *station =
         turn->member.station[0] != '\0' ? turn->member.station : turn->session->station;
-    const char *now = NULL, *next = NULL;
+    const char *now = NULL, *next = NULL, *closures = NULL;
     struct markup link = {0};
     if (catalogue != NULL && catalogue->stations_len > 0) {
         station = station[0] != '\0' ? station : catalogue->stations[0].id;
@@ -102,6 +101,8 @@ void today_put_duty(const struct turn *turn, struct html *html)
                              turn->member.role == MEMBER_HEAD ? station : NULL,
                              html_say(html, MSG_HOURS_CHANGE));
         }
+        closures =
+            found != NULL ? station_say_closures(found, html->now, html->lang, html->arena) : NULL;
         if (found != NULL && publication_may(turn->store, &turn->member, station)) {
             link = html_format(html,
                                "%s%s<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER
@@ -116,8 +117,9 @@ void today_put_duty(const struct turn *turn, struct html *html)
             next = html_say(html, MSG_WEB_DUTY_NEXT, when, name_duties(html, station, relief));
         }
     }
-    html_write(html, "<p class=\"small end\" id=\"duty\" data-live>%s%s%s%s</p>", now,
-               now != NULL && next != NULL ? " · " : "", next, link);
+    html_write(html, "<p class=\"small end\" id=\"duty\" data-live>%s%s%s%s%s</p>", now,
+               now != NULL && next != NULL ? " · " : "", next, link,
+               html_some(html, "<br><b>%s</b>", closures));
 }
 
 /* ---- sessions ---- */

@@ -110,6 +110,15 @@ static enum msg function_title(const struct app *app, enum search_function funct
                                                                           : faces[function].title;
 }
 
+/* A row has room for either the exceptions or the usual hours. Its screen shows both. */
+static const char *say_hours(const struct canvas *canvas, const struct station *station)
+{
+    instant now = canvas->app->setup.now;
+    const char *text = station_say_closures(station, now, canvas->lang, canvas->arena);
+    text = text != NULL ? text : station_say_planned(station, now, canvas->lang, canvas->arena);
+    return text != NULL ? text : station_say_hours(station, now, canvas->lang, canvas->arena);
+}
+
 static const char *function_line(const struct canvas *canvas, enum search_function function)
 {
     const struct visit *visit = &canvas->app->visit;
@@ -117,9 +126,7 @@ static const char *function_line(const struct canvas *canvas, enum search_functi
         catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
     switch (function) {
     case FUNCTION_HOURS:
-        return station != NULL
-                   ? station_say_hours(station, canvas->app->setup.now, canvas->lang, canvas->arena)
-                   : "";
+        return station != NULL ? say_hours(canvas, station) : "";
     case FUNCTION_TICKETS:
         return T(canvas, MSG_SEARCH_TICKETS_LINE);
     case FUNCTION_LOUDER:

@@ -20,6 +20,11 @@ static void body(const struct canvas *canvas, struct column *column)
              .value = station_say_kind(station, OPENING_STAFFED, app->setup.now, canvas->lang,
                                        canvas->arena)}};
         column_facts(column, FACTS_BESIDE, facts, sizeof facts / sizeof facts[0]);
+        const char *planned =
+            station_say_planned(station, app->setup.now, canvas->lang, canvas->arena);
+        if (planned != NULL) {
+            column_banner(column, &(struct banner){TONE_YELLOW, "calendar", planned, NULL});
+        }
     }
     if (written_find_desk(app) != DESK_UNKNOWN) {
         written_put_desk(canvas, column);

@@ -9,6 +9,7 @@
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/promise_text.h"
+#include "kiosk/layout/written.h"
 #include "service/public/instructions.h"
 
 /* Everything once more before it is sent; each line can be changed. Only here is anything sent. */
@@ -316,7 +317,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
         lines[n++] = TF(canvas, MSG_REVIEW_STEP_DISGUISED, canvas_text(canvas, shown));
     }
     if (kind) {
-        if (app->link.state == LINK_OFFLINE && !desk_phone(app).is_unanswered) {
+        if (app->link.state == LINK_OFFLINE && !written_is_surely_empty(app)) {
             lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
         } else if (!promise_holds(app, draft_urgency(&app->visit.draft, kind))) {
             lines[n++] = promise_text_warning(canvas);
