@@ -6,8 +6,9 @@
 
 enum rules_version {
     RULES_UNRECORDED,
-    RULES_DATED_HOURS,  /* A change of content also writes timelines of hours and duties. */
-    RULES_KEPT_ESTATES, /* The hub keeps an estate that a change of content removes. */
+    RULES_DATED_HOURS,    /* A change of content also writes timelines of hours and duties. */
+    RULES_KEPT_ESTATES,   /* The hub keeps an estate that a change of content removes. */
+    RULES_SEPARATE_PLANS, /* A plan is not rebased on one that ends before it begins. */
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

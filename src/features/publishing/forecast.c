@@ -127,7 +127,9 @@ static json_t *list_steps(const struct forecast *forecast)
     for (struct publication_row *row = turn_find_next(rows); row != NULL;
          row = turn_find_next(rows)) {
         instant at = turn_find_time(row) > forecast->now ? turn_find_time(row) : forecast->now;
-        copy = turn_foresee(forecast->features, row, rows, copy, day_of_instant(at));
+        struct turning turning = {forecast->features,   NULL, day_of_instant(at), true, true,
+                                  forecast->rebases_all};
+        copy = turn_foresee_as(turning, row, rows, copy);
         add_step(steps, at, copy);
     }
     publication_rows_fini(&rows);

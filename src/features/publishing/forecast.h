@@ -18,6 +18,7 @@ struct forecast {
     const json_t *before, *today; /* the content until now, and from now on */
     struct publication_rows rows; /* from publication_rows_pending */
     instant now;
+    bool rebases_all; /* as in turn.h */
 };
 /* Returns all timelines, which the caller owns. The two copies need only the kinds that have
  * timelines, but `today` must be whole if one of the rows is concerned. */

@@ -213,7 +213,7 @@ static bool rebase_plan(json_t *planned, const struct edit *done)
 }
 
 void overlap_rebase_plans(struct store *store, const struct publication_row *turned,
-                          struct publication_rows others, const json_t *done)
+                          struct publication_rows others, const json_t *done, bool rebases_all)
 {
     /* A kiosk also plays turns that its unsent rows have seen already. */
     instant turned_at = turned->state == PUBLICATION_OVER ? turned->ends_at : turned->starts_at;
@@ -223,7 +223,9 @@ void overlap_rebase_plans(struct store *store, const struct publication_row *tur
     for (size_t r = 0; r < others.n; r++) {
         const struct publication_row *plan = &others.all[r];
         bool has_changed = false;
-        bool is_later = plan->at >= turned->at && is_scheduled &&
+        bool is_separate =
+            !rebases_all && turned->ends_at != 0 && turned->ends_at <= plan->starts_at;
+        bool is_later = !is_separate && plan->at >= turned->at && is_scheduled &&
                         (is_other(turned, plan, PUBLICATION_PLANNED) ||
                          (is_other(turned, plan, PUBLICATION_UNSENT) && plan->at < turned_at));
         for (size_t i = 0; is_later && i < json_array_size(done); i++) {

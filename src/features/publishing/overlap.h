@@ -21,8 +21,10 @@ json_t *overlap_drop_overtaken(const struct publication_row *row, struct publica
 const struct publication_row *overlap_find_next(const struct publication_row *row,
                                                 struct publication_rows others, int64_t revision);
 /* The later of two decisions holds. So a planned row that was made after `turned` gets the changes
- * in `done` as its new base, and will replace them instead of clashing with them. */
+ * in `done` as its new base, and will replace them instead of clashing with them. Unless
+ * `rebases_all`, a row that begins after the end of `turned` keeps its base: it would otherwise
+ * lose, at that end, the changes that both make. */
 void overlap_rebase_plans(struct store *store, const struct publication_row *turned,
-                          struct publication_rows others, const json_t *done);
+                          struct publication_rows others, const json_t *done, bool rebases_all);
 
 #endif

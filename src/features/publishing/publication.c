@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/rules_version.h"
 #include "core/staff/member.h"
 #include "features/publishing/edit_op.h"
 #include "features/publishing/guard.h"
@@ -61,8 +62,9 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
     row->state = to;
     if (ends || to == PUBLICATION_IN_FORCE) {
         json_t *before = edit_op_read_content(a->store, row->station, row->edits);
-        struct turning turning = {a->store->mechanisms, a->store, day_of_instant(edit_op_now(a)),
-                                  guard_has_dates(a), guard_merges(a)};
+        struct turning turning = {
+            a->store->mechanisms, a->store,        day_of_instant(edit_op_now(a)),
+            guard_has_dates(a),   guard_merges(a), a->verdict.rules < RULES_SEPARATE_PLANS};
         struct publication_rows others = publication_rows_current(a->store, row->station);
         json_t *after = ends ? turn_end(turning, row, others, before)
                              : turn_begin(turning, row, others, before);

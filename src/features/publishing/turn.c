@@ -167,7 +167,7 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
     kept_follow(row, others, before, after);
     json_t *done = edits_between(turning.features, before, after);
     if (turning.merges) {
-        overlap_rebase_plans(turning.store, row, others, done);
+        overlap_rebase_plans(turning.store, row, others, done, turning.rebases_all);
     }
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct content_key key;
@@ -260,7 +260,7 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
                          merges[i].has_clash ? LEFTOVER_CLASH : LEFTOVER_ENGLISH);
         }
     }
-    overlap_rebase_plans(turning.store, row, others, done);
+    overlap_rebase_plans(turning.store, row, others, done, true);
     leftover_add_copies(outcome.leftover, after, done, turning.today);
     json_decref(row->leftovers);
     row->leftovers = json_incref(outcome.leftover);
@@ -329,7 +329,13 @@ struct publication_row *turn_find_next(struct publication_rows rows)
 json_t *turn_foresee(const struct mechanism *const *features, struct publication_row *row,
                      struct publication_rows rows, const json_t *in_force, day_number today)
 {
-    struct turning turning = {features, NULL, today, true, true};
+    return turn_foresee_as((struct turning){features, NULL, today, true, true, false}, row, rows,
+                           in_force);
+}
+
+json_t *turn_foresee_as(struct turning turning, struct publication_row *row,
+                        struct publication_rows rows, const json_t *in_force)
+{
     bool begins = is_planned(row);
     row->state = begins ? PUBLICATION_IN_FORCE : PUBLICATION_OVER;
     json_t *copy = (begins ? turn_begin : turn_end)(turning, row, rows, in_force);

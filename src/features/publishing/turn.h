@@ -10,8 +10,9 @@ struct turning {
     const struct mechanism *const *features;
     struct store *store; /* or NULL */
     day_number today;
-    bool has_dates; /* as guard_has_dates says */
-    bool merges;    /* as guard_merges says */
+    bool has_dates;   /* as guard_has_dates says */
+    bool merges;      /* as guard_merges says */
+    bool rebases_all; /* The op was judged before RULES_SEPARATE_PLANS. */
 };
 
 /* Returns the new copy, which the caller owns. The row's edits become what they really did.
@@ -30,5 +31,8 @@ instant turn_find_time(const struct publication_row *row);
 /* Begins or ends one of the rows without a store, and returns the new copy. */
 json_t *turn_foresee(const struct mechanism *const *features, struct publication_row *row,
                      struct publication_rows rows, const json_t *in_force, day_number today);
+/* The same by the given rules. */
+json_t *turn_foresee_as(struct turning turning, struct publication_row *row,
+                        struct publication_rows rows, const json_t *in_force);
 
 #endif

@@ -60,7 +60,7 @@ static json_t *forecast_draft(const struct studio *studio, json_t *edits, const 
     }
     rows.all[rows.n++] = studio_make_row(studio, edits);
     json_t *timelines = forecast_timelines(
-        &(struct forecast){studio->features, before, base, base, rows, studio->now});
+        &(struct forecast){studio->features, before, base, base, rows, studio->now, false});
     free(rows.all);
     return timelines;
 }
