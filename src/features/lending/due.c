@@ -16,6 +16,13 @@ instant loan_find_due(const struct catalogue *catalogue, const char *station,
     enum presence_aspect aspect =
         station_find_hours(found, due_at).week != NULL ? PRESENCE_OPEN : PRESENCE_WORKING;
     instant opens_at = presence_find_change(catalogue, found, aspect, due_at - 1);
+    /* A planned week may have begun by then, and may have staff behind a locked door. */
+    if (opens_at != 0 && station_find_hours(found, opens_at).week != NULL) {
+        aspect = PRESENCE_OPEN;
+        if (presence_find(catalogue, found, opens_at).door == STATION_DOOR_SHUT) {
+            opens_at = presence_find_change(catalogue, found, aspect, opens_at);
+        }
+    }
     instant last = instant_of_day(day_of_instant(opens_at), DAY_S - MINUTE_S);
     return opens_at == 0 ? due_at
            : term->days > 0 || opens_at >= last

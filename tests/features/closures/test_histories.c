@@ -373,5 +373,8 @@ int main(int argc, char **argv)
     for (uint64_t i = 0; i < count && check_failures == 0; i++) {
         run_history(first + i);
     }
+    if (argc == 1) {
+        run_history(75); /* A station gets its first week while a loan's return is put off. */
+    }
     return check_done();
 }
