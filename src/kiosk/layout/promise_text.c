@@ -6,6 +6,11 @@
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/written.h"
 
+static bool is_nobody_there(struct desk_phone phone)
+{
+    return phone.is_night || phone.is_on_call;
+}
+
 const char *promise_text_warning(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
@@ -13,7 +18,8 @@ const char *promise_text_warning(const struct canvas *canvas)
         return T(canvas, MSG_HOURS_UNANSWERED);
     }
     if (app->link.state == LINK_OFFLINE && !written_is_surely_empty(app)) {
-        return T(canvas, MSG_FORM_UNTOLD);
+        return T(canvas,
+                 is_nobody_there(desk_phone(app)) ? MSG_FORM_UNTOLD_EMPTY : MSG_FORM_UNTOLD);
     }
     return TF(canvas, app->setup.has_lost_time ? MSG_FORM_RING : MSG_FORM_UNREACHED,
               desk_phone(app).number);
@@ -107,8 +113,9 @@ struct readout promise_text_figure_of(const struct canvas *canvas, bool is_unrea
                                 .type = TYPE_TITLE};
     }
     return (struct readout){.icon = "phone",
-                            .label =
-                                T(canvas, is_unreached ? MSG_RESULT_UNREACHED : MSG_RESULT_UNTOLD),
+                            .label = T(canvas, is_unreached             ? MSG_RESULT_UNREACHED
+                                               : is_nobody_there(phone) ? MSG_RESULT_UNTOLD_EMPTY
+                                                                        : MSG_RESULT_UNTOLD),
                             .value = phone.number,
                             .type = TYPE_TITLE};
 }
