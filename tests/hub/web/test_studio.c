@@ -138,6 +138,8 @@ static void test_published_and_taken_back(void)
     CHECK_INT(count("SELECT count(*) FROM draft"), 0);
     CHECK_INT(renamed(), 1);
     press(&head, "part=back");
+    CHECK(says(&head, "没有一直显示的求助入口")); /* as in the review of this menu */
+    press(&head, "part=back");
     CHECK(says(&head, "已撤回"));
     CHECK_INT(renamed(), 0);
     go(&head, "/studio/demo/daily");
