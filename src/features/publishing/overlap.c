@@ -13,6 +13,18 @@ static void replace_edit(json_t *edits, size_t at, const struct edit *edit)
     json_decref(one);
 }
 
+/* Two planned weeks may both close a day, which must stay closed when the first of them ends. */
+static void mark_weeks(json_t *edits)
+{
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        json_t *edit = json_array_get(edits, i);
+        if (str_equal(edit_at(edits, i).thing.key, "week") &&
+            json_object_get(edit, "asked") == NULL) {
+            json_object_set_new(edit, "asked", json_pack("[o]", json_copy(edit)));
+        }
+    }
+}
+
 void overlap_remember_dates(json_t *done, const json_t *asked)
 {
     for (size_t i = 0; i < json_array_size(asked); i++) {
@@ -20,6 +32,9 @@ void overlap_remember_dates(json_t *done, const json_t *asked)
         if (edit_is_of_dates(&edit)) {
             json_object_set_new(json_array_get(done, edits_find(done, &edit.thing)), "asked",
                                 json_pack("[O]", json_array_get(asked, i)));
+        } else if (str_equal(edit.thing.key, "week")) {
+            json_object_set(json_array_get(done, edits_find(done, &edit.thing)), "asked",
+                            json_object_get(json_array_get(asked, i), "asked"));
         }
     }
 }
@@ -230,6 +245,10 @@ void overlap_rebase_plans(struct store *store, const struct publication_row *tur
                          (is_other(turned, plan, PUBLICATION_UNSENT) && plan->at < turned_at));
         for (size_t i = 0; is_later && i < json_array_size(done); i++) {
             struct edit edit = edit_at(done, i);
+            if (!rebases_all && turned->ends_at != 0 && str_equal(edit.thing.key, "week")) {
+                mark_weeks(plan->edits);
+                has_changed = true;
+            }
             has_changed |= rebase_plan(plan->edits, &edit);
         }
         if (has_changed && store != NULL) {

@@ -7,7 +7,8 @@
 #include "features/publishing/publication_row.h"
 
 /* Two rows may close a room on the same date, which must stay closed until both have ended. So each
- * edit of dates in `done` remembers which dates were asked for. */
+ * edit of dates in `done` remembers which dates were asked for, and so does a week that overlaps
+ * another. */
 void overlap_remember_dates(json_t *done, const json_t *asked);
 /* Takes the ending row's changes out of the edits of the rows that began after it, so that their
  * own ends do not bring those changes back. Returns the edits that end the row in today's content.

@@ -199,7 +199,7 @@ static void close_station(struct history *h, int from, int until, int ended)
     }
 }
 
-/* Returns the slot of the last publication. */
+/* Returns the slot from which the model holds. */
 static int publish_all(struct history *h)
 {
     json_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
@@ -209,8 +209,13 @@ static int publish_all(struct history *h)
     h->world.clock.wall = at_slot(now);
     press(h, "closures", STEPS("end.1"), "closure.end");
     plan_week(h, 1, week, first, end);
+    int compared_from = now;
     if (pick(h, 0, 1) == 1) {
-        plan_week(h, 2, week, end + pick(h, 0, 4), DAYS);
+        /* Two weeks that overlap are merged, so the model holds only after the first has ended. */
+        int gap = pick(h, 0, 4);
+        bool overlaps = gap == 4 && end - 1 > first;
+        plan_week(h, 2, week, overlaps ? end - 1 : end + gap, DAYS);
+        compared_from = overlaps ? end * DAY : now;
     }
     first = pick(h, 1, 8);
     end = first + pick(h, 1, 6);
@@ -224,7 +229,7 @@ static int publish_all(struct history *h)
         close_station(h, from, until, until);
     }
     json_decref(week);
-    return now;
+    return compared_from;
 }
 
 /* ---- comparing ---- */
@@ -349,6 +354,10 @@ static void run_history(uint64_t seed)
     world_start(&h->world, 1);
     int slot = publish_all(h);
     world_settle(&h->world);
+    for (int day = 1; day * DAY <= slot; day++) {
+        h->world.clock.wall = at_slot(day * DAY);
+        world_hub_time(&h->world);
+    }
     while (slot < LIVED_DAYS * DAY && check_failures == 0) {
         slot += pick(h, 1, 12);
         h->world.clock.wall = at_slot(slot);
@@ -374,6 +383,7 @@ int main(int argc, char **argv)
         run_history(first + i);
     }
     if (argc == 1) {
+        run_history(66); /* Two planned weeks overlap, and both close the same day. */
         run_history(75); /* A station gets its first week while a loan's return is put off. */
     }
     return check_done();
