@@ -53,7 +53,7 @@ void care_erase_findings(struct application *a)
     db_run(db,
            "DELETE FROM care_event WHERE person = ?1"
            " AND kind IN('care_assess', 'care_begin', 'care_stop', 'sensor_event', 'whistle',"
-           " 'resident_state')",
+           " 'resident_state', 'care_caller')",
            "s", person.id);
     db_run(db, "UPDATE care_file SET is_carried = 0, sealed = 0, closed_at = ?2 WHERE person = ?1",
            "si", person.id, file.is_over ? file.closed_at : a->judged_at);

@@ -121,6 +121,21 @@ static bool has_rhythm(struct application *a, const struct care_file *file)
                   "ss", file->person.id, row_text(a->body.json, "care")) != 0;
 }
 
+static const char *read_caller(const struct application *a)
+{
+    return a->kind == OP_CARE_BEGIN ? row_text(a->body.json, "caller") : "";
+}
+
+/* The caller has to read the phone number and record the call. */
+static enum reason why_not_caller(struct application *a, const struct care_file *file)
+{
+    struct member caller;
+    return has_rhythm(a, file) && member_find(a->store, read_caller(a), &caller) &&
+                   caller.is_active && care_may(&caller, file)
+               ? REASON_NONE
+               : REASON_NOT_ALLOWED_NOW;
+}
+
 static enum reason why_not_begin(struct application *a, const struct care_file *file)
 {
     const struct care_kind *kind =
@@ -174,7 +189,7 @@ static enum reason why_not(struct application *a, const struct care_file *file)
                    ? REASON_NONE
                    : REASON_CARE_NO_STEWARD;
     case OP_CARE_BEGIN:
-        return why_not_begin(a, file);
+        return read_caller(a)[0] != '\0' ? why_not_caller(a, file) : why_not_begin(a, file);
     case OP_CARE_STOP:
         return has_rhythm(a, file) ? why_not_end(a, file) : REASON_NOT_ALLOWED_NOW;
     case OP_CARE_CLOSE:
@@ -198,7 +213,8 @@ void care_event_add(struct application *a, const char *person, enum op_kind kind
     db_run(a->store->db,
            "INSERT INTO care_event(person, turn, at, kind, member, ref, consent)"
            " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)",
-           "siissss", person, a->turn, a->judged_at, op_kind_word(kind), a->body.by, ref,
+           "siissss", person, a->turn, a->judged_at,
+           read_caller(a)[0] != '\0' ? CARE_EVENT_CALLER : op_kind_word(kind), a->body.by, ref,
            kind == OP_CARE_BEGIN ? row_text(a->body.json, "consent") : "");
 }
 
@@ -273,6 +289,10 @@ void care_file_effect(struct application *a)
         set_steward(a, person, a->body.to);
         return;
     case OP_CARE_BEGIN:
+        if (read_caller(a)[0] != '\0') {
+            care_event_add(a, person, OP_CARE_BEGIN, read_caller(a));
+            return;
+        }
         db_run(db,
                "INSERT INTO care_rhythm(person, kind, since, consent) VALUES(?1, ?2, ?3, ?4)"
                " ON CONFLICT(person, kind) DO UPDATE SET consent = excluded.consent",

@@ -9,6 +9,7 @@
  *   care_sign               the agreement was signed
  *   care_steward to
  *   care_begin   care [consent]   a kind of care, and one of care_consents
+ *   care_begin   care caller      only says who calls on days off (day_off.h)
  *   care_stop    care       with it its consent is withdrawn
  *
  * During an alert, a file cannot be closed, and its calls and its curtain cannot be stopped. */
@@ -20,6 +21,9 @@
 #include "core/store/mechanism.h"
 #include "features/care/content.h"
 #include "features/residents/people.h"
+
+/* The kind of the care_event whose `ref` is that caller. */
+#define CARE_EVENT_CALLER "care_caller"
 
 enum { CARE_CONSENT_SIZE = 12, CARE_CONSENTS = 4 };
 /* Who may agree. */

@@ -1,4 +1,4 @@
-/* A resident moves away: ending the care, or asking another station to take it over. */
+/* A resident moves: a new address, a transfer to another station, or the end of the care. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -154,6 +154,21 @@ static void put_open_move(struct ledger_call *call, const struct care_case *one,
                                                          LT(call, MSG_MOVE_WITHDRAWN))});
 }
 
+static void offer_new_address(struct ledger_call *call, const struct care_case *one)
+{
+    if (!people_may(call, one->file.person.grid)) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_NEW_ADDRESS_ASK_MANAGER), NULL);
+    } else if (one->details != NULL) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .id = "move.here",
+                                         .icon = "home",
+                                         .label = LT(call, MSG_NEW_ADDRESS_HERE),
+                                         .line = LT(call, MSG_NEW_ADDRESS_HERE_LINE),
+                                         .go = LP(call, "people/move/%s", one->file.person.id)});
+    }
+}
+
 static void offer_transfer(struct ledger_call *call, const struct care_case *one)
 {
     struct ledger_option *estates = NULL;
@@ -178,6 +193,7 @@ bool care_move_put_choice(struct ledger_call *call, const struct care_case *one)
     if (move.state == MOVE_WAITING) {
         return false;
     }
+    offer_new_address(call, one);
     offer_transfer(call, one);
     if (one->standing.alert != CARE_CALM) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_MOVE_ENDS_ALERT), NULL);

@@ -5,7 +5,10 @@
 
 #include "base/str.h"
 #include "core/pages/row.h"
+#include "core/pages/table.h"
 #include "core/staff/member.h"
+#include "features/care/page_day_off.h"
+#include "features/care/page_family.h"
 
 static void put_main(struct ledger_call *call, const char *id, enum msg label,
                      const struct ledger_deed *deed)
@@ -30,9 +33,19 @@ bool care_page_new(struct ledger_call *call, const struct care_case *one)
         return true;
     }
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NEW_ASK), LT(call, MSG_CARE_NEW_HINT));
-    put_main(call, "care.open", one->has_file ? MSG_CARE_REOPEN : MSG_CARE_NEW,
-             ledger_deed(call, OP_CARE_OPEN, care_body(one), NULL, care_path(call, "assess", one),
-                         LT(call, MSG_CARE_EVENT_CARE_OPEN)));
+    enum msg label = one->has_file ? MSG_CARE_REOPEN : MSG_CARE_NEW;
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_CARE_OPEN, care_body(one), NULL, care_path(call, "assess", one),
+                    LT(call, MSG_CARE_EVENT_CARE_OPEN));
+    /* A kiosk makes one op for each touch, so it asks on a page of its own. */
+    if (call->is_browser && care_family_is_wanted(call, one)) {
+        struct ledger_deed *family = care_family_ask(call, one);
+        ledger_submit(call, "care.open", LT(call, label),
+                      family != NULL ? ledger_deed_join(deed, family) : deed);
+    } else {
+        care_family_offer(call, one);
+        put_main(call, "care.open", label, deed);
+    }
     return true;
 }
 
@@ -267,6 +280,7 @@ bool care_page_kinds(struct ledger_call *call, const struct care_case *one)
     for (size_t i = 0; i < one->plan->kinds_len; i++) {
         put_kind(call, one, i);
     }
+    care_day_off_ask(call, one);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "care.done",
                                            .label = LT(call, MSG_CARE_DONE),

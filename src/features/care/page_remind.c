@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
 #include "core/store/vault.h"
+#include "features/care/page_day_off.h"
 
 enum { TROUBLES_MAX = 7 };
 
@@ -185,6 +186,7 @@ static void remind_here(struct ledger_call *call)
         ledger_add(call,
                    has_several_stations(call) ? name_station(call, list.all[i]) : list.all[i]);
     }
+    care_day_off_remind(call, cases);
     if (vault_has_gaps(call->store)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "care.gaps",

@@ -3,6 +3,8 @@
 #include "base/str.h"
 #include "core/pages/privacy.h"
 #include "features/care/page.h"
+#include "features/care/page_day_off.h"
+#include "features/care/page_family.h"
 
 /* What a page about one person needs. */
 enum needs {
@@ -25,6 +27,7 @@ static const struct page_row {
     {"file", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_file},
     {"history", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_history},
     {"new", NEEDS_RIGHT | NEEDS_HUB, care_page_new},
+    {"family", NEEDS_RIGHT | NEEDS_HUB, care_page_family},
     {"assess", CHANGES | NEEDS_LOOK, care_page_assess},
     {"kinds", CHANGES, care_page_kinds},
     {"steward", CHANGES, care_page_steward},
@@ -90,6 +93,9 @@ static bool show(struct ledger_call *call)
     }
     if (!care_may_be_steward(call->member, call->station)) {
         return false;
+    }
+    if (str_equal(word, "off")) {
+        return care_page_day_off(call);
     }
     if (str_equal(word, "pick")) {
         call->page.up = call->args[1][0] == '\0' ? "care/files" : call->page.up;

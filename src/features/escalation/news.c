@@ -12,6 +12,7 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/care/concern.h"
+#include "features/care/day_off.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
@@ -477,6 +478,38 @@ void news_send_care(struct store *store, const char *station, instant now)
     }
     buf_fini(&bundle.lines);
     arena_fini(&arena);
+}
+
+void news_send_calls(const struct message_context *context, instant due_at)
+{
+    struct store *store = context->store;
+    struct arena *arena = context->arena;
+    enum lang lang = context->settings->lang;
+    struct care_days_off off = care_days_off_read(store, context->station, context->now, 1, arena);
+    struct care_files files = care_files_of(store, context->station, false, arena);
+    struct bundle bundle = begin_bundle(context);
+    int64_t n = 0;
+    bundle.texted_kinds = 1U << NEWS_CARE;
+    for (size_t i = 0; i < files.n; i++) {
+        struct care_standing standing;
+        care_stand(store, &files.all[i], context->now, &standing);
+        struct care_off_call call = care_days_off_find_call(&off, &files.all[i], &standing);
+        if (call.due_at != due_at || standing.alert != CARE_CALM) {
+            continue;
+        }
+        n++;
+        if (!name_member(&bundle, call.caller) || !staff_phone_is_known(store, call.caller)) {
+            name_managers(&bundle);
+        }
+    }
+    if (n > 0) {
+        add_item(&bundle, NEWS_CARE,
+                 text_fmt(arena, lang, MSG_DAY_OFF_DUE_N, text_number(arena, n),
+                          text_moment(arena, lang, due_at, context->now)),
+                 true);
+        send_bundle(&bundle, arena_printf(arena, "calls/%s", context->station), due_at);
+    }
+    buf_fini(&bundle.lines);
 }
 
 void news_send_to_managers(const struct message_context *context, const char *name,

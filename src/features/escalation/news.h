@@ -27,6 +27,10 @@ void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const 
  * (features/care/concern.h). It does so by day only, and once a day however often it is called. */
 void news_send_care(struct store *store, const char *station, instant now);
 
+/* Reminds those who still have to make calls by then on a day off (features/care/day_off.h). Each
+ * is reminded once, however often this is called. */
+void news_send_calls(const struct message_context *context, instant due_at);
+
 /* Posts the line for the station's managers, and texts them. It does so once a day under one name.
  * The caller keeps out of the quiet hours. */
 void news_send_to_managers(const struct message_context *context, const char *name,

@@ -7,9 +7,11 @@
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "features/care/content.h"
+#include "features/care/day_off.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/incident.h"
 #include "features/escalation/ladder.h"
+#include "features/escalation/message.h"
 #include "features/escalation/news.h"
 #include "features/notifications/notification.h"
 
@@ -67,6 +69,23 @@ static void watch_requests(const struct window *window)
 
 /* ---- daily calls ---- */
 
+/* The reminder comes three hours before the calls are due. It waits for the end of the quiet hours,
+ * but always leaves one hour. It looks again hourly, because the station may close at short notice.
+ */
+static void remind_of_calls(const struct window *window, const char *station, instant due_at)
+{
+    struct arena arena = {0};
+    struct message_context context = message_begin(window->store, &arena, station, window->now);
+    instant at = escalation_after_quiet(context.settings, due_at - 3 * (instant)HOUR_S);
+    at = at < due_at - HOUR_S ? at : due_at - HOUR_S;
+    if (window->now >= at && window->now < due_at &&
+        (window->from < at || window->from / HOUR_S != window->now / HOUR_S) &&
+        care_is_day_off(context.catalogue, station, due_at)) {
+        news_send_calls(&context, due_at);
+    }
+    arena_fini(&arena);
+}
+
 /* Returns the next hour by which calls are due, or `next_at` if that is sooner. */
 static instant watch_calls(const struct window *window, const struct care_plan *plan,
                            instant next_at)
@@ -76,6 +95,7 @@ static instant watch_calls(const struct window *window, const struct care_plan *
         instant at = instant_of_day(day_of_instant(window->now), plan->kinds[i].until_s);
         instant last_at = at > window->now ? at - DAY_S : at;
         if (plan->kinds[i].way == CARE_BY_CALL) {
+            remind_of_calls(window, plan->station, at);
             has_passed = has_passed || last_at > window->from;
             next_at = last_at + DAY_S < next_at ? last_at + DAY_S : next_at;
         }

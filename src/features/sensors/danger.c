@@ -75,17 +75,18 @@ bool sensor_alarm_find_door(const struct ledger_asker *asker, const char *alarm,
     if (!find_device(asker->store, alarm, &device)) {
         return false;
     }
-    const char *place =
-        sensor_device_place(store_catalogue(asker->store), &device, asker->lang, arena);
-    *out = (struct sensor_door){arena_strdup(arena, place), "", ""};
+    struct ledger_call call = {.store = asker->store,
+                               .keys = asker->keys,
+                               .catalogue = store_catalogue(asker->store),
+                               .lang = asker->lang,
+                               .arena = arena};
+    const char *address = arena_strdup(arena, sensor_device_address(&call, &device));
+    *out = (struct sensor_door){address, "", ""};
     if (people_find(asker->store, device.person, &person)) {
-        struct ledger_call call = {.store = asker->store, .keys = asker->keys, .arena = arena};
         json_t *sealed = ledger_open(&call, person.op);
         struct person_details details = person_details_take(sealed, arena);
         json_decref(sealed);
-        *out = (struct sensor_door){
-            arena_printf(arena, "%s %s", place, people_door_words(&details, asker->lang, arena)),
-            details.phone, details.contact_phone};
+        *out = (struct sensor_door){address, details.phone, details.contact_phone};
     }
     return true;
 }

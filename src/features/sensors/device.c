@@ -1,17 +1,39 @@
 #include "features/sensors/device.h"
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/i18n/text.h"
+#include "core/pages/ledger.h"
 #include "core/store/internal.h"
-#include "features/care/file.h"
+#include "features/care/move.h"
 #include "features/sensors/content.h"
 #include "features/sensors/gap.h"
 
 #define COLUMNS                                                                                    \
-    "SELECT id, source, code, type, station, person, estate, building, attached_at, detached_at,"  \
-    " coalesce(heard_at, 0), coalesce(life_at, 0)"                                                 \
-    " FROM sensor_device LEFT JOIN sensor_seen ON device = id"
+    "SELECT id, source, code, type, station, person, coalesce(h.estate, d.estate),"                \
+    " coalesce(h.building, d.building), attached_at, detached_at, coalesce(heard_at, 0),"          \
+    " coalesce(life_at, 0), coalesce(h.entry, 0), coalesce(h.household, '') FROM sensor_device d"  \
+    " LEFT JOIN sensor_seen s ON s.device = id LEFT JOIN sensor_home h ON h.device = id"
 #define COPY(to, text) (void)str_copy((to), sizeof(to), (text))
+
+/* A change of door gives the resident another household, so no envelope has to be opened. */
+static void compare_address(struct store *store, const struct person *person, const char *household,
+                            struct sensor_device *out)
+{
+    struct care_move move;
+    bool is_same_building =
+        str_equal(out->estate, person->estate) && out->building == person->building;
+    out->has_new_address = !is_same_building || !str_equal(household, person->household);
+    out->has_moved_away = person->state == PERSON_MOVED;
+    if (!is_same_building) {
+        COPY(out->other_estate, person->estate);
+        out->other_building = person->building;
+    } else if (out->has_moved_away && care_move_find(store, person->id, &move) &&
+               move.state == MOVE_ACCEPTED) {
+        COPY(out->other_estate, move.estate);
+    }
+}
 
 static bool read_next(struct store *store, struct query *query, struct sensor_device *out)
 {
@@ -23,7 +45,8 @@ static bool read_next(struct store *store, struct query *query, struct sensor_de
                                   .attached_at = query_int(query, 8),
                                   .detached_at = query_int(query, 9),
                                   .heard_at = query_int(query, 10),
-                                  .life_at = query_int(query, 11)};
+                                  .life_at = query_int(query, 11),
+                                  .entry = query_int(query, 12)};
     COPY(out->id, query_text(query, 0));
     COPY(out->source, query_text(query, 1));
     COPY(out->code, query_text(query, 2));
@@ -32,8 +55,7 @@ static bool read_next(struct store *store, struct query *query, struct sensor_de
     COPY(out->person, query_text(query, 5));
     COPY(out->estate, query_text(query, 6));
     if (out->person[0] != '\0' && people_find(store, out->person, &person)) {
-        COPY(out->estate, person.estate);
-        out->building = person.building;
+        compare_address(store, &person, query_text(query, 13), out);
     }
     return true;
 }
@@ -101,6 +123,30 @@ size_t sensor_device_list(struct store *store, const char *station, struct arena
     return n;
 }
 
+size_t sensor_device_list_of(struct store *store, const char *person, struct arena *arena,
+                             struct sensor_device **out)
+{
+    size_t n = 0;
+    size_t room = (size_t)db_int(
+        store->db, 0, "SELECT count(*) FROM sensor_device WHERE person = ?1 AND detached_at = 0",
+        "s", person);
+    *out = arena_array(arena, room, sizeof **out);
+    if (room > 0) {
+        struct query *query = db_query(
+            store->db, COLUMNS " WHERE person = ?1 AND detached_at = 0 ORDER BY id", "s", person);
+        while (n < room && read_next(store, query, &(*out)[n])) {
+            n++;
+        }
+        query_end(query);
+    }
+    return n;
+}
+
+bool sensor_device_is_in_doubt(const struct sensor_device *device)
+{
+    return device->detached_at == 0 && (device->has_new_address || device->has_moved_away);
+}
+
 const char *sensor_device_grid(const struct catalogue *catalogue,
                                const struct sensor_device *device)
 {
@@ -113,10 +159,45 @@ const char *sensor_device_place(const struct catalogue *catalogue,
                                 struct arena *arena)
 {
     if (device->estate[0] != '\0') {
-        return people_building_words(catalogue, lang, device->estate, device->building, arena);
+        const char *own =
+            people_building_words(catalogue, lang, device->estate, device->building, arena);
+        if (device->other_estate[0] == '\0') {
+            return own;
+        }
+        return text_fmt(arena, lang, MSG_SENSOR_HOME_EITHER, own,
+                        people_building_words(catalogue, lang, device->other_estate,
+                                              device->other_building, arena));
     }
     const struct station *station = catalogue_find_station(catalogue, device->station);
     return station != NULL ? text_in(station->name, lang) : device->station;
+}
+
+static const char *say_address(struct ledger_call *call, const char *estate, int32_t building,
+                               int64_t entry)
+{
+    json_t *sealed = entry != 0 ? ledger_open(call, entry) : NULL;
+    struct person_details details = person_details_take(sealed, call->arena);
+    json_decref(sealed);
+    const char *door = people_door_words(&details, call->lang, call->arena);
+    return LP(call, "%s%s%s",
+              people_building_words(call->catalogue, call->lang, estate, building, call->arena),
+              door[0] != '\0' ? " " : "", door);
+}
+
+const char *sensor_device_address(struct ledger_call *call, const struct sensor_device *device)
+{
+    struct person person;
+    if (device->estate[0] == '\0') {
+        return sensor_device_place(call->catalogue, device, call->lang, call->arena);
+    }
+    const char *own = say_address(call, device->estate, device->building, device->entry),
+               *other = own;
+    if (device->has_new_address && people_find(call->store, device->person, &person)) {
+        other = say_address(call, person.estate, person.building, person.op);
+    } else if (device->other_estate[0] != '\0') {
+        other = say_address(call, device->other_estate, 0, 0);
+    }
+    return str_equal(own, other) ? own : LF(call, MSG_SENSOR_HOME_EITHER, own, other);
 }
 
 const char *sensor_device_type_name(const struct catalogue *catalogue,

@@ -15,8 +15,14 @@ struct sensor_device {
     char source[SENSOR_NAME_SIZE], code[SENSOR_CODE_SIZE], type[CONTENT_ID_SIZE];
     char station[KIOSK_ID_SIZE];
     char person[PERSON_ID_SIZE];  /* "": it belongs to a place */
-    char estate[CONTENT_ID_SIZE]; /* "": it is in the station. A resident's is where they live. */
+    char estate[CONTENT_ID_SIZE]; /* "": it is in the station. */
     int32_t building;
+    int64_t entry; /* the op whose envelope has the door (home.h), or 0 */
+    /* The resident has another address at the station, or has moved away, and staff have not said
+     * what became of the device. */
+    bool has_new_address, has_moved_away;
+    char other_estate[CONTENT_ID_SIZE]; /* where it may be instead; "": in no other building */
+    int32_t other_building;             /* 0: not known */
     instant attached_at, detached_at, heard_at, life_at; /* 0: that has not happened */
 };
 
@@ -32,6 +38,10 @@ bool sensor_device_is_managed_by(struct store *store, const struct catalogue *ca
 /* Lists the station's attached devices, in the arena. */
 size_t sensor_device_list(struct store *store, const char *station, struct arena *arena,
                           struct sensor_device **out);
+/* The same for one resident's. */
+size_t sensor_device_list_of(struct store *store, const char *person, struct arena *arena,
+                             struct sensor_device **out);
+bool sensor_device_is_in_doubt(const struct sensor_device *device);
 /* "" if the device is in the station, or the content has lost its estate. */
 const char *sensor_device_grid(const struct catalogue *catalogue,
                                const struct sensor_device *device);
@@ -40,10 +50,13 @@ bool sensor_device_is_silent(struct store *store, const struct sensor_device *de
                              const struct sensor_type *type, instant now);
 /* Whether one of the station's devices reports through a source whose key was revoked. */
 bool sensor_station_is_deaf(struct store *store, const char *station);
-/* Names the building at most, so that messages and kiosks may show it. */
+/* Names the building at most, or both if it is in doubt, so that messages and kiosks may show it.
+ */
 const char *sensor_device_place(const struct catalogue *catalogue,
                                 const struct sensor_device *device, enum lang lang,
                                 struct arena *arena);
+/* The same with the doors. The caller checks the right. */
+const char *sensor_device_address(struct ledger_call *call, const struct sensor_device *device);
 const char *sensor_device_type_name(const struct catalogue *catalogue,
                                     const struct sensor_device *device, enum lang lang);
 

@@ -1,6 +1,9 @@
 /* The ops of devices.
  *
  *   sensor_attach  [by] station source code type [person | estate building]
+ *   sensor_attach  by station op fate version  After a change of address (home.h), the device has
+ *                                              `moved` or `stayed`. `version` is the resident's.
+ *                                              Envelope, if it stayed: {unit room}
  *   sensor_detach  by op [person]
  *   sensor_event   sensor event at [person]    The hub makes it. `event` is no_life, life or home.
  *
@@ -19,6 +22,7 @@
 #include "features/emergency/alarm.h"
 #include "features/residents/merged.h"
 #include "features/sensors/danger.h"
+#include "features/sensors/home.h"
 #include "features/sensors/pages.h"
 #include "features/sensors/receive.h"
 #include "features/sensors/stray.h"
@@ -74,17 +78,52 @@ static enum reason check_attach(struct application *a)
                                                                                      : REASON_NONE;
 }
 
-static void decide_attach(struct application *a)
+static bool find_named(struct application *a, struct sensor_device *out)
 {
-    verdict_set_by_hub(a, check_attach(a));
+    char id[SENSOR_ID_SIZE];
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    return sensor_device_find(
+               a->store, a->kind == OP_SENSOR_EVENT ? row_text(a->body.json, "sensor") : id, out) &&
+           out->detached_at == 0;
 }
 
-static void apply_attach(struct application *a)
+static const char *read_fate(const struct application *a)
+{
+    return row_text(a->body.json, "fate");
+}
+
+static enum reason check_fate(struct application *a)
 {
     struct sensor_device device;
-    if (!is_hub(a->store) || !take_device(a->body.json, &device)) {
-        return;
+    struct person person;
+    bool has_moved = str_equal(read_fate(a), "moved");
+    if (!has_moved && !str_equal(read_fate(a), "stayed")) {
+        return REASON_BAD_BODY;
     }
+    if (!is_hub(a->store)) {
+        return REASON_NONE;
+    }
+    if (!find_named(a, &device) || !people_find(a->store, device.person, &person)) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    if (!signer_may(a, &device)) {
+        return REASON_NO_RIGHT;
+    }
+    if (!sensor_device_is_in_doubt(&device) || (has_moved && !device.has_new_address)) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    return person.version == row_int(a->body.json, "version") ? REASON_NONE
+                                                              : REASON_RESIDENT_CHANGED;
+}
+
+static void decide_attach(struct application *a)
+{
+    verdict_set_by_hub(a, read_fate(a)[0] != '\0' ? check_fate(a) : check_attach(a));
+}
+
+/* Returns the device with its id, which is the op's. */
+static struct sensor_device insert_device(struct application *a, struct sensor_device device)
+{
     hex_encode(a->op->id.bytes, OP_ID_SIZE, device.id);
     db_run(a->store->db,
            "INSERT INTO sensor_device(id, source, code, type, station, person, estate, building,"
@@ -96,15 +135,7 @@ static void apply_attach(struct application *a)
         due_set(a->store, SENSOR_DUE, device.id, a->context->arrived_at);
         sensor_stray_remove(a->store, device.source, device.code);
     }
-}
-
-static bool find_named(struct application *a, struct sensor_device *out)
-{
-    char id[SENSOR_ID_SIZE];
-    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
-    return sensor_device_find(
-               a->store, a->kind == OP_SENSOR_EVENT ? row_text(a->body.json, "sensor") : id, out) &&
-           out->detached_at == 0;
+    return device;
 }
 
 static void decide_named(struct application *a)
@@ -125,6 +156,46 @@ static void apply_detach(struct application *a)
                device.id, a->judged_at);
         db_run(a->store->db, "DELETE FROM sensor_seen WHERE device = ?1", "s", device.id);
         db_run(a->store->db, "DELETE FROM sensor_unfiled WHERE device = ?1", "s", device.id);
+        sensor_home_release(a, device.entry);
+    }
+}
+
+/* The device begins a new record, because its past belongs to the resident and its future does not.
+ */
+static void leave_behind(struct application *a, const struct sensor_device *old)
+{
+    struct sensor_device device = *old;
+    device.person[0] = '\0';
+    device = insert_device(a, device);
+    sensor_home_set_door(a, &device);
+    db_run(a->store->db,
+           "UPDATE sensor_alarm SET device = ?2 WHERE device = ?1"
+           " AND alarm IN (SELECT id FROM alarm WHERE closed_at = 0)",
+           "ss", old->id, device.id);
+    db_run(a->store->db, "UPDATE sensor_seen SET device = ?2, life_at = 0 WHERE device = ?1", "ss",
+           old->id, device.id);
+    apply_detach(a);
+}
+
+static void apply_attach(struct application *a)
+{
+    struct sensor_device device;
+    bool is_new = read_fate(a)[0] == '\0';
+    if (!is_hub(a->store) ||
+        !(is_new ? take_device(a->body.json, &device) : find_named(a, &device))) {
+        return;
+    }
+    if (is_new) {
+        device = insert_device(a, device);
+        sensor_home_set(a, device.id);
+    } else if (str_equal(read_fate(a), "stayed")) {
+        leave_behind(a, &device);
+    } else {
+        db_run(a->store->db,
+               "UPDATE sensor_device SET attached_at = ?2, estate = '', building = 0 WHERE id = ?1",
+               "si", device.id, a->judged_at);
+        sensor_home_set(a, device.id);
+        sensor_home_release(a, device.entry);
     }
 }
 
@@ -204,7 +275,6 @@ static void notice_late_sign(struct application *a)
     }
 }
 
-/* An erased resident's devices stay with the building, so that a smoke alarm still rings. */
 static void follow_erasure(struct application *a)
 {
     struct person person;
@@ -215,9 +285,7 @@ static void follow_erasure(struct application *a)
            "UPDATE sensor_seen SET life_at = 0"
            " WHERE device IN (SELECT id FROM sensor_device WHERE person = ?1)",
            "s", person.id);
-    db_run(a->store->db,
-           "UPDATE sensor_device SET person = '', estate = ?2, building = ?3 WHERE person = ?1",
-           "ssi", person.id, person.estate, (int64_t)person.building);
+    sensor_home_forget(a, person.id);
     if (find_silence(a->store, person.id) != 0) {
         set_silence(a->store, person.id, 0);
         feed_mark(a->store, "silence", person.id);
@@ -254,6 +322,7 @@ static void attend(struct application *a)
     link_to_device(a);
     follow_erasure(a);
     follow_merge(a);
+    sensor_home_follow(a);
 }
 
 /* ---- replication ---- */
@@ -342,6 +411,7 @@ static const struct vault_part vault = {vault_ops, vault_tables,
 static const struct derived_row derived[] = {
     {"sensor_device", "id, source, code, type, station, person, estate, building, attached_at,"
                       " detached_at"},
+    {"sensor_home", "device, estate, building, household, entry"},
     {"sensor_alarm", "alarm, device, event, at, source, code, is_own_time"},
     {"sensor_task", "device, event, ticket"},
     {"care_silence", "person, at"},
@@ -360,6 +430,7 @@ const struct mechanism mechanism_sensors = {.schema = &sensor_schema,
                                             .due = due,
                                             .references = references,
                                             .ledger = &sensor_ledger,
+                                            .vet = sensor_home_record_rules,
                                             .attend = attend,
                                             .judge_load = sensor_judge_load,
                                             .describe_alarm = sensor_describe_alarm};

@@ -11,6 +11,7 @@
 #include "features/care/file.h"
 #include "features/emergency/alarm.h"
 #include "features/requests/jot.h"
+#include "features/sensors/home_page.h"
 #include "features/sensors/stray.h"
 
 enum { ARG_TYPE = 1, ARG_SOURCE, ARG_STEP, ARG_FIRST, ARG_SECOND };
@@ -48,9 +49,11 @@ static void put_device(struct ledger_call *call, const struct sensor_device *dev
                    device->code));
     ledger_fact(call, LT(call, MSG_SENSOR_RESIDENT),
                 has_person ? people_label(call, &person) : NULL);
-    ledger_fact(call, LT(call, MSG_SENSOR_PLACE),
-                has_person ? people_address(call, &person)
-                           : sensor_device_place(call->catalogue, device, call->lang, call->arena));
+    ledger_fact(
+        call, LT(call, MSG_SENSOR_PLACE),
+        people_may(call, has_person ? person.grid : sensor_device_grid(call->catalogue, device))
+            ? sensor_device_address(call, device)
+            : sensor_device_place(call->catalogue, device, call->lang, call->arena));
 }
 
 /* ---- devices that are not attached ---- */
@@ -151,18 +154,15 @@ static bool put_stray_alarms(struct ledger_call *call)
 static void put_door(struct ledger_call *call, const struct sensor_device *device, bool is_open)
 {
     struct person person;
-    bool shows_door = is_open && people_find(call->store, device->person, &person);
+    bool has_person = people_find(call->store, device->person, &person);
     /* The register hides the door from a resident's steward who works in another grid. */
-    if (may_manage(call, device) && (!shows_door || people_may(call, person.grid))) {
+    if (may_manage(call, device) && (!is_open || !has_person || people_may(call, person.grid))) {
         put_device(call, device);
-    } else if (shows_door) {
-        json_t *sealed = ledger_open(call, person.op);
-        struct person_details details = person_details_take(sealed, call->arena);
-        ledger_fact(call, LT(call, MSG_SENSOR_PLACE),
-                    LP(call, "%s %s",
-                       sensor_device_place(call->catalogue, device, call->lang, call->arena),
-                       people_door_words(&details, call->lang, call->arena)));
-        json_decref(sealed);
+    } else if (is_open && device->entry != 0) {
+        ledger_fact(call, LT(call, MSG_SENSOR_PLACE), sensor_device_address(call, device));
+    }
+    if (is_open && sensor_device_is_in_doubt(device)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_HOME_CHECK_BOTH), NULL);
     }
 }
 
@@ -239,13 +239,15 @@ static void put_obstacles(struct ledger_call *call)
     }
 }
 
-/* The tasks of the device that could not be filed; "" if there are none. */
+/* The open question about its place, and the tasks that could not be filed; "" if there are none.
+ */
 static const char *describe_unfiled(struct ledger_call *call, const struct sensor_device *device)
 {
-    const char *text = "";
+    const char *text = sensor_device_is_in_doubt(device) ? LT(call, MSG_SENSOR_HOME_TASK) : "";
     struct query *query = db_query(
-        call->store->db, "SELECT what FROM sensor_unfiled WHERE device = ?1 ORDER BY event", "s",
-        device->id);
+        call->store->db,
+        "SELECT what FROM sensor_unfiled WHERE device = ?1 AND event <> '_home' ORDER BY event",
+        "s", device->id);
     while (query_next(query)) {
         text = LP(call, "%s%s%s", text, text[0] != '\0' ? " · " : "", query_text(query, 0));
     }
@@ -346,6 +348,7 @@ static bool show_one(struct ledger_call *call)
     if (!sensor_source_find(call->store, device->source, &source) || source.revoked_at != 0) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_REVOKED), NULL);
     }
+    sensor_home_ask(call, device);
     add_link(call, OUTLINE_TOOL, "sensor.ask_detach", LT(call, MSG_SENSOR_DETACH),
              LP(call, "sensors/one/%s/detach", device->id));
     return true;
@@ -454,6 +457,7 @@ static bool show_step(struct ledger_call *call, struct sensor_device *device, co
         (void)str_copy(device->person, sizeof device->person, person.id);
         (void)str_copy(device->estate, sizeof device->estate, person.estate);
         device->building = person.building;
+        device->entry = person.op;
         return show_review(call, device);
     }
     if (!str_equal(step, "in") || estate == NULL) {
@@ -555,6 +559,7 @@ static void remind(struct ledger_call *call)
         return;
     }
     (void)put_stray_alarms(call);
+    sensor_home_remind(call);
     if (!people_may(call, "")) {
         return;
     }

@@ -200,17 +200,26 @@ static enum sensor_repeat find_repeat(struct report *report, const char *event)
                : SENSOR_SAME_PUSH;
 }
 
+/* Two long names are cut, because an alarm with too long a place would be refused. */
+static const char *say_place(struct report *report, enum lang lang)
+{
+    const char *place =
+        sensor_device_place(report->catalogue, &report->device, lang, &report->arena);
+    size_t len = strnlen(place, ALARM_WORDS_SIZE - 1);
+    while (((unsigned char)place[len] & 0xC0) == 0x80) {
+        len--;
+    }
+    return arena_strndup(&report->arena, place, len);
+}
+
 /* No clock is trusted enough to drop a report. One that seems late becomes a task instead. */
 static void raise_alarm(struct report *report, const struct sensor_event *event)
 {
-    const struct sensor_device *device = &report->device;
     struct arena *arena = &report->arena;
     enum sensor_repeat repeat = find_repeat(report, event->id);
     if (repeat == SENSOR_NEW_ALARM) {
         submit(report, OP_WHISTLE, event->id,
-               make_alarm(report, event,
-                          sensor_device_place(report->catalogue, device, LANG_ZH, arena),
-                          sensor_device_place(report->catalogue, device, LANG_EN, arena)));
+               make_alarm(report, event, say_place(report, LANG_ZH), say_place(report, LANG_EN)));
     } else if (repeat == SENSOR_OF_PAST_ALARM && !is_submitted(report, OP_WHISTLE, event->id)) {
         /* Each hour has a task of its own, so a forgotten one hides nothing. */
         file_task(
@@ -403,7 +412,8 @@ static void receive_attached(struct report *report, const struct sensor_push *pu
             is_alive = act_on(report, &type->events[i]) || is_alive;
         }
     }
-    note_heard(report, is_alive && !is_dated_before);
+    /* Somebody else may live behind the resident's former door. */
+    note_heard(report, is_alive && !is_dated_before && device->other_estate[0] == '\0');
 }
 
 bool sensor_receive(struct store *store, const char *source, const struct sensor_push *push,
@@ -458,7 +468,8 @@ enum sensor_news sensor_weigh(struct store *store, const char *source,
     for (size_t i = 0; type != NULL && i < type->events_len; i++) {
         if (sensor_push_matches(push, &type->events[i]) &&
             (type->events[i].meaning != SENSOR_LIFE ||
-             (!is_noted(device.life_at, at, now) && has_open_file(store, &device)))) {
+             (!is_noted(device.life_at, at, now) && device.other_estate[0] == '\0' &&
+              has_open_file(store, &device)))) {
             return SENSOR_HAS_EVENT;
         }
     }
@@ -555,6 +566,10 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
         /* A silence that began after the last task was closed is a new one. */
         file_task(&report, "_silent", text_get(LANG_ZH, MSG_SENSOR_SILENT),
                   later_of(heard_at, now - SILENT_AGAIN_S));
+    }
+    /* Nobody may have seen the question, as after an import. */
+    if (device->has_new_address && !has_lost_resident(&report)) {
+        file_task(&report, "_home", text_get(LANG_ZH, MSG_SENSOR_HOME_TASK), now - DAY_S);
     }
     instant due_at = watch_life(&report, type != NULL ? type->life_hours : 0);
     instant next_at = now + SENSOR_WATCH_EVERY_S;

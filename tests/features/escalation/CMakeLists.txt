@@ -16,7 +16,11 @@ yizhan_long_tests(test_parties)
 yizhan_test(test_care_follow SOURCES test_care_follow.c stage.c LINKS store_fixture)
 add_test(NAME care_ordinary_month COMMAND test_care_follow --month
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-yizhan_extra_tests(care_ordinary_month)
+yizhan_test(test_care_day_off SOURCES test_care_day_off.c stage.c LINKS store_fixture)
+yizhan_long_tests(test_care_day_off)
+add_test(NAME care_month_of_calls COMMAND test_care_day_off --month
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+yizhan_extra_tests(care_ordinary_month care_month_of_calls)
 yizhan_test(test_care_absence SOURCES test_care_absence.c stage.c LINKS store_fixture)
 yizhan_long_tests(test_care_follow test_care_absence)
 yizhan_long_tests(test_staff_news test_care_content test_absent_staff)

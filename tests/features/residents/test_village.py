@@ -89,7 +89,7 @@ class Village(StageTest):
             self.send(self.open(f"ledger/people/new/{self.li['estate']}/1"), "f.name",
                       {"name": "张伟", "phone": phone}, part="people.save")
         self.assertIn("建了档案", text(self.send(self.open("ledger/care/new/" + self.li["id"]),
-                                             "care.open")))
+                                             "f.contact_phone", part="care.open")))
         said = self.take(self.open("ledger/people?export=xlsx").body)
         self.assertIn("新增 0，有改动 0，没变 4。", said)
         self.assertNotIn("刘阿姨", said)

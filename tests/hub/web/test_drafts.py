@@ -28,6 +28,9 @@ class Tab:
         form = next(one for one in re.findall(r"<form .*?</form>", self.page, re.S) if mark in one)
         hidden = re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)"', form)
         fields = {name: html.unescape(value) for name, value in hidden}
+        for button in re.findall(r'<button [^>]*name="part"[^>]*>', form):
+            if mark in button:
+                fields["part"] = re.search(r'value="([^"]*)"', button)[1]
         address = address or re.search(r'action="([^"]*)"', form)[1]
         self.page = self.client.ask(address, fields | typed)[1]
 

@@ -230,7 +230,7 @@ static void put_care_reminders(struct html *html, const json_t *overview)
         ledger_page_take(json_object_get(overview, "reminders"), html->arena).outline;
     for (const struct outline_part *part = all.parts; part < all.parts + all.n; part++) {
         if (part->tone == OUTLINE_CAUTION && part->go != NULL && part->id != NULL &&
-            str_starts(part->id, "care.")) {
+            (str_starts(part->id, "care.") || str_starts(part->id, "sensor."))) {
             struct markup link =
                 html_format(html, "<a href=\"%s\">%s%s</a>", ledger_link(html->arena, part->go),
                             part->label, html_some(html, " · %s", part->line));

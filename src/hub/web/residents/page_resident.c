@@ -6,6 +6,7 @@
 #include "features/residents/merged.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
+#include "features/sensors/device.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
@@ -236,6 +237,26 @@ static void put_outcome(struct resident_page *page)
     }
 }
 
+static void ask_about_devices(struct resident_page *page)
+{
+    struct html *html = &page->html;
+    struct sensor_device *all = NULL;
+    size_t n = people_may_any(&page->resident.call)
+                   ? sensor_device_list_of(html->store, person_of(page)->id, html->arena, &all)
+                   : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (sensor_device_is_in_doubt(&all[i])) {
+            const char *link = arena_printf(html->arena, COUNTER_LEDGER "/sensors/one/%s%s",
+                                            all[i].id, page->query);
+            struct markup question = html_format(
+                html, "<span>%s · %s</span>",
+                sensor_device_type_name(page->resident.call.catalogue, &all[i], html->lang),
+                residents_markup_link(html, "", link, html_say(html, MSG_SENSOR_HOME_ASK)));
+            html_notice_box(html, (struct web_notice){.classes = "warn", .content = question});
+        }
+    }
+}
+
 /* The page is asked for again once the look is on record. If that has failed, it is shown without
  * the care file's notes. */
 static bool must_record_look(const struct resident_page *page)
@@ -271,6 +292,7 @@ enum counter_next residents_show_one(struct turn *turn)
     frame_begin(turn, &page.html, NULL, "resident-page");
     put_head(&page);
     put_outcome(&page);
+    ask_about_devices(&page);
     html_write(&page.html, "<div class=\"split first\"><div class=\"stack\">");
     put_basics(&page);
     /* The housemates' names would tell who the erased resident was. */

@@ -1,0 +1,71 @@
+#include "features/care/page_family.h"
+
+#include "core/domain/phone.h"
+#include "core/pages/form.h"
+#include "features/residents/details.h"
+#include "features/residents/pick.h"
+
+static bool may_enter(const struct ledger_call *call, const struct care_case *one)
+{
+    const struct person *person = &one->file.person;
+    struct building building;
+    return one->details != NULL && !person_has_ended(person) && people_may(call, person->grid) &&
+           people_building(call->store, person->estate, person->building, &building);
+}
+
+bool care_family_is_wanted(const struct ledger_call *call, const struct care_case *one)
+{
+    return may_enter(call, one) && one->details->contact_phone[0] == '\0';
+}
+
+static struct ledger_deed *ask(struct ledger_call *call, const struct care_case *one,
+                               bool is_optional)
+{
+    const struct person *person = &one->file.person;
+    struct person_details details = *one->details;
+    char phone[PHONE_SIZE];
+    ledger_form(call, MSG_FAMILY_PHONE_ADD, care_path(call, "family", one));
+    const char *typed = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
+                                    .name = "contact_phone",
+                                    .label = LT(call, MSG_FAMILY_PHONE_LABEL),
+                                    .hint = is_optional ? LT(call, MSG_FAMILY_PHONE_HINT) : NULL,
+                                    .stored = details.contact_phone,
+                                    .most = PHONE_SIZE - 1,
+                                    .width = 2,
+                                    .is_optional = is_optional});
+    if (typed[0] == '\0') {
+        return NULL;
+    }
+    if (!phone_dial(typed, phone)) {
+        ledger_field_error(call, "contact_phone", LT(call, MSG_PEOPLE_BAD_PHONE));
+        return NULL;
+    }
+    details.contact_phone = phone;
+    const struct estate estate = {.id = person->estate, .station = person->station};
+    return pick_save(call, resident_body(&estate, person->building, person->household, person),
+                     &details, call->page.up, LT(call, MSG_PEOPLE_SAVED));
+}
+
+struct ledger_deed *care_family_ask(struct ledger_call *call, const struct care_case *one)
+{
+    return ask(call, one, true);
+}
+
+void care_family_offer(struct ledger_call *call, const struct care_case *one)
+{
+    if (care_family_is_wanted(call, one)) {
+        ledger_tool(call, "care.family", "phone", MSG_FAMILY_PHONE_ADD,
+                    care_path(call, "family", one));
+    }
+}
+
+bool care_page_family(struct ledger_call *call, const struct care_case *one)
+{
+    if (!may_enter(call, one)) {
+        return false;
+    }
+    call->page.up = care_path(call, one->file.is_over ? "new" : "file", one);
+    ledger_submit(call, "care.save", LT(call, MSG_CARE_SAVE), ask(call, one, false));
+    return true;
+}

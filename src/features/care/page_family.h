@@ -1,0 +1,15 @@
+/* Asks for the family's phone number if the register has none. */
+#ifndef FEATURES_CARE_PAGE_FAMILY_H
+#define FEATURES_CARE_PAGE_FAMILY_H
+
+#include "features/care/page.h"
+
+/* Whether it is missing, and the member may enter it. */
+bool care_family_is_wanted(const struct ledger_call *call, const struct care_case *one);
+/* Begins a form with the optional field. Returns what saves the number, or NULL without one. */
+struct ledger_deed *care_family_ask(struct ledger_call *call, const struct care_case *one);
+/* Adds a button that leads to care_page_family, if the number is wanted. */
+void care_family_offer(struct ledger_call *call, const struct care_case *one);
+bool care_page_family(struct ledger_call *call, const struct care_case *one);
+
+#endif
