@@ -272,6 +272,9 @@ bool care_page_kinds(struct ledger_call *call, const struct care_case *one)
         put_consent(call, one, asked);
         return true;
     }
+    if (call->is_browser) { /* On a phone, nobody would see it below the list. */
+        care_day_off_ask(call, one);
+    }
     ledger_heading(call, LT(call, MSG_CARE_KINDS));
     ROW_HEADS(call, MSG_CARE_HOW, MSG_CARE_HOW_OFTEN, MSG_TABLE_STATE);
     if (one->standing.lost[0] != '\0') {
@@ -280,7 +283,9 @@ bool care_page_kinds(struct ledger_call *call, const struct care_case *one)
     for (size_t i = 0; i < one->plan->kinds_len; i++) {
         put_kind(call, one, i);
     }
-    care_day_off_ask(call, one);
+    if (!call->is_browser) {
+        care_day_off_ask(call, one);
+    }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "care.done",
                                            .label = LT(call, MSG_CARE_DONE),

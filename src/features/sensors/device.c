@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
@@ -164,9 +165,15 @@ const char *sensor_device_place(const struct catalogue *catalogue,
         if (device->other_estate[0] == '\0') {
             return own;
         }
-        return text_fmt(arena, lang, MSG_SENSOR_HOME_EITHER, own,
-                        people_building_words(catalogue, lang, device->other_estate,
-                                              device->other_building, arena));
+        /* A text or a call has little room, so an estate is named once. */
+        const struct estate *estate = catalogue_find_estate(catalogue, device->estate);
+        const char *other =
+            estate != NULL && str_equal(device->estate, device->other_estate) &&
+                    device->other_building != 0
+                ? building_name(estate, device->other_building, BUILDING_REGISTER, lang, arena)
+                : people_building_words(catalogue, lang, device->other_estate,
+                                        device->other_building, arena);
+        return text_fmt(arena, lang, MSG_SENSOR_HOME_EITHER, own, other);
     }
     const struct station *station = catalogue_find_station(catalogue, device->station);
     return station != NULL ? text_in(station->name, lang) : device->station;

@@ -239,11 +239,11 @@ static void put_obstacles(struct ledger_call *call)
     }
 }
 
-/* The open question about its place, and the tasks that could not be filed; "" if there are none.
+/* The tasks of the device that could not be filed; "" if there are none.
  */
 static const char *describe_unfiled(struct ledger_call *call, const struct sensor_device *device)
 {
-    const char *text = sensor_device_is_in_doubt(device) ? LT(call, MSG_SENSOR_HOME_TASK) : "";
+    const char *text = "";
     struct query *query = db_query(
         call->store->db,
         "SELECT what FROM sensor_unfiled WHERE device = ?1 AND event <> '_home' ORDER BY event",
@@ -307,6 +307,9 @@ static void show_list(struct ledger_call *call)
     ledger_column(call, LT(call, MSG_SENSOR_UNFILED));
     for (size_t i = 0; i < n; i++) {
         unfiled[i] = may_manage(call, &devices[i]) ? describe_unfiled(call, &devices[i]) : NULL;
+        if (unfiled[i] != NULL && sensor_device_is_in_doubt(&devices[i])) {
+            unfiled[i] = LT(call, MSG_SENSOR_HOME_TASK);
+        }
         if (unfiled[i] != NULL && unfiled[i][0] != '\0') {
             put_row(call, &devices[i], unfiled[i]);
         }

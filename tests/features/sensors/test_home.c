@@ -107,7 +107,7 @@ static void test_answer(enum way way, enum answer answer)
     bool has_other_building = way != BY_DOOR && way != BY_LEAVING;
     start(&stage);
     change_address(&stage, way);
-    check_alarm(&stage, has_other_building ? "Elm1栋或Elm2栋" : "Elm1栋", true, way != BY_LEAVING);
+    check_alarm(&stage, has_other_building ? "Elm1栋或2栋" : "Elm1栋", true, way != BY_LEAVING);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM sensor_task"), 1);
     CHECK(push(&stage, "\"door\":1", 0));
     CHECK((world_int(stage.hub, "SELECT life_at FROM sensor_seen") != 0) == (way == BY_DOOR));
