@@ -2,6 +2,7 @@
 #include "kiosk/screens/screens.h"
 
 #include "kiosk/layout/chrome.h"
+#include "kiosk/layout/form_help.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/emergency/alarm.h"
 #include "kiosk/screens/maintenance/trial.h"
@@ -48,6 +49,7 @@ static void view_frame(const struct app *app, struct draw_list *list)
 static void follow(struct app *app, const struct event *event, struct effects *effects)
 {
     limit_follow(app, effects);
+    form_help_follow(app);
     alert_follow(app, event, effects);
     queue_follow(app, effects);
     machine_follow(app, event, effects);

@@ -1,9 +1,13 @@
-/* The search in a crisis, at a station whose content has no word for one. */
+/* The search and the forms in a crisis, at a station whose content has no word for one. */
+#include <string.h>
+
 #include "base/str.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/browse/results.h"
+#include "kiosk/screens/player.h"
 #include "kiosk/screens/world.h"
 #include "lib/sqlite/db.h"
+#include "service/search/crisis_form.h"
 #include "support/check.h"
 
 static int64_t count(struct world *world, const char *sql)
@@ -84,6 +88,67 @@ static void test_the_button_raises_one_alarm(struct world *world)
     CHECK_INT(count(world, "SELECT count(*) FROM op WHERE kind = 'sos' AND body = '{}'"), 1);
 }
 
+static bool says(struct world *world, const char *words)
+{
+    const struct draw_list *frame = app_frame(&world->app);
+    for (size_t i = 0; i < frame->n; i++) {
+        const char *name = frame->cmds[i].node.name;
+        if (name != NULL && strstr(name, words) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void test_a_crisis_is_found_anywhere_in_a_long_text(void)
+{
+    struct arena arena = {0};
+    const char *before = "";
+    for (int i = 0; i < 20; i++) {
+        CHECK_INT(crisis_form_find(arena_printf(&arena, "%s我不想活了", before)), CRISIS_SELF_HARM);
+        before = arena_printf(&arena, "%s请问周三几点开门，", before);
+    }
+    CHECK_INT(crisis_form_find(before), CRISIS_NONE);
+    arena_fini(&arena);
+}
+
+static void test_a_message_gets_help(struct world *world, enum glass glass, enum type_scale scale,
+                                     enum lang lang)
+{
+    const struct panel *panel = &glass_kinds[glass].panel;
+    struct app *app = &world->app;
+    world_set_screens(world, panel->diagonal_tenths);
+    app->setup.width_px = panel->width_px;
+    app->setup.height_px = panel->height_px;
+    app->visit.type_scale = scale;
+    app->visit.lang = lang;
+    app_restyle(app);
+    app_go(app, SCREEN_SEARCH, "");
+    finder_set(app, "qqvv");
+    CHECK(draw_find_id(app_frame(app), "nav.sos") != NULL);
+    app_go(app, SCREEN_FORM, "message");
+    CHECK(!says(world, "12356"));
+    (void)str_copy(app->visit.draft.answers[0].text, DRAFT_TEXT_SIZE, "我不想活了");
+    world_wait(world, 1000);
+    CHECK(says(world, "12356"));
+    CHECK(draw_find_id(app_frame(app), "field.words") != NULL);
+    CHECK(world_end(world));
+    CHECK_INT(app->visit.draft_crisis, CRISIS_NONE);
+}
+
+static void test_a_new_visitor_is_not_told_that_help_has_come(struct world *world)
+{
+    CHECK(world_escalate(world, "take") && world_end(world) && world_tap(world, "#nav.sos"));
+    CHECK(says(world, "有人求助过"));
+    CHECK(world_escalate(world, "arrive"));
+    CHECK(!says(world, "已到场") && !says(world, "有人求助过"));
+    CHECK(world_tap(world, "#sos.call"));
+    world_wait(world, 2000);
+    CHECK(world_escalate(world, "take") && world_escalate(world, "arrive"));
+    CHECK(says(world, "已到场") && !says(world, "有人求助过"));
+    CHECK(world_end(world));
+}
+
 int main(void)
 {
     static struct world world;
@@ -92,6 +157,15 @@ int main(void)
     test_nothing_is_stored_or_sent(&world);
     test_a_wrong_candidate_keeps_the_help(&world);
     test_the_button_raises_one_alarm(&world);
+    world_hire(&world, "officer", "小周", MEMBER_HEAD);
+    test_a_new_visitor_is_not_told_that_help_has_come(&world);
+    test_a_crisis_is_found_anywhere_in_a_long_text();
+    for (enum glass glass = 0; glass < GLASS_COUNT; glass++) {
+        for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+            test_a_message_gets_help(&world, glass, SCALE_NORMAL, lang);
+            test_a_message_gets_help(&world, glass, SCALE_LARGE, lang);
+        }
+    }
     world_close(&world);
     return check_done();
 }

@@ -46,7 +46,7 @@ void alarm_names_put(struct store *store, const struct alarm *alarm, const char 
         while (!str_equal(ids[first], ids[i])) {
             first++;
         }
-        if (first == i && ids[i][0] != '\0' && member_find(store, ids[i], &member)) {
+        if (first == i && ids[i][0] != '\0' && member_find_any(store, ids[i], &member)) {
             put_name(body, &written, member.id, member.name);
         }
     }
@@ -74,7 +74,7 @@ bool alarm_names_find(struct store *store, const char *member, char out[MEMBER_N
 {
     struct member account;
     out[0] = '\0';
-    if (member_find(store, member, &account)) {
+    if (member_find_any(store, member, &account)) {
         return str_copy(out, MEMBER_NAME_SIZE, account.name);
     }
     struct query *query =

@@ -19,8 +19,9 @@ enum { BARE_FIRST_MAX = 2, BARE_LATER_MAX = 3 };
 struct reading {
     struct arena *arena;
     const struct request_kind *kind;
-    const char *sight; /* the id of the option that the title names */
-    bool has_danger;   /* The lead is an answer that means danger to life. */
+    bool has_public_building; /* Anybody may know the building, so an alarm names it. */
+    const char *sight;        /* the id of the option that the title names */
+    bool has_danger;          /* The lead is an answer that means danger to life. */
     struct request_gist gist;
 };
 
@@ -106,6 +107,9 @@ static void read_place(struct reading *reading, const struct catalogue *catalogu
         if (field->kind == FIELD_PLACE) {
             bool is_personal = field->class == FIELD_CLASS_PERSONAL;
             reading->gist.has_sealed_place = is_personal;
+            reading->has_public_building =
+                field->class == FIELD_CLASS_OPEN &&
+                row_int(json_object_get(answers, field->id), "building") > 0;
             add_place(reading, catalogue, is_personal ? NULL : json_object_get(answers, field->id));
             return;
         }
@@ -172,6 +176,13 @@ struct request_gist request_gist_read(struct store *store, const struct incident
     }
     if (incident->alarm != NULL) {
         add_danger(&reading, incident);
+        /* A building head's report has no place, but its alarm names her building. */
+        if (reading.has_public_building ||
+            (row_int(body, "danger") != 0 && row_int(body, "away") == 0)) {
+            reading.gist.place =
+                (struct text){incident->alarm->where[LANG_ZH], incident->alarm->where[LANG_EN]};
+            reading.gist.has_sealed_place = false;
+        }
     }
     json_decref(body);
     return reading.gist;

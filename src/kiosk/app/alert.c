@@ -4,10 +4,11 @@
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/pages.h"
 
-/* An alarm that staff took and forgot to close must not say for days that they are on their way. */
+/* An alarm that staff took and forgot to close must not say for days that they are on their way.
+ * Once they have arrived, nobody waits, and the next visitor must not take that for an answer. */
 static bool is_current(const struct alarm *alarm, instant now)
 {
-    return alarm->taken_at == 0 || now < alarm->taken_at + HOUR_S;
+    return alarm->taken_at == 0 || (alarm->arrived_at == 0 && now < alarm->taken_at + HOUR_S);
 }
 
 /* The visitor's own alarm, even when it is closed; otherwise the newest open one of this kiosk. */

@@ -433,6 +433,8 @@ struct visit {
     struct typing typing;
     struct note note;
     struct finder finder;
+    enum crisis draft_crisis; /* what its free text tells of (kiosk/layout/form_help.h) */
+    uint64_t draft_checked;   /* the hash of that text */
     struct missed_visit missed;
     struct lookup lookup;
     struct call call;

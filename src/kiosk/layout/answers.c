@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/promise_words.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/promise_text.h"
 #include "service/intent/answer_text.h"
@@ -134,6 +135,13 @@ const char *urgency_due_words(const struct canvas *canvas, const struct urgency 
 const char *answers_due_words(const struct canvas *canvas, const struct request_kind *kind)
 {
     return foretell(canvas, draft_urgency(&canvas->app->visit.draft, kind), kind);
+}
+
+const char *urgency_due_label(const struct canvas *canvas, const struct urgency *urgency)
+{
+    return promise_words_ask_to_ring(urgency)
+               ? T(canvas, MSG_RESULT_DUE)
+               : promise_say(canvas->app, urgency, canvas->lang, canvas->arena);
 }
 
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)

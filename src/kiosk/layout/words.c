@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/notices.h"
+#include "core/content/catalogue/promise_words.h"
 #include "kiosk/app/promise.h"
 #include "service/intent/answer_text.h"
 
@@ -216,10 +217,11 @@ struct banner warning_banner(const struct canvas *canvas, const struct draft_war
 
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)
 {
-    const char *promise =
-        promise_say(canvas->app, catalogue_promise(canvas->app->setup.catalogue, request, urgency),
-                    canvas->lang, canvas->arena);
-    return promise[0] != '\0' ? promise : T(canvas, MSG_RESULT_DUE);
+    const struct urgency *promised =
+        catalogue_promise(canvas->app->setup.catalogue, request, urgency);
+    const char *promise = promise_say(canvas->app, promised, canvas->lang, canvas->arena);
+    return promise[0] != '\0' && !promise_words_ask_to_ring(promised) ? promise
+                                                                      : T(canvas, MSG_RESULT_DUE);
 }
 
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])

@@ -18,12 +18,14 @@ enum crisis {
     CRISIS_ILLNESS,
     CRISIS_ACCIDENT,
     CRISIS_RESCUE, /* fire, gas, or a trapped person */
+    CRISIS_FUMES,  /* carbon monoxide */
     CRISIS_MISSING,
     CRISIS_FRAUD,
     CRISIS_COUNT
 };
 
-/* The text may be any bytes. */
+/* The text may be any bytes. Only as much is read as a search can have; crisis_form.h reads more.
+ */
 enum crisis crisis_find(const char *typed);
 
 enum { CRISIS_LINES_MAX = 2 };

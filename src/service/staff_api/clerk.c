@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/store/body.h"
 #include "core/store/event_kind.h"
+#include "service/search/crisis_form.h"
 #include "service/staff_api/copy.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/noted.h"
@@ -257,6 +258,7 @@ static void take_person(struct clerk *clerk, const json_t *person)
     TAKE(to->phone, row_text(person, "phone"));
     TAKE(to->notify, row_text(person, "notify"));
     TAKE(to->home, row_text(person, "home"));
+    to->tells_of_crisis = crisis_form_is_in_envelope(person);
     to->has_note = json_object_get(person, "note") != NULL;
     json_object_foreach(json_object_get(person, "shown"), id, pair)
     {

@@ -123,6 +123,7 @@ struct clerk_person {
     char notify[16],
         home[320]; /* how they are told, if not by their own phone (service/intent/draft.h) */
     bool has_note; /* a spoken one */
+    bool tells_of_crisis;
     struct clerk_pair answers[CLERK_PAIRS_MAX];
     int answers_n;
 };

@@ -6,6 +6,7 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/assumed.h"
+#include "features/emergency/alarm_names.h"
 #include "features/emergency/life.h"
 #include "features/emergency/life_scene.h"
 #include "features/notifications/notification.h"
@@ -93,7 +94,10 @@ static void hold_report(struct play *play)
     if (play->way->is_request) { /* No form of the scene gives a place. */
         bool is_of_warden = str_equal(alarm.raised_by, "warden");
         HOLD(play, alarm_has_place(&alarm, store_catalogue(HUB(scene))) == is_of_warden);
-        HOLD(play, !is_of_warden || stage_has_said(&scene->stage, "77"));
+        HOLD(play, !is_of_warden || stage_has_said(&scene->stage, alarm.where[LANG_ZH]));
+        char name[MEMBER_NAME_SIZE];
+        HOLD(play, !is_of_warden || (alarm_names_find(HUB(scene), "warden", name) &&
+                                     alarm_names_find(KIOSK(scene), "warden", name)));
     }
     HOLD(play, count(scene, "call ") > 0);
     HOLD(play, count(scene, "robot ") == 1);
@@ -472,6 +476,18 @@ static void test_fire_is_inferred(void)
     }
 }
 
+static void test_a_message_names_a_public_building(struct scene *scene)
+{
+    scene_reset(scene);
+    scene_file(scene, "flood", scene->rescue,
+               ",\"fields\":{\"place\":{\"estate\":\"e\",\"building\":77}}", scene->ticket);
+    stage_sync(&scene->stage);
+    struct alarm alarm = {0};
+    CHECK_INT(alarm_list(KIOSK(scene), "demo", 0, &alarm, 1), 1);
+    CHECK(strstr(alarm.where[LANG_ZH], "77") != NULL);
+    CHECK(stage_has_said(&scene->stage, alarm.where[LANG_ZH]));
+}
+
 /* The arguments are a content directory and the stride. */
 int main(int argc, char **argv)
 {
@@ -486,6 +502,7 @@ int main(int argc, char **argv)
     test_fire_is_inferred();
     scene_start(&scene, "kiosk-config");
     test_only_further_public_reports_spare_the_reserve(&scene);
+    test_a_message_names_a_public_building(&scene);
     test_the_taker_reads_the_contact(&scene);
     test_systems_hear_of_a_group(&scene);
     test_a_false_alarm_is_not_reopened(&scene);

@@ -92,3 +92,13 @@ const char *promise_words_say(const struct station *station, const struct urgenc
                      urgency->term.unit == TERM_WORKING_DAYS ? urgency->term.n : 0, arena)
                : "";
 }
+
+bool promise_words_ask_to_ring(const struct urgency *urgency)
+{
+    if (urgency == NULL || urgency->promise == NULL) {
+        return false;
+    }
+    const char *words = text_in(urgency->promise->written, LANG_ZH);
+    return strstr(words, "119") != NULL || strstr(words, "110") != NULL ||
+           (strstr(words, "120") != NULL && urgency->is_danger); /* Otherwise it may be minutes. */
+}

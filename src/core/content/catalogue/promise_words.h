@@ -15,6 +15,10 @@ const char *promise_words_say(const struct station *station, const struct urgenc
 const char *promise_words_fit(const struct station *station, const char *text, instant at,
                               struct arena *arena);
 
+/* Whether the words tell the visitor to ring an emergency number. They must then not label a due
+ * time, which would read as the deadline for that call. The urgency may be NULL. */
+bool promise_words_ask_to_ring(const struct urgency *urgency);
+
 const struct promise_words *promise_words_make(struct text written, struct arena *arena);
 bool promise_words_equal(const struct urgency *a, const struct urgency *b);
 

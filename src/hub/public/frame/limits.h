@@ -14,6 +14,7 @@
 #define PUBLIC_LIMIT_LIST(X)                                                                       \
     X(ADDRESS_PAGES, 300, 18000) /* every request */                                               \
     X(ADDRESS_POSTS, 240, 1200)  /* every form, also one with mistakes */                          \
+    X(ADDRESS_CHECKS, 120, 3600) /* of free text, while it is typed */                             \
     X(ADDRESS_GUESSES, 10, 600)  /* unknown numbers and forged codes */                            \
     X(ADDRESS_SEARCHES, 40, 600)                                                                   \
     X(SEARCHES, 120, 3600)       /* of the whole hub */                                            \

@@ -7,6 +7,7 @@
 #include "hub/public/frame/allow.h"
 #include "hub/public/frame/page.h"
 #include "hub/route/passed_link.h"
+#include "service/public/station_pages.h"
 #include "service/public/switch.h"
 
 static void *open_limits(const struct route_host *host)
@@ -70,8 +71,11 @@ enum route_next public_begin(const struct route *route, struct route_call *call,
     begin_visit(visit, call, path, origin);
     visit->steps = route->detail;
     const char *address = public_address(visit);
+    bool is_check = str_starts(path, STATION_PAGES_PATH) &&
+                    str_equal(call->rest + strcspn(call->rest, "/"), "/" PUBLIC_CHECK_WORD);
+    enum public_limit posts = is_check ? LIMIT_ADDRESS_CHECKS : LIMIT_ADDRESS_POSTS;
     return public_allow(visit, LIMIT_ADDRESS_PAGES, address) &&
-                   (!visit->is_post || public_allow(visit, LIMIT_ADDRESS_POSTS, address))
+                   (!visit->is_post || public_allow(visit, posts, address))
                ? ROUTE_READS
                : ROUTE_ANSWERS;
 }

@@ -22,6 +22,8 @@
 #include "service/intent/outside.h"
 
 enum { PUBLIC_POLICY_SIZE = 256 };
+/* A form's script posts to /S/STATION/ and this word. That must not use up the limit of forms. */
+#define PUBLIC_CHECK_WORD "text.check"
 
 struct public_visit;
 

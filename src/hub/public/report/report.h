@@ -6,6 +6,7 @@
 #define HUB_PUBLIC_REPORT_REPORT_H
 
 #include "hub/public/confirm/confirm.h"
+#include "hub/public/form/crisis.h"
 #include "hub/public/form/form.h"
 #include "hub/public/frame/page.h"
 #include "hub/public/frame/photos.h"
@@ -29,6 +30,7 @@ struct report {
     struct public_photos photos;
     size_t photos_stored;
     struct confirm confirm;
+    enum crisis crisis;
     struct outside_op op;
 };
 

@@ -21,6 +21,7 @@ void entry_begin(struct station_visit *page, struct phone_form *form)
     form->get = page->visit.is_post ? get_posted : NULL;
     form->ctx = &page->visit;
     phone_form_begin(form);
+    page->crisis = public_crisis_find(form);
 }
 
 static const char *find_place(const struct station_visit *page, const struct phone_form *form,
@@ -160,6 +161,7 @@ void entry_put(struct station_visit *page, struct phone_form *form, const char *
     }
     phone_form_put_errors(form);
     phone_form_put_questions(form);
+    public_crisis_put_in_form(&page->visit, form);
     phone_form_put_contact(form);
     if ((form->kind != NULL ? form->kind->contact : form->series->contact).phone != PHONE_NONE) {
         confirm_put(&page->confirm, &page->visit, CONFIRM_FOR_ENTRY);

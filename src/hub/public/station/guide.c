@@ -54,7 +54,7 @@ static void begin_body(struct html *html, struct text heading)
                html_some(html, "<h2>%s</h2>", heading));
 }
 
-static void put_emergency_calls(struct station_visit *page)
+void station_put_emergency_calls(struct station_visit *page)
 {
     static const struct {
         const char *number;
@@ -138,7 +138,7 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
         catalogue_find_emergency(catalogue, page->visit.station->id);
     bool is_emergency = emergency != NULL && str_equal(emergency->page, guide->id);
     if (is_emergency) {
-        put_emergency_calls(page);
+        station_put_emergency_calls(page);
     }
     if (guide->lists == PAGE_LIST_AMENITIES) {
         put_amenities(page);

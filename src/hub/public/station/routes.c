@@ -56,6 +56,9 @@ static enum route_next show(struct public_visit *visit)
     if (str_equal(parts[1], STATION_MINE_WORD)) {
         return station_show_mine(page);
     }
+    if (visit->is_post && str_equal(parts[1], PUBLIC_CHECK_WORD)) {
+        return public_crisis_answer_check(visit);
+    }
     if (str_equal(parts[1], CONFIRM_FATE_WORD)) {
         return confirm_show_fate(visit, parts[2]);
     }
@@ -87,7 +90,8 @@ static void finish(struct public_visit *visit)
         const char *path = public_ticket_path(visit, op->jot.ticket,
                                               op->kind == OP_BOOK ? TICKET_BOOKING : TICKET_REQUEST,
                                               op->verdict.code);
-        (void)public_redirect(visit, arena_printf(visit->html.arena, "%s?new=1", path));
+        (void)public_crisis_lead_on(visit, page->crisis,
+                                    arena_printf(visit->html.arena, "%s?new=1", path));
     } else {
         page->is_shown_again = true;
         (void)show(visit);

@@ -173,6 +173,14 @@ static struct station_row make_function_row(const struct station_visit *page,
                                 .title = SAY(page, pages[function].title)};
 }
 
+/* The word list misses some crises, so a search that finds nothing gives the emergency numbers. */
+static void put_nothing(struct station_visit *page, enum msg notice)
+{
+    html_notice(&page->visit.html, "warn", SAY(page, notice));
+    html_write(&page->visit.html, "<h2>%s</h2>", SAY(page, MSG_SOS_TITLE));
+    station_put_emergency_calls(page);
+}
+
 static void put_hits(struct station_visit *page, const char *typed, bool is_crisis)
 {
     struct html *html = &page->visit.html;
@@ -203,7 +211,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
         }
         titles[listed] = row.title;
         if (listed == 0 && hits[i].is_only_related) {
-            html_notice(html, "warn", SAY(page, MSG_SEARCH_NONE));
+            put_nothing(page, MSG_SEARCH_NONE);
         }
         if (listed++ == 0) {
             station_begin_rows(page, SAY(page, hits[i].is_only_related ? MSG_SEARCH_RELATED
@@ -214,7 +222,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     if (listed > 0) {
         station_end_rows(page);
     } else if (!is_crisis && !has_hours) {
-        html_notice(&page->visit.html, "warn", SAY(page, MSG_STATION_PAGE_NOTHING_FOUND));
+        put_nothing(page, MSG_STATION_PAGE_NOTHING_FOUND);
     }
     station_begin_rows(page, NULL);
     station_put_row(page, (struct station_row){STATION_PATH(page, "%s", "services"), "list",
@@ -235,7 +243,7 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
         visit->script = "history.replaceState(null, '', location.href)";
     }
     put_search_form(page, typed);
-    station_put_crisis(page, crisis);
+    public_crisis_put(visit, crisis);
     if (public_limits_take(visit->call->ctx, uses, sizeof uses / sizeof uses[0]) == 0) {
         put_hits(page, typed, true);
     }

@@ -13,10 +13,10 @@
 #define HUB_PUBLIC_STATION_STATION_H
 
 #include "hub/public/confirm/confirm.h"
+#include "hub/public/form/crisis.h"
 #include "hub/public/form/form.h"
 #include "hub/public/frame/page.h"
 #include "service/public/station_pages.h"
-#include "service/search/crisis.h"
 #include "service/staff_api/agenda.h"
 
 struct station_visit {
@@ -27,6 +27,7 @@ struct station_visit {
     bool is_shown_again;
     instant starts_at, ends_at; /* of the session that the form books, or 0 */
     struct confirm confirm;
+    enum crisis crisis; /* in the posted form */
     struct outside_op op;
 };
 
@@ -78,12 +79,9 @@ void station_put_form_facts(struct station_visit *page, const struct facts *fact
 const char *station_path_of(const struct station_visit *page, enum content_kind kind,
                             const char *id);
 
-/* ---- crisis.c ---- */
-
-void station_put_crisis(struct station_visit *page, enum crisis crisis);
-
 /* ---- guide.c ---- */
 
+void station_put_emergency_calls(struct station_visit *page);
 void station_put_guide(struct station_visit *page, const struct page *guide);
 
 /* ---- activities.c ---- */

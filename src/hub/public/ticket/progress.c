@@ -209,7 +209,8 @@ static void put_due(struct html *html, const struct public_ticket *ticket)
             html, html_say(html, MSG_PAGE_DUE),
             html_format(html, "%s%s",
                         html_say(html, MSG_PAGE_DUE_BY, ticket_moment(html, view->due_at)),
-                        html_some(html, "<small>%s</small>", words)));
+                        html_some(html, "<small>%s</small>",
+                                  promise_words_ask_to_ring(promise) ? NULL : words)));
     }
 }
 

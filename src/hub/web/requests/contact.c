@@ -8,6 +8,7 @@
 #include "features/sensors/device.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/requests/parts.h"
+#include "service/search/crisis_form.h"
 
 static void put_phone(const struct request_view *view, const char *phone)
 {
@@ -156,6 +157,10 @@ static void put_device(const struct request_view *view, const struct sensor_devi
 
 void request_put_contact(const struct request_view *view)
 {
+    if (crisis_form_is_in_envelope(view->person) ||
+        crisis_form_find(view->summary.typed) != CRISIS_NONE) {
+        html_notice(view->html, "bad", html_say(view->html, MSG_CRISIS_MARK_HINT));
+    }
     struct sensor_device device;
     struct html *html = view->html;
     bool may_open = row_int(view->details, "may_open") != 0;

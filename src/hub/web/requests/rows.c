@@ -2,6 +2,7 @@
 
 #include "core/domain/calendar.h"
 #include "hub/web/counter_private.h"
+#include "service/search/crisis_form.h"
 
 enum { NEAR_S = HOUR_S, HOURS_SAID_MAX = 48, RECENT_DAYS = 180 };
 
@@ -121,8 +122,12 @@ struct markup request_row_format_link(struct html *html, const struct request_su
             ? html_say(html, MSG_PASSED_WHY_SILENT + (summary->back - JOB_WHY_SILENT))
             : NULL;
     const char *photo = summary->has_new_photo ? html_say(html, MSG_REQUESTS_NEW_PHOTO) : NULL;
-    return html_format(html, "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s%s",
+    bool is_crisis =
+        request_is_open(summary->status.state) && crisis_form_find(summary->typed) != CRISIS_NONE;
+    return html_format(html, "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s%s%s",
                        summary->ticket, summary->what,
+                       html_some(html, " <span class=\"tag red\">%s</span>",
+                                 is_crisis ? html_say(html, MSG_CRISIS_MARK) : NULL),
                        html_some(html, " <span class=\"tag yellow\">%s</span>", back),
                        html_some(html, " <span class=\"tag red\">%s</span>", reopened),
                        html_some(html, " <span class=\"tag yellow\">%s</span>", photo));

@@ -379,6 +379,18 @@ static struct button services_button(const struct canvas *canvas)
                            .icon = "list"};
 }
 
+/* The word list misses some crises, so a search that finds nothing offers the emergency page. */
+static void put_bottom(const struct canvas *canvas, struct box *rest, const struct button *onward)
+{
+    const struct finder *finder = &canvas->app->visit.finder;
+    struct button mains[] = {sos_button(canvas), *onward};
+    if (finder->state == FINDER_NOTHING && finder->crisis == CRISIS_NONE) {
+        chrome_bottom(canvas, rest, mains, canvas->app->visit.type_scale == SCALE_LARGE ? 1 : 2);
+    } else {
+        chrome_bottom(canvas, rest, onward, 1);
+    }
+}
+
 /* Beside the field, one button hides the keyboard for all results and brings it back. */
 static void put_field_and_switch(const struct canvas *canvas, struct box *rest)
 {
@@ -428,7 +440,7 @@ static void view_flat(const struct app *app, struct canvas *canvas)
     struct button onward = is_crisis                   ? crisis_panel_button(canvas)
                            : is_found && can_send(app) ? send_button(canvas)
                                                        : services_button(canvas);
-    chrome_bottom(canvas, &rest, &onward, 1);
+    put_bottom(canvas, &rest, &onward);
     if (!canvas->has_keys) {
         put_field_and_switch(canvas, &rest);
         chrome_column(canvas, rest, "list.found", title, is_crisis ? body_crisis : body);
@@ -478,7 +490,7 @@ static void view(const struct app *app, struct canvas *canvas)
     /* If none of the results is right, the words can still be sent. */
     struct button send = send_button(canvas);
     const struct button *main = !is_found ? &all : is_above ? &list : can_send(app) ? &send : &all;
-    chrome_bottom(canvas, &rest, main, 1);
+    put_bottom(canvas, &rest, main);
     if (is_above) {
         put_reading(canvas);
     }

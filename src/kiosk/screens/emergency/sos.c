@@ -87,6 +87,14 @@ static struct banner tell_state(const struct canvas *canvas)
                                .title = T(canvas, MSG_FOLLOW_NOBODY_CAME),
                                .line = T(canvas, MSG_FOLLOW_NOBODY_CAME_HINT)};
     }
+    /* The reader may be the person who still waits, or a new visitor for whom nobody is coming. */
+    if (is_taken(app, alert->own) && !str_equal(alert->own->id, app->visit.sos.id)) {
+        return (struct banner){
+            .tone = TONE_BLUE,
+            .title =
+                TF(canvas, MSG_CRISIS_EARLIER, text_clock(canvas->arena, alert->own->raised_at)),
+            .line = TF(canvas, MSG_CRISIS_EARLIER_HINT, taken_message(canvas).title)};
+    }
     if (is_taken(app, alert->own)) {
         return taken_message(canvas);
     }

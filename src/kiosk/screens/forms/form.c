@@ -8,6 +8,7 @@
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
+#include "kiosk/layout/form_help.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/riders/riders.h"
@@ -165,10 +166,8 @@ static void put_way(const struct canvas *canvas, struct column *column,
     }
     const char *due = answers_due_words(canvas, kind);
     if (due && has_answer && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
-        facts[n++] =
-            (struct fact){.icon = "clock",
-                          .label = promise_say(canvas->app, urgency, canvas->lang, canvas->arena),
-                          .value = due};
+        facts[n++] = (struct fact){
+            .icon = "clock", .label = urgency_due_label(canvas, urgency), .value = due};
     }
     if (n > 0) {
         column_facts_if_room(column, FACTS_BESIDE, facts, n);
@@ -197,7 +196,11 @@ static void body(const struct canvas *canvas, struct column *column)
     bool is_roomy = column->box.h >= style_px(&app->style, ROOMY_PX) &&
                     column->box.w >= style_px(&app->style, TITLE_WIDTH_PX);
     bool has_title = !canvas->has_keys || chrome_is_low(canvas) || is_roomy;
-    if (has_title) {
+    if (canvas->has_keys && app->visit.draft_crisis != CRISIS_NONE &&
+        draft_has_begun(&app->visit.draft.answers[page.field])) {
+        form_help_put_above_field(column);
+        has_title = false;
+    } else if (has_title) {
         put_title(canvas, column, kind, field);
     }
     form_field_put(canvas, column, kind, page.field, has_title ? FORM_BARE : FORM_HEADED);

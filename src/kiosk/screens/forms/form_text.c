@@ -44,7 +44,9 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
         put_note(canvas, column, field, answer);
         return;
     }
-    for (size_t i = 0; i < field->options_len; i++) {
+    /* The help for a crisis needs the room of the phrases. */
+    bool has_help = canvas->app->visit.draft_crisis != CRISIS_NONE && answer->text[0] != '\0';
+    for (size_t i = 0; !has_help && i < field->options_len; i++) {
         chips[n++] = (struct chip){
             .tap = {.id =
                         arena_printf(canvas->arena, "field.%s.%s", field->id, field->options[i].id),
@@ -69,7 +71,7 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
      * room is low, the phrases make way for one line and the counter. */
     struct textbox one_line = textbox;
     one_line.text = "0";
-    bool is_low = chrome_is_low(canvas) || writing_is_below(canvas);
+    bool is_low = has_help || chrome_is_low(canvas) || writing_is_below(canvas);
     int least = is_low ? 0 : textbox_put(&quiet, at, &one_line);
     if (answer->text[0] != '\0' || is_low) {
         writing_fit(canvas, (struct box){at.x, at.y, at.w, room > least ? room : least}, &textbox);

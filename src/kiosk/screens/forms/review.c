@@ -8,6 +8,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
+#include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/layout/written.h"
 #include "service/public/instructions.h"
@@ -165,8 +166,7 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
     const char *due = answers_due_words(canvas, kind);
     if (due && !kind->wording.is_untimed) {
-        add_line(canvas, lines, "clock",
-                 promise_say(canvas->app, urgency, canvas->lang, canvas->arena), due, EDIT_NONE);
+        add_line(canvas, lines, "clock", urgency_due_label(canvas, urgency), due, EDIT_NONE);
     }
 }
 
@@ -428,6 +428,7 @@ static void body(const struct canvas *canvas, struct column *column)
         struct banner banner = warning_banner(canvas, &warning);
         column_banner(column, &banner);
     }
+    form_help_put(column);
     struct banner loss;
     if (!kind && app->model.has_session && app->visit.submission.state != SUBMISSION_SENT &&
         booked_loss(canvas, &loss)) {

@@ -211,6 +211,10 @@ static void put_turn(const struct canvas *canvas, struct column *column)
 static void put_hints(const struct canvas *canvas, struct column *column)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    if (clerk->person.is_open && clerk->person.tells_of_crisis) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "alert", T(canvas, MSG_CRISIS_MARK), NULL});
+    }
     for (int i = 0; i < CLERK_HINTS_MAX && clerk->hints[i].zh[0] != '\0'; i++) {
         struct text hint = {clerk->hints[i].zh, clerk->hints[i].en};
         column_banner(column,

@@ -8,6 +8,7 @@
 #include "core/staff/bare_number.h"
 #include "kiosk/app/call.h"
 #include "kiosk/layout/booked.h"
+#include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
@@ -541,6 +542,7 @@ static void body(const struct canvas *canvas, struct column *column)
         refusal_put(canvas, column);
         return;
     }
+    form_help_put(column);
     result_put_keys(canvas, column);
     if (has_trouble(canvas, column)) {
         put_waiting(canvas, column);

@@ -140,15 +140,12 @@ static void fill_request(const struct app *app, const struct intent *intent,
         const char *due =
             arena_printf(arena, "%s %s", text_day(arena, lang, answer->verdict.due_at),
                          text_clock(arena, answer->verdict.due_at));
-        const char *promise = promise_say(
-            app,
-            catalogue_promise(app->setup.catalogue, intent->file.request, intent->file.urgency),
-            lang, arena);
+        const char *promise = due_words(&(struct canvas){.app = app, .arena = arena, .lang = lang},
+                                        intent->file.request, intent->file.urgency);
         bool is_kept = app->visit.submission.is_recalled &&
                        ticket_find_limit(&app->visit.lookup.ticket).is_contacted;
-        out->when = (struct slip_field){
-            is_kept || promise[0] == '\0' ? text_get(lang, MSG_RESULT_DUE) : promise,
-            text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
+        out->when = (struct slip_field){is_kept ? text_get(lang, MSG_RESULT_DUE) : promise,
+                                        text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
     }
     if (!kind || request_is_discreet(app->setup.catalogue, kind)) {
         return;

@@ -157,7 +157,7 @@ static struct text name_choice(const struct answers *answers, const struct field
 
 /* The first choice, and the visitor's own words. */
 static const char *say_what(struct answers *answers, const struct request_kind *kind,
-                            const struct request_kind *form)
+                            const struct request_kind *form, const char **whole)
 {
     struct arena *arena = answers->reader->arena;
     enum lang lang = answers->reader->lang;
@@ -173,6 +173,7 @@ static const char *say_what(struct answers *answers, const struct request_kind *
             words = typed != NULL ? typed : "";
         }
     }
+    *whole = arena_strdup(arena, words);
     if (text_is_empty(choice)) {
         return words[0] != '\0' ? cut_first_words(arena, words) : text_in(kind->name, lang);
     }
@@ -277,7 +278,7 @@ static void describe(const struct request_reader *reader, const struct request_k
     bool is_author =
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
-    out->what = say_what(&answers, kind, form);
+    out->what = say_what(&answers, kind, form, &out->typed);
     /* A merge passes this urgency on, although the answer that chose it stays with its ticket. */
     const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
     if (urgency != NULL && urgency->is_danger && kind->visitors != 0) {
@@ -306,6 +307,7 @@ static struct request_summary take_facts(const struct request_reader *reader, st
     return (struct request_summary){
         .station = arena_strdup(reader->arena, query_text(row, AT_STATION)),
         .op = query_int(row, AT_OP),
+        .typed = "",
         .where = "",
         .grid = "",
         .handler = arena_strdup(reader->arena, query_text(row, AT_HANDLER)),

@@ -33,8 +33,9 @@ enum request_urgency { URGENCY_USUAL, URGENCY_SOON, URGENCY_URGENT };
 /* Texts are in the reader's language and arena, and "" where there is nothing to say. */
 struct request_summary {
     const char *ticket, *station;
-    int64_t op;       /* the row of the op that filed it */
-    const char *what; /* the answer that was chosen, or the first words; else the kind */
+    int64_t op;        /* the row of the op that filed it */
+    const char *what;  /* the answer that was chosen, or the first words; else the kind */
+    const char *typed; /* the whole text of which `what` has the first words */
     const char *kind, *where, *grid;
     const char *handler; /* a colleague's name, or an office outside */
     struct request_status status;

@@ -13,6 +13,11 @@ add_test(NAME report_consent COMMAND ${Python3_EXECUTABLE} -B test_consent.py Co
 set_tests_properties(report_consent PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(report_consent)
 
+add_test(NAME report_crisis COMMAND ${Python3_EXECUTABLE} -B test_crisis.py CrisisTest
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(report_crisis PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(report_crisis)
+
 yizhan_sample(report_forms mistakes_and_uploads danger_is_never_joined a_danger_needs_no_code
   confirmation_code)
 yizhan_sample(report_browser pothole)

@@ -1,0 +1,146 @@
+#include "hub/public/form/crisis.h"
+
+#include "core/content/catalogue/presence.h"
+#include "hub/public/files.h"
+#include "hub/public/frame/page.h"
+#include "service/public/station_pages.h"
+#include "service/search/crisis_form.h"
+
+static void put_lines(struct public_visit *visit, const struct crisis_help *help)
+{
+    struct html *html = &visit->html;
+    html_write(html, "<div class=\"choices even\">");
+    for (const struct crisis_line *line = help->lines; line < help->lines + help->lines_len;
+         line++) {
+        html_button(html,
+                    (struct web_button){.classes = "urgent",
+                                        .href = html_address(html->arena, "tel:%s", line->number),
+                                        .after = html_format(html, "<b>%s</b> %s", line->number,
+                                                             html_say(html, line->purpose))});
+    }
+    html_write(html, "</div>");
+}
+
+/* The visitor may be anywhere, so the station's address is not given. The button is the duty phone.
+ */
+static void put_note(struct public_visit *visit, enum msg note)
+{
+    struct html *html = &visit->html;
+    if (note == MSG_CRISIS_BY_TEXT) {
+        html_write(html,
+                   "<p>%s <a href=\"sms:" CRISIS_POLICE_BY_TEXT "\"><b>" CRISIS_POLICE_BY_TEXT
+                   "</b></a></p>",
+                   html_say(html, note));
+    } else if (note != MSG_CRISIS_ALSO_DUTY) {
+        html_write(html, "<p>%s</p>",
+                   html_say(html, note == MSG_CRISIS_HERE ? MSG_CRISIS_SAY_WHERE : note));
+    }
+}
+
+void public_crisis_put(struct public_visit *visit, enum crisis crisis)
+{
+    struct html *html = &visit->html;
+    const struct crisis_help *help = crisis_find_help(crisis);
+    struct desk_phone desk =
+        presence_find(store_catalogue(html->store), visit->station, html->now).phone;
+    const char *phone = desk.is_unanswered ? "" : desk.number;
+    html_write(html, "<section id=\"crisis\" class=\"crisis stack close %s\"><h2>%s</h2>",
+               help->is_red ? "bad" : "calm", html_say(html, help->title));
+    put_lines(visit, help);
+    put_note(visit, help->note);
+    if (phone[0] != '\0') {
+        html_button(html,
+                    (struct web_button){
+                        html_say(html, MSG_SOS_CALL), "phone",
+                        help->is_red ? "danger large" : "primary large",
+                        .href = html_address(html->arena, "tel:%s", phone),
+                        .after = html_format(html, " <span class=\"whole\">%s</span>", phone)});
+    }
+    html_write(html, "</section>\n");
+}
+
+/* ---- in a form ---- */
+
+static void put_with_reading(struct public_visit *visit, enum crisis crisis)
+{
+    struct html *html = &visit->html;
+    if (crisis != CRISIS_NONE) {
+        public_crisis_put(visit, crisis);
+        html_notice(html, "warn",
+                    crisis_form_say_reading(store_catalogue(html->store), visit->station, html->now,
+                                            html->lang, html->arena));
+    }
+}
+
+/* Returns NULL for a question without free text. */
+static const char *name_typed(const struct phone_form *form, const struct field *field)
+{
+    return field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
+               ? phone_in_name(&form->intake.call, field, field->kind == FIELD_PLACE ? "words" : "")
+               : NULL;
+}
+
+enum crisis public_crisis_find(const struct phone_form *form)
+{
+    enum crisis crisis = CRISIS_NONE;
+    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len && crisis == CRISIS_NONE;
+         i++) {
+        const char *name = name_typed(form, &form->kind->fields[i]);
+        crisis = name != NULL ? crisis_form_find(phone_form_value(form, name)) : CRISIS_NONE;
+    }
+    return crisis;
+}
+
+void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form)
+{
+    struct html *html = &visit->html;
+    const char *names = "";
+    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
+        const char *name = name_typed(form, &form->kind->fields[i]);
+        names = name != NULL ? arena_printf(html->arena, "%s %s", names, name) : names;
+    }
+    if (names[0] == '\0') {
+        return;
+    }
+    const char *path =
+        arena_printf(html->arena, STATION_PAGES_PATH "%s/" PUBLIC_CHECK_WORD, form->station);
+    html_write(
+        html,
+        "<div class=\"form-help stack close\" aria-live=\"polite\" data-fields=\"%s\" data-check=\"%s\">",
+        names + 1, public_link(visit, path));
+    put_with_reading(visit, public_crisis_find(form));
+    html_write(html, "</div>\n");
+}
+
+enum route_next public_crisis_answer_check(struct public_visit *visit)
+{
+    struct html *html = &visit->html;
+    size_t mark = html_mark(html);
+    put_with_reading(visit,
+                     crisis_form_find(public_posted_text(&visit->form, "text", html->arena)));
+    (void)route_answer(visit->call, 200, "text/plain; charset=utf-8", html_cut(html, mark).html);
+    return ROUTE_ANSWERS;
+}
+
+enum route_next public_crisis_lead_on(struct public_visit *visit, enum crisis crisis,
+                                      const char *path)
+{
+    struct html *html = &visit->html;
+    visit->station = visit->steps->find_station(visit);
+    if (crisis == CRISIS_NONE || visit->station == NULL) {
+        return public_redirect(visit, path);
+    }
+    visit->holds_answers = true;
+    /* The script takes the posted words out of the tab's history. */
+    public_page_begin(
+        visit, &(struct public_head){
+                   .title = html_say(html, MSG_CRISIS_SENT),
+                   .css = public_crisis_css,
+                   .script = "const onward = document.querySelector('.onward'); onward.href += '';"
+                             "history.replaceState(null, '', onward.href)"});
+    put_with_reading(visit, crisis);
+    html_button(html,
+                (struct web_button){html_say(html, MSG_CRISIS_SEE_TICKET),
+                                    .classes = "large onward", .href = public_link(visit, path)});
+    return public_page_end(visit, 200);
+}

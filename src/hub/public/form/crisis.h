@@ -1,0 +1,23 @@
+/* The help that the search and the forms show in a crisis. Each number is a link that dials it. The
+ * page needs public_crisis_css. */
+#ifndef HUB_PUBLIC_FORM_CRISIS_H
+#define HUB_PUBLIC_FORM_CRISIS_H
+
+#include "hub/public/form/form.h"
+#include "hub/public/frame/visit.h"
+#include "service/search/crisis.h"
+
+void public_crisis_put(struct public_visit *visit, enum crisis crisis);
+
+/* Checks the free text that was posted. */
+enum crisis public_crisis_find(const struct phone_form *form);
+/* Writes the place for the help, which form.js fills while the visitor types. */
+void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form);
+/* Answers that script with the help's markup, or with nothing. The text is not kept. */
+enum route_next public_crisis_answer_check(struct public_visit *visit);
+/* Leads from an accepted form to `path`. In a crisis it shows the help first, because neither an
+ * address nor the ticket's page may tell of one. */
+enum route_next public_crisis_lead_on(struct public_visit *visit, enum crisis crisis,
+                                      const char *path);
+
+#endif

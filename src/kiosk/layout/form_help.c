@@ -1,0 +1,106 @@
+#include "kiosk/layout/form_help.h"
+
+#include "base/hash.h"
+#include "core/content/catalogue/discreet.h"
+#include "service/search/crisis_form.h"
+
+static const char *find_typed(const struct draft_answer *answer)
+{
+    return answer->text[0] != '\0' ? answer->text : answer->place.words;
+}
+
+/* The result of a confidential request must look like that of its twin. */
+static bool stays_on_result(const struct app *app)
+{
+    const struct intent *intent = &app->visit.submission.intent;
+    const struct request_kind *kind =
+        intent->kind == OP_FILE ? catalogue_find_request(app->setup.catalogue, intent->file.request)
+                                : NULL;
+    return kind != NULL && !request_is_discreet(app->setup.catalogue, kind);
+}
+
+void form_help_follow(struct app *app)
+{
+    struct visit *visit = &app->visit;
+    bool is_result = app_location(app)->screen == SCREEN_RESULT;
+    if (is_result && stays_on_result(app)) {
+        return;
+    }
+    size_t n = visit->draft.kind == DRAFT_REQUEST && !is_result ? DRAFT_ANSWERS_MAX : 0;
+    uint64_t hash = n > 0 ? HASH_BEGIN : 0;
+    for (size_t i = 0; i < n; i++) {
+        hash = hash_text(hash, find_typed(&visit->draft.answers[i]));
+    }
+    if (hash == visit->draft_checked) {
+        return;
+    }
+    enum crisis crisis = CRISIS_NONE;
+    for (size_t i = 0; i < n && crisis == CRISIS_NONE; i++) {
+        crisis = crisis_form_find(find_typed(&visit->draft.answers[i]));
+    }
+    app->is_stale = app->is_stale || crisis != visit->draft_crisis;
+    visit->draft_crisis = crisis;
+    visit->draft_checked = hash;
+}
+
+static const char *say_numbers(const struct canvas *canvas, const char *between)
+{
+    const struct crisis_help *help = crisis_find_help(canvas->app->visit.draft_crisis);
+    const char *text = "";
+    for (size_t i = 0; i < help->lines_len; i++) {
+        text = arena_printf(canvas->arena, "%s%s%s %s", text, i > 0 ? between : "",
+                            help->lines[i].number, T(canvas, help->lines[i].purpose));
+    }
+    return text;
+}
+
+static const char *say_reading(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    bool is_known = app->link.state != LINK_OFFLINE && !app->setup.has_lost_time;
+    return crisis_form_say_reading(
+        app->setup.catalogue,
+        is_known ? catalogue_find_station(app->setup.catalogue, app->setup.station) : NULL,
+        app->setup.now, canvas->lang, canvas->arena);
+}
+
+static struct banner make_banner(const struct canvas *canvas)
+{
+    const struct crisis_help *help = crisis_find_help(canvas->app->visit.draft_crisis);
+    return (struct banner){
+        help->is_red ? TONE_RED : TONE_YELLOW, NULL,
+        arena_printf(canvas->arena, "%s\n%s", T(canvas, help->title), say_numbers(canvas, "\n")),
+        say_reading(canvas)};
+}
+
+void form_help_put(struct column *column)
+{
+    if (column->canvas->app->visit.draft_crisis != CRISIS_NONE) {
+        struct banner banner = make_banner(column->canvas);
+        column_banner(column, &banner);
+    }
+}
+
+void form_help_put_above_field(struct column *column)
+{
+    const struct canvas *canvas = column->canvas;
+    const struct style *style = &canvas->app->style;
+    struct banner banner = make_banner(canvas);
+    struct ui dry = column_measuring(column);
+    if (chrome_is_low(canvas)) {
+        column_title(
+            column, T(canvas, crisis_find_help(canvas->app->visit.draft_crisis)->title),
+            arena_printf(canvas->arena, "%s\n%s", say_numbers(canvas, " · "), banner.line));
+    } else if (widget_banner(&dry, column_natural(column), &banner) + 5 * style->field_px / 2 <=
+               column_room(column)) {
+        column_banner(column, &banner);
+        column_gap(column, style->gap_px);
+    } else {
+        column_text(column, &(struct text_block){.utf8 = say_numbers(canvas, " · "),
+                                                 .type = TYPE_BODY,
+                                                 .face = FACE_BOLD,
+                                                 .role = ROLE_ALERT,
+                                                 .ink = style->accent.deep,
+                                                 .back = style->bg});
+    }
+}

@@ -1,0 +1,52 @@
+"""Words of a crisis in a form on a phone, and the mark that staff see."""
+
+import ending
+from hub.public.report.test_report import HOLE, ReportTest, Tab
+
+WORDS = "[name='f.a.words']"
+ANSWERS = {**HOLE, "f.a.what": "other", "f.a.words": "我不想活了", "join": "own"}
+
+
+class CrisisTest(ReportTest):
+    def test_help_is_shown_and_not_kept(self):
+        self.assertRegex(self.ask("/S/demo/services?q=qqvv").text, '(?s)紧急求助.*"tel:120"')
+        self.without_a_script()
+        self.while_typing()
+
+    def without_a_script(self):
+        for more, status in (({}, 422), ({"f.consent": "1"}, 200)):
+            page = self.post({**ANSWERS, **more})
+            self.assertEqual(page.status, status)
+            self.assertRegex(page.text, '(?s)"tel:12356".*留言')
+        ticket, = self.filed()
+        self.assertIn("/T/" + ticket, page.text)
+        self.assertEqual(self.post({**ANSWERS, "f.a.words": "有个坑", "f.consent": "1"}).status, 303)
+        self.assertEqual(Tab(self.staff, "/counter/requests").text().count("可能有急难"), 1)
+        self.assertIn("可能有急难", Tab(self.staff, "/counter/matter/" + ticket).text())
+        first, second = self.hub.rows("SELECT length(body) AS n FROM op"
+                                      " WHERE kind = 'file' AND kiosk = 'hub'")
+        self.assertEqual(first["n"], second["n"])
+
+    def while_typing(self):
+        browser = self.open_browser()
+        browser.open(self.url + self.path + "/road")
+        browser.wait_for("form.scripted")
+        browser.click("[value=other]")
+        browser.click(WORDS)
+        browser.type("烧炭取暖，头疼想吐")
+        browser.wait_for(".form-help [href='tel:120']")
+        self.assertIn("快开窗", browser.text())
+        self.assertTrue(browser.value("document.activeElement.matches(%r)" % WORDS))
+        self.check_with_axe(browser, "crisis")
+        browser.click(".contact summary")
+        browser.click("[name='f.consent']")
+        browser.click("[value=yes]")
+        browser.follow(".dock button")
+        self.assertIn("快开窗", browser.text())
+        browser.follow(".onward")
+        self.assertIn("/T/" + self.filed()[2], browser.value("location.href"))
+        self.assertNotIn("快开窗", browser.text())
+
+
+if __name__ == "__main__":
+    ending.main()
