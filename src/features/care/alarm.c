@@ -4,32 +4,11 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "features/residents/merged.h"
-
-/* The id of the open alarm about the resident, or NULL. */
-static const char *find_open(struct ledger_call *call, const char *person)
-{
-    const char *id = NULL;
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT a.id FROM care_event e JOIN alarm a ON a.id = e.ref WHERE e.person = ?1"
-                 " AND e.kind = 'whistle' AND a.closed_at = 0 ORDER BY e.turn",
-                 "s", person);
-    while (query_next(query)) {
-        id = arena_strdup(call->arena, query_text(query, 0));
-    }
-    return id;
-}
-
-bool care_alarm_is_open(struct ledger_call *call, const struct care_case *one)
-{
-    return find_open(call, one->file.person.id) != NULL;
-}
 
 struct outline_part care_alarm_make_button(struct ledger_call *call, const struct care_case *one)
 {
     const struct person *person = &one->file.person;
-    const char *open = find_open(call, person->id), *where[LANG_COUNT];
+    const char *open = care_find_whistle(call, person->id), *where[LANG_COUNT];
     struct outline_part button = {.kind = OUTLINE_TOOL,
                                   .id = "care.raise",
                                   .icon = "whistle",
@@ -53,20 +32,12 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
     return button;
 }
 
-/* The entry in the register may have been merged into another one. */
-static bool find_file(struct store *store, const char *id, struct care_file *out)
-{
-    struct person kept;
-    return care_file_find(store, merged_find_kept(store, id, &kept) ? kept.id : id, out) &&
-           !out->is_over;
-}
-
 void care_alarm_note(struct application *a)
 {
     struct care_file file;
     char id[2 * OP_ID_SIZE + 1];
     const char *person = a->kind == OP_WHISTLE ? row_text(a->body.json, "resident") : "";
-    if (person[0] != '\0' && find_file(a->store, person, &file) &&
+    if (person[0] != '\0' && care_find_open_file(a->store, person, &file) &&
         str_equal(file.person.station, a->body.station)) {
         hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
         care_event_add(a, file.person.id, OP_WHISTLE, id);
@@ -89,34 +60,31 @@ static bool find_subject(struct ledger_call *call, const char *alarm, struct car
     while (query_next(query)) {
         person = arena_strdup(call->arena, query_text(query, 0));
     }
-    return person[0] != '\0' && find_file(call->store, person, out) &&
-           find_open(call, out->person.id) != NULL;
+    return person[0] != '\0' && care_find_open_file(call->store, person, out) &&
+           care_find_whistle(call, out->person.id) != NULL;
 }
 
-/* An officer who answers the alarm needs the door, as with a sensor's alarm. Only those who have
- * the right to the file get further. */
 void care_alarm_describe(struct ledger_call *call, const char *alarm)
 {
     struct care_file file;
     if (!find_subject(call, alarm, &file) || !care_works_at(call->member, file.person.station)) {
         return;
     }
-    struct care_case one = {.file = file, .may = care_may(call->member, &file)};
+    struct care_case one = care_case_of(call, &file);
     struct outline_part row = {.kind = OUTLINE_ROW,
                                .id = "care.resident",
                                .icon = "visit",
-                               .line = care_steward_words(call, &file),
+                               .line = care_join(call, care_describe_case(call, &one).state,
+                                                 care_steward_words(call, &file)),
                                .is_personal = true};
+    one.is_called =
+        care_may_be_steward(call->member, file.person.station) ||
+        care_is_on_duty(call, file.person.station) ||
+        db_int(call->store->db, 0, "SELECT 1 FROM alarm WHERE id = ?1 AND taken_by = ?2", "ss",
+               alarm, call->member->id) != 0;
     care_case_open(call, &one);
     row.label = care_join(call, one.label, one.address);
-    if (one.may) {
-        row.go = care_path(call, "enter", &one);
-    } else if (care_may_be_steward(call->member, file.person.station)) {
-        json_t *sealed = ledger_open(call, file.person.op);
-        struct person_details details = person_details_take(sealed, call->arena);
-        json_decref(sealed);
-        row.label =
-            LP(call, "%s %s", row.label, people_door_words(&details, call->lang, call->arena));
-    }
+    row.go = one.may || one.standing.alert != CARE_CALM ? care_path(call, "enter", &one) : NULL;
     ledger_add(call, row);
+    care_put_phones(call, &one);
 }

@@ -14,6 +14,5 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
 /* Adds the alarm to the history of the resident's file. */
 void care_alarm_note(struct application *a);
 void care_alarm_describe(struct ledger_call *call, const char *alarm);
-bool care_alarm_is_open(struct ledger_call *call, const struct care_case *one);
 
 #endif

@@ -7,8 +7,9 @@
 #include "core/domain/number.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/residents/merged.h"
 
-enum { ID_SIZE = 2 * OP_ID_SIZE + 1 };
+enum { ID_SIZE = 2 * OP_ID_SIZE + 1, SLIP_S = 10 * MINUTE_S };
 
 bool care_may_enter(const struct member *member, const struct care_file *file,
                     const struct care_standing *standing, enum care_way way,
@@ -49,7 +50,7 @@ static enum reason why_not_enter(struct application *a, const struct care_file *
           care_may_enter(&member, file, &standing, (enum care_way)way, (enum care_result)result))) {
         return REASON_NO_RIGHT;
     }
-    if (file->is_over) {
+    if (file->is_over || (result == CARE_GOING && standing.alert == CARE_CALM)) {
         return REASON_NOT_ALLOWED_NOW;
     }
     const struct care_due *watch = care_due_by(&standing, CARE_BY_CURTAIN);
@@ -99,27 +100,77 @@ static void tell_register(struct application *a, const struct person *person)
     }
 }
 
-void care_enter_effect(struct application *a)
+struct finding {
+    const char *person, *way, *result;
+    int64_t day;
+    instant at;
+};
+
+static void add_entry(struct application *a, const struct person *home, struct finding found)
 {
-    struct care_file file;
     char id[ID_SIZE];
-    /* A restored hub may hear of it before it hears of the file again. */
-    bool has_file = care_file_named(a, &file) == REASON_NONE;
-    const char *word = row_text(a->body.json, "result");
-    int result = care_result_parse(word);
     hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
     db_run(a->store->db,
            "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
            " back_on, estate, building)"
            " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13) ON CONFLICT DO NOTHING",
-           "sisiiissssisi", id, a->n, row_text(a->body.json, "person"),
-           row_int(a->body.json, "day"), a->judged_at, a->turn, row_text(a->body.json, "way"), word,
-           result == CARE_UNSEEN ? "" : a->body.by, file.person.grid, read_back(a),
-           file.person.estate, (int64_t)file.person.building);
+           "sisiiissssisi", id, a->n, found.person, found.day, found.at, a->turn, found.way,
+           found.result, care_result_parse(found.result) == CARE_UNSEEN ? "" : a->body.by,
+           home->grid, read_back(a), home->estate, (int64_t)home->building);
     feed_mark(a->store, "care_entry", id);
-    if (has_file && care_result_tells_register(result)) {
+}
+
+void care_enter_effect(struct application *a)
+{
+    struct care_file file;
+    const struct json_t *body = a->body.json;
+    /* A restored hub may hear of it before it hears of the file again. */
+    bool has_file = care_file_named(a, &file) == REASON_NONE;
+    add_entry(a, &file.person,
+              (struct finding){row_text(body, "person"), row_text(body, "way"),
+                               row_text(body, "result"), row_int(body, "day"), a->judged_at});
+    if (has_file && care_result_tells_register(care_result_parse(row_text(body, "result")))) {
         tell_register(a, &file.person);
     }
+}
+
+bool care_find_open_file(struct store *store, const char *id, struct care_file *out)
+{
+    struct person kept;
+    return care_file_find(store, merged_find_kept(store, id, &kept) ? kept.id : id, out) &&
+           !out->is_over;
+}
+
+/* A member corrects a slip by pressing the other word. The alert that it ended must come back. */
+static void undo_slips(struct application *a, const char *person, instant at)
+{
+    char own[ID_SIZE];
+    hex_encode(a->op->id.bytes, OP_ID_SIZE, own);
+    struct query *slips =
+        db_query(a->store->db,
+                 "SELECT id FROM care_entry WHERE person = ?1 AND member = ?2"
+                 " AND result = 'reached' AND undone = '' AND at BETWEEN ?3 AND ?4 ORDER BY turn",
+                 "ssii", person, a->body.by, at - SLIP_S, at);
+    while (query_next(slips)) {
+        db_run(a->store->db, "UPDATE care_entry SET undone = ?2 WHERE id = ?1", "ss",
+               query_text(slips, 0), own);
+        feed_mark(a->store, "care_entry", query_text(slips, 0));
+    }
+}
+
+void care_enter_check(struct application *a, enum care_result result, instant at)
+{
+    struct care_file file;
+    if (!is_hub(a->store) || !care_find_open_file(a->store, row_text(a->body.json, "ref"), &file) ||
+        !str_equal(file.person.station, a->body.station)) {
+        return;
+    }
+    if (result == CARE_UNREACHED) {
+        undo_slips(a, file.person.id, at);
+    }
+    add_entry(a, &file.person,
+              (struct finding){file.person.id, care_way_word(CARE_BY_CALL),
+                               care_result_word(result), day_of_instant(at), at});
 }
 
 /* ---- undo ---- */

@@ -5,6 +5,7 @@
  *               of, at most CARE_LATE_DAYS ago. Envelope, if any: {notes: {zh, en}, words}
  *               With the result `away`, `back` may give the day of the return.
  *               With `late`: 1, it does not overrule what staff told the register on a later day.
+ *               The result `going` takes an alert, and is refused without one.
  *   care_undo   op [restores] [keeps]   of the entry. With `restores`, the register's state and its
  *               time become what they would be without the entry. With `keeps`, the file's history
  *               records it, and the notes stay for CARE_UNDONE_DAYS. Early releases send neither.
@@ -27,6 +28,11 @@ enum { CARE_UNDONE_DAYS = 30 };
 bool care_may_enter(const struct member *member, const struct care_file *file,
                     const struct care_standing *standing, enum care_way way,
                     enum care_result result);
+
+/* It follows a merge of the register's entries. False: there is no open file. */
+bool care_find_open_file(struct store *store, const char *id, struct care_file *out);
+/* Enters what the op `reach` (features/emergency/response.h) found at that time. */
+void care_enter_check(struct application *a, enum care_result result, instant at);
 
 /* ---- for the mechanism ---- */
 

@@ -3,8 +3,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/presence.h"
 #include "core/store/internal.h"
-#include "features/care/alarm.h"
 #include "lib/db/rehearsal.h"
 
 enum { LOOK_LASTS_S = 30 * MINUTE_S };
@@ -28,13 +28,28 @@ bool care_is_mine(const struct ledger_call *call, const struct care_case *one)
            (one->file.steward[0] == '\0' || str_equal(one->file.steward, call->member->id));
 }
 
+bool care_is_on_duty(const struct ledger_call *call, const char *station)
+{
+    struct present_duty duties[PRESENCE_DUTIES_MAX];
+    const struct station *found = catalogue_find_station(call->catalogue, station);
+    size_t n = found != NULL ? presence_list_duties(call->catalogue, found, call->now, duties) : 0;
+    while (n > 0 && !str_equal(duties[n - 1].duty->member, call->member->id)) {
+        n--;
+    }
+    return n > 0;
+}
+
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file)
 {
-    struct care_case one = {.plan = catalogue_find_care(call->catalogue, call->station),
+    struct care_case one = {.plan = catalogue_find_care(call->catalogue, file->person.station),
                             .file = *file,
                             .has_file = true,
                             .may = care_may(call->member, file)};
     care_stand(call->store, file, call->now, &one.standing);
+    one.is_called =
+        one.standing.alert != CARE_CALM && care_works_at(call->member, file->person.station) &&
+        (str_equal(one.standing.taker, call->member->id) ||
+         (one.standing.taken_until == 0 && care_is_on_duty(call, file->person.station)));
     return one;
 }
 
@@ -42,8 +57,8 @@ void care_case_open(struct ledger_call *call, struct care_case *one)
 {
     const struct person *person = &one->file.person;
     bool is_sent = (one->standing.alert != CARE_CALM || one->standing.is_unseen) &&
-                   care_may_be_steward(call->member, call->station);
-    json_t *sealed = one->may || is_sent ? ledger_open(call, person->op) : NULL;
+                   care_may_be_steward(call->member, person->station);
+    json_t *sealed = one->may || is_sent || one->is_called ? ledger_open(call, person->op) : NULL;
     one->label = people_number_words(person, call->lang, call->arena);
     one->building = people_building_words(call->catalogue, call->lang, person->estate,
                                           person->building, call->arena);
@@ -52,11 +67,28 @@ void care_case_open(struct ledger_call *call, struct care_case *one)
         struct person_details *details = arena_alloc(call->arena, sizeof *details);
         *details = person_details_take(sealed, call->arena);
         json_decref(sealed);
+        if (!one->may && !is_sent) {
+            details->name = details->born = details->sex = details->classes = details->contact = "";
+        }
         one->details = details;
         one->label = details->name[0] != '\0' ? details->name : one->label;
         one->door = people_door_words(details, call->lang, call->arena);
     }
     one->address = LP(call, "%s%s%s", one->building, one->door[0] != '\0' ? " " : "", one->door);
+}
+
+const char *care_find_whistle(struct ledger_call *call, const char *person)
+{
+    const char *id = NULL;
+    struct query *query =
+        db_query(call->store->db,
+                 "SELECT a.id FROM care_event e JOIN alarm a ON a.id = e.ref WHERE e.person = ?1"
+                 " AND e.kind = 'whistle' AND a.closed_at = 0 ORDER BY e.turn",
+                 "s", person);
+    while (query_next(query)) {
+        id = arena_strdup(call->arena, query_text(query, 0));
+    }
+    return id;
 }
 
 /* ---- deeds ---- */
@@ -102,12 +134,14 @@ struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct
     const char *said = LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
                           care_result_words_with(call, way, result, back_on));
     const struct care_standing *standing = &one->standing;
-    if (result == CARE_NO_ANSWER && standing->alert == CARE_CALM && standing->stay.since == 0 &&
-        standing->away_on == 0) {
+    if (result == CARE_GOING) {
+        said = LT(call, MSG_CARE_TAKEN);
+    } else if (result == CARE_NO_ANSWER && standing->alert == CARE_CALM &&
+               standing->stay.since == 0 && standing->away_on == 0) {
         said = LF(call, MSG_CARE_RING_NEXT, said);
     } else if ((result == CARE_PHONED || result == CARE_AWAY ||
                 care_result_tells_register((int)result)) &&
-               care_alarm_is_open(call, one)) {
+               care_find_whistle(call, one->file.person.id) != NULL) {
         said = LF(call, MSG_CARE_ALARM_STILL_OPEN, said);
     }
     struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then, said);
@@ -162,29 +196,6 @@ const char *care_result_words(struct ledger_call *call, enum care_way way, enum 
     return way == CARE_BY_CALL && result == CARE_PHONED
                ? LT(call, MSG_CARE_SAFE)
                : text_word(call->lang, "care_result", care_result_word(result));
-}
-
-const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing)
-{
-    if (standing->knocked_at != 0) {
-        return LT(call, MSG_FOLLOW_DOOR);
-    }
-    return LT(call, standing->alert == CARE_STILL_SHUT   ? MSG_CARE_STILL_SHUT
-                    : standing->alert == CARE_NO_REPLY   ? MSG_CARE_NO_REPLY
-                    : standing->alert == CARE_NOT_CALLED ? MSG_CARE_NOT_CALLED
-                    : standing->alert == CARE_NO_SIGN    ? MSG_CARE_NO_SIGN
-                                                         : MSG_CARE_NOT_LOOKED);
-}
-
-const char *care_door_advice(struct ledger_call *call, const struct care_standing *standing)
-{
-    instant due_at = standing->knocked_at + CARE_DOOR_MINUTES * (instant)MINUTE_S;
-    if (standing->knocked_at == 0) {
-        return "";
-    }
-    return call->now < due_at ? LF(call, MSG_FOLLOW_DOOR_ADVICE, text_clock(call->arena, due_at))
-                              : LF(call, MSG_FOLLOW_DOOR_LATE,
-                                   text_moment(call->arena, call->lang, due_at, call->now));
 }
 
 const char *care_day_words(struct ledger_call *call, day_number day)

@@ -13,7 +13,8 @@ struct care_case {
     struct care_file file;
     struct care_standing standing;
     bool has_file;
-    bool may; /* by RIGHT_CARE */
+    bool may;       /* by RIGHT_CARE */
+    bool is_called; /* The member is called to the door, and needs it and the phone numbers. */
     /* after care_case_open */
     const struct person_details *details; /* NULL: they cannot be opened, or not by this member */
     const char *label, *building, *door, *address;
@@ -25,12 +26,18 @@ struct care_cases {
 };
 /* The station's files that are over, or the others. */
 struct care_cases care_cases_of(struct ledger_call *call, bool is_over);
+/* Whether the rota names the member now, so that the station's ladder rings her. */
+bool care_is_on_duty(const struct ledger_call *call, const char *station);
 /* A file without a steward is of all who may see it. */
 bool care_is_mine(const struct ledger_call *call, const struct care_case *one);
 
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file);
-/* For who has the right, and for any steward of the station while somebody must go there. */
+/* For who has the right, and for any steward of the station while somebody must go there.
+ * A member who is only called gets no name. */
 void care_case_open(struct ledger_call *call, struct care_case *one);
+
+/* The id of the open alarm about the resident, or NULL. */
+const char *care_find_whistle(struct ledger_call *call, const char *person);
 
 const char *care_path(struct ledger_call *call, const char *page, const struct care_case *one);
 /* Of an op about them; for ledger_deed. */
@@ -54,9 +61,6 @@ const char *care_result_words(struct ledger_call *call, enum care_way way, enum 
 /* The same, but the day of the return if `back_on` is not 0. */
 const char *care_result_words_with(struct ledger_call *call, enum care_way way,
                                    enum care_result result, day_number back_on);
-const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing);
-/* What to do after an unanswered door, and by when; "" if nobody has knocked. */
-const char *care_door_advice(struct ledger_call *call, const struct care_standing *standing);
 const char *care_day_words(struct ledger_call *call, day_number day);
 const char *care_steward_words(struct ledger_call *call, const struct care_file *file);
 const char *care_rhythm_words(struct ledger_call *call, const struct care_kind *kind);
@@ -84,6 +88,28 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
 const char *care_say_entry(struct ledger_call *call, const struct care_case *one, const char *id);
 bool care_page_undo(struct ledger_call *call, const struct care_case *one);
 
+/* ---- page_case.c: a resident who was not reached ---- */
+
+/* What every page says of the case. A text that does not apply is "". */
+struct care_case_words {
+    const char *causes, *advice;
+    const char *taking; /* who is on the way, or that nobody is */
+    const char *state;  /* the causes and the taking, or that there is news */
+    const char *take;   /* the label of the button that takes it */
+};
+struct care_case_words care_describe_case(struct ledger_call *call, const struct care_case *one);
+/* False: this ticket is no building head's report of an unanswered door. */
+bool care_find_reported(struct ledger_call *call, const char *ticket, struct care_case *out);
+/* The most pressing cause, as a tag. */
+const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing);
+/* Adds a note on the case or on another follow-up. False: there is neither. */
+bool care_note_follow_up(struct ledger_call *call, const struct care_case *one);
+/* Adds the note and all that staff need to settle it. False as above. */
+bool care_put_case(struct ledger_call *call, const struct care_case *one);
+void care_put_phones(struct ledger_call *call, const struct care_case *one);
+/* Adds the button that takes an alert to the row with this id, or with NULL to the page. */
+void care_put_take(struct ledger_call *call, const struct care_case *one, const char *row);
+
 /* ---- page_follow.c: failed visits, unkept watches and stays in hospital ---- */
 
 /* The follow-ups (enum care_concern) that this member is asked for. */
@@ -101,8 +127,6 @@ const char *care_say_last_contact(struct ledger_call *call, const struct care_ca
 const char *care_say_absence(struct ledger_call *call, const struct care_standing *standing);
 /* Since when a check has been left undone; "" if none has. */
 const char *care_say_unkept(struct ledger_call *call, const struct care_case *one);
-/* For a page about the resident. False: there is nothing to follow up. */
-bool care_note_follow_up(struct ledger_call *call, const struct care_case *one);
 /* Under the row of a visit that has failed: the numbers to ring. */
 void care_remark_failure(struct ledger_call *call, const struct care_case *one);
 /* Whether care_put_follow_ups lists the resident. An unchecked curtain has its own row. */

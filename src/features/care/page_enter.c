@@ -8,7 +8,6 @@
 #include "base/str.h"
 #include "core/pages/privacy.h"
 #include "core/pages/table.h"
-#include "features/care/alarm.h"
 #include "features/care/move_pages.h"
 #include "features/requests/jot.h"
 
@@ -223,7 +222,8 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
 {
     for (enum care_result result = 0; result < CARE_RESULT_COUNT; result++) {
         bool is_in_hospital = one->standing.stay.since != 0;
-        if (!care_result_fits(result, chosen->way) || (result == CARE_HOME && !is_in_hospital) ||
+        if (!care_result_fits(result, chosen->way) || result == CARE_GOING ||
+            (result == CARE_HOME && !is_in_hospital) ||
             !care_may_enter(call->member, &one->file, &one->standing, chosen->way, result)) {
             continue;
         }
@@ -289,31 +289,6 @@ static void put_moved(struct ledger_call *call, const struct care_case *one, str
     }
 }
 
-static void put_phones(struct ledger_call *call, const struct care_case *one)
-{
-    const struct person_details *details = one->details;
-    bool has_knocked = one->standing.knocked_at != 0 || one->standing.failed_on != 0;
-    if (details != NULL) {
-        const char *family =
-            care_join(call, details->contact, text_phone(call->arena, details->contact_phone));
-        ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, details->phone));
-        ledger_fact(call, LT(call, MSG_CARE_CONTACT),
-                    has_knocked && family[0] == '\0' ? LT(call, MSG_FOLLOW_NO_FAMILY) : family);
-    }
-}
-
-static void put_alert(struct ledger_call *call, const struct care_case *one)
-{
-    ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing),
-                one->standing.knocked_at != 0
-                    ? care_door_advice(call, &one->standing)
-                    : LT(call, one->details != NULL ? MSG_CARE_GO_AND_TELL : MSG_CARE_ASK_STEWARD));
-    put_phones(call, one);
-    if (one->file.steward[0] != '\0') {
-        ledger_fact(call, LT(call, MSG_CARE_STEWARD), ledger_member_name(call, one->file.steward));
-    }
-}
-
 static void put_situation(struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
     const char *absence = one->may ? care_say_absence(call, &one->standing) : "";
@@ -326,15 +301,9 @@ static void put_situation(struct ledger_call *call, const struct care_case *one,
                                                            : NULL,
                                                .is_personal = true});
     }
-    if (one->standing.alert != CARE_CALM) {
-        put_alert(call, one);
-    } else if (way != CARE_BY_CURTAIN && care_note_follow_up(call, one)) {
-        put_phones(call, one);
-        ledger_fact(call, LT(call, MSG_CARE_LAST_CONTACT), care_say_last_contact(call, one));
-        if (one->standing.failed_on != 0) {
-            ledger_add(call, care_alarm_make_button(call, one));
-        }
-    } else if (way == CARE_BY_CALL && one->details != NULL) {
+    bool has_case =
+        (way != CARE_BY_CURTAIN || one->standing.alert != CARE_CALM) && care_put_case(call, one);
+    if (!has_case && way == CARE_BY_CALL && one->details != NULL) {
         ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, one->details->phone));
     }
 }

@@ -5,7 +5,9 @@
 #include "core/domain/number.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "features/care/day_off.h"
 #include "features/care/move_pages.h"
+#include "features/care/page_family.h"
 
 enum { ENTRIES_SHOWN = 5 };
 
@@ -67,6 +69,9 @@ static void put_tools(struct ledger_call *call, const struct care_case *one)
         ledger_tool(call, "care.move", "exit", MSG_MOVE_AWAY,
                     LP(call, "moves/out/%s", one->file.person.id));
     }
+    if (can_change && call->is_browser) {
+        care_family_offer(call, one);
+    }
     if (call->keys != NULL && one->file.is_over && !person_has_ended(&one->file.person)) {
         care_tool(call, "care.reopen", "undo", LT(call, MSG_CARE_REOPEN),
                   care_path(call, "new", one));
@@ -85,9 +90,6 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
                     NULL);
     }
     care_move_put_note(call, one);
-    if (one->standing.alert != CARE_CALM) {
-        ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing), NULL);
-    }
     const char *absence = care_say_absence(call, &one->standing);
     if (!care_note_follow_up(call, one) && absence[0] != '\0') {
         ledger_note(call, OUTLINE_CAUTION, absence, NULL);
@@ -136,6 +138,9 @@ static const char *event_words(struct ledger_call *call, const struct care_case 
     const char *name =
         kind != NULL ? text_in(kind->name, call->lang) : LT(call, MSG_CARE_KIND_GONE);
     char number[NUMBER_SHOWN_SIZE];
+    if (str_equal(word, CARE_EVENT_CALLER)) {
+        return LF(call, MSG_DAY_OFF_CALLER_IS, ledger_member_name(call, ref));
+    }
     switch (op_kind_parse(word)) {
     case OP_CARE_STEWARD:
         return ref[0] != '\0' ? LF(call, MSG_CARE_STEWARD_IS, ledger_member_name(call, ref))

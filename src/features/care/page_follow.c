@@ -6,7 +6,8 @@
 
 unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_case *one)
 {
-    return care_is_mine(call, one) ? care_find_follow_ups(&one->standing, call->now)
+    return care_is_mine(call, one) || (one->may && one->standing.rings_at != 0)
+               ? care_find_follow_ups(&one->standing, call->now)
            : one->may ? care_find_concerns(&one->file, &one->standing, call->now) & CARE_FOLLOW_UPS
                       : 0;
 }
@@ -67,6 +68,12 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
 {
     const struct care_standing *standing = &one->standing;
     unsigned late = care_find_concerns(&one->file, standing, call->now);
+    if ((follow_ups & CARE_CONCERN_FAILED) != 0 && standing->rings_at != 0) {
+        return (struct care_follow_up){
+            CARE_CONCERN_FAILED, LT(call, MSG_RESPONSE_WORD_UNREACHED),
+            LT(call, MSG_CARE_RESULT_UNREACHED),
+            LF(call, MSG_CARE_RINGS_AT, text_clock(call->arena, standing->rings_at)), true};
+    }
     if ((follow_ups & CARE_CONCERN_FAILED) != 0) {
         bool is_late = (late & CARE_CONCERN_FAILED) != 0;
         return (struct care_follow_up){
@@ -100,20 +107,6 @@ static const char *say_phones(struct ledger_call *call, const struct care_case *
 }
 
 /* ---- parts ---- */
-
-bool care_note_follow_up(struct ledger_call *call, const struct care_case *one)
-{
-    unsigned follow_ups = one->may ? care_find_follow_ups(&one->standing, call->now) : 0;
-    if (follow_ups != 0) {
-        struct care_follow_up follow_up = care_describe_follow_up(call, one, follow_ups);
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_NOTE,
-                                               .tone = OUTLINE_CAUTION,
-                                               .label = follow_up.what,
-                                               .line = follow_up.advice,
-                                               .is_personal = true});
-    }
-    return follow_ups != 0;
-}
 
 void care_remark_failure(struct ledger_call *call, const struct care_case *one)
 {

@@ -55,13 +55,15 @@ static bool tag_entry(struct ledger_call *call, const struct care_case *one, enu
 {
     struct query *query = db_query(call->store->db,
                                    "SELECT way, result FROM care_entry WHERE person = ?1"
-                                   " AND day = ?2 AND undone = '' ORDER BY at, turn",
+                                   " AND day = ?2 AND undone = '' AND result <> 'going'"
+                                   " ORDER BY at, turn",
                                    "si", one->file.person.id, (int64_t)day_of_instant(call->now));
     while (query_next(query)) {
         int way = care_way_parse(query_text(query, 0));
         int result = care_result_parse(query_text(query, 1));
         if (way >= 0 && result >= 0 && list_of((enum care_way)way) == list) {
-            bool is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN;
+            bool is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN ||
+                           result == CARE_REACHED;
             row->tag = care_result_words(call, (enum care_way)way, (enum care_result)result);
             row->tone = is_well ? OUTLINE_GOOD : OUTLINE_CAUTION;
         }
@@ -293,7 +295,7 @@ static bool has_entry_today(struct ledger_call *call, const struct care_case *on
 {
     return db_int(call->store->db, 0,
                   "SELECT 1 FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3"
-                  " AND undone = '' LIMIT 1",
+                  " AND undone = '' AND result <> 'going' LIMIT 1",
                   "sis", one->file.person.id, (int64_t)day_of_instant(call->now),
                   care_way_word(way)) != 0;
 }
@@ -447,8 +449,10 @@ static size_t put_sought(struct ledger_call *call, struct care_cases cases, bool
                              .label = one->label,
                              /* A look that was left out is nobody's fault. */
                              .line = care_join(call, one->address,
-                                               is_alert ? care_steward_words(call, &one->file)
-                                                        : care_say_unkept(call, one)),
+                                               one->standing.taken_until != 0
+                                                   ? care_describe_case(call, one).taking
+                                               : is_alert ? care_steward_words(call, &one->file)
+                                                          : care_say_unkept(call, one)),
                              .tag = care_alert_words(call, &one->standing),
                              .tone = is_alert ? OUTLINE_WRONG : OUTLINE_CAUTION,
                              .go = LP(call, "%s/%s", care_path(call, "enter", one),

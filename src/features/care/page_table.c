@@ -33,7 +33,7 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
     struct query *query = db_query(
         call->store->db,
         "SELECT op, day, way, result, back_on FROM care_entry WHERE person = ?1 AND undone = ''"
-        " AND day >= ?2 ORDER BY day DESC, at DESC, turn DESC LIMIT 100",
+        " AND result <> 'going' AND day >= ?2 ORDER BY day DESC, at DESC, turn DESC LIMIT 100",
         "si", one->file.person.id, (int64_t)day_of_instant(call->now) - CARE_REACH_DAYS);
     while (query_next(query)) {
         int way = care_way_parse(query_text(query, 2));
@@ -50,7 +50,7 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
                           care_result_words_with(call, (enum care_way)way, (enum care_result)result,
                                                  (day_number)query_int(query, 4)));
             value.line = notes;
-            is_contact = result == CARE_SEEN || result == CARE_PHONED;
+            is_contact = result == CARE_SEEN || result == CARE_PHONED || result == CARE_REACHED;
         } else if (notes[0] != '\0') {
             value.line = LP(call, "(%s) %s", day, notes);
         }
@@ -131,22 +131,26 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
         .tone = is_alert ? OUTLINE_WRONG : OUTLINE_INFO,
         .go = LP(call, "%s/%s", care_path(call, "enter", one), care_way_word(way))};
     care_case_open(call, one);
+    struct care_case_words words = care_describe_case(call, one);
     care_table_add(
         call, one, row,
         (struct outline_part){.label = LT(call, is_alert ? MSG_CARE_GO_NOW : MSG_CARE_NOT_LOOKED),
                               .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
-        is_alert ? care_alert_words(call, &one->standing)
-                 : text_word(call->lang, "care_way", care_way_word(way)));
+        is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
     if (is_alert && one->details != NULL && one->details->contact_phone[0] != '\0') {
         /* The form shows the family's number, and takes the result of the call. */
         row_add_opener(call, &row, "family", LT(call, MSG_FOLLOW_CALL_FAMILY), row.go);
     }
     care_table_add_actions(call, one, row.id, way, true);
-    if (one->standing.knocked_at != 0) {
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
-                                               .tone = OUTLINE_WRONG,
-                                               .label = care_door_advice(call, &one->standing)});
-    } else if (!is_alert && care_say_unkept(call, one)[0] != '\0') {
+    if (is_alert) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_REMARK,
+                                         .tone = OUTLINE_WRONG,
+                                         .label = one->standing.knocked_at != 0
+                                                      ? care_join(call, words.taking, words.advice)
+                                                      : words.taking});
+        care_put_take(call, one, row.id);
+    } else if (care_say_unkept(call, one)[0] != '\0') {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
                                                .tone = OUTLINE_CAUTION,
                                                .label = care_say_unkept(call, one)});

@@ -5,7 +5,6 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/presence.h"
 #include "core/store/internal.h"
 #include "features/care/page.h"
 
@@ -57,7 +56,7 @@ static bool find_entry(struct ledger_call *call, const struct care_case *residen
     struct query *query = db_query(
         call->store->db,
         "SELECT result FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3 AND undone = ''"
-        " ORDER BY at, turn",
+        " AND result <> 'going' ORDER BY at, turn",
         "sis", resident->file.person.id, (int64_t)day_of_instant(call->now),
         care_way_word(stop->way));
     while (query_next(query)) {
@@ -65,7 +64,8 @@ static bool find_entry(struct ledger_call *call, const struct care_case *residen
     }
     if (result >= 0) {
         stop->what = care_result_words(call, stop->way, (enum care_result)result);
-        stop->is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN;
+        stop->is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN ||
+                        result == CARE_REACHED;
     }
     return result >= 0;
 }
@@ -97,7 +97,7 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
         add(call, list, resident,
             (struct care_stop){.state = CARE_STOP_ALERT,
                                .way = CARE_BY_VISIT,
-                               .what = care_alert_words(call, standing)});
+                               .what = care_describe_case(call, resident).causes});
         return;
     }
     bool has_visit = add_follow_up(call, list, resident);
@@ -124,22 +124,27 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
 static void add_station(struct ledger_call *call, struct candidates *list)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
-    const struct duty *duty =
-        presence_find(call->catalogue, catalogue_find_station(call->catalogue, call->station),
-                      call->now)
-            .phone.duty;
-    bool is_on_duty = duty != NULL && str_equal(duty->member, call->member->id) &&
-                      care_may_be_steward(call->member, call->station);
+    bool is_on_duty =
+        care_is_on_duty(call, call->station) && care_may_be_steward(call->member, call->station);
+    bool has_taken =
+        db_int(
+            call->store->db, 0,
+            "SELECT 1 FROM care_file f JOIN care_entry e ON e.person = f.person WHERE f.station = ?1"
+            " AND e.result = 'going' AND e.day >= ?3 AND e.member = ?2 LIMIT 1",
+            "ssi", call->station, call->member->id, (int64_t)day_of_instant(call->now) - 1) != 0;
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         bool is_near = (str_equal(file->steward, call->member->id) ||
                         member_has_grid(call->member, file->person.grid)) &&
                        care_may(call->member, file);
-        if (!is_near && !is_on_duty) {
+
+        if (!is_near && !is_on_duty && !has_taken) {
             continue;
         }
         struct care_case *resident = arena_alloc(call->arena, sizeof *resident);
         *resident = care_case_of(call, file);
-        if (is_near || resident->standing.alert != CARE_CALM || resident->standing.is_unseen) {
+        if (is_near || resident->is_called ||
+            (is_on_duty &&
+             (resident->standing.alert != CARE_CALM || resident->standing.is_unseen))) {
             add_stops(call, list, resident);
         }
     }
@@ -197,7 +202,13 @@ static struct care_stop open_stop(const struct ledger_asker *asker,
     stop.building = resident->building;
     stop.door = resident->door;
     stop.phone = resident->details != NULL ? resident->details->phone : "";
-    stop.advice = stop.advice != NULL ? stop.advice : care_door_advice(&call, &resident->standing);
+    struct care_case_words words = care_describe_case(&call, resident);
+    stop.advice = stop.state == CARE_STOP_ALERT ? words.advice
+                  : stop.advice != NULL         ? stop.advice
+                                                : "";
+    stop.taking = words.taking;
+    stop.take = words.take;
+    stop.has_knocked = resident->standing.knocked_at != 0;
     stop.family_phone =
         resident->details != NULL && stop.advice[0] != '\0' ? resident->details->contact_phone : "";
     if (stop.state != CARE_STOP_DONE) {

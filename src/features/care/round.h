@@ -24,7 +24,9 @@ struct care_stop {
     const char *family_phone;        /* personal; only with advice */
     const char *advice;              /* what to do after an unanswered door, or about a hospital */
     const char *building;
-    const char *what; /* the alert, the kind of care, or what came of it */
+    const char *taking, *take; /* ALERT: as in struct care_case_words */
+    bool has_knocked;          /* ALERT: nobody answered the door */
+    const char *what;          /* the alert, the kind of care, or what came of it */
     enum care_stop_state state;
     enum care_way way;
     instant due_at; /* TIMED: the hour; DUE: the start of the day */

@@ -1,6 +1,7 @@
 #include "features/care/standing.h"
 
 #include "base/str.h"
+#include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/replica.h"
 
@@ -40,6 +41,9 @@ bool care_result_fits(enum care_result result, enum care_way way)
     case CARE_HOSPITAL:
     case CARE_HOME:
         return way != CARE_BY_CURTAIN;
+    case CARE_REACHED:
+    case CARE_UNREACHED:
+        return false; /* Only the op `reach` enters them. */
     default:
         return is_at_door;
     }
@@ -55,7 +59,8 @@ day_number care_find_last_contact(struct store *store, const char *person)
 {
     return (day_number)db_int(store->db, 0,
                               "SELECT day FROM care_entry WHERE person = ?1 AND undone = ''"
-                              " AND result IN('seen', 'phoned') ORDER BY day DESC LIMIT 1",
+                              " AND result IN('seen', 'phoned', 'reached')"
+                              " ORDER BY day DESC LIMIT 1",
                               "s", person);
 }
 
@@ -80,6 +85,8 @@ struct tally {
     bool has_no_reply;
     struct entry knock;     /* the last unanswered door */
     bool is_knock_in_alert; /* The curtain or a call had raised an alert by then. */
+    instant rings_at, taken_at;
+    char taker[CONTENT_ID_SIZE];
 };
 
 static int32_t least(int32_t a, int32_t b)
@@ -230,8 +237,18 @@ static void count_entry(struct tally *tally, const struct entry *entry)
         tally->has_no_reply = tally->has_no_reply || is_watched;
         count_failure(tally, entry);
         return;
+    case CARE_UNREACHED:
+        if (tally->rings_at == 0 && !is_absent(tally, entry->day)) {
+            tally->rings_at = entry->at + CARE_UNREACHED_MINUTES * (instant)MINUTE_S;
+        }
+        count_failure(tally, entry);
+        return;
+    case CARE_GOING:
+        tally->taken_at = entry->at;
+        return;
     case CARE_NO_ANSWER:
         tally->knock = *entry;
+        tally->taken_at = 0;
         tally->is_knock_in_alert = tally->shut >= SHUT_LOOKS || tally->has_no_reply;
         tally->spent |= 1U << entry->way;
         count_failure(tally, entry);
@@ -292,6 +309,7 @@ static void count_register(struct store *store, struct tally *tally, const struc
     bool is_news = person->state_at > tally->file->opened_at && !is_as_entered(store, person);
     if (is_news) {
         tally->failed_on = 0;
+        tally->rings_at = 0;
     }
     tally->stay = person->state == PERSON_IN_HOSPITAL ? begin_stay(day, person->state_at)
                                                       : (struct care_stay){.since = 0};
@@ -344,21 +362,34 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
     return least(reach, care_find_last_contact(store, person->id));
 }
 
+#define ENTRIES                                                                                    \
+    "SELECT day, way, result, at, back_on, op, member, turn FROM care_entry"                       \
+    " WHERE person = ?1 AND day >= ?2 AND day <= ?3 AND undone = ''"
+/* The op `reach` cannot write into a kiosk's vault, so it stands in until the hub sends its entry.
+ */
+#define UNSENT_CHECKS                                                                              \
+    " UNION ALL SELECT (judged_at + 28800) / 86400, 'call',"                                       \
+    " replace(body ->> 'word', 'moved', 'reached'), judged_at, 0, n, '', turn FROM op"             \
+    " WHERE acked = 0 AND kind = 'reach' AND code = 'accepted' AND body ->> 'ref' = ?1"
+#define IN_ORDER " ORDER BY day, at, turn"
+
 static void read_entries(struct store *store, const struct person *person, instant now,
                          day_number last, struct tally *tally)
 {
     enum person_state by_entries = PERSON_HERE;
     bool is_register_due = true; /* its word is not counted yet, and came of no entry */
     int64_t first = find_first_day(store, person, day_of_instant(now), last);
-    struct query *query = db_query(store->db,
-                                   "SELECT day, way, result, at, back_on, op FROM care_entry"
-                                   " WHERE person = ?1 AND day >= ?2 AND day <= ?3"
-                                   " AND undone = '' ORDER BY day, at, turn",
-                                   "sii", person->id, first, (int64_t)last);
+    struct query *query =
+        db_query(store->db, is_hub(store) ? ENTRIES IN_ORDER : ENTRIES UNSENT_CHECKS IN_ORDER,
+                 "sii", person->id, first, (int64_t)last);
     while (query_next(query)) {
         day_number day = (day_number)query_int(query, 0);
         int way = care_way_parse(query_text(query, 1));
         int result = care_result_parse(query_text(query, 2));
+        result = result == CARE_REACHED ? CARE_PHONED : result;
+        if (result == CARE_GOING) {
+            str_copy(tally->taker, sizeof tally->taker, query_text(query, 6));
+        }
         bool is_later =
             query_int(query, 3) >= person->state_at && day >= day_of_instant(person->state_at);
         /* The register has heard of this stay, and says that it is over. A merge can lose its end.
@@ -412,8 +443,13 @@ static instant find_silence(struct store *store, const struct care_file *file)
                   "SELECT s.at FROM care_silence s WHERE s.person = ?1 AND s.at >= ?2"
                   " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.person = ?1"
                   " AND " CARE_NEWS_AT " >= s.at AND e.undone = ''"
-                  " AND e.result IN('seen', 'phoned', 'away', 'hospital'))",
+                  " AND e.result IN('seen', 'phoned', 'reached', 'away', 'hospital'))",
                   "si", file->person.id, file->person.state_at);
+}
+
+static bool is_after(const struct entry *entry, instant at)
+{
+    return at != 0 && entry->at >= at && entry->day >= day_of_instant(at);
 }
 
 /* A door that stayed shut on a routine visit before the alert says little. */
@@ -421,12 +457,32 @@ static instant find_knock(const struct tally *tally, instant silent_at)
 {
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
     const struct entry *knock = &tally->knock;
-    bool is_after_call = call != NULL && knock->at >= missed_at(call) &&
-                         knock->day >= day_of_instant(missed_at(call));
-    bool is_after_silence =
-        silent_at != 0 && knock->at >= silent_at && knock->day >= day_of_instant(silent_at);
-    bool counts = tally->is_knock_in_alert || is_after_call || is_after_silence;
+    bool counts = tally->is_knock_in_alert || is_after(knock, call != NULL ? missed_at(call) : 0) ||
+                  is_after(knock, silent_at) || is_after(knock, tally->rings_at);
     return tally->out->alert != CARE_CALM && counts ? knock->at : 0;
+}
+
+/* A taking never puts off the moment at which staff are told to call the police. */
+static void find_taking(struct store *store, const struct tally *tally, instant silent_at,
+                        instant now)
+{
+    struct care_standing *out = tally->out;
+    struct member taker;
+    instant until = tally->taken_at + CARE_TAKEN_MINUTES * (instant)MINUTE_S;
+    instant police_at = out->knocked_at + CARE_DOOR_MINUTES * (instant)MINUTE_S;
+    until = police_at > tally->taken_at && police_at < until ? police_at : until;
+    /* A sensor's sign of life leaves no entry, so an old taking may be that of another alert. */
+    instant acted_at = tally->taken_at != 0 ? tally->taken_at : out->knocked_at;
+    if (out->alert == CARE_CALM || now >= acted_at + DAY_S ||
+        (out->causes == 1U << CARE_NO_SIGN && acted_at < silent_at)) {
+        return;
+    }
+    str_copy(out->taker, sizeof out->taker, tally->taker);
+    bool holds = now >= tally->taken_at - MINUTE_S && now < until &&
+                 member_find(store, out->taker, &taker) && taker.is_active &&
+                 care_works_at(&taker, tally->file->person.station);
+    out->taken_until = holds ? until : 0;
+    out->is_dropped = !holds && tally->taken_at != 0;
 }
 
 /* The register decides. Only a kiosk may hold an entry that the register has not heard of. */
@@ -508,12 +564,19 @@ static void stand_under(struct store *store, const struct care_file *stored,
     bool is_home = out->stay.since == 0;
     const struct care_due *curtain = is_home ? care_due_by(out, CARE_BY_CURTAIN) : NULL;
     const struct care_due *call = is_home ? care_due_by(out, CARE_BY_CALL) : NULL;
-    out->alert = tally.shut >= SHUT_LOOKS                                 ? CARE_STILL_SHUT
-                 : tally.has_no_reply                                     ? CARE_NO_REPLY
-                 : is_missed(call, now)                                   ? CARE_NOT_CALLED
-                 : lacks_sign && day_of_instant(now) >= tally.rests_until ? CARE_NO_SIGN
-                                                                          : CARE_CALM;
+    out->rings_at = is_home ? tally.rings_at : 0;
+    const bool holds[CARE_ALERT_COUNT] = {
+        [CARE_STILL_SHUT] = tally.shut >= SHUT_LOOKS,
+        [CARE_NO_REPLY] = tally.has_no_reply,
+        [CARE_NOT_CALLED] = is_missed(call, now) && !tally.has_no_reply,
+        [CARE_NO_SIGN] = lacks_sign && day_of_instant(now) >= tally.rests_until,
+        [CARE_NOT_REACHED] = out->rings_at != 0 && now >= out->rings_at};
+    for (enum care_alert cause = CARE_ALERT_COUNT - 1; cause != CARE_CALM; cause--) {
+        out->alert = holds[cause] ? cause : out->alert;
+        out->causes |= holds[cause] ? 1U << cause : 0U;
+    }
     out->knocked_at = find_knock(&tally, silent_at);
+    find_taking(store, &tally, silent_at, now);
     out->is_unseen =
         out->alert == CARE_CALM &&
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));

@@ -18,7 +18,10 @@
     X(OPEN, "open")             /* 拉开 */                                                       \
     X(SHUT, "shut")             /* 未拉开 */                                                    \
     X(UNSEEN, "unseen")         /* 没去看 */                                                    \
-    X(HOME, "home")             /* 出院回家了: somebody has said so, which is no contact */
+    X(HOME, "home")             /* 出院回家了: somebody has said so, which is no contact */   \
+    X(REACHED, "reached")       /* in an emergency response; it counts like `phoned` */            \
+    X(UNREACHED, "unreached")   /* in an emergency response */                                     \
+    X(GOING, "going")           /* 我去: the member takes the case */
 #define CARE_RESULT_ENUM(name, word) CARE_##name,
 enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
 #undef CARE_RESULT_ENUM
@@ -43,15 +46,20 @@ enum { CARE_REACH_DAYS = CARE_EVERY_DAYS_MAX + 8 };
 /* Each stands until somebody has seen or heard them, or knows where they are. */
 enum care_alert {
     CARE_CALM,
-    CARE_STILL_SHUT, /* at two looks in a row */
-    CARE_NO_REPLY,   /* to a call */
-    CARE_NOT_CALLED, /* by the hour that content names */
-    CARE_NO_SIGN,    /* of life from their sensors (features/sensors/receive.h) */
+    CARE_STILL_SHUT,  /* at two looks in a row */
+    CARE_NO_REPLY,    /* to a call */
+    CARE_NOT_CALLED,  /* by the hour that content names */
+    CARE_NO_SIGN,     /* of life from their sensors (features/sensors/receive.h) */
+    CARE_NOT_REACHED, /* in an emergency response, CARE_UNREACHED_MINUTES ago */
+    CARE_ALERT_COUNT,
 };
 
 /* After an unanswered door, staff have this long to learn more before they should call the police.
  */
 enum { CARE_DOOR_MINUTES = 30 };
+/* How long staff may keep trying in an emergency response, and how long a taking pauses the calls.
+ */
+enum { CARE_UNREACHED_MINUTES = 120, CARE_TAKEN_MINUTES = 30 };
 
 /* What suggests that a resident is home from hospital. Only staff decide whether that is so. */
 enum care_sign { CARE_SIGN_NONE, CARE_SIGN_SENSOR, CARE_SIGN_PHONE, CARE_SIGN_CURTAIN };
@@ -74,9 +82,16 @@ struct care_standing {
     /* One of their kinds that content no longer has, or only with a consent that they lack. */
     char lost[CONTENT_ID_SIZE];
     day_number lost_since; /* when the first of such kinds was agreed */
-    enum care_alert alert;
-    instant knocked_at; /* the last unanswered door since the alert began, or 0 */
-    bool is_unseen;     /* nobody has looked at the curtain in time */
+    /* The case of a resident who was not reached. It is open with `alert` or `failed_on`, and rings
+     * with `alert` unless it is taken. */
+    enum care_alert alert;       /* the first of the causes */
+    unsigned causes;             /* a bit for each enum care_alert that holds */
+    instant rings_at;            /* when CARE_NOT_REACHED begins or began, or 0 */
+    char taker[CONTENT_ID_SIZE]; /* who took the alert last, or "" */
+    instant taken_until;         /* 0: nobody is on the way now */
+    bool is_dropped;             /* The last taking ended without a result. */
+    instant knocked_at;          /* the last unanswered door since the alert began, or 0 */
+    bool is_unseen;              /* nobody has looked at the curtain in time */
     /* The first attempt that reached nobody since the last news of the resident, or 0. An attempt
      * during a known absence does not count. */
     day_number failed_on;

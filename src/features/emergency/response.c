@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/care/entry.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/pages.h"
 
@@ -121,6 +122,11 @@ static void effect(struct application *a)
     struct saying one;
     char key[ROW_KEY_SIZE];
     if (take_saying(a, &one)) {
+        if (a->kind == OP_REACH && row_int(a->body.json, "case") == 1) {
+            care_enter_check(a,
+                             str_equal(one.said.word, "unreached") ? CARE_UNREACHED : CARE_REACHED,
+                             one.said.at);
+        }
         /* What is said here follows all that is known here, whatever the clocks say. */
         instant known = read_word(a->store, one.station, one.topic, one.ref).at;
         if (known > one.said.at && (!is_hub(a->store) || str_equal(a->op->kiosk, "hub"))) {

@@ -6,7 +6,8 @@
  *   reach     a person (people.h)  reached, unreached, moved
  *   inspect   a reserve's id       good, short
  *
- * Bodies: by station ref word. */
+ * Bodies: by station ref word. With `case`: 1, a `reach` is also an entry in the care file. The
+ * body says so because a kiosk decides this op alone. */
 #ifndef FEATURES_EMERGENCY_RESPONSE_H
 #define FEATURES_EMERGENCY_RESPONSE_H
 

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/store/internal.h"
 #include "features/care/care.h"
 #include "features/care/page.h"
 #include "features/emergency/pages.h"
@@ -31,10 +32,11 @@ static const struct response *response_on(struct ledger_call *call)
 static struct ledger_deed *say(struct ledger_call *call, enum op_kind kind, const char *ref,
                                const char *word, const char *then, enum msg said)
 {
-    return ledger_deed(
-        call, kind,
-        json_pack("{s:s, s:s, s:s}", "station", call->station, "ref", ref, "word", word), NULL,
-        then, LT(call, said));
+    json_t *body = json_pack("{s:s, s:s, s:s}", "station", call->station, "ref", ref, "word", word);
+    if (kind == OP_REACH) {
+        json_object_set_new(body, "case", json_integer(1));
+    }
+    return ledger_deed(call, kind, body, NULL, then, LT(call, said));
 }
 
 static const char *said_when(struct ledger_call *call, const struct response_word *said)
@@ -50,12 +52,23 @@ struct ward {
     enum care_escape escape;
     struct response_word said; /* "": nobody has tried yet */
     const char *absence;       /* since when she is in hospital or away; "" if she is at home */
+    bool is_sought;            /* Her case is open. */
 };
 
 /* While a response is on, whoever cares for one grid helps in all. */
 static bool may_see(struct ledger_call *call, const struct person *person)
 {
     return people_may(call, person->grid) || (people_may_any(call) && response_on(call) != NULL);
+}
+
+static void find_later_contact(struct ledger_call *call, struct ward *ward)
+{
+    if (db_int(call->store->db, 0,
+               "SELECT 1 FROM care_entry e WHERE person = ?1 AND result IN('seen', 'phoned')"
+               " AND undone = '' AND " CARE_NEWS_AT " >= ?2 LIMIT 1",
+               "si", ward->person->id, ward->said.at) != 0) {
+        ward->said = (struct response_word){.word = "reached", .at = ward->said.at};
+    }
 }
 
 static struct ward ward_of(struct ledger_call *call, const struct person *person)
@@ -67,9 +80,16 @@ static struct ward ward_of(struct ledger_call *call, const struct person *person
     care_stand(call->store, &file, call->now, &standing);
     struct ward ward = {person, care_escape_of(call->store, person->id),
                         response_read(call->store, call->station, OP_REACH, person->id),
-                        care_say_absence(call, &standing)};
+                        care_say_absence(call, &standing),
+                        standing.alert != CARE_CALM || standing.failed_on != 0};
+    if (!ward.is_sought && str_equal(ward.said.word, "unreached")) {
+        find_later_contact(call, &ward);
+    }
     if (ward.said.at < (on.word[0] != '\0' ? on.at : call->now) - REACHED_BEFORE_S) {
         ward.said = (struct response_word){.at = 0};
+    }
+    if (standing.rings_at != 0 && !str_equal(ward.said.word, "unreached")) {
+        ward.said = (struct response_word){.word = "unreached"};
     }
     return ward;
 }
@@ -98,8 +118,9 @@ static size_t list_wards(struct ledger_call *call, const struct ward **out)
 /* Who has to be carried is safe only once they are moved. */
 static bool is_safe(const struct ward *ward)
 {
-    return str_equal(ward->said.word, "moved") ||
-           (ward->escape == CARE_CALL && str_equal(ward->said.word, "reached"));
+    return !ward->is_sought &&
+           (str_equal(ward->said.word, "moved") ||
+            (ward->escape == CARE_CALL && str_equal(ward->said.word, "reached")));
 }
 
 static bool is_absent(const struct ward *ward)
@@ -156,7 +177,8 @@ static const char *put_ward(struct ledger_call *call, const struct ward *ward, s
         door = care_join(call, ward->absence, LP(call, "%s %s", building, door));
     }
     const char *phone = text_phone(call->arena, details.phone);
-    const char *tag = text_word(call->lang, "response_word", ward->said.word);
+    const char *tag =
+        text_word(call->lang, "response_word", ward->is_sought ? "unreached" : ward->said.word);
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_ROW,
                                      .id = LP(call, "ward.%zu", number),
@@ -276,25 +298,30 @@ static bool show_one(struct ledger_call *call)
     struct person_details details = details_of(call, person);
     call->page.up = LP(call, "response/who/_/%d", (int)person->number);
     ledger_title(call, LT(call, MSG_RESPONSE_WHO), escape_words(call, &ward, &details));
+    struct care_file file;
+    (void)care_file_find(call->store, person->id, &file);
+    struct care_case one = care_case_of(call, &file);
+    one.details = &details;
+    (void)care_note_follow_up(call, &one);
     ledger_fact(call, LT(call, MSG_RESPONSE_NAME), care_join(call, details.name, ward.absence));
     ledger_fact(call, LT(call, MSG_RESPONSE_HOME),
                 care_join(call,
                           people_building_words(call->catalogue, call->lang, person->estate,
                                                 person->building, call->arena),
                           people_door_words(&details, call->lang, call->arena)));
-    ledger_fact(call, LT(call, MSG_RESPONSE_PHONE), text_phone(call->arena, details.phone));
-    ledger_fact(call, LT(call, MSG_RESPONSE_CONTACT),
-                care_join(call, details.contact, text_phone(call->arena, details.contact_phone)));
+    care_put_phones(call, &one);
     for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
         bool is_so = str_equal(ward.said.word, results[i]);
         ledger_add(
-            call, (struct outline_part){.kind = OUTLINE_CHOICE,
-                                        .id = LP(call, "ward.%s", results[i]),
-                                        .label = text_word(call->lang, "response_word", results[i]),
-                                        .line = is_so ? said_when(call, &ward.said) : NULL,
-                                        .state = is_so ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                        .deed = say(call, OP_REACH, person->id, results[i],
-                                                    call->page.up, MSG_ALARM_NOTED)});
+            call,
+            (struct outline_part){
+                .kind = OUTLINE_CHOICE,
+                .id = LP(call, "ward.%s", results[i]),
+                .label = text_word(call->lang, "response_word", results[i]),
+                .line = is_so && ward.said.member[0] != '\0' ? said_when(call, &ward.said) : NULL,
+                .state = is_so ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                .deed =
+                    say(call, OP_REACH, person->id, results[i], call->page.up, MSG_ALARM_NOTED)});
     }
     return true;
 }
@@ -379,6 +406,24 @@ static bool show_stock(struct ledger_call *call, const struct emergency *emergen
 
 /* ---- the switch ---- */
 
+/* Returns whether anybody who should be at home has not been reached. */
+static bool warn_of_unreached(struct ledger_call *call)
+{
+    const struct ward *wards = NULL;
+    int64_t left = 0;
+    for (size_t i = list_wards(call, &wards); i-- > 0;) {
+        left += wards[i].is_sought ||
+                (!is_absent(&wards[i]) && str_equal(wards[i].said.word, "unreached"));
+    }
+    if (left > 0) {
+        call->page.outline.line = NULL;
+        ledger_note(call, OUTLINE_WRONG, LF(call, MSG_CARE_RESPONSE_LEFT, LN(call, left)),
+                    LT(call, MSG_CARE_RESPONSE_LEFT_HINT));
+        ledger_tool(call, "response.who", "phone", MSG_RESPONSE_WHO, "response/who");
+    }
+    return left > 0;
+}
+
 static bool show_switch(struct ledger_call *call, const struct response *response)
 {
     if (response == NULL || !ledger_may(call, RIGHT_CALL_OFF, "")) {
@@ -388,6 +433,9 @@ static bool show_switch(struct ledger_call *call, const struct response *respons
     bool is_on = response == on;
     ledger_title(call, words(call, response->name),
                  LT(call, is_on ? MSG_RESPONSE_SHOWN : MSG_RESPONSE_WILL_SHOW));
+    enum msg label = !is_on                    ? MSG_RESPONSE_SWITCH_ON
+                     : warn_of_unreached(call) ? MSG_CARE_RESPONSE_OFF_ANYWAY
+                                               : MSG_RESPONSE_SWITCH_OFF;
     if (on != NULL && !is_on) {
         ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_RESPONSE_REPLACES, words(call, on->name)),
                     LF(call, MSG_RESPONSE_REPLACES_HINT, LN(call, REACHED_BEFORE_S / HOUR_S)));
@@ -408,13 +456,12 @@ static bool show_switch(struct ledger_call *call, const struct response *respons
                                                .label = words(call, response->phones[i].name),
                                                .line = response->phones[i].phone});
     }
-    ledger_add(call,
-               (struct outline_part){
-                   .kind = OUTLINE_MAIN,
-                   .id = is_on ? "response.off" : "response.on",
-                   .label = LT(call, is_on ? MSG_RESPONSE_SWITCH_OFF : MSG_RESPONSE_SWITCH_ON),
-                   .deed = say(call, OP_RESPOND, "", is_on ? "" : response->id, "response",
-                               is_on ? MSG_RESPONSE_WENT_OFF : MSG_RESPONSE_WENT_ON)});
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_MAIN,
+                         .id = is_on ? "response.off" : "response.on",
+                         .label = LT(call, label),
+                         .deed = say(call, OP_RESPOND, "", is_on ? "" : response->id, "response",
+                                     is_on ? MSG_RESPONSE_WENT_OFF : MSG_RESPONSE_WENT_ON)});
     call->page.up = "response";
     return true;
 }

@@ -14,35 +14,38 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
     if (care_file_find(store, person, &file)) {
         care_stand(store, &file, now, &standing);
     }
-    bool is_attended = standing.knocked_at != 0;
-    struct query *query = db_query(
-        store->db, "SELECT station, knocked_at, is_attended FROM care_alert WHERE person = ?1", "s",
-        person);
-    if (!query_next(query)) {
-        if (standing.alert == CARE_CALM) {
-            return CARE_ALERT_SAME;
-        }
-        str_copy(station, KIOSK_ID_SIZE, file.person.station);
-        db_run(store->db,
-               "INSERT INTO care_alert(person, station, at, is_attended, knocked_at)"
-               " VALUES(?1, ?2, ?3, ?4, ?5)",
-               "ssiii", person, station, now, (int64_t)is_attended, standing.knocked_at);
-        return is_attended ? CARE_ALERT_KNOCKED : CARE_ALERT_NEW;
+    instant knocked_at = standing.knocked_at;
+    const char *taker = standing.taken_until != 0 ? standing.taker : "";
+    instant next_at = standing.taken_until != 0 ? standing.taken_until : standing.rings_at;
+    if (next_at > now) {
+        due_set(store, CARE_ALERT_DUE, person, next_at);
     }
-    str_copy(station, KIOSK_ID_SIZE, query_text(query, 0));
-    instant knocked_at = query_int(query, 1);
-    bool was_attended = query_int(query, 2) != 0;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT station, knocked_at, is_attended, taker FROM care_alert WHERE person = ?1",
+                 "s", person);
+    bool is_known = query_next(query);
+    bool is_same_door = is_known && query_int(query, 1) == knocked_at &&
+                        (query_int(query, 2) != 0) == (knocked_at != 0);
+    bool is_same = is_same_door && str_equal(query_text(query, 3), taker);
+    str_copy(station, KIOSK_ID_SIZE, is_known ? query_text(query, 0) : file.person.station);
     query_end(query);
+    if (standing.alert == CARE_CALM ? !is_known : is_same) {
+        return CARE_ALERT_SAME;
+    }
     if (standing.alert == CARE_CALM) {
         db_run(store->db, "DELETE FROM care_alert WHERE person = ?1", "s", person);
         return CARE_ALERT_EASED;
     }
-    if (is_attended == was_attended && standing.knocked_at == knocked_at) {
-        return CARE_ALERT_SAME;
-    }
-    db_run(store->db, "UPDATE care_alert SET is_attended = ?2, knocked_at = ?3 WHERE person = ?1",
-           "sii", person, (int64_t)is_attended, standing.knocked_at);
-    return is_attended ? CARE_ALERT_KNOCKED : CARE_ALERT_NEW;
+    db_run(store->db,
+           "INSERT INTO care_alert(person, station, at, is_attended, knocked_at, taker, is_dropped)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT(person) DO UPDATE"
+           " SET is_attended = ?4, knocked_at = ?5, taker = ?6, is_dropped = ?7",
+           "ssiiisi", person, station, now, (int64_t)(knocked_at != 0), knocked_at, taker,
+           (int64_t)standing.is_dropped);
+    return taker[0] != '\0'  ? CARE_ALERT_EASED
+           : knocked_at != 0 ? CARE_ALERT_KNOCKED
+                             : CARE_ALERT_NEW;
 }
 
 /* The ids are read first, because checking changes the table. */
@@ -77,13 +80,13 @@ bool care_alert_scan(struct store *store, const char *station, instant now)
         now);
 }
 
-void care_alert_verify(struct store *store, const char *station, instant now)
+bool care_alert_verify(struct store *store, const char *station, instant now)
 {
-    check_each(store,
-               db_query(store->db,
-                        "SELECT person FROM care_alert WHERE station = ?1 ORDER BY person", "s",
-                        station),
-               now);
+    return check_each(store,
+                      db_query(store->db,
+                               "SELECT person FROM care_alert WHERE station = ?1 ORDER BY person",
+                               "s", station),
+                      now);
 }
 
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
@@ -95,7 +98,7 @@ size_t care_alert_list_stewards(struct store *store, const char *station, struct
     struct query *query = db_query(
         store->db,
         "SELECT DISTINCT f.steward FROM care_alert a JOIN care_file f ON f.person = a.person"
-        " WHERE a.station = ?1 AND f.steward <> '' ORDER BY f.steward",
+        " WHERE a.station = ?1 AND a.taker = '' AND f.steward <> '' ORDER BY f.steward",
         "s", station);
     *out = arena_array(arena, most + 1, sizeof **out);
     while (n < most && query_next(query)) {

@@ -6,6 +6,7 @@
 #include "core/domain/request_sql.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
+#include "features/care/entry.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/incident.h"
 #include "features/escalation/job_back.h"
@@ -102,9 +103,27 @@ static void hear_outcome(struct application *a, instant now)
     }
 }
 
-static void hear_other(struct application *a, instant now)
+static void check_case(struct store *store, const char *person, instant now)
 {
     char station[KIOSK_ID_SIZE];
+    enum care_alert_change change = care_alert_check(store, person, now, station);
+    if (change == CARE_ALERT_KNOCKED) {
+        ladder_restart(store, INCIDENT_CARE, station);
+    } else if (change == CARE_ALERT_NEW) {
+        ladder_renew(store, INCIDENT_CARE, station);
+    } else if (change == CARE_ALERT_EASED) {
+        ladder_wake(store, INCIDENT_CARE, station);
+    }
+}
+
+static void run_case(struct store *store, const struct due_row *due, instant now)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    check_case(store, due->key, now);
+}
+
+static void hear_other(struct application *a, instant now)
+{
     const char *person = row_text(a->body.json, "person");
     if (a->body.ticket[0] != '\0') {
         ladder_wake_known(a->store, REACH_REQUEST, a->body.ticket);
@@ -117,16 +136,14 @@ static void hear_other(struct application *a, instant now)
         a->body.rating <= BAD_RATING_MAX) {
         news_add_request(a->store, NEWS_BAD_RATING, a->body.ticket, a->turn, a->judged_at, now);
     }
+    struct care_file file;
+    if (a->kind == OP_REACH &&
+        care_find_open_file(a->store, row_text(a->body.json, "ref"), &file)) {
+        person = file.person.id;
+    }
     /* Merely opening a care file changes nothing about it. */
-    enum care_alert_change change = person[0] != '\0' && a->kind != OP_CARE_LOOK
-                                        ? care_alert_check(a->store, person, now, station)
-                                        : CARE_ALERT_SAME;
-    if (change == CARE_ALERT_KNOCKED) {
-        ladder_restart(a->store, INCIDENT_CARE, station);
-    } else if (change == CARE_ALERT_NEW) {
-        ladder_renew(a->store, INCIDENT_CARE, station);
-    } else if (change == CARE_ALERT_EASED) {
-        ladder_wake(a->store, INCIDENT_CARE, station);
+    if (person[0] != '\0' && a->kind != OP_CARE_LOOK) {
+        check_case(a->store, person, now);
     }
 }
 
@@ -233,6 +250,7 @@ static void reset_straight(struct store *store, const char *kind, instant now)
 }
 
 static const struct due_kind due[] = {{LADDER_DUE, ladder_run, due_run_by},
+                                      {CARE_ALERT_DUE, run_case, due_run_by},
                                       {NEWS_DUE, news_run, reset_news},
                                       {WATCH_DUE, watch_run, due_run_by},
                                       {PARTY_DUE, job_back_attend, due_run_by},

@@ -85,7 +85,9 @@ static const char *say_reason(const struct message_context *context,
                    : text_get(lang, MSG_FOLLOW_DOOR_ROUND_LATE);
     }
     bool was_dropped = incident->alarm != NULL && incident->alarm->dropped_at != 0;
-    return was_dropped ? text_get(lang, MSG_FOLLOW_DROPPED) : NULL;
+    return was_dropped            ? text_get(lang, MSG_FOLLOW_DROPPED)
+           : incident->is_dropped ? text_get(lang, MSG_CARE_RESUMED)
+                                  : NULL;
 }
 
 struct message follow_message_add_reason(const struct message_context *context,

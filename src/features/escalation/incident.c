@@ -304,13 +304,6 @@ static const char *read_result(struct store *store, const char *ticket, struct a
     return result;
 }
 
-/* A building head's report has no place, but its alarm names her building. */
-static bool is_of_warden(struct store *store, const struct alarm *alarm)
-{
-    struct member member;
-    return member_find(store, alarm->raised_by, &member) && member.role == MEMBER_WARDEN;
-}
-
 /* The alarm says how far staff have got, and its request says what may be told. A kiosk can send
  * the alarm ahead of the request. */
 static void add_request(struct store *store, struct arena *arena, struct incident *out)
@@ -327,8 +320,7 @@ static void add_request(struct store *store, struct arena *arena, struct inciden
         out->is_confidential = request.is_confidential;
         out->kind = request.kind;
         out->title = request.title;
-        out->place =
-            !request.is_confidential && is_of_warden(store, alarm) ? out->place : request.place;
+        out->place = request.place;
         out->number = request.number;
         out->owner = request.owner;
         out->grid = request.grid;
@@ -344,26 +336,31 @@ static void add_request(struct store *store, struct arena *arena, struct inciden
 
 /* ---- care alerts ---- */
 
-static void read_care(struct store *store, struct incident *out)
+static void read_care(struct store *store, struct arena *arena, struct incident *out)
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT count(*), coalesce(sum(is_attended), 0),"
-                 " coalesce(min(CASE WHEN is_attended <> 0 THEN knocked_at END), 0)"
-                 " FROM care_alert WHERE station = ?1",
+                 "SELECT taker, is_attended, knocked_at, is_dropped FROM care_alert"
+                 " WHERE station = ?1 ORDER BY knocked_at",
                  "s", out->ref);
-    if (query_next(query)) {
-        out->count = query_int(query, 0);
-        out->doors = query_int(query, 1);
-        out->due_at =
-            out->doors > 0 ? query_int(query, 2) + CARE_DOOR_MINUTES * (instant)MINUTE_S : 0;
-        query_end(query);
+    while (query_next(query)) {
+        const char *taker = query_text(query, 0);
+        /* A member is named only if she has them all. */
+        out->staff =
+            out->count++ == 0 || str_equal(out->staff, taker) ? arena_strdup(arena, taker) : "";
+        out->untaken += taker[0] == '\0';
+        out->is_dropped = out->is_dropped || query_int(query, 3) != 0;
+        if (taker[0] == '\0' && query_int(query, 1) != 0 && out->doors++ == 0) {
+            out->due_at = query_int(query, 2) + CARE_DOOR_MINUTES * (instant)MINUTE_S;
+        }
     }
     out->station = out->ref;
     out->is_urgent = true;
     out->kind = INCIDENT_CARE;
     out->title = text_of_message(out->doors > 0 ? MSG_FOLLOW_DOOR_TITLE : MSG_ESCALATION_CARE);
-    out->state = out->count > 0 ? INCIDENT_WAITING : INCIDENT_CLOSED;
+    out->state = out->untaken > 0 ? INCIDENT_WAITING
+                 : out->count > 0 ? INCIDENT_TAKEN
+                                  : INCIDENT_CLOSED;
 }
 
 enum notification_priority incident_priority(const struct incident *incident)
@@ -377,7 +374,7 @@ bool incident_read(struct store *store, const char *topic, const char *ref, stru
 {
     *out = make_empty(topic, ref);
     if (str_equal(topic, INCIDENT_CARE)) {
-        read_care(store, out);
+        read_care(store, arena, out);
         return true;
     }
     if (!str_equal(topic, REACH_ALARM)) {

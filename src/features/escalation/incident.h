@@ -36,7 +36,9 @@ struct incident {
     const char *staff;  /* the member who has it */
     const char *result; /* of a closed alarm, or the state of a closed request */
     int64_t count;      /* of residents with a care alert */
-    int64_t doors;      /* how many of them have not answered the door */
+    int64_t untaken;    /* how many of them nobody is on the way to */
+    int64_t doors;      /* how many of those have not answered the door */
+    bool is_dropped;    /* Somebody took one of those, and reported nothing. */
 
     /* ---- for deciding who is told; never part of a message ---- */
     const char *owner, *grid;

@@ -245,8 +245,8 @@ static void begin(const struct message_context *context, const struct incident *
                   struct ladder *ladder)
 {
     bool is_resumed = ladder->state == INCIDENT_UNCONFIRMED;
-    bool was_tried =
-        incident->doors > 0 || (incident->alarm != NULL && incident->alarm->dropped_at != 0);
+    bool was_tried = incident->doors > 0 || incident->is_dropped ||
+                     (incident->alarm != NULL && incident->alarm->dropped_at != 0);
     ladder->state = INCIDENT_WAITING;
     ladder->step = STEP_USUAL;
     ladder->at = (struct message_round){
@@ -258,7 +258,7 @@ static void begin(const struct message_context *context, const struct incident *
         .has_neighbours = (is_resumed || ladder->next_at != 0) && ladder->at.has_neighbours};
     ladder->next_at = context->now + ladder_wait_after(context->settings, ladder->at.round);
     /* Staff who are at every door need their phones to reach the families. */
-    if (incident->doors > 0 && incident->doors == incident->count &&
+    if (incident->doors > 0 && incident->doors == incident->untaken &&
         incident->due_at > ladder->next_at && incident->due_at < context->now + HOUR_S) {
         ladder->step = STEP_ASKED;
         ladder->next_at = incident->due_at;
@@ -436,8 +436,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
 {
     struct incident incident;
     struct ladder ladder;
-    if (str_equal(topic, INCIDENT_CARE)) {
-        care_alert_verify(store, ref, now);
+    if (str_equal(topic, INCIDENT_CARE) && care_alert_verify(store, ref, now)) {
+        ladder_renew(store, topic, ref);
     }
     /* A request that has only stood by has had no ladder of its own. */
     bool is_known = ladder_read(store, topic, ref, &ladder) &&

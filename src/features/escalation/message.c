@@ -7,6 +7,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/pages.h"
 #include "features/escalation/job_standing.h"
@@ -245,8 +246,13 @@ static const char *say_outcome(const struct message_context *context,
     struct member member;
     bool is_alarm = str_equal(incident->topic, REACH_ALARM);
     if (str_equal(incident->topic, INCIDENT_CARE)) {
-        return SAY(context, incident->state == INCIDENT_CLOSED ? MSG_ESCALATION_CARE_OVER
-                                                               : MSG_ESCALATION_CARE_ATTENDED);
+        return incident->state == INCIDENT_CLOSED
+                   ? SAY(context, MSG_ESCALATION_CARE_OVER)
+                   : FILL(context, MSG_CARE_PAUSED,
+                          member_find(context->store, incident->staff, &member)
+                              ? member.name
+                              : SAY(context, MSG_SOS_STAFF),
+                          text_number(context->arena, CARE_TAKEN_MINUTES));
     }
     if (incident->state == INCIDENT_CLOSED) {
         const char *result =
@@ -417,10 +423,12 @@ struct message message_of_end(const struct message_context *context,
                       job_standing_say(context->store, incident->ref, context->settings->lang,
                                        context->now, context->arena));
     }
-    return (struct message){
-        .type = message_name_event(context, incident, is_closed ? "closed" : "taken"),
-        .text = text,
-        .data_json = message_dump(context, data)};
+    /* In release 78d5200c, care.taken meant an unanswered door. */
+    const char *taken = str_equal(incident->topic, INCIDENT_CARE) ? "paused" : "taken";
+    return (struct message){.type =
+                                message_name_event(context, incident, is_closed ? "closed" : taken),
+                            .text = text,
+                            .data_json = message_dump(context, data)};
 }
 
 /* ---- templates, which are registered in Chinese ---- */

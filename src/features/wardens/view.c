@@ -45,7 +45,8 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
     struct query *last = db_query(
         reader->store->db,
         "SELECT id, result, at, day, member FROM care_entry WHERE person = ?1"
-        " AND undone = '' AND result NOT IN('open', 'shut', 'unseen', 'unanswered', 'later')"
+        " AND undone = '' AND result NOT IN('open', 'shut', 'unseen', 'unanswered', 'later',"
+        " 'unreached', 'going')"
         " ORDER BY day DESC, at DESC, turn DESC LIMIT 1",
         "s", file->person.id);
     if (query_next(last)) {

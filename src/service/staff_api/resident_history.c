@@ -197,7 +197,8 @@ static void gather_visits(struct gathering *gathering)
 {
     struct query *query = db_query(store_db(gathering->call->store),
                                    "SELECT at, op, '', way, result, member, day FROM care_entry"
-                                   " WHERE person = ?1 AND undone = '' AND way <> 'curtain'",
+                                   " WHERE person = ?1 AND undone = '' AND way <> 'curtain'"
+                                   " AND result <> 'going'",
                                    "s", gathering->person);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_VISIT, query);

@@ -7,3 +7,8 @@ yizhan_long_tests(care_move_pages)
 yizhan_test_seconds(15 care_move_pages)
 yizhan_long_tests(test_care)
 yizhan_long_tests(test_care_move)
+
+yizhan_test(test_care_case SOURCES test_case.c ../escalation/stage.c LINKS store_fixture)
+yizhan_long_tests(test_care_case)
+add_test(NAME care_every_case COMMAND test_care_case --all WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+yizhan_extra_tests(care_every_case)

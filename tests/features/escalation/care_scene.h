@@ -23,19 +23,27 @@ struct scene {
     const char *person;
 };
 
-static inline void start(struct scene *scene)
+static inline void start_with(struct scene *scene, const char *more)
 {
     *scene = (struct scene){.hub = NULL};
-    stage_start_with(&scene->stage, ",'mute':['kiosk']",
-                     ",['care','n',{'id':'n','station':'next','erase_days':10,'kinds':[]}],"
+    stage_start_with(
+        &scene->stage, ",'mute':['kiosk']",
+        arena_printf(&scene->arena,
+                     "%s,['care','n',{'id':'n','station':'next','erase_days':10,'kinds':[]}],"
                      "['estate','far',{'id':'far','station':'next','grid':'g2','name':'Far',"
-                     "'buildings':[{'first':1,'last':1}]}]");
+                     "'buildings':[{'first':1,'last':1}]}]",
+                     more));
     scene->hub = scene->stage.world.hub.store;
     stage_add_channel(&scene->stage, "robot", MESSAGING_WECOM, "demo");
     stage_add_channel(&scene->stage, "hook", MESSAGING_WEBHOOK, "demo");
     stage_add_channel(&scene->stage, "sms", MESSAGING_ALIYUN, "demo");
     stage_set_phone(&scene->stage, "head", HEAD_MOBILE);
     stage_set_phone(&scene->stage, "liu", LIU_MOBILE);
+}
+
+static inline void start(struct scene *scene)
+{
+    start_with(scene, "");
 }
 
 static inline void stop(struct scene *scene)

@@ -10,6 +10,7 @@ from pages import Form, PageTest
 from test_ledger_tables import LEDGER, REGISTER, Page
 
 import ending
+from hub.web.test_drafts import Tab
 from stage import ROOT
 
 DAY_S = 86400
@@ -69,6 +70,34 @@ class CareFollowTest(PageTest):
     def enter(self, client, who, result, **answers):
         return Page(client, LEDGER + "care/enter/" + self.people[who]).send("result." + result,
                                                                             **answers)
+
+    def test_a_cold_spell(self):
+        person, client = self.people[2], self.log_in(self.liu)
+        switch, case = LEDGER + "response/on/cold-snap", LEDGER + "care/enter/" + person
+        Page(client, switch).press("response.on")
+        Page(client, LEDGER + "response/one/" + person).press("ward.unreached")
+        self.assertRegex(Page(client, switch).text(), "(?s)还有 1 位居民没联系上.*仍然解除")
+        self.take_pictures(self.liu, off=switch, ward=LEDGER + "response/one/" + person)
+        Page(client, switch).press("response.off")
+        self.hub.stop()
+        self.stage.clocks.pass_s(3 * 3600)
+        self.hub.start()
+        gao = self.hire("gao", "--role", "greeter", "--station", "demo")
+        page = Page(self.log_in(gao), LEDGER + "care/alerts")
+        self.assertNotIn("0004", Page(page.client, case).text())
+        self.take_pictures(gao, ringing=LEDGER + "care/alerts")
+        page = page.press("sought.3.take")
+        self.assertRegex(page.page, "(?s)应急时没联系上.*gao在路上.*tel:13900000004")
+        self.assertNotIn("宋", page.text())
+        self.assertTrue(self.hub.rows("SELECT 1 FROM op WHERE kind = 'read'"
+                                      " AND body ->> 'by' = 'gao'"))
+        self.take_pictures(gao, case=case)
+        self.take_pictures(self.liu, going="/counter")
+        client = self.log_in(self.liu)
+        Tab(client, "/counter").submit('value="going"', result="going")
+        self.assertIn("liu在路上", Page(client, "/counter").text())
+        self.enter(client, 2, "seen")
+        self.assertIn("已联系上", Page(client, LEDGER + "response/who").text().split("宋金花")[1][:80])
 
     def test_nine_days_later(self):
         self.hub.stop()

@@ -103,8 +103,8 @@ class LedgerTablesTest(PageTest):
         self.assertEqual(self.entries(), ["shut", "seen", "open", "unanswered", "no_answer"])
         other = Form(self.page, re.findall(r"^    (\S+)$", self.hub.ctl("counter"), re.M)[1])
         other.sign_in(Clerk(self.hub, "sun", "officer"))
-        self.assertRegex(Page(other, LEDGER + "care/day/all").row("宋金花"), "敲门没开")
-        self.assertNotRegex(Page(other, LEDGER + "care/day/all").text(), "赵德顺|夜里总醒|没人接")
+        self.assertRegex(Page(other, LEDGER + "care/day/all").row("宋金花"), "敲门没开 · 电话没人接")
+        self.assertNotRegex(Page(other, LEDGER + "care/day/all").text(), "赵德顺|夜里总醒|今天 · 没")
 
     def away(self):
         page = self.at("care").open("sought.3.enter").send("result.away", words="去女儿家")

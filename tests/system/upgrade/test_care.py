@@ -1,5 +1,5 @@
 """`test_care.py FOLDER`: a release's care data opens with the same entries, alerts, snapshots and
-past figures.
+past figures, and each open alert can be taken and ended.
 
 care.json holds the alerts and figures that the programs of 110ee341, or of a later folder's own
 release, show. To add a folder, run this test with YIZHAN_BIN set to the programs of its release
@@ -14,7 +14,7 @@ import re
 from kept import KEPT, KeptTest
 
 import ending  # kept knows where these are
-from system.upgrade.users import expect, sign_in, text
+from system.upgrade.users import expect, sign_in, submit, text
 
 RECORDED = pathlib.Path(__file__).with_name("care.json")
 STATIONS = ("demo", "riverside")
@@ -26,11 +26,13 @@ SNAPSHOTS = "SELECT station, day, figure, grid, n FROM census ORDER BY station, 
 
 
 class CareTest(KeptTest):
-    def read_alerts(self, hub):
-        """For each station, the residents' numbers with the words of their alerts."""
+    def sign_in_reader(self, hub):
         said = hub.ctl("staff", "add", "--id", "reader", "--name", "读者", "--role", "head")
-        client = sign_in(hub, re.search(r"YZB-\S+", said)[0],
-                         re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1])
+        return sign_in(hub, re.search(r"YZB-\S+", said)[0],
+                       re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1])
+
+    def read_alerts(self, client):
+        """For each station, the residents' numbers with the words of their alerts."""
         alerts = {}
         for station in STATIONS:
             page = expect(client.get("/counter/ledger/care/alerts?station=" + station), "要去看看的")
@@ -61,7 +63,8 @@ class CareTest(KeptTest):
         entries, snapshots = hub.rows(ENTRIES), hub.rows(SNAPSHOTS)
         self.assertTrue(entries and snapshots)
         hub.start()
-        shown = {"alerts": self.read_alerts(hub), "figures": self.read_figures(hub)}
+        shown = {"alerts": self.read_alerts(self.sign_in_reader(hub)),
+                 "figures": self.read_figures(hub)}
         self.assertTrue(any(shown["alerts"].values()) and all(shown["figures"]["demo"].values()))
         recorded = json.loads(RECORDED.read_text("utf-8"))
         if os.environ.get("YIZHAN_RECORD"):
@@ -71,6 +74,22 @@ class CareTest(KeptTest):
         self.assertEqual(hub.stop(), 0)
         self.assertIn("equal to the live tables", hub.ctl("rebuild"))
         self.assertEqual((hub.rows(ENTRIES), hub.rows(SNAPSHOTS)), (entries, snapshots))
+
+    def test_every_alert_is_followed_to_its_end(self):
+        hub = self.bring_hub().start()
+        client = self.sign_in_reader(hub)
+        alerts = self.read_alerts(client)
+        self.assertTrue(any(alerts.values()))
+        for station, numbers in alerts.items():
+            for number in numbers:
+                page = client.get("/counter/ledger/care/alerts?station=" + station)
+                for part, said in (f"sought.{number}.take", "读者在路上"), ("result.seen", "见到了"):
+                    page = expect(submit(client, page, f'value="{part}"', {"part": part}), said)
+        self.assertFalse(any(self.read_alerts(client).values()))
+        self.assertEqual(hub.stop(), 0)
+        self.assertFalse(hub.rows("SELECT 1 FROM care_alert UNION ALL"
+                                  " SELECT 1 FROM ladder WHERE topic = 'care' AND next_at <> 0"))
+        self.assertIn("equal to the live tables", hub.ctl("rebuild"))
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@ from system.upgrade.users import call_api, expect, sign_in, submit, text
 
 LEDGER = "/counter/ledger/"
 ELDERS = FACTS["elders"]
+CARE_LADDERS = "SELECT ref, began_at FROM ladder WHERE topic = 'care' ORDER BY ref"
 ALERTS = {"silent": "设备很久没测到动静", "not_called": "还没报平安", "no_reply": "电话没人接",
           "curtain": "窗帘两天没拉开", "door": "没开门", "reported": "没开门", "whistle": "已经吹哨"}
 
@@ -23,10 +24,15 @@ def read_words(page):
 
 class PlannedTest(KeptTest):
     def test_it_goes_on(self):
-        self.hub = self.bring_hub().start()
+        self.hub = self.bring_hub()
+        ladders = self.hub.rows(CARE_LADDERS)
+        self.hub.start()
         self.manager = sign_in(self.hub, *FACTS["manager"])
         self.every_care_alert_is_open()
         self.the_whistle_goes_on()
+        self.assertTrue(ladders)
+        self.assertEqual(self.hub.rows(CARE_LADDERS), ladders)  # None has begun again.
+        self.the_cases_that_do_not_ring_are_ended()
         self.the_transfer_is_accepted()
         self.saved_cards_fill_in_an_errand()
         for work in FACTS["later"]:
@@ -57,6 +63,19 @@ class PlannedTest(KeptTest):
         submit(self.manager, expect(page, ELDERS["whistle"]["name"]), 'value="alarm.arrive"',
                {"part": "alarm.arrive"})
         self.assertTrue(self.hub.report("alarm", id=FACTS["whistle"])[0]["arrived_at"])
+
+    def the_cases_that_do_not_ring_are_ended(self):
+        linked = {"reported": "/counter/matter/" + FACTS["door_report"],
+                  "whistle": LEDGER + "alarm/one/" + FACTS["whistle"]}
+        for path in linked.values():
+            expect(self.manager.get(path), "到现在还没联系上")
+        for elder in "door", "reported", "whistle", "cold":
+            page = self.manager.get(LEDGER + "care/enter/" + ELDERS[elder]["id"])
+            submit(self.manager, expect(page, linked.get(elder, "见到了")), 'value="result.seen"',
+                   {"part": "result.seen"})
+        for path in linked.values():
+            expect(self.manager.get(path), "情况已经有记录了")
+        self.check_listed("response/who", cold="已联系上")
 
     def the_transfer_is_accepted(self):
         founder, elder = sign_in(self.hub, *FACTS["founder"]), ELDERS["moving"]

@@ -487,7 +487,10 @@ void parts_put_run(struct html *html, const struct studio_view *view,
     case OUTLINE_FACT:
         html_write(html, "<dl class=\"facts\">\n");
         for (size_t i = 0; i < n; i++) {
-            html_fact(html, parts[i].label, parts[i].line);
+            html_fact_markup(html, parts[i].label,
+                             parts[i].tag != NULL ? html_format(html, "<a href=\"tel:%s\">%s</a>",
+                                                                parts[i].tag, parts[i].line)
+                                                  : html_format(html, "%s", parts[i].line));
         }
         html_write(html, "</dl>\n");
         break;

@@ -44,6 +44,24 @@ static struct markup format_what(struct html *html, const struct care_stop *stop
     return html_some(html, " · %s", text_word(html->lang, "care_way", care_way_word(stop->way)));
 }
 
+static void begin_form(struct html *html, const struct care_stop *stop, const char *nonce)
+{
+    html_form(html, "/visit", "stack close");
+    html_hidden(html, "turn", nonce);
+    html_hidden(html, "person", stop->person);
+    html_hidden(html, "way", care_way_word(stop->way));
+}
+
+/* A taking does not wait in the outbox: it would pause the calls long after it was true. */
+static void put_take(struct html *html, const struct care_stop *stop, const char *nonce)
+{
+    begin_form(html, stop, nonce);
+    html_write(html, "<b>%s</b>", stop->taking);
+    html_button(html, (struct web_button){stop->take, .classes = "primary", .name = "result",
+                                          .value = care_result_word(CARE_GOING)});
+    html_write(html, "</form>");
+}
+
 static void put_form(struct html *html, const struct care_stop *stop, const char *nonce,
                      bool offers_call)
 {
@@ -51,10 +69,7 @@ static void put_form(struct html *html, const struct care_stop *stop, const char
         html_format(html, "<small>%s</small>", html_say(html, MSG_PHONE_OPTIONAL));
     struct attributes size =
         html_attributes(html, " rows=\"1\" maxlength=\"%d\"", LEDGER_TEXT_MOST);
-    html_form(html, "/visit", "stack close");
-    html_hidden(html, "turn", nonce);
-    html_hidden(html, "person", stop->person);
-    html_hidden(html, "way", care_way_word(stop->way));
+    begin_form(html, stop, nonce);
     /* In an <input>, the keyboard's Enter would choose the first result. */
     html_textarea(html, (struct web_field){html_say(html, MSG_CARE_WORDS), "words",
                                            .beside = optional, .more = size});
@@ -105,10 +120,13 @@ static void put_stop(struct html *html, const struct care_stop *stop, const char
     if (stop->advice[0] != '\0') {
         html_write(html, "<div class=\"stack close\">");
         html_notice(html, is_alert ? "bad" : "warn", stop->advice);
+        if (is_alert) {
+            put_take(html, stop, nonce);
+        }
         html_write(html, "<div class=\"line even\">");
         phone_put_call(html, stop->family_phone, html_say(html, MSG_FOLLOW_CALL_FAMILY), false);
-        phone_put_call(html, is_alert ? "110" : "", html_say(html, MSG_ALARM_LINK_CALL, "110"),
-                       false);
+        phone_put_call(html, stop->has_knocked ? "110" : "",
+                       html_say(html, MSG_ALARM_LINK_CALL, "110"), false);
         html_write(html, "</div></div>");
     }
     html_write(html, "<details class=\"if-open\"><summary class=\"btn little\">%s%s</summary>",

@@ -9,6 +9,7 @@
 #include "core/i18n/door.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
+#include "features/care/page.h"
 #include "features/emergency/life.h"
 #include "features/emergency/pages.h"
 #include "features/requests/agreed.h"
@@ -126,15 +127,38 @@ static void put_head(const struct request_view *view)
     html_write(html, "</div>\n");
 }
 
+static void put_care_case(const struct request_view *view, struct ledger_call *call)
+{
+    struct html *html = view->html;
+    struct care_case one;
+    if (request_is_open(view->summary.status.state) &&
+        care_find_reported(call, view->summary.ticket, &one)) {
+        bool is_alert = one.standing.alert != CARE_CALM;
+        struct markup link = html_format(html, "<a href=\"%s\">%s</a>",
+                                         ledger_link(html->arena, care_path(call, "enter", &one)),
+                                         html_say(html, MSG_CARE_ENTER));
+        html_notice_box(html, (struct web_notice){
+                                  is_alert ? "bad" : "warn",
+                                  .content = html_format(html, "<b>%s</b> %s",
+                                                         care_describe_case(call, &one).state,
+                                                         is_alert || one.may ? link : MARKUP(""))});
+    }
+}
+
 /* The danger may have been reported by a duplicate, or under another kind. */
 static void put_dangers(const struct request_view *view)
 {
     struct html *html = view->html;
     struct alarm *alarms = NULL;
-    struct ledger_call call = {
-        .store = html->store, .arena = html->arena, .lang = html->lang, .now = html->now};
+    struct ledger_call call = {.store = html->store,
+                               .arena = html->arena,
+                               .lang = html->lang,
+                               .now = html->now,
+                               .member = &view->turn->member,
+                               .catalogue = store_catalogue(html->store)};
     size_t n = life_list(html->store, view->summary.ticket, html->arena, &alarms);
     html_write(html, "<div class=\"stack dangers\" id=\"dangers\" data-live>");
+    put_care_case(view, &call);
     for (const struct alarm *one = alarms; n > 0 && one < alarms + n; one++) {
         if (one->is_discreet && !alarm_may_answer(html->store, one, &view->turn->member)) {
             continue;

@@ -176,7 +176,9 @@ static void put_care(struct resident_page *page, const struct resident_history *
     }
     html_write(html, "<div class=\"body stack\">");
     if (care->standing.alert != CARE_CALM || care->standing.is_unseen) {
-        html_notice(html, "bad", care_alert_words(call, &care->standing));
+        html_notice(html, "bad",
+                    care->standing.is_unseen ? LT(call, MSG_CARE_NOT_LOOKED)
+                                             : care_describe_case(call, care).state);
     }
     unsigned follow_ups = care_find_follow_ups(&care->standing, html->now);
     html_notice(html, "warn",

@@ -83,7 +83,7 @@ static void check_follow_up(struct view *view, const struct elder *elder, const 
     bool is_manager = run->posts[view->viewer].role == MANAGER;
     bool covers = model_covers(run->posts[view->viewer], elder->grid);
     bool is_own = elder->steward == view->viewer || (covers && elder->steward == NOBODY);
-    bool must_follow = is_own ? is.has_failed : covers && is.is_failure_late;
+    bool must_follow = is_own ? is.has_failed : covers && (is.is_failure_late || is.is_unreached);
     bool must_ask = is_own ? is.is_asked : covers && is.is_answer_late;
     bool must_look = (is_own || covers) && is.is_curtain_unkept;
     bool follows = str_equal(tag, "Not reached"), asks = str_equal(tag, "Home again?");
@@ -137,6 +137,7 @@ static void check_elder(struct view *view, const struct elder *elder)
         expect(view, elder, is.may_have_alert, "there is an alert without reason");
         view->alerts++;
     } else {
+        expect(view, elder, !is.must_ring, "a resident who was not reached has no alert");
         check_follow_up(view, elder, row != NULL ? row->tag : "", sought != NULL);
     }
 }

@@ -4,9 +4,9 @@
 #include "features/sensors/receive.h"
 #include "support/check.h"
 
-static const char *const results[] = {"seen",  "no_answer", "phoned",   "unanswered",
-                                      "later", "away",      "hospital", "home",
-                                      "moved", "open",      "shut",     "unseen"};
+static const char *const results[] = {"seen", "no_answer", "phoned",  "unanswered", "later",
+                                      "away", "hospital",  "home",    "moved",      "open",
+                                      "shut", "unseen",    "reached", "unreached",  "going"};
 
 struct elder *elders_pick(struct run *run)
 {
@@ -96,7 +96,7 @@ void elders_add(struct run *run, int grid)
 
 static const char *say_entry(struct run *run, struct fact fact)
 {
-    const char *way = fact.kind >= OPEN                                ? "curtain"
+    const char *way = fact.kind >= OPEN && fact.kind <= UNSEEN         ? "curtain"
                       : fact.kind == UNANSWERED || fact.kind == PHONED ? "call"
                                                                        : "visit";
     return TEXT(run, "'way':'%s','result':'%s','day':%d%s", way, results[fact.kind], (int)fact.day,
@@ -191,6 +191,22 @@ static void visit(struct run *run, struct elder *elder)
     }
 }
 
+static void check_in_response(struct run *run, struct elder *elder)
+{
+    struct fact fact = {.kind = pick(run, 2) == 0 ? REACHED : UNREACHED,
+                        .day = day_of_instant(now_of(run))};
+    if (model_expect(elder, now_of(run)).must_ring && fact.kind == UNREACHED) {
+        fact.kind = GOING;
+        run_act(run, find_actor(elder), OP_CARE_ENTER, elder, say_entry(run, fact));
+    } else {
+        run_act(run, find_actor(elder), OP_REACH, NULL,
+                TEXT(run, "'station':'%s','ref':'%s','word':'%s','case':1",
+                     station_ids[run->watched], elder->id, results[fact.kind]));
+    }
+    note(run, elder, fact);
+    run->met[fact.kind == GOING ? MET_TAKEN : MET_CHECK]++;
+}
+
 void elders_visit(struct run *run)
 {
     static const enum fact_kind looks[] = {OPEN, OPEN, OPEN, OPEN, SHUT, UNSEEN};
@@ -200,6 +216,10 @@ void elders_visit(struct run *run)
         }
         if (pick(run, 8) == 0) {
             visit(run, elder);
+        }
+        if (elder->watch != NO_WATCH &&
+            (pick(run, 40) == 0 || model_expect(elder, now_of(run)).must_ring)) {
+            check_in_response(run, elder);
         }
         if (elder->watch == CURTAIN && pick(run, 3) == 0) {
             enter(run, elder, looks[pick(run, sizeof looks / sizeof looks[0])]);

@@ -6,7 +6,7 @@ enum { WEEK = 7, ABSENCE_DAYS = 3, ANSWER_DAYS = 2 };
 
 struct story {
     day_number failed_on, away_on, absent_until, told_on, looked_on, visited_on;
-    instant told_at, sign_at, news_at;
+    instant told_at, sign_at, news_at, unreached_at;
     bool is_in_hospital, has_knocked;
     int shut;
 };
@@ -43,6 +43,7 @@ static void hear_news(struct story *story, const struct fact *fact)
     story->away_on = fact->day < story->absent_until ? story->away_on : fact->day;
     story->failed_on = story->absent_until = 0;
     story->has_knocked = false;
+    story->unreached_at = 0;
     story->news_at = fact->at;
     if (fact->kind == AWAY) {
         story->absent_until = fact->back_on != 0 ? fact->back_on + 1 : fact->day + ABSENCE_DAYS;
@@ -51,7 +52,7 @@ static void hear_news(struct story *story, const struct fact *fact)
         story->told_on = fact->day;
         story->told_at = fact->at;
         story->sign_at = 0;
-    } else if (fact->kind != PHONED) { /* A call can reach a ward. */
+    } else if (fact->kind != PHONED && fact->kind != REACHED) { /* A call can reach a ward. */
         story->is_in_hospital = false;
     }
     story->looked_on = story->absent_until != 0 ? story->absent_until : day_of_instant(fact->at);
@@ -61,7 +62,7 @@ static void hear_news(struct story *story, const struct fact *fact)
 
 static void hear(struct story *story, const struct fact *fact)
 {
-    bool is_sign = fact->kind == PHONED || fact->kind == OPEN ||
+    bool is_sign = fact->kind == PHONED || fact->kind == REACHED || fact->kind == OPEN ||
                    (fact->kind == DOOR_OPENED && fact->at > story->told_at);
     if (is_sign && (story->sign_at == 0 || fact->at < story->sign_at)) {
         story->sign_at = fact->at;
@@ -69,8 +70,12 @@ static void hear(struct story *story, const struct fact *fact)
     switch (fact->kind) {
     case NO_ANSWER:
     case UNANSWERED:
+    case UNREACHED:
         if (story->failed_on == 0 && !story->is_in_hospital && fact->day >= story->absent_until) {
             story->failed_on = fact->day;
+        }
+        if (fact->kind == UNREACHED && story->failed_on != 0 && story->unreached_at == 0) {
+            story->unreached_at = fact->at;
         }
         story->has_knocked =
             story->failed_on != 0 && (story->has_knocked || fact->kind == NO_ANSWER);
@@ -88,6 +93,7 @@ static void hear(struct story *story, const struct fact *fact)
             story->failed_on = 0;
         }
         break;
+    case GOING:
     case LATER:
     case UNSEEN:
     case DOOR_OPENED:
@@ -109,6 +115,7 @@ struct expectation model_expect(const struct elder *elder, instant now)
     instant asked_at = instant_of_day(story.told_on + WEEK, 0);
     asked_at = story.sign_at != 0 && story.sign_at < asked_at ? story.sign_at : asked_at;
     instant waits_from = asked_at > elder->opened_at ? asked_at : elder->opened_at;
+    bool must_ring = story.unreached_at != 0 && now >= story.unreached_at + 2 * (instant)HOUR_S;
     return (struct expectation){
         .failed_on = story.failed_on,
         .away_on = story.away_on,
@@ -117,6 +124,8 @@ struct expectation model_expect(const struct elder *elder, instant now)
         .is_failure_late = story.failed_on != 0 && today > story.failed_on + 1,
         .is_failure_open = story.news_at < elder->merged_at,
         .is_visit_due = story.failed_on != 0 && story.has_knocked,
+        .is_unreached = story.unreached_at != 0,
+        .must_ring = must_ring,
         .is_in_hospital = story.is_in_hospital,
         .has_sign = story.is_in_hospital && story.sign_at != 0,
         .is_asked = story.is_in_hospital && now >= asked_at,
@@ -125,6 +134,6 @@ struct expectation model_expect(const struct elder *elder, instant now)
             elder->watch == CURTAIN && !story.is_in_hospital && today > story.looked_on + 1,
         .may_be_unkept =
             !story.is_in_hospital && (elder->watch == CURTAIN || today > story.visited_on + WEEK),
-        .may_have_alert =
-            elder->watch == DAILY_CALL || elder->watch == LIFE_SENSOR || story.shut >= 2};
+        .may_have_alert = elder->watch == DAILY_CALL || elder->watch == LIFE_SENSOR ||
+                          story.shut >= 2 || must_ring};
 }

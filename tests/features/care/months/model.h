@@ -25,6 +25,9 @@ enum fact_kind {
     OPEN,
     SHUT,
     UNSEEN,
+    REACHED,
+    UNREACHED,
+    GOING,
     SAID_HOSPITAL,
     SAID_HOME,
     DOOR_OPENED,
@@ -65,6 +68,7 @@ struct elder {
 struct expectation {
     bool has_failed, is_failure_late; /* The steward follows it up; the manager has it too. */
     bool is_failure_open;             /* After a merge a doubtful failure may be listed. */
+    bool is_unreached, must_ring;     /* in an emergency response; for two hours */
     bool is_visit_due;                /* A knock that reached nobody leaves it so. */
     bool is_in_hospital, has_sign, is_asked, is_answer_late;
     bool is_curtain_unkept, may_be_unkept, may_have_alert;

@@ -19,6 +19,8 @@ enum { CHIEF = STATIONS, FIXED_STAFF, STAFF_MAX = 12, ELDERS_MAX = 48 };
     X(KNOCK_IN_ABSENCE, "knocks during a known absence")                                           \
     X(FAILED, "failed visits on a manager's list")                                                 \
     X(ALERT, "alerts on a manager's list")                                                         \
+    X(CHECK, "checks in an emergency response")                                                    \
+    X(TAKEN, "alerts taken")                                                                       \
     X(UNKEPT, "unchecked curtains on a manager's list")                                            \
     X(SENSOR, "sensor signs during a stay in hospital")                                            \
     X(ASKED_BY_SIGN, "questions about a hospital after a sign")                                    \

@@ -159,5 +159,8 @@ void staff_change(struct run *run)
         hand_over(run, who);
     } else {
         take_leave(run, who);
+        if (choice <= 10) { /* The leave is called off. */
+            take_leave(run, who);
+        }
     }
 }

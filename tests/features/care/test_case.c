@@ -1,0 +1,266 @@
+/* Every way of opening a resident's case, with every role and every way of taking and ending it.
+ * Without --all, each pair of an opening and a role gets one of the endings. */
+#include "features/escalation/care_scene.h"
+#include "features/sensors/source.h"
+
+#define TEXT(...) arena_printf(&play->scene.arena, __VA_ARGS__)
+#define LEN(array) (sizeof(array) / sizeof(array)[0])
+
+enum role { STEWARD, MANAGER, OTHER_GRID, ON_DUTY, GREETER, STRANGER, ROLES };
+enum opening { DOOR, WHISTLE, NO_REPLY, NOT_CALLED, CURTAIN, SENSOR, RESPONSE, OPENINGS };
+enum state { ENDED, FOLLOWED, RINGING, TAKEN };
+
+static const struct {
+    const char *care, *cause;
+    enum state state;
+} openings[OPENINGS] = {
+    [DOOR] = {"week", "no contact since", FOLLOWED},
+    [WHISTLE] = {"week", "no contact since", FOLLOWED},
+    [NO_REPLY] = {"ring", "Call not answered", RINGING},
+    [NOT_CALLED] = {"ring", "No call yet", RINGING},
+    [CURTAIN] = {"blue", "Shut for two days", RINGING},
+    [SENSOR] = {"week", "No sign of life from the sensors", RINGING},
+    [RESPONSE] = {"week", "Not reached in an emergency", RINGING},
+};
+static const char *const endings[] = {"result.seen", "result.phoned", "result.hospital",
+                                      "away",        "ward.reached",  "ward.moved"};
+
+struct play {
+    struct scene scene;
+    struct clerk staff[ROLES];
+    enum opening opening;
+    enum role taker; /* ROLES: nobody has taken it */
+    int day;
+};
+
+static void begin(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    char secret[SENSOR_SECRET_SIZE];
+    start_with(scene, ",['duty','day',{'id':'day','station':'demo','name':'Day','member':'gao',"
+                      "'phone':'" DUTY_MOBILE "','starts':'08:00','ends':'18:00',"
+                      "'weekdays':['mon','tue','wed','thu','fri','sat','sun']}],"
+                      "['sensor','s',{'id':'s','station':'','name':'S','life_hours':36,"
+                      "'events':[{'id':'d','name':'Door','field':'door','means':'life'}]}]");
+    CHECK_INT(sensor_source_add(
+                  scene->hub, &(struct sensor_source){.name = "aep", .format = SENSOR_AEP}, secret),
+              OK);
+    play->staff[STEWARD] = scene->stage.liu;
+    play->staff[MANAGER] = scene->stage.head;
+    hire(&scene->stage.world, "sun", MEMBER_OFFICER, "demo", &play->staff[OTHER_GRID]);
+    hire(&scene->stage.world, "gao", MEMBER_GREETER, "demo", &play->staff[ON_DUTY]);
+    hire(&scene->stage.world, "he", MEMBER_GREETER, "demo", &play->staff[GREETER]);
+    hire(&scene->stage.world, "far", MEMBER_HEAD, "next", &play->staff[STRANGER]);
+    struct member *other = &play->staff[OTHER_GRID].member;
+    CHECK(str_copy(other->grids, sizeof other->grids, "g2"));
+    play->day = 0;
+}
+
+static struct ledger_page open_as(struct play *play, enum role role, const char *page)
+{
+    return open_path(&play->scene, &play->staff[role].member,
+                     TEXT("%s/%s", page, play->scene.person));
+}
+
+static void press_as(struct play *play, enum role role, const char *id)
+{
+    stage_pass(&play->scene.stage, 1);
+    press(&play->scene, &play->staff[role],
+          open_as(play, role, str_starts(id, "ward.") ? "response/one" : "care/enter"), id);
+}
+
+/* With "", the care ladder must have sent nothing. */
+static void expect_event(struct play *play, int minutes, const char *event)
+{
+    stage_pass(&play->scene.stage, minutes * MINUTE_S + 1);
+    const char *routes = stage_take_routes(&play->scene.stage);
+    bool has_rung = strstr(routes, "care.raised") != NULL ||
+                    strstr(routes, "care.escalated") != NULL ||
+                    (play->opening != WHISTLE && strstr(routes, "call ") != NULL);
+    if (event[0] == '\0' ? has_rung : strstr(routes, event) == NULL) {
+        check_fail("opening %d, taker %d: expected \"%s\", got %s", play->opening, play->taker,
+                   event, routes);
+    }
+}
+
+static void compare(struct play *play, enum state state)
+{
+    struct scene *scene = &play->scene;
+    const char *cause = openings[play->opening].cause;
+    for (enum role role = 0; role < ROLES; role++) {
+        const struct clerk *clerk = &play->staff[role];
+        bool is_alert = state >= RINGING && role != STRANGER, may = role <= MANAGER;
+        bool follows = state == FOLLOWED && (role == STEWARD || (may && play->opening == RESPONSE));
+        bool has_phones = is_alert ? role <= OTHER_GRID || role == play->taker ||
+                                         (role == ON_DUTY && state == RINGING)
+                                   : may && state == FOLLOWED;
+        struct ledger_page page = open_as(play, role, "care/enter"),
+                           today = read_reminders(scene, &clerk->member);
+        struct ledger_page list = open_path(scene, &clerk->member, "care/alerts");
+        const bool holds[] = {
+            says(today, "\"care.alerts\"") == is_alert,
+            says(today, "care.failed") == follows,
+            says(list, scene->person) == (is_alert || follows),
+            says(list, "a result is due") == (is_alert && state == TAKEN),
+            says(page, "a result is due") == (is_alert && state == TAKEN),
+            says(page, "case.take") == is_alert,
+            state == ENDED || says(page, cause) == (is_alert || may),
+            says(page, "139 0000 4321") == has_phones,
+            !has_phones || page.has_opened,
+            says(page, MARKER) == (may || (is_alert && role == OTHER_GRID)),
+            !may || says(open_as(play, role, "response/one"), cause) == (state != ENDED),
+        };
+        for (size_t i = 0; i < LEN(holds); i++) {
+            if (!holds[i]) {
+                check_fail("opening %d, taker %d, state %d, role %d: check %zu", play->opening,
+                           play->taker, state, role, i);
+            }
+        }
+    }
+}
+
+static void open_case(struct play *play, enum opening opening)
+{
+    struct scene *scene = &play->scene;
+    play->opening = opening;
+    play->taker = ROLES;
+    (void)leap(scene, ++play->day, 9);
+    add_elder(scene, openings[opening].care);
+    if (opening == NO_REPLY) {
+        enter(scene, "call", "unanswered");
+    } else if (opening == NOT_CALLED) {
+        stage_leap(&scene->stage, ++play->day, 10);
+    } else if (opening == CURTAIN) {
+        enter(scene, "curtain", "shut");
+        (void)leap(scene, ++play->day, 9);
+        enter(scene, "curtain", "shut");
+    } else if (opening == SENSOR) {
+        submit(scene, OP_SENSOR_ATTACH,
+               json_pack("{ss ss ss ss ss}", "person", scene->person, "station", "demo", "source",
+                         "aep", "code", TEXT("d%d", play->day), "type", "s"),
+               NULL);
+        for (int hours = 0; hours < 48; hours += 12) {
+            stage_leap(&scene->stage, play->day, 21 + hours);
+        }
+        play->day += 2;
+    } else if (opening == RESPONSE) {
+        press_as(play, STEWARD, "ward.unreached");
+        CHECK(strstr(leap(scene, play->day, 11), "care.") == NULL);
+        compare(play, FOLLOWED);
+    } else {
+        press_as(play, STEWARD, "result.no_answer");
+    }
+    if (opening == WHISTLE) {
+        press_as(play, STEWARD, "care.raise");
+        CHECK(says(follow(scene, &scene->stage.liu.member, open_as(play, STEWARD, "care/enter"),
+                          "care.raise"),
+                   openings[opening].cause));
+    }
+    expect_event(play, 1, openings[opening].state == RINGING ? "care.raised" : "");
+}
+
+static void take(struct play *play, enum role role)
+{
+    press_as(play, role, "case.take");
+    play->taker = role;
+    expect_event(play, 0, "care.paused");
+}
+
+static void play_case(struct play *play, enum opening opening, enum role role, const char *ending)
+{
+    struct scene *scene = &play->scene;
+    bool rings = openings[opening].state == RINGING;
+    open_case(play, opening);
+    compare(play, openings[opening].state);
+    if (rings) {
+        take(play, role);
+        expect_event(play, CARE_TAKEN_MINUTES - 1, "");
+        compare(play, TAKEN);
+        expect_event(play, 1, "care.escalated");
+        compare(play, RINGING);
+    }
+    if (str_equal(ending, "away")) {
+        enter(scene, "visit", "away");
+    } else {
+        press_as(play, role == MANAGER || (rings && str_starts(ending, "result.")) ? role : STEWARD,
+                 ending);
+    }
+    expect_event(play, 0, rings ? "care.closed" : "");
+    compare(play, ENDED);
+    CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM alarm WHERE closed_at <> 0"), 0);
+    submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", scene->person), NULL);
+}
+
+static void test_the_ladder_pauses_only_when_all_are_taken(struct play *play)
+{
+    open_case(play, NO_REPLY);
+    const char *first = play->scene.person;
+    take(play, GREETER);
+    add_elder(&play->scene, "ring");
+    enter(&play->scene, "call", "unanswered");
+    expect_event(play, 0, "care.raised");
+    expect_event(play, 3, "care.escalated");
+    take(play, STEWARD);
+    press_as(play, STEWARD, "undo.1");
+    expect_event(play, 0, "care.raised");
+    press_as(play, STEWARD, "result.seen");
+    expect_event(play, 0, "care.paused");
+    play->scene.person = first;
+    /* A knock calls the manager at once, and no taking puts off the advice to call the police. */
+    press_as(play, GREETER, "result.no_answer");
+    expect_event(play, 20, "care.escalated");
+    CHECK(says(open_as(play, GREETER, "care/enter"), "139 0000 4321"));
+    take(play, MANAGER);
+    expect_event(play, 9, "");
+    expect_event(play, 1, "care.escalated");
+    CHECK(stage_has_said(&play->scene.stage, "请马上打 110"));
+    /* The wrong word was pressed, and corrected. */
+    press_as(play, STEWARD, "ward.reached");
+    expect_event(play, 0, "care.closed");
+    press_as(play, STEWARD, "ward.unreached");
+    expect_event(play, 0, "care.escalated");
+}
+
+static void test_a_check_counts_offline_and_when_it_arrives_late(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    struct store *kiosk = scene->stage.world.kiosks[0].store;
+    struct care_file file;
+    struct care_standing standing;
+    char op[ALARM_ID_SIZE];
+    add_elder(scene, "week");
+    stage_sync(&scene->stage);
+    stage_make(
+        &scene->stage, &scene->stage.liu, OP_REACH,
+        TEXT("{'by':'liu','station':'demo','ref':'%s','word':'unreached','case':1}", scene->person),
+        op);
+    expect_event(play, CARE_UNREACHED_MINUTES, "");
+    CHECK(care_file_find(kiosk, scene->person, &file));
+    care_stand(kiosk, &file, now(scene), &standing);
+    CHECK_INT(standing.alert, CARE_NOT_REACHED);
+    stage_sync(&scene->stage);
+    expect_event(play, 0, "care.raised");
+}
+
+int main(int argc, char **argv)
+{
+    struct play play = {.day = 0};
+    bool is_all = argc > 1 && str_equal(argv[1], "--all");
+    for (enum opening opening = 0; opening < OPENINGS; opening++) {
+        begin(&play);
+        for (enum role role = 0; role <= (openings[opening].state == RINGING ? GREETER : MANAGER);
+             role++) {
+            for (size_t i = 0; i < (is_all ? LEN(endings) : 1); i++) {
+                play_case(&play, opening, role, endings[(i + opening + role) % LEN(endings)]);
+            }
+        }
+        stop(&play.scene);
+    }
+    begin(&play);
+    test_the_ladder_pauses_only_when_all_are_taken(&play);
+    stop(&play.scene);
+    begin(&play);
+    test_a_check_counts_offline_and_when_it_arrives_late(&play);
+    stop(&play.scene);
+    return check_done();
+}
