@@ -9,7 +9,7 @@
 enum { TROUBLES_MAX = 7 };
 
 struct counts {
-    int64_t alerts, unseen, failed, hospital, unkept, without, lost;
+    int64_t alerts, taken, unseen, failed, hospital, unkept, without, lost;
     unsigned late; /* the concerns of any file that the member may see */
 };
 
@@ -36,6 +36,7 @@ static struct counts count(struct ledger_call *call, struct care_cases cases)
             one->may ? care_find_concerns(&one->file, &one->standing, call->now) : 0;
         unsigned follow_ups = care_pick_follow_ups(call, one);
         n.alerts += one->standing.alert != CARE_CALM;
+        n.taken += one->standing.taken_until != 0;
         n.unseen += one->standing.is_unseen;
         n.failed += (follow_ups & CARE_CONCERN_FAILED) != 0;
         n.hospital += (follow_ups & CARE_CONCERN_HOSPITAL) != 0;
@@ -66,7 +67,8 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
         (struct outline_part){.id = "care.alerts",
                               .tone = OUTLINE_WRONG,
                               .icon = "alert",
-                              .line = LT(call, MSG_CARE_ALERTS_LINE)});
+                              .line = LT(call, n.taken == n.alerts ? MSG_ESCALATION_TAG_TAKEN
+                                                                   : MSG_CARE_ALERTS_LINE)});
     add(call, &list, n.failed, MSG_CARE_FAILED_N,
         (struct outline_part){.id = "care.failed",
                               .tone = (n.late & CARE_CONCERN_FAILED) != 0 ? OUTLINE_WRONG

@@ -132,11 +132,13 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
         .go = LP(call, "%s/%s", care_path(call, "enter", one), care_way_word(way))};
     care_case_open(call, one);
     struct care_case_words words = care_describe_case(call, one);
-    care_table_add(
-        call, one, row,
-        (struct outline_part){.label = LT(call, is_alert ? MSG_CARE_GO_NOW : MSG_CARE_NOT_LOOKED),
-                              .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
-        is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
+    care_table_add(call, one, row,
+                   (struct outline_part){.label = LT(call, one->standing.taken_until != 0
+                                                               ? MSG_ESCALATION_TAG_TAKEN
+                                                           : is_alert ? MSG_CARE_GO_NOW
+                                                                      : MSG_CARE_NOT_LOOKED),
+                                         .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
+                   is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
     if (is_alert && one->details != NULL && one->details->contact_phone[0] != '\0') {
         /* The form shows the family's number, and takes the result of the call. */
         row_add_opener(call, &row, "family", LT(call, MSG_FOLLOW_CALL_FAMILY), row.go);

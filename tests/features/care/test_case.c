@@ -7,7 +7,7 @@
 #define LEN(array) (sizeof(array) / sizeof(array)[0])
 
 enum role { STEWARD, MANAGER, OTHER_GRID, ON_DUTY, GREETER, STRANGER, ROLES };
-enum opening { DOOR, WHISTLE, NO_REPLY, NOT_CALLED, CURTAIN, SENSOR, RESPONSE, OPENINGS };
+enum opening { DOOR, WARDEN, WHISTLE, NO_REPLY, NOT_CALLED, CURTAIN, SENSOR, RESPONSE, OPENINGS };
 enum state { ENDED, FOLLOWED, RINGING, TAKEN };
 
 static const struct {
@@ -15,6 +15,7 @@ static const struct {
     enum state state;
 } openings[OPENINGS] = {
     [DOOR] = {"week", "no contact since", FOLLOWED},
+    [WARDEN] = {"week", "no contact since", FOLLOWED},
     [WHISTLE] = {"week", "no contact since", FOLLOWED},
     [NO_REPLY] = {"ring", "Call not answered", RINGING},
     [NOT_CALLED] = {"ring", "No call yet", RINGING},
@@ -27,7 +28,7 @@ static const char *const endings[] = {"result.seen", "result.phoned", "result.ho
 
 struct play {
     struct scene scene;
-    struct clerk staff[ROLES];
+    struct clerk staff[ROLES], warden;
     enum opening opening;
     enum role taker; /* ROLES: nobody has taken it */
     int day;
@@ -51,6 +52,7 @@ static void begin(struct play *play)
     hire(&scene->stage.world, "gao", MEMBER_GREETER, "demo", &play->staff[ON_DUTY]);
     hire(&scene->stage.world, "he", MEMBER_GREETER, "demo", &play->staff[GREETER]);
     hire(&scene->stage.world, "far", MEMBER_HEAD, "next", &play->staff[STRANGER]);
+    hire_alone(&scene->stage.world, "warden", MEMBER_WARDEN, "demo", &play->warden);
     struct member *other = &play->staff[OTHER_GRID].member;
     CHECK(str_copy(other->grids, sizeof other->grids, "g2"));
     play->day = 0;
@@ -99,6 +101,7 @@ static void compare(struct play *play, enum state state)
         struct ledger_page list = open_path(scene, &clerk->member, "care/alerts");
         const bool holds[] = {
             says(today, "\"care.alerts\"") == is_alert,
+            says(today, text_get(LANG_EN, MSG_CARE_ALERTS_LINE)) == (is_alert && state == RINGING),
             says(today, "care.failed") == follows,
             says(list, scene->person) == (is_alert || follows),
             says(list, "a result is due") == (is_alert && state == TAKEN),
@@ -117,6 +120,22 @@ static void compare(struct play *play, enum state state)
             }
         }
     }
+}
+
+static void knock_as_warden(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = now(scene), .by_staff = true, .member = "warden"};
+    submit(scene, OP_WARDEN_ASSIGN,
+           json_pack("{ss ss si s[s]}", "member", "warden", "estate", "e", "building", 77, "people",
+                     scene->person),
+           NULL);
+    const char *body = TEXT("{\"by\":\"warden\",\"person\":\"%s\",\"way\":\"visit\","
+                            "\"result\":\"no_answer\",\"day\":%d}",
+                            scene->person, (int)day_of_instant(now(scene)));
+    CHECK_INT(store_submit(scene->hub, OP_CARE_ENTER, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
 static void open_case(struct play *play, enum opening opening)
@@ -143,6 +162,8 @@ static void open_case(struct play *play, enum opening opening)
             stage_leap(&scene->stage, play->day, 21 + hours);
         }
         play->day += 2;
+    } else if (opening == WARDEN) {
+        knock_as_warden(play);
     } else if (opening == RESPONSE) {
         press_as(play, STEWARD, "ward.unreached");
         CHECK(strstr(leap(scene, play->day, 11), "care.") == NULL);
@@ -189,6 +210,7 @@ static void play_case(struct play *play, enum opening opening, enum role role, c
     compare(play, ENDED);
     CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM alarm WHERE closed_at <> 0"), 0);
     submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", scene->person), NULL);
+    arena_reset(&scene->arena);
 }
 
 static void test_the_ladder_pauses_only_when_all_are_taken(struct play *play)

@@ -245,7 +245,9 @@ static void hear_station(struct run *run, int station, struct needs needs)
                                    "SELECT way, topic, text, member, ref FROM notification"
                                    " WHERE created_at > ?1 AND station = ?2"
                                    " AND state IN('sent', 'queued')"
-                                   " AND topic <> 'chain' ORDER BY id",
+                                   " AND topic <> 'chain'"
+                                   /* The reminder of a day off's calls has its own test. */
+                                   " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
                                    "is", run->heard_until, station_ids[station]);
     while (query_next(query)) {
         if (!str_equal(query_text(query, 1), "staff_news")) {
