@@ -21,10 +21,13 @@ static const char *advise(struct ledger_call *call, const struct care_case *one)
     const struct care_standing *standing = &one->standing;
     instant due_at = standing->knocked_at + CARE_DOOR_MINUTES * (instant)MINUTE_S;
     if (standing->knocked_at != 0) {
-        return call->now < due_at
-                   ? LF(call, MSG_FOLLOW_DOOR_ADVICE, text_clock(call->arena, due_at))
-                   : LF(call, MSG_FOLLOW_DOOR_LATE,
-                        text_moment(call->arena, call->lang, due_at, call->now));
+        const char *advice = call->now < due_at
+                                 ? LF(call, MSG_FOLLOW_DOOR_ADVICE, text_clock(call->arena, due_at))
+                                 : LF(call, MSG_FOLLOW_DOOR_LATE,
+                                      text_moment(call->arena, call->lang, due_at, call->now));
+        return one->details == NULL && call->keys != NULL
+                   ? LF(call, MSG_CARE_TAKE_FOR_FAMILY, advice)
+                   : advice;
     }
     return LT(call, one->details != NULL ? MSG_CARE_GO_AND_TELL
                     : call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR

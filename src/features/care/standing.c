@@ -83,9 +83,9 @@ struct tally {
     day_number seen_on, looked_on, unseen_on, rests_until;
     int shut, shut_before; /* looks in a row; … before the day of the last one */
     bool has_no_reply;
-    struct entry knock;     /* the last unanswered door */
+    struct entry knock;     /* the unanswered door from which the time runs */
     bool is_knock_in_alert; /* The curtain or a call had raised an alert by then. */
-    instant rings_at, taken_at;
+    instant silent_at, rings_at, taken_at;
     char taker[CONTENT_ID_SIZE];
 };
 
@@ -192,7 +192,10 @@ static struct care_stay begin_stay(day_number day, instant at)
 /* The entry says how or where the resident is, which ends every doubt but that about a hospital. */
 static void count_news(struct tally *tally, const struct entry *entry)
 {
-    struct tally next = {.out = tally->out, .file = tally->file, .seen_on = tally->seen_on};
+    struct tally next = {.out = tally->out,
+                         .file = tally->file,
+                         .seen_on = tally->seen_on,
+                         .silent_at = tally->silent_at};
     if (entry->result == CARE_SEEN) {
         next.seen_on = entry->day;
     } else if (entry->result == CARE_PHONED) {
@@ -211,6 +214,26 @@ static void count_news(struct tally *tally, const struct entry *entry)
         next.rests_until = entry->day + HOSPITAL_DAYS;
     }
     *tally = next;
+}
+
+/* Nothing is missed on the day on which it was agreed. */
+static instant missed_at(const struct care_due *due)
+{
+    return instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);
+}
+
+static bool is_after(const struct entry *entry, instant at)
+{
+    return at != 0 && entry->at >= at && entry->day >= day_of_instant(at);
+}
+
+/* A door that stayed shut on a routine visit before the alert says little. */
+static bool does_knock_count(const struct tally *tally)
+{
+    const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
+    const struct entry *knock = &tally->knock;
+    return tally->is_knock_in_alert || is_after(knock, call != NULL ? missed_at(call) : 0) ||
+           is_after(knock, tally->silent_at) || is_after(knock, tally->rings_at);
 }
 
 static void count_entry(struct tally *tally, const struct entry *entry)
@@ -247,7 +270,10 @@ static void count_entry(struct tally *tally, const struct entry *entry)
         tally->taken_at = entry->at;
         return;
     case CARE_NO_ANSWER:
-        tally->knock = *entry;
+        /* Knocking again must not put off the call to the police. */
+        if (entry->day != tally->knock.day || !does_knock_count(tally)) {
+            tally->knock = *entry;
+        }
         tally->taken_at = 0;
         tally->is_knock_in_alert = tally->shut >= SHUT_LOOKS || tally->has_no_reply;
         tally->spent |= 1U << entry->way;
@@ -421,12 +447,6 @@ static void read_entries(struct store *store, const struct person *person, insta
     }
 }
 
-/* Nothing is missed on the day on which it was agreed. */
-static instant missed_at(const struct care_due *due)
-{
-    return instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);
-}
-
 static bool is_missed(const struct care_due *due, instant now)
 {
     return due != NULL && now >= missed_at(due);
@@ -447,24 +467,8 @@ static instant find_silence(struct store *store, const struct care_file *file)
                   "si", file->person.id, file->person.state_at);
 }
 
-static bool is_after(const struct entry *entry, instant at)
-{
-    return at != 0 && entry->at >= at && entry->day >= day_of_instant(at);
-}
-
-/* A door that stayed shut on a routine visit before the alert says little. */
-static instant find_knock(const struct tally *tally, instant silent_at)
-{
-    const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
-    const struct entry *knock = &tally->knock;
-    bool counts = tally->is_knock_in_alert || is_after(knock, call != NULL ? missed_at(call) : 0) ||
-                  is_after(knock, silent_at) || is_after(knock, tally->rings_at);
-    return tally->out->alert != CARE_CALM && counts ? knock->at : 0;
-}
-
 /* A taking never puts off the moment at which staff are told to call the police. */
-static void find_taking(struct store *store, const struct tally *tally, instant silent_at,
-                        instant now)
+static void find_taking(struct store *store, const struct tally *tally, instant now)
 {
     struct care_standing *out = tally->out;
     struct member taker;
@@ -474,7 +478,7 @@ static void find_taking(struct store *store, const struct tally *tally, instant 
     /* A sensor's sign of life leaves no entry, so an old taking may be that of another alert. */
     instant acted_at = tally->taken_at != 0 ? tally->taken_at : out->knocked_at;
     if (out->alert == CARE_CALM || now >= acted_at + DAY_S ||
-        (out->causes == 1U << CARE_NO_SIGN && acted_at < silent_at)) {
+        (out->causes == 1U << CARE_NO_SIGN && acted_at < tally->silent_at)) {
         return;
     }
     str_copy(out->taker, sizeof out->taker, tally->taker);
@@ -547,8 +551,8 @@ static void stand_under(struct store *store, const struct care_file *stored,
         return;
     }
     read_rhythms(store, file, plan, out);
-    instant silent_at = find_silence(store, file);
-    bool lacks_sign = silent_at != 0;
+    tally.silent_at = find_silence(store, file);
+    bool lacks_sign = tally.silent_at != 0;
     /* Without a plan there is no page on which anything could be settled. */
     if (plan == NULL && !lacks_sign) {
         tally.stay = begin_stay(day_of_instant(file->person.state_at), file->person.state_at);
@@ -575,8 +579,8 @@ static void stand_under(struct store *store, const struct care_file *stored,
         out->alert = holds[cause] ? cause : out->alert;
         out->causes |= holds[cause] ? 1U << cause : 0U;
     }
-    out->knocked_at = find_knock(&tally, silent_at);
-    find_taking(store, &tally, silent_at, now);
+    out->knocked_at = out->alert != CARE_CALM && does_knock_count(&tally) ? tally.knock.at : 0;
+    find_taking(store, &tally, now);
     out->is_unseen =
         out->alert == CARE_CALM &&
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));

@@ -89,6 +89,26 @@ bool care_alert_verify(struct store *store, const char *station, instant now)
                       now);
 }
 
+bool care_alert_covers_report(struct store *store, const char *ticket, instant now)
+{
+    struct care_file file;
+    struct care_standing standing;
+    struct query *query = db_query(
+        store->db,
+        "SELECT w.person FROM request r JOIN warden_report w ON w.op = r.op"
+        " JOIN care_entry e ON e.person = w.person WHERE r.ticket = ?1 AND w.is_door = 1"
+        " AND e.undone = '' AND " CARE_NEWS_AT " >= r.filed_at"
+        " AND e.result IN('seen', 'phoned', 'reached', 'away', 'hospital', 'going') LIMIT 1",
+        "s", ticket);
+    bool has_entry = query_next(query) && care_file_find(store, query_text(query, 0), &file);
+    query_end(query);
+    if (!has_entry) {
+        return false;
+    }
+    care_stand(store, &file, now, &standing);
+    return standing.taken_until != 0 || (standing.alert == CARE_CALM && standing.failed_on == 0);
+}
+
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
                                 const char ***out)
 {

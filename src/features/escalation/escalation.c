@@ -114,6 +114,14 @@ static void check_case(struct store *store, const char *person, instant now)
     } else if (change == CARE_ALERT_EASED) {
         ladder_wake(store, INCIDENT_CARE, station);
     }
+    struct query *reports =
+        db_query(store->db,
+                 "SELECT r.ticket FROM warden_report w JOIN request r ON r.op = w.op"
+                 " WHERE w.person = ?1 AND w.is_door = 1 AND " REQUEST_IS_UNTAKEN " ORDER BY r.op",
+                 "s", person);
+    while (query_next(reports)) {
+        ladder_wake(store, REACH_REQUEST, query_text(reports, 0));
+    }
 }
 
 static void run_case(struct store *store, const struct due_row *due, instant now)

@@ -451,7 +451,10 @@ static instant look(struct store *store, const char *topic, const char *ref, str
         return 0;
     }
     instant next_at = 0;
-    if (incident.state == INCIDENT_WAITING) {
+    if (incident.state == INCIDENT_WAITING && str_equal(topic, REACH_REQUEST) &&
+        !incident.is_job_back && care_alert_covers_report(store, ref, now)) {
+        notification_withdraw(store, topic, ref); /* A change of the case wakes it again. */
+    } else if (incident.state == INCIDENT_WAITING) {
         next_at = climb(&context, &incident, &ladder);
     } else if (incident.state == INCIDENT_UNCONFIRMED && ladder.at.has_lapsed &&
                ladder.state == INCIDENT_WAITING) {

@@ -31,8 +31,29 @@ instant recipients_pause_s(int64_t given)
     return (instant)MINUTE_S * minutes[given < last ? given : last];
 }
 
+/* The variables about an unanswered door come last. Returns "" without them. */
+static const char *find_door_variables(const char *variables)
+{
+    const char *door = strstr(variables, "[\"deadline\"");
+    return door != NULL ? door : "";
+}
+
+/* The care ladder begins again at each door and each lapsed taking. With many residents, its texts
+ * would soon use up a phone's daily limit, so the last hour's still count if they said the same. */
+static bool is_care_text_repeated(const struct recipients *recipients, instant at,
+                                  const char *variables)
+{
+    const struct message_context *context = recipients->context;
+    return recipients->incident->untaken > 1 && at > context->now - HOUR_S &&
+           at >= db_int(context->store->db, 0, "SELECT min(at) FROM care_alert WHERE station = ?1",
+                        "s", context->station) &&
+           str_equal(find_door_variables(variables),
+                     find_door_variables(recipients->variables_json));
+}
+
 /* A round's key is the ladder's, a slash and the round. `ending` names the way and the number. */
-static bool has_had_enough(const struct recipients *recipients, const char *ending)
+static bool has_had_enough(const struct recipients *recipients, enum messaging_way way,
+                           const char *ending)
 {
     const struct message_context *context = recipients->context;
     const char *round = strrchr(recipients->key, '/');
@@ -40,7 +61,8 @@ static bool has_had_enough(const struct recipients *recipients, const char *endi
                                        round != NULL ? (size_t)(round + 1 - recipients->key) : 0);
     struct query *query = db_query(
         context->store->db,
-        "SELECT key, created_at FROM notification WHERE topic = ?1 AND ref = ?2 AND way <> 'post'"
+        "SELECT key, created_at, variables FROM notification"
+        " WHERE topic = ?1 AND ref = ?2 AND way <> 'post'"
         " AND (state IN('sending', 'sent', 'unknown') OR call_id <> '' OR code = ?3) ORDER BY id",
         "sss", recipients->incident->topic, recipients->incident->ref, NOTIFICATION_SAME_PHONE);
     int64_t given = 0;
@@ -48,8 +70,10 @@ static bool has_had_enough(const struct recipients *recipients, const char *endi
     while (query_next(query)) {
         const char *key = query_text(query, 0);
         size_t len = strlen(key), ending_len = strlen(ending);
-        if (str_starts(key, ladder) && len > ending_len &&
-            str_equal(key + len - ending_len, ending)) {
+        if (len > ending_len && str_equal(key + len - ending_len, ending) &&
+            (str_starts(key, ladder) ||
+             (way == MESSAGING_TEXT &&
+              is_care_text_repeated(recipients, query_int(query, 1), query_text(query, 2))))) {
             given++;
             last_at = query_int(query, 1);
         }
@@ -68,7 +92,7 @@ static void send(const struct recipients *recipients, const char *station, enum 
     }
     const char *ending = arena_printf(context->arena, "/%s/%s", notification_way_name(way),
                                       to.member != NULL ? to.member : dialled);
-    if (!message_is_rehearsed(context) && has_had_enough(recipients, ending)) {
+    if (!message_is_rehearsed(context) && has_had_enough(recipients, way, ending)) {
         return;
     }
     to.key = arena_printf(context->arena, "%s%s", recipients->key, ending);

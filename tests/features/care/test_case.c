@@ -1,5 +1,8 @@
 /* Every way of opening a resident's case, with every role and every way of taking and ending it.
  * Without --all, each pair of an opening and a role gets one of the endings. */
+#include <stdlib.h>
+
+#include "core/staff/envelope.h"
 #include "features/escalation/care_scene.h"
 #include "features/sensors/source.h"
 
@@ -41,6 +44,8 @@ static void begin(struct play *play)
     start_with(scene, ",['duty','day',{'id':'day','station':'demo','name':'Day','member':'gao',"
                       "'phone':'" DUTY_MOBILE "','starts':'08:00','ends':'18:00',"
                       "'weekdays':['mon','tue','wed','thu','fri','sat','sun']}],"
+                      "['request','jot',{'id':'jot','station':'demo','name':'J','for_staff':true,"
+                      "'urgencies':[{'id':'now','name':'N','within':{'unit':'minutes','n':30}}]}],"
                       "['sensor','s',{'id':'s','station':'','name':'S','life_hours':36,"
                       "'events':[{'id':'d','name':'Door','field':'door','means':'life'}]}]");
     CHECK_INT(sensor_source_add(
@@ -236,6 +241,9 @@ static void test_the_ladder_pauses_only_when_all_are_taken(struct play *play)
     expect_event(play, 9, "");
     expect_event(play, 1, "care.escalated");
     CHECK(stage_has_said(&play->scene.stage, "请马上打 110"));
+    CHECK(says(open_as(play, GREETER, "care/enter"), "Take the case to see"));
+    press_as(play, MANAGER, "result.no_answer");
+    CHECK(says(open_as(play, MANAGER, "care/enter"), "Call 110 now"));
     /* The wrong word was pressed, and corrected. */
     press_as(play, STEWARD, "ward.reached");
     expect_event(play, 0, "care.closed");
@@ -264,6 +272,63 @@ static void test_a_check_counts_offline_and_when_it_arrives_late(struct play *pl
     expect_event(play, 0, "care.raised");
 }
 
+static bool does_report_ring(struct play *play, int minutes)
+{
+    stage_pass(&play->scene.stage, minutes * MINUTE_S + 1);
+    return strstr(stage_take_routes(&play->scene.stage), "request.escalated") != NULL;
+}
+
+static void test_a_door_report_rings_only_while_nobody_acts(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    struct buf personal = {0};
+    struct envelope envelope;
+    struct verdict verdict;
+    unsigned char *box = NULL;
+    open_case(play, NO_REPLY);
+    knock_as_warden(play);
+    buf_puts(&personal, "{}");
+    CHECK_INT(envelope_seal(scene->hub, &scene->stage.world.hub.env, NULL, &personal, "", &box,
+                            &envelope),
+              OK);
+    envelope.erase_days = 30;
+    struct apply_context context = {.arrived_at = now(scene), .by_staff = true, .member = "warden"};
+    const char *body = TEXT("{\"by\":\"warden\",\"request\":\"jot\",\"urgency\":\"now\","
+                            "\"kiosk\":\"demo-1\",\"person\":\"%s\",\"door\":1}",
+                            scene->person);
+    CHECK_INT(store_submit(scene->hub, OP_WARDEN_REPORT, body, &envelope, &context, NULL, &verdict),
+              OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    free(box);
+    buf_fini(&personal);
+    CHECK(does_report_ring(play, 4));
+    take(play, STEWARD);
+    CHECK(!does_report_ring(play, 25));
+    CHECK(does_report_ring(play, 2));
+    press_as(play, STEWARD, "result.seen");
+    CHECK(!does_report_ring(play, 20));
+    press_as(play, STEWARD, "undo.1");
+    CHECK(does_report_ring(play, 1));
+}
+
+static void test_many_doors_leave_texts_for_the_rest_of_the_day(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    open_case(play, NO_REPLY);
+    for (int door = 0; door < 8; door++) {
+        add_elder(scene, "ring");
+        enter(scene, "call", "unanswered");
+        enter(scene, "visit", "no_answer");
+        expect_event(play, 15, "care.escalated");
+    }
+    int64_t texts =
+        world_int(scene->hub, "SELECT count(*) FROM notification WHERE topic = 'care'"
+                              " AND way = 'text' AND member = 'head' AND state = 'sent'");
+    if (texts < 6 || texts > 12) {
+        check_fail("the manager got %d texts in two hours", (int)texts);
+    }
+}
+
 int main(int argc, char **argv)
 {
     struct play play = {.day = 0};
@@ -283,6 +348,12 @@ int main(int argc, char **argv)
     stop(&play.scene);
     begin(&play);
     test_a_check_counts_offline_and_when_it_arrives_late(&play);
+    stop(&play.scene);
+    begin(&play);
+    test_a_door_report_rings_only_while_nobody_acts(&play);
+    stop(&play.scene);
+    begin(&play);
+    test_many_doors_leave_texts_for_the_rest_of_the_day(&play);
     stop(&play.scene);
     return check_done();
 }
