@@ -193,15 +193,29 @@ static void open_file(struct scene *scene)
 
 static void visit(struct scene *scene)
 {
-    static const char *const results[] = {"seen", "seen", "no_answer", "phoned", "hospital"};
+    static const char *const results[] = {"seen",     "seen",       "no_answer",  "phoned",
+                                          "hospital", "unanswered", "unanswered", "unanswered",
+                                          "going",    "going",      "going"};
+    const char *result = results[rng_range(scene->rng, 0, sizeof results / sizeof results[0] - 1)];
     char members[MEMBERS_SIZE];
     day_number today = day_of_instant(WORLD_START_S + scene->world->now_ms / 1000);
     snprintf(members, sizeof members,
-             "\"person\":\"%s\",\"way\":\"visit\",\"result\":\"%s\",\"day\":%d", scene->found[0],
-             results[rng_range(scene->rng, 0, 4)], today - (int)rng_range(scene->rng, 0, 1));
+             "\"person\":\"%s\",\"way\":\"%s\",\"result\":\"%s\",\"day\":%d", scene->found[0],
+             str_equal(result, "unanswered") ? "call" : "visit", result,
+             today - (int)rng_chance(scene->rng, 250));
     work(scene, (struct saying){.kind = OP_CARE_ENTER,
                                 .members = members,
                                 .is_named = rng_chance(scene->rng, 500)});
+}
+
+static void check_in_response(struct scene *scene)
+{
+    static const char *const words[] = {"unreached", "unreached", "reached", "moved"};
+    char members[MEMBERS_SIZE];
+    snprintf(members, sizeof members,
+             "\"station\":\"demo\",\"ref\":\"%s\",\"word\":\"%s\",\"case\":1", scene->found[0],
+             words[rng_range(scene->rng, 0, 3)]);
+    work(scene, (struct saying){.kind = OP_REACH, .members = members});
 }
 
 static void act_on_files(struct scene *scene)
@@ -215,7 +229,12 @@ static void act_on_files(struct scene *scene)
         return;
     }
     scene->by = rng_chance(scene->rng, 900) ? colleague_called(scene, scene->found[1]) : scene->by;
-    if (dice < 55) {
+    if (dice >= 60 && dice < 70) {
+        snprintf(members, sizeof members, "\"person\":\"%s\",\"care\":\"ring\"", scene->found[0]);
+        work(scene, (struct saying){.kind = OP_CARE_BEGIN, .members = members});
+    } else if (dice < 12) {
+        check_in_response(scene);
+    } else if (dice < 60) {
         visit(scene);
     } else if (dice < 80) {
         snprintf(members, sizeof members, "\"to\":\"%s\"", to->member.id);

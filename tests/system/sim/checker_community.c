@@ -138,12 +138,20 @@ static void check_visits(struct world *world, struct db *db)
                    "a visit is lost");
     expect_no_rows(world, db,
                    "SELECT id, person FROM care_entry"
-                   " WHERE id NOT IN (SELECT " ID ACCEPTED("'care_enter'") ")",
+                   " WHERE id NOT IN (SELECT " ID ACCEPTED("'care_enter', 'reach'") ")",
                    "a visit that nobody made");
     expect_no_rows(world, db,
-                   "SELECT id, 'undone: ' || undone FROM care_entry WHERE (undone <> '') <>"
-                   " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'care_undo'") IS_UNTOLD "))",
+                   "SELECT id, 'undone: ' || undone FROM care_entry "
+                   " WHERE undone NOT IN (SELECT " ID ACCEPTED(
+                       "'reach'") ") AND (undone <> '') <>"
+                                  " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'care_undo'")
+                                      IS_UNTOLD "))",
                    "a visit is not as staff left it");
+    expect_no_rows(
+        world, db,
+        "SELECT person, taker FROM care_alert a WHERE NOT EXISTS (SELECT 1 FROM due d"
+        " WHERE d.key = CASE WHEN a.taker = '' THEN 'care/' || a.station ELSE a.person END)",
+        "a care alert has no next step");
     expect_no_rows(world, db,
                    "SELECT " ID ", o.kiosk" ACCEPTED("'care_open'") IS_UNTOLD
                    " AND " PERSON " NOT IN (SELECT person FROM care_file)",

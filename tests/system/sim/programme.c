@@ -100,6 +100,10 @@ static void put_community(struct buf *out)
     put_row(
         out, "sensor", "smoke",
         "\"events\":[{\"id\":\"smoke\",\"name\":\"Smoke\",\"field\":\"smoke\",\"means\":\"alarm\"}]");
+    put_row(
+        out, "care", "care",
+        "\"station\":\"demo\",\"erase_days\":10,\"kinds\":["
+        "{\"id\":\"ring\",\"name\":\"C\",\"way\":\"call\",\"every_days\":1,\"until\":\"10:00\"}]");
     put_row(out, "estate", "mill",
             "\"station\":\"demo\",\"grid\":\"north\",\"buildings\":[{\"first\":1,\"last\":1}]");
     put_row(out, "request", "claim",
