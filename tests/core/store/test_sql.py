@@ -20,6 +20,7 @@ GROWING = {"op", "ticket", "booking", "request", "envelope", "feed", "ticket_eve
 # (file, words of the text): why it may look at everything.
 MAY_SCAN = [
     ("rebuild.c", "ORDER BY turn", "a rebuild reads every op"),
+    ("recap_pages.c", "ORDER BY n LIMIT 1", "it stops at the first publication or kiosk's op"),
     ("typed_keep.c", "FROM op ORDER BY n", "once after an upgrade"),
     ("typed_keep.c", "WHERE kind = 'erase'", "only for a kiosk's text about an erased record"),
     ("publish.c", "FROM session WHERE starts_at > ?1", "a new revision is rare"),
