@@ -40,23 +40,58 @@ static const char *find(const struct given *given, const char *name)
     return "";
 }
 
-/* The last part has the first claim to the room. A voice pauses at a comma. A text has spaces,
- * because that is where a value is cut for Tencent Cloud. */
+/* Of two places the first stays. A name is cut before the building that follows it. */
+static const char *fit_place(struct arena *arena, const char *place, size_t room)
+{
+    if (utf8_count(place) <= room) {
+        return place;
+    }
+    char *name = arena_strdup(arena, place);
+    char *second = strstr(name, text_fmt(arena, LANG_ZH, MSG_SENSOR_HOME_EITHER, "", ""));
+    const char *tail = "";
+    if (second != NULL) {
+        *second = '\0';
+        tail = text_get(LANG_ZH, MSG_SENSOR_HOME_AND_OTHER);
+    }
+    char *building = strrchr(name, ' ');
+    if (building != NULL && utf8_count(building) + utf8_count(tail) < room) {
+        *building = '\0';
+        tail = arena_printf(arena, "%s%s", building + 1, tail);
+    }
+    while (name[0] != '\0' && utf8_count(name) + utf8_count(tail) > room) {
+        utf8_drop_last(name);
+    }
+    return name[0] != '\0' ? arena_printf(arena, "%s%s", name, tail) : "";
+}
+
+/* Returns the part after its pause, or "" if there is no room for both. A voice pauses at a comma.
+ * A text has spaces, because that is where a value is cut for Tencent Cloud. */
+static const char *take_room(struct arena *arena, enum messaging_way way, const char *part,
+                             size_t *room)
+{
+    if (part[0] == '\0' || utf8_count(part) >= *room) {
+        return "";
+    }
+    *room -= utf8_count(part) + 1;
+    return arena_printf(arena, "%s%s",
+                        way == MESSAGING_CALL ? text_get(LANG_ZH, MSG_OUTBOX_COMMA) : " ", part);
+}
+
+/* The place has the first claim to the room. */
 static const char *say_what(const struct given *given, enum messaging_way way)
 {
-    static const char *const parts[] = {"kind", "where", "waited"};
+    struct arena *arena = given->arena;
     const char *written = way == MESSAGING_TEXT ? find(given, "written") : "";
-    const char *what = written[0] != '\0' ? written : find(given, "what"), *tail = "";
-    for (size_t i = sizeof parts / sizeof parts[0]; i-- > 0;) {
-        const char *part = find(given, parts[i]);
-        const char *longer = arena_printf(
-            given->arena, "%s%s%s",
-            way == MESSAGING_CALL ? text_get(LANG_ZH, MSG_OUTBOX_COMMA) : " ", part, tail);
-        if (part[0] != '\0' && utf8_count(what) + utf8_count(longer) <= VARIABLE_WHAT_MAX) {
-            tail = longer;
-        }
+    const char *what = written[0] != '\0' ? written : find(given, "what");
+    if (utf8_count(what) >= VARIABLE_WHAT_MAX) {
+        return what;
     }
-    return arena_printf(given->arena, "%s%s", what, tail);
+    size_t room = VARIABLE_WHAT_MAX - utf8_count(what);
+    const char *place = fit_place(arena, find(given, "where"), room - 1);
+    const char *where = take_room(arena, way, place, &room);
+    const char *waited = take_room(arena, way, find(given, "waited"), &room);
+    const char *kind = take_room(arena, way, find(given, "kind"), &room);
+    return arena_printf(arena, "%s%s%s%s", what, kind, where, waited);
 }
 
 static const char *say_when(const struct given *given)

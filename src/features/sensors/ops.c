@@ -147,6 +147,14 @@ static void decide_named(struct application *a)
                                                     : REASON_NONE);
 }
 
+/* The watch withdraws the task that asked where the device is. */
+static void watch_at_once(struct application *a, const struct sensor_device *device)
+{
+    if (device->has_new_address && !a->store->is_rebuilding) {
+        due_set(a->store, SENSOR_DUE, device->id, a->context->arrived_at);
+    }
+}
+
 /* An alert stays until somebody knows how the resident is, so detaching does not end it. */
 static void apply_detach(struct application *a)
 {
@@ -157,6 +165,7 @@ static void apply_detach(struct application *a)
         db_run(a->store->db, "DELETE FROM sensor_seen WHERE device = ?1", "s", device.id);
         db_run(a->store->db, "DELETE FROM sensor_unfiled WHERE device = ?1", "s", device.id);
         sensor_home_release(a, device.entry);
+        watch_at_once(a, &device);
     }
 }
 
@@ -196,6 +205,7 @@ static void apply_attach(struct application *a)
                "si", device.id, a->judged_at);
         sensor_home_set(a, device.id);
         sensor_home_release(a, device.entry);
+        watch_at_once(a, &device);
     }
 }
 

@@ -541,6 +541,23 @@ static bool has_lost_resident(const struct report *report)
             person_has_ended(&person));
 }
 
+/* The hub tries once. A task on which work has begun is left for staff to finish. */
+static void withdraw_home_task(struct report *report)
+{
+    struct query *query =
+        db_query(report->store->db,
+                 "SELECT t.ticket FROM sensor_task t JOIN request r ON r.ticket = t.ticket"
+                 " WHERE t.device = ?1 AND t.event = '_home' AND " REQUEST_IS_OPEN,
+                 "s", report->device.id);
+    if (query_next(query)) {
+        report->identity = arena_strdup(&report->arena, query_text(query, 0));
+        query_end(query);
+        submit(report, OP_WITHDRAW, "_home",
+               json_pack("{ss ss}", "ticket", report->identity, "note",
+                         text_get(LANG_ZH, MSG_SENSOR_HOME_SETTLED)));
+    }
+}
+
 void sensor_watch(struct store *store, const struct due_row *due, instant now)
 {
     struct report report = {
@@ -549,6 +566,8 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
     if (!sensor_device_find(store, due->key, &report.device) || device->detached_at != 0) {
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", SENSOR_DUE,
                due->key);
+        withdraw_home_task(&report);
+        arena_fini(&report.arena);
         return;
     }
     report.identity = arena_printf(&report.arena, "%lld", (long long)now);
@@ -572,6 +591,9 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
         file_task(&report, "_home", text_get(LANG_ZH, MSG_SENSOR_HOME_TASK), now - DAY_S);
     }
     instant due_at = watch_life(&report, type != NULL ? type->life_hours : 0);
+    if (!device->has_new_address) {
+        withdraw_home_task(&report);
+    }
     instant next_at = now + SENSOR_WATCH_EVERY_S;
     due_set(store, SENSOR_DUE, device->id, due_at > now && due_at < next_at ? due_at : next_at);
     arena_fini(&report.arena);

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "features/escalation/stage.h"
+#include "features/notifications/variables.h"
 #include "support/check.h"
 
 /* Single quotes stand for double ones. */
@@ -111,6 +112,25 @@ static void test_a_door_in_words_gives_the_grid(void)
     stage_stop(&stage);
 }
 
+static void test_a_long_place_is_never_left_out(void)
+{
+    static const char *const cases[][2] = {
+        {"纺机新村 3栋或6栋", "烟雾报警 纺机新村 3栋或6栋"},
+        {"纺机新村 13栋或临河大院 16栋", "烟雾报警 纺机新村13栋等两处"},
+        {"第二纺织机械厂职工家属院东区 13栋", "烟雾报警 第二纺织机械厂职工家属院13栋"},
+    };
+    struct arena arena = {0};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct messaging_message message = {.way = MESSAGING_TEXT};
+        const char *json = arena_printf(
+            &arena, "[[\"what\",\"烟雾报警\"],[\"where\",\"%s\"],[\"waited\",\"已等3分钟\"]]",
+            cases[i][0]);
+        variables_fill(&(struct message_template){.variables = "what"}, json, &arena, &message);
+        CHECK_STR(message.variables[0].value, cases[i][1]);
+    }
+    arena_fini(&arena);
+}
+
 static void test_somebody_is_trapped_and_waits(void)
 {
     struct stage stage;
@@ -142,6 +162,7 @@ int main(void)
     test_a_danger_that_staff_noted();
     test_a_leak_behind_an_encrypted_door();
     test_a_door_in_words_gives_the_grid();
+    test_a_long_place_is_never_left_out();
     test_somebody_is_trapped_and_waits();
     test_a_harmless_answer_is_left_out();
     return check_done();

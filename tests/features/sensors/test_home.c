@@ -123,6 +123,7 @@ static void test_answer(enum way way, enum answer answer)
     pass_days(&stage, way == BY_IMPORT ? IMPORT_UNDO_DAYS + 1 : 1);
     if (way != BY_LEAVING) {
         CHECK_INT(world_int(stage.hub, OLD_ENTRY), way == BY_MERGE);
+        CHECK_STR(select_text(&stage, "SELECT state FROM request ORDER BY op"), "withdrawn");
     }
     stop(&stage);
 }
