@@ -34,6 +34,14 @@ static void put_origin(struct store *store, const char *id, struct buf *body, si
     arena_fini(&arena);
 }
 
+const char *alarm_names_show(const struct member *member, const char *station, enum lang lang)
+{
+    return member->role == MEMBER_WARDEN && station[0] != '\0' &&
+                   !str_equal(member->station, station)
+               ? text_get(lang, MSG_COUNTER_ROLE_WARDEN)
+               : member->name;
+}
+
 void alarm_names_put(struct store *store, const struct alarm *alarm, const char *to,
                      struct buf *body)
 {
@@ -47,7 +55,7 @@ void alarm_names_put(struct store *store, const struct alarm *alarm, const char 
             first++;
         }
         if (first == i && ids[i][0] != '\0' && member_find_any(store, ids[i], &member)) {
-            put_name(body, &written, member.id, member.name);
+            put_name(body, &written, member.id, alarm_names_show(&member, to, LANG_ZH));
         }
     }
     if (!str_equal(alarm->station, to)) {

@@ -8,6 +8,9 @@
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"
 
+/* The name for staff of `station`, where "" is all stations. A warden is a resident, so another
+ * station learns only the role. */
+const char *alarm_names_show(const struct member *member, const char *station, enum lang lang);
 /* At the hub: appends ,"names":{ID:NAME,…} to the row for the station `to`, unless there are none.
  */
 void alarm_names_put(struct store *store, const struct alarm *alarm, const char *to,

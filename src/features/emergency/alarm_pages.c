@@ -53,6 +53,10 @@ size_t alarm_list_all(struct store *store, const char *station, instant since, s
 static const char *name_of(struct ledger_call *call, const char *member)
 {
     char name[MEMBER_NAME_SIZE];
+    struct member account;
+    if (member_find_any(call->store, member, &account)) {
+        return LP(call, "%s", alarm_names_show(&account, call->member->station, call->lang));
+    }
     return LP(call, "%s", alarm_names_find(call->store, member, name) ? name : member);
 }
 

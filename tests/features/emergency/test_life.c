@@ -98,6 +98,10 @@ static void hold_report(struct play *play)
         char name[MEMBER_NAME_SIZE];
         HOLD(play, !is_of_warden || (alarm_names_find(HUB(scene), "warden", name) &&
                                      alarm_names_find(KIOSK(scene), "warden", name)));
+        struct buf sent = {0};
+        alarm_names_put(HUB(scene), &alarm, "neighbour", &sent);
+        HOLD(play, !is_of_warden || strstr(sent.data, "\"warden\":\"楼栋长或志愿者\"") != NULL);
+        buf_fini(&sent);
     }
     HOLD(play, count(scene, "call ") > 0);
     HOLD(play, count(scene, "robot ") == 1);
