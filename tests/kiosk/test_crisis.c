@@ -112,6 +112,17 @@ static void test_a_crisis_is_found_anywhere_in_a_long_text(void)
     arena_fini(&arena);
 }
 
+static void test_an_urgent_form_does_not_wait_for_the_desk(const struct app *app)
+{
+    struct arena arena = {0};
+    const struct catalogue *catalogue = app->setup.catalogue;
+    struct crisis_form form = {.station = catalogue_find_station(catalogue, app->setup.station),
+                               .urgency = &(struct urgency){.is_danger = true}};
+    CHECK_STR(crisis_form_say_reading(catalogue, form, app->setup.now, LANG_ZH, &arena),
+              text_get(LANG_ZH, MSG_CRISIS_READ_URGENT));
+    arena_fini(&arena);
+}
+
 static void test_a_message_gets_help(struct world *world, enum glass glass, enum type_scale scale,
                                      enum lang lang)
 {
@@ -160,6 +171,7 @@ int main(void)
     world_hire(&world, "officer", "小周", MEMBER_HEAD);
     test_a_new_visitor_is_not_told_that_help_has_come(&world);
     test_a_crisis_is_found_anywhere_in_a_long_text();
+    test_an_urgent_form_does_not_wait_for_the_desk(&world.app);
     for (enum glass glass = 0; glass < GLASS_COUNT; glass++) {
         for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
             test_a_message_gets_help(&world, glass, SCALE_NORMAL, lang);

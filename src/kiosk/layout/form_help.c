@@ -58,10 +58,18 @@ static const char *say_reading(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
     bool is_known = app->link.state != LINK_OFFLINE && !app->setup.has_lost_time;
-    return crisis_form_say_reading(
-        app->setup.catalogue,
-        is_known ? catalogue_find_station(app->setup.catalogue, app->setup.station) : NULL,
-        app->setup.now, canvas->lang, canvas->arena);
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct intent *sent = &app->visit.submission.intent;
+    bool is_sent = app_location(app)->screen == SCREEN_RESULT && sent->kind == OP_FILE;
+    struct crisis_form form = {
+        .station = is_known ? catalogue_find_station(catalogue, app->setup.station) : NULL,
+        .kind =
+            catalogue_find_request(catalogue, is_sent ? sent->file.request : app->visit.draft.ref)};
+    if (form.kind != NULL) {
+        form.urgency = is_sent ? request_find_urgency(form.kind, sent->file.urgency)
+                               : draft_urgency(&app->visit.draft, form.kind);
+    }
+    return crisis_form_say_reading(catalogue, form, app->setup.now, canvas->lang, canvas->arena);
 }
 
 static struct banner make_banner(const struct canvas *canvas)

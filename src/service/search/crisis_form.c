@@ -7,6 +7,7 @@
 #include "base/wipe.h"
 #include "core/content/catalogue/presence.h"
 #include "core/store/body.h"
+#include "features/escalation/content.h"
 #include "service/search/search.h"
 #include "service/search/words.h"
 
@@ -37,7 +38,7 @@ enum crisis crisis_form_find(const char *text)
     return crisis;
 }
 
-bool crisis_form_is_in_envelope(const json_t *person)
+enum crisis crisis_form_find_in_answers(const json_t *person)
 {
     const char *id;
     json_t *value;
@@ -46,25 +47,43 @@ bool crisis_form_is_in_envelope(const json_t *person)
         /* A chosen option is a string too, but its name follows the question in `shown`. */
         bool is_typed = json_is_string(value) &&
                         json_array_size(json_object_get(json_object_get(person, "shown"), id)) < 2;
-        if (crisis_form_find(is_typed ? json_string_value(value) : row_text(value, "words")) !=
-            CRISIS_NONE) {
-            return true;
+        enum crisis crisis =
+            crisis_form_find(is_typed ? json_string_value(value) : row_text(value, "words"));
+        if (crisis != CRISIS_NONE) {
+            return crisis;
         }
     }
-    return false;
+    return CRISIS_NONE;
 }
 
-const char *crisis_form_say_reading(const struct catalogue *catalogue,
-                                    const struct station *station, instant now, enum lang lang,
-                                    struct arena *arena)
+static const char *say_usual_reading(const struct catalogue *catalogue,
+                                     const struct station *station, instant now, enum lang lang,
+                                     struct arena *arena)
 {
-    if (station == NULL) {
-        return text_get(lang, MSG_CRISIS_READ_UNKNOWN);
-    }
     if (presence_find(catalogue, station, now).is_working) {
         return text_get(lang, MSG_CRISIS_READ_SOON);
     }
     instant at = presence_find_change(catalogue, station, PRESENCE_WORKING, now);
     return at != 0 ? text_fmt(arena, lang, MSG_CRISIS_READ_AT, text_moment(arena, lang, at, now))
                    : text_get(lang, MSG_CRISIS_READ_UNKNOWN);
+}
+
+const char *crisis_form_say_reading(const struct catalogue *catalogue, struct crisis_form form,
+                                    instant now, enum lang lang, struct arena *arena)
+{
+    if (form.station == NULL) {
+        return text_get(lang, MSG_CRISIS_READ_UNKNOWN);
+    }
+    const struct escalation *settings = catalogue_find_escalation(catalogue, form.station->id);
+    size_t urgent = 0, n = form.urgency != NULL ? 1
+                           : form.kind != NULL  ? form.kind->urgencies_len
+                                                : 0;
+    for (size_t i = 0; i < n; i++) {
+        urgent += escalation_is_urgent(settings, form.urgency != NULL ? form.urgency
+                                                                      : &form.kind->urgencies[i]);
+    }
+    const char *usual = say_usual_reading(catalogue, form.station, now, lang, arena);
+    return urgent == 0   ? usual
+           : urgent == n ? text_get(lang, MSG_CRISIS_READ_URGENT)
+                         : text_fmt(arena, lang, MSG_CRISIS_READ_UNLESS_URGENT, usual);
 }

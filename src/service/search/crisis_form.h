@@ -10,11 +10,18 @@ struct json_t;
 
 /* The text may be any bytes, and as long as a few answers together. */
 enum crisis crisis_form_find(const char *text);
-/* Checks what the visitor has typed in this decrypted envelope, which may be NULL. */
-bool crisis_form_is_in_envelope(const struct json_t *person);
-/* Says when staff will read what is sent now. With a NULL station, it says that this is unknown. */
-const char *crisis_form_say_reading(const struct catalogue *catalogue,
-                                    const struct station *station, instant now, enum lang lang,
-                                    struct arena *arena);
+/* Checks what the visitor has typed in a decrypted envelope or an op's body, which may be NULL. */
+enum crisis crisis_form_find_in_answers(const struct json_t *person);
+
+/* Each member is NULL if it is not known. */
+struct crisis_form {
+    const struct station *station;
+    const struct request_kind *kind;
+    const struct urgency *urgency;
+};
+
+/* Says when staff will read what is sent now. */
+const char *crisis_form_say_reading(const struct catalogue *catalogue, struct crisis_form form,
+                                    instant now, enum lang lang, struct arena *arena);
 
 #endif

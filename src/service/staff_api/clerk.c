@@ -258,7 +258,7 @@ static void take_person(struct clerk *clerk, const json_t *person)
     TAKE(to->phone, row_text(person, "phone"));
     TAKE(to->notify, row_text(person, "notify"));
     TAKE(to->home, row_text(person, "home"));
-    to->tells_of_crisis = crisis_form_is_in_envelope(person);
+    to->tells_of_crisis = crisis_form_find_in_answers(person) != CRISIS_NONE;
     to->has_note = json_object_get(person, "note") != NULL;
     json_object_foreach(json_object_get(person, "shown"), id, pair)
     {

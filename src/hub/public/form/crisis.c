@@ -1,8 +1,8 @@
 #include "hub/public/form/crisis.h"
 
 #include "core/content/catalogue/presence.h"
-#include "hub/public/files.h"
 #include "hub/public/frame/page.h"
+#include "service/public/fresh_crisis.h"
 #include "service/public/station_pages.h"
 #include "service/search/crisis_form.h"
 
@@ -61,14 +61,16 @@ void public_crisis_put(struct public_visit *visit, enum crisis crisis)
 
 /* ---- in a form ---- */
 
-static void put_with_reading(struct public_visit *visit, enum crisis crisis)
+static void put_with_reading(struct public_visit *visit, enum crisis crisis,
+                             const struct request_kind *kind, const struct urgency *urgency)
 {
     struct html *html = &visit->html;
     if (crisis != CRISIS_NONE) {
         public_crisis_put(visit, crisis);
         html_notice(html, "warn",
-                    crisis_form_say_reading(store_catalogue(html->store), visit->station, html->now,
-                                            html->lang, html->arena));
+                    crisis_form_say_reading(store_catalogue(html->store),
+                                            (struct crisis_form){visit->station, kind, urgency},
+                                            html->now, html->lang, html->arena));
     }
 }
 
@@ -80,7 +82,7 @@ static const char *name_typed(const struct phone_form *form, const struct field 
                : NULL;
 }
 
-enum crisis public_crisis_find(const struct phone_form *form)
+static enum crisis find_posted(const struct phone_form *form)
 {
     enum crisis crisis = CRISIS_NONE;
     for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len && crisis == CRISIS_NONE;
@@ -99,16 +101,17 @@ void public_crisis_put_in_form(struct public_visit *visit, const struct phone_fo
         const char *name = name_typed(form, &form->kind->fields[i]);
         names = name != NULL ? arena_printf(html->arena, "%s %s", names, name) : names;
     }
-    if (names[0] == '\0') {
+    if (form->kind == NULL || names[0] == '\0') {
         return;
     }
     const char *path =
-        arena_printf(html->arena, STATION_PAGES_PATH "%s/" PUBLIC_CHECK_WORD, form->station);
+        arena_printf(html->arena, STATION_PAGES_PATH "%s/" PUBLIC_CHECK_WORD "?kind=%s",
+                     form->station, form->kind->id);
     html_write(
         html,
         "<div class=\"form-help stack close\" aria-live=\"polite\" data-fields=\"%s\" data-check=\"%s\">",
         names + 1, public_link(visit, path));
-    put_with_reading(visit, public_crisis_find(form));
+    put_with_reading(visit, find_posted(form), form->kind, NULL);
     html_write(html, "</div>\n");
 }
 
@@ -116,31 +119,22 @@ enum route_next public_crisis_answer_check(struct public_visit *visit)
 {
     struct html *html = &visit->html;
     size_t mark = html_mark(html);
-    put_with_reading(visit,
-                     crisis_form_find(public_posted_text(&visit->form, "text", html->arena)));
+    put_with_reading(
+        visit, crisis_form_find(public_posted_text(&visit->form, "text", html->arena)),
+        catalogue_find_request(store_catalogue(html->store), route_query(visit->call, "kind")),
+        NULL);
     (void)route_answer(visit->call, 200, "text/plain; charset=utf-8", html_cut(html, mark).html);
     return ROUTE_ANSWERS;
 }
 
-enum route_next public_crisis_lead_on(struct public_visit *visit, enum crisis crisis,
-                                      const char *path)
+struct markup public_crisis_format_sent(struct public_visit *visit, const char *ticket)
 {
     struct html *html = &visit->html;
-    visit->station = visit->steps->find_station(visit);
-    if (crisis == CRISIS_NONE || visit->station == NULL) {
-        return public_redirect(visit, path);
+    size_t mark = html_mark(html);
+    if (visit->station != NULL) {
+        struct fresh_crisis found =
+            fresh_crisis_find(html->store, visit->call->host->keys, ticket, html->now);
+        put_with_reading(visit, found.crisis, NULL, found.urgency);
     }
-    visit->holds_answers = true;
-    /* The script takes the posted words out of the tab's history. */
-    public_page_begin(
-        visit, &(struct public_head){
-                   .title = html_say(html, MSG_CRISIS_SENT),
-                   .css = public_crisis_css,
-                   .script = "const onward = document.querySelector('.onward'); onward.href += '';"
-                             "history.replaceState(null, '', onward.href)"});
-    put_with_reading(visit, crisis);
-    html_button(html,
-                (struct web_button){html_say(html, MSG_CRISIS_SEE_TICKET),
-                                    .classes = "large onward", .href = public_link(visit, path)});
-    return public_page_end(visit, 200);
+    return html_cut(html, mark);
 }

@@ -9,15 +9,11 @@
 
 void public_crisis_put(struct public_visit *visit, enum crisis crisis);
 
-/* Checks the free text that was posted. */
-enum crisis public_crisis_find(const struct phone_form *form);
 /* Writes the place for the help, which form.js fills while the visitor types. */
 void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form);
 /* Answers that script with the help's markup, or with nothing. The text is not kept. */
 enum route_next public_crisis_answer_check(struct public_visit *visit);
-/* Leads from an accepted form to `path`. In a crisis it shows the help first, because neither an
- * address nor the ticket's page may tell of one. */
-enum route_next public_crisis_lead_on(struct public_visit *visit, enum crisis crisis,
-                                      const char *path);
+/* The help for a request that was just sent, or empty markup. The visitor must have its code. */
+struct markup public_crisis_format_sent(struct public_visit *visit, const char *ticket);
 
 #endif

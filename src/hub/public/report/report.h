@@ -30,7 +30,6 @@ struct report {
     struct public_photos photos;
     size_t photos_stored;
     struct confirm confirm;
-    enum crisis crisis;
     struct outside_op op;
 };
 

@@ -201,8 +201,6 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     }
     bool is_danger = tells_of_danger(report, intent);
     visit->call->raises_alarm = is_danger;
-    /* A danger rings staff at once, and its ticket gives the numbers. */
-    report->crisis = is_danger ? CRISIS_NONE : public_crisis_find(&report->form);
     /* A form that is sent twice must neither be offered its own request nor be counted again. */
     if (attempt == ATTEMPT_NEW) {
         if (join[0] == '\0' && report->alike_n > 0) {
@@ -293,9 +291,9 @@ static void finish_report(struct public_visit *visit)
             (void)ask_for_code(report);
         }
     } else if (is_accepted(op)) {
-        (void)public_crisis_lead_on(visit, report->crisis,
-                                    is_join ? arena_printf(html->arena, "%s?joined=1", report->home)
-                                            : make_ticket_path(report));
+        (void)public_redirect(visit, is_join
+                                         ? arena_printf(html->arena, "%s?joined=1", report->home)
+                                         : make_ticket_path(report));
     } else if (begin(report)) {
         const char *reason = op->status == OK
                                  ? text_word(html->lang, "reason", reason_word(op->verdict.reason))

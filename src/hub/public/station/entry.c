@@ -21,7 +21,6 @@ void entry_begin(struct station_visit *page, struct phone_form *form)
     form->get = page->visit.is_post ? get_posted : NULL;
     form->ctx = &page->visit;
     phone_form_begin(form);
-    page->crisis = public_crisis_find(form);
 }
 
 static const char *find_place(const struct station_visit *page, const struct phone_form *form,

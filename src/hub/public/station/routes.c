@@ -90,8 +90,7 @@ static void finish(struct public_visit *visit)
         const char *path = public_ticket_path(visit, op->jot.ticket,
                                               op->kind == OP_BOOK ? TICKET_BOOKING : TICKET_REQUEST,
                                               op->verdict.code);
-        (void)public_crisis_lead_on(visit, page->crisis,
-                                    arena_printf(visit->html.arena, "%s?new=1", path));
+        (void)public_redirect(visit, arena_printf(visit->html.arena, "%s?new=1", path));
     } else {
         page->is_shown_again = true;
         (void)show(visit);

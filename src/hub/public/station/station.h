@@ -27,7 +27,6 @@ struct station_visit {
     bool is_shown_again;
     instant starts_at, ends_at; /* of the session that the form books, or 0 */
     struct confirm confirm;
-    enum crisis crisis; /* in the posted form */
     struct outside_op op;
 };
 

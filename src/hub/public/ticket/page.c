@@ -7,6 +7,7 @@
 #include "features/requests/photos.h"
 #include "hub/public/confirm/confirm.h"
 #include "hub/public/files.h"
+#include "hub/public/form/crisis.h"
 #include "hub/public/ticket/parts.h"
 #include "service/public/station_pages.h"
 #include "service/staff_api/token.h"
@@ -227,10 +228,17 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
     struct html *html = &visit->html;
     bool has_code = work->ticket.access == ACCESS_CODE;
     const char *home = find_home(visit);
+    bool is_new = route_query(visit->call, "new")[0] != '\0' ||
+                  route_query(visit->call, "left_out")[0] != '\0';
+    struct markup help = has_code && is_new ? public_crisis_format_sent(visit, work->ticket.number)
+                                            : html_format(html, "%s", "");
+    const char *css = arena_printf(html->arena, "%s%s", public_ticket_css,
+                                   help.html[0] != '\0' ? public_crisis_css : "");
     public_page_begin(visit, &(struct public_head){.title = find_title(work),
                                                    .subtitle = find_subtitle(work),
                                                    .home = home,
-                                                   .css = public_ticket_css});
+                                                   .css = css});
+    html_write(html, "%s", help);
     put_news(work);
     (work->ticket.view.is_request ? ticket_put_request : ticket_put_booking)(work);
     if (has_code && visit->is_on) {

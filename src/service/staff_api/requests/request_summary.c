@@ -155,9 +155,25 @@ static struct text name_choice(const struct answers *answers, const struct field
     return (struct text){shown[0] != '\0' ? shown : name.zh, text_in(name, LANG_EN)};
 }
 
+static const char *join_typed(struct answers *answers, const struct request_kind *form)
+{
+    const char *all = "";
+    for (size_t i = 0; i < form->fields_len; i++) {
+        const struct field *field = &form->fields[i];
+        const json_t *value = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
+                                  ? find_answer(answers, field)
+                                  : NULL;
+        value = value == NULL && field->kind == FIELD_PLACE ? find_personal(answers, field) : value;
+        const char *words =
+            json_is_string(value) ? json_string_value(value) : row_text(value, "words");
+        all = words[0] != '\0' ? arena_printf(answers->reader->arena, "%s%s\n", all, words) : all;
+    }
+    return all;
+}
+
 /* The first choice, and the visitor's own words. */
 static const char *say_what(struct answers *answers, const struct request_kind *kind,
-                            const struct request_kind *form, const char **whole)
+                            const struct request_kind *form)
 {
     struct arena *arena = answers->reader->arena;
     enum lang lang = answers->reader->lang;
@@ -173,7 +189,6 @@ static const char *say_what(struct answers *answers, const struct request_kind *
             words = typed != NULL ? typed : "";
         }
     }
-    *whole = arena_strdup(arena, words);
     if (text_is_empty(choice)) {
         return words[0] != '\0' ? cut_first_words(arena, words) : text_in(kind->name, lang);
     }
@@ -278,7 +293,8 @@ static void describe(const struct request_reader *reader, const struct request_k
     bool is_author =
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
-    out->what = say_what(&answers, kind, form, &out->typed);
+    out->what = say_what(&answers, kind, form);
+    out->typed = join_typed(&answers, form);
     /* A merge passes this urgency on, although the answer that chose it stays with its ticket. */
     const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
     if (urgency != NULL && urgency->is_danger && kind->visitors != 0) {

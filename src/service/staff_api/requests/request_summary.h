@@ -35,7 +35,7 @@ struct request_summary {
     const char *ticket, *station;
     int64_t op;        /* the row of the op that filed it */
     const char *what;  /* the answer that was chosen, or the first words; else the kind */
-    const char *typed; /* the whole text of which `what` has the first words */
+    const char *typed; /* all free text that the reader may see */
     const char *kind, *where, *grid;
     const char *handler; /* a colleague's name, or an office outside */
     struct request_status status;

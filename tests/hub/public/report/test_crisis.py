@@ -12,14 +12,20 @@ class CrisisTest(ReportTest):
         self.assertRegex(self.ask("/S/demo/services?q=qqvv").text, '(?s)紧急求助.*"tel:120"')
         self.without_a_script()
         self.while_typing()
+        self.post({**ANSWERS, "f.a.words": "有个坑", "f.a.place.words": "我不想活了", "f.consent": "1"})
+        self.assertEqual(Tab(self.staff, "/counter/requests").text().count("可能有急难"), 3)
 
     def without_a_script(self):
-        for more, status in (({}, 422), ({"f.consent": "1"}, 200)):
-            page = self.post({**ANSWERS, **more})
-            self.assertEqual(page.status, status)
-            self.assertRegex(page.text, '(?s)"tel:12356".*留言')
+        self.assertRegex(self.post(ANSWERS).text, '(?s)"tel:12356".*留言')
+        sent = self.post({**ANSWERS, "f.consent": "1"})
+        self.assertEqual(sent.status, 303)
         ticket, = self.filed()
-        self.assertIn("/T/" + ticket, page.text)
+        path, query = sent.location.lstrip("./").split("?")
+        self.assertEqual(query, "new=1")
+        self.assertRegex(self.ask(f"/{path}?new=1").text, '(?s)"tel:12356".*留言')
+        for other in f"/{path}", f"/T/{ticket}?new=1":
+            page = self.ask(other)
+            self.assertEqual((page.status, "tel:12356" in page.text), (200, False))
         self.assertEqual(self.post({**ANSWERS, "f.a.words": "有个坑", "f.consent": "1"}).status, 303)
         self.assertEqual(Tab(self.staff, "/counter/requests").text().count("可能有急难"), 1)
         self.assertIn("可能有急难", Tab(self.staff, "/counter/matter/" + ticket).text())
@@ -43,9 +49,10 @@ class CrisisTest(ReportTest):
         browser.click("[value=yes]")
         browser.follow(".dock button")
         self.assertIn("快开窗", browser.text())
-        browser.follow(".onward")
         self.assertIn("/T/" + self.filed()[2], browser.value("location.href"))
-        self.assertNotIn("快开窗", browser.text())
+        self.stage.clocks.pass_s(6 * 60)
+        later = self.ask(browser.value("location.pathname + location.search"))
+        self.assertEqual((later.status, "快开窗" in later.text), (200, False))
 
 
 if __name__ == "__main__":

@@ -1,0 +1,37 @@
+#include "service/public/fresh_crisis.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "service/intent/outside.h"
+
+enum { FRESH_S = 5 * MINUTE_S };
+
+struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys *keys,
+                                      const char *ticket, instant now)
+{
+    struct fresh_crisis found = {CRISIS_NONE, NULL};
+    struct query *query = db_query(store->db,
+                                   "SELECT o.n, o.body FROM request r JOIN op o ON o.n = r.op"
+                                   " WHERE r.ticket = ?1 AND r.filed_at > ?2",
+                                   "si", ticket, now - FRESH_S);
+    if (!query_next(query)) {
+        return found;
+    }
+    int64_t op = query_int(query, 0);
+    json_t *body = json_loads(query_text(query, 1), 0, NULL);
+    query_end(query);
+    const struct request_kind *kind =
+        catalogue_find_request(store_catalogue(store), row_text(body, "request"));
+    found.urgency = kind != NULL ? request_find_urgency(kind, row_text(body, "urgency")) : NULL;
+    /* The page of a danger has its own numbers. */
+    if (str_equal(row_text(body, "via"), OUTSIDE_VIA_PHONE) &&
+        (found.urgency == NULL || !found.urgency->is_danger)) {
+        json_t *person = envelope_open(store, keys, op, NULL);
+        found.crisis = crisis_form_find_in_answers(person);
+        found.crisis =
+            found.crisis != CRISIS_NONE ? found.crisis : crisis_form_find_in_answers(body);
+        json_decref(person);
+    }
+    json_decref(body);
+    return found;
+}
