@@ -503,7 +503,7 @@ static void test_an_urgent_request(void)
     number_show(ticket, number);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", robot request.raised");
     CHECK(stage_has_said(&stage, "Flood, Deep · High Road, Bank · No. "));
-    CHECK(stage_has_said(&stage, "what=Flood Deep\n"));
+    CHECK(stage_has_said(&stage, "what=Flood Deep，High Bank\n"));
     CHECK(stage_has_said(&stage, number) && stage_has_said(&stage, "due by 19:30"));
     CHECK_INT(reach_at_kiosk(&stage, REACH_REQUEST, ticket).state, REACH_SENT);
     work(&stage.world, &stage.head, OP_TAKE, ticket, "");
