@@ -33,6 +33,11 @@ static void compare_address(struct store *store, const struct person *person, co
     } else if (out->has_moved_away && care_move_find(store, person->id, &move) &&
                move.state == MOVE_ACCEPTED) {
         COPY(out->other_estate, move.estate);
+        out->other_building = (int32_t)db_int(
+            store->db, 0,
+            "SELECT r.building FROM care_move m JOIN resident r ON r.id = m.new_person"
+            " WHERE m.op = ?1 AND r.estate = ?2",
+            "is", move.op, move.estate);
     }
 }
 
@@ -202,7 +207,7 @@ const char *sensor_device_address(struct ledger_call *call, const struct sensor_
     if (device->has_new_address && people_find(call->store, device->person, &person)) {
         other = say_address(call, person.estate, person.building, person.op);
     } else if (device->other_estate[0] != '\0') {
-        other = say_address(call, device->other_estate, 0, 0);
+        other = say_address(call, device->other_estate, device->other_building, 0);
     }
     return str_equal(own, other) ? own : LF(call, MSG_SENSOR_HOME_EITHER, own, other);
 }
