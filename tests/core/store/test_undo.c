@@ -150,7 +150,7 @@ static const struct undo {
      {CARE_FILE, BOTH(RESIDENT, A_RESIDENT, 30), BOTH(CARE_OPEN, "'person':'$2'", 0),
       BOTH(CARE_BEGIN, "'person':'$2','care':'week'", 0), MISTAKE(CARE_BEGIN, A_WEEK, 0),
       UNDO(CARE_STOP, A_WEEK, 0)}},
-    {{"+sensor_device", "SELECT id FROM sensor_device WHERE detached_at = 0"},
+    {{"+sensor_device +sensor_home", "SELECT id FROM sensor_device WHERE detached_at = 0"},
      {CARE_FILE, MISTAKE(SENSOR_ATTACH, A_SENSOR("d"), 0), UNDO(SENSOR_DETACH, "'op':'$2'", 0)}},
     /* The visit is due again, and the entry is no sign of life, before the alert or during it. */
     {{"+care_event", ENTRIES},
