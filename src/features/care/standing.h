@@ -90,7 +90,7 @@ struct care_standing {
     char taker[CONTENT_ID_SIZE]; /* who took the alert last, or "" */
     instant taken_until;         /* 0: nobody is on the way now */
     bool is_dropped;             /* The last taking ended without a result. */
-    instant knocked_at;          /* the last unanswered door since the alert began, or 0 */
+    instant knocked_at;          /* the alert's first unanswered door of its latest day, or 0 */
     bool is_unseen;              /* nobody has looked at the curtain in time */
     /* The first attempt that reached nobody since the last news of the resident, or 0. An attempt
      * during a known absence does not count. */
