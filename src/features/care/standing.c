@@ -391,8 +391,7 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
 #define ENTRIES                                                                                    \
     "SELECT day, way, result, at, back_on, op, member, turn FROM care_entry"                       \
     " WHERE person = ?1 AND day >= ?2 AND day <= ?3 AND undone = ''"
-/* The op `reach` cannot write into a kiosk's vault, so it stands in until the hub sends its entry.
- */
+/* A kiosk cannot make an entry of its op `reach`, so it reads the op until the hub sends one. */
 #define UNSENT_CHECKS                                                                              \
     " UNION ALL SELECT (judged_at + 28800) / 86400, 'call',"                                       \
     " replace(body ->> 'word', 'moved', 'reached'), judged_at, 0, n, '', turn FROM op"             \

@@ -19,6 +19,9 @@ class StaffTest(MemberTest):
         kiosk.tap("person.0")
         person = kiosk.wait(lambda tree: NAME[0] in tree.text(), "the name").text()
         self.assertIn(WORDS[0], person)
+        self.assertIn("可能有急难", person)  # The words tell of smoke.
+        if not kiosk.settled().has("move.agree"):
+            kiosk.tap("nav.next")
         kiosk.tap("move.agree")
         kiosk.tap("day.1")
         kiosk.tap("time.1")

@@ -155,6 +155,8 @@ class OperatingTest(StageTest):
              "ALTER TABLE publication DROP COLUMN author, DROP COLUMN leftovers,"
              " DROP COLUMN needs_attention;"
              "ALTER TABLE care_alert DROP COLUMN knocked_at;"
+             "ALTER TABLE care_alert DROP COLUMN taker, DROP COLUMN is_dropped;"
+             "DROP TABLE sensor_home;"
              "ALTER TABLE channel DROP COLUMN limits; ALTER TABLE channel DROP COLUMN party;"
              "ALTER TABLE channel_try DROP COLUMN service;"
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
