@@ -17,7 +17,7 @@ OTHER_FILES = re.compile(r"_sqlite\.c$|^lib/|^core/migrations/|^core/store/rebui
 # The types of statements that are written away from their call. In other files they take the time.
 TYPES_BY_FILE = {"measure.c": "sii", "pages.c": "sii", "correction.c": "b"}
 TYPES_BY_FILE_AND_COUNT = {("strike_list.c", 2): "si", ("strike_list.c", 4): "ssii",
-                           ("request_list.c", 2): "ii"}
+                           ("request_list.c", 2): "ii", ("standing.c", 3): "sii"}
 
 
 def types_of(statement):
