@@ -1,4 +1,4 @@
-/* Who is at a station, as a table of half hours. It shares no code with the product. Time is
+/* A model of the staffed hours, by the half hour. It shares no code with the product. Time is
  * counted in slots from the midnight that begins day 0, which is a Tuesday. */
 #ifndef FEATURES_CLOSURES_MODEL_H
 #define FEATURES_CLOSURES_MODEL_H

@@ -59,9 +59,9 @@ static const struct {
 } cases[] = {
     {"page/policies", NULL, "menu/demo-resident ref: The page that was chosen"},
     {"page/policies", "{'station':'riverside'}", "menu/demo-resident ref: the page"},
-    {"category/arts", "{'of':'services'}", "series/choir category: the category \"arts\" is not"},
+    {"category/arts", "{'of':'services'}", "series/choir category: The category “Arts” is for"},
     {"series/choir", "{'category':'health'}",
-     "series/choir category: the category \"health\" is not for activities; expected"},
+     "series/choir category: The category “Health” is for another kind"},
     {"series/choir", "{'repeat':{'every':'week','weekdays':['wed']}}",
      "notice/choir-away sessions: \"Choir\" has no session"},
     {"request/home-service", OTHER_QUESTION, "service/bp-sugar settles: The form"},

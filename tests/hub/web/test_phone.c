@@ -165,7 +165,8 @@ static void test_a_shut_curtain_becomes_an_alert(void)
     follow(&stage.liu);
     CHECK(says(&stage.liu, text_get(LANG_ZH, MSG_CARE_STILL_SHUT)));
     CHECK(says(&stage.liu, "/ledger/care/alerts")); /* The station's warnings are shown too. */
-    CHECK(lacks(&stage.liu, "tel:13800000022") && says(&stage.liu, "/visit/0/0/away"));
+    CHECK(says(&stage.liu, "tel:13800000022") && says(&stage.liu, "/visit/0/0/away"));
+    CHECK(lacks(&stage.liu, "tel:110"));
     submit(&stage.liu, "value=\"no_answer\"", "result=no_answer");
     follow(&stage.liu);
     CHECK(says(&stage.liu, "tel:13800000022") && says(&stage.liu, "tel:110"));
