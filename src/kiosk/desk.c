@@ -137,15 +137,15 @@ static void add_from_elsewhere(struct shell *shell, const struct desk_order *fro
 {
     struct order *order = orders_add(&shell->desk.orders, 0);
     struct lookup_ticket ticket = {.kind = from->is_request ? TICKET_REQUEST : TICKET_BOOKING,
-                                   .created_at = from->made_at,
-                                   .starts_at = from->starts_at,
-                                   .due_at = from->due_at,
-                                   .seats = from->seats};
+                                   .view.created_at = from->made_at,
+                                   .view.starts_at = from->starts_at,
+                                   .view.due_at = from->due_at,
+                                   .view.seats = from->seats};
     if (!order) {
         return; /* it is looked for again */
     }
     (void)str_copy(ticket.number, sizeof ticket.number, from->ticket);
-    (void)str_copy(ticket.programme, sizeof ticket.programme, from->programme);
+    (void)str_copy(ticket.view.programme, sizeof ticket.view.programme, from->programme);
     order->event = (int)from->event;
     order_slip_elsewhere(&shell->app, &ticket, from->grid, from->from, order);
     order->event = OP_PRINTED;

@@ -333,7 +333,7 @@ static void test_an_older_hubs_replies_need_the_code(struct world *world)
         lookup_scan(&world->app, number, "", &(struct effects){0});
         answer(world, lookup->ask_id, form);
         CHECK_STR(lookup->ticket.state, "taken");
-        CHECK(!is_whole(world, "police") && lookup->ticket.programme[0] == '\0');
+        CHECK(!is_whole(world, "police") && lookup->ticket.view.programme[0] == '\0');
         CHECK(world_tap(world, "#ticket.withdraw") == !is_confidential);
         CHECK(world_end(world));
     }

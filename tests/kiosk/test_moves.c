@@ -141,7 +141,7 @@ static void test_reopened_is_in_time(struct world *world, struct db *db)
     put(db, &ticket, &(struct situation){.state = "done"});
     CHECK(is_accepted(world, &ticket, OP_REOPEN));
     scan(world, &ticket);
-    CHECK_INT(world->app.visit.lookup.ticket.due_at, due_at + 6 * DAY_S);
+    CHECK_INT(world->app.visit.lookup.ticket.view.due_at, due_at + 6 * DAY_S);
     CHECK(is_drawn(world, "mark-blue"));
     world->now += due_at - filed_at - MINUTE_S;
     scan(world, &ticket);
@@ -159,8 +159,8 @@ static void test_a_rating_goes_with_the_reopening(struct world *world, struct db
                      "SELECT body ->> 'rating' FROM op WHERE ticket = ?1 AND kind = 'reopen'", "s",
                      ticket.ticket),
               2);
-    CHECK_INT(world->app.visit.lookup.ticket.status.state, REQUEST_FILED);
-    CHECK(!world->app.visit.lookup.ticket.status.is_rated); /* She can rate the new work. */
+    CHECK_INT(world->app.visit.lookup.ticket.view.status.state, REQUEST_FILED);
+    CHECK(!world->app.visit.lookup.ticket.view.status.is_rated); /* She can rate the new work. */
 }
 
 static void test_requests(struct world *world, struct db *db)

@@ -84,12 +84,12 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
     }
 }
 
-static void take_party(const json_t *object, struct arena *arena, struct ticket_view *view)
+static void take_words(const json_t *object, struct ticket_view *view)
 {
-    view->status = request_status_parse(object);
-    view->party = arena_strdup(arena, member_text(object, "party"));
-    view->party_en = arena_strdup(arena, member_text(object, "party_en"));
-    view->party_comes_at = member_int(object, "party_comes_at");
+    str_copy(view->party, sizeof view->party, member_text(object, "party"));
+    str_copy(view->party_en, sizeof view->party_en, member_text(object, "party_en"));
+    str_copy(view->purpose, sizeof view->purpose, member_text(object, "purpose"));
+    str_copy(view->door_word, sizeof view->door_word, member_text(object, "door_word"));
 }
 
 /* A visit that was on hold does not come back once its time is over. */
@@ -113,10 +113,19 @@ static bool is_visit_off(const struct ticket_view *view)
 static void follow_events(struct ticket_view *view)
 {
     bool is_called_off = false, has_lapsed = false;
+    view->waits_since = view->created_at;
     for (size_t i = 0; i < view->events_len; i++) {
         const struct ticket_event *event = &view->events[i];
         is_called_off = str_equal(event->kind, "called_off");
         has_lapsed = str_equal(event->kind, "lapse");
+        if (!str_equal(event->kind, op_kind_word(OP_REPLY)) &&
+            !str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) &&
+            !str_equal(event->kind, op_kind_word(OP_MERGE))) {
+            view->waits_since = event->at;
+        }
+        view->is_changed |= str_equal(event->kind, "rebook") ||
+                            str_equal(event->kind, "relocated") ||
+                            str_equal(event->kind, "resized");
         bool is_moved = str_equal(event->kind, "moved") || str_equal(event->kind, "rebook");
         if (view->was_at == 0 && is_moved && !minute_read(event->note, &view->was_at)) {
             view->was_at = 0;
@@ -150,14 +159,14 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
                                .guests = (int32_t)member_int(object, "guests"),
                                .adults = (int32_t)member_int(object, "adults"),
                                .children = (int32_t)member_int(object, "children"),
-                               .purpose = arena_strdup(arena, member_text(object, "purpose")),
+                               .status = request_status_parse(object),
                                .is_offered = member_int(object, "is_offered") != 0,
                                .answer_by = member_int(object, "answer_by"),
                                .due_at = member_int(object, "due_at"),
                                .closed_at = member_int(object, "closed_at"),
                                .agreed_at = member_int(object, "agreed_at"),
                                .agreed_until = member_int(object, "agreed_until"),
-                               .door_word = arena_strdup(arena, member_text(object, "door_word")),
+                               .party_comes_at = member_int(object, "party_comes_at"),
                                .is_word_sealed = member_int(object, "is_word_sealed") != 0,
                                .rating = (int32_t)member_int(object, "rating")};
     enum status status = ERR_PARSE;
@@ -170,7 +179,7 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
         str_copy(view.session, sizeof view.session, member_text(object, "session")) &&
         str_copy(view.urgency, sizeof view.urgency, member_text(object, "urgency")) &&
         str_copy(view.grid, sizeof view.grid, member_text(object, "grid"))) {
-        take_party(object, arena, &view);
+        take_words(object, &view);
         take_events(object, arena, &view);
         follow_events(&view);
         *out = view;

@@ -60,8 +60,9 @@ const struct slip_date *query_date_meant(const struct slip_date *dates, size_t n
 /* The same as an array of {"ticket", "starts_at", "ends_at", "seats", "state"}. Appends. */
 void query_dates_json(struct store *store, const char *ticket, struct buf *out);
 
-enum { TICKET_EVENTS_MAX = 40 };
+enum { TICKET_EVENTS_MAX = 40, TICKET_WORDS_SIZE = 256 };
 
+/* Only `events` is a pointer, so a kiosk keeps the rest by copying it. */
 struct ticket_view {
     char ticket[TICKET_SIZE];
     bool is_request;
@@ -73,13 +74,14 @@ struct ticket_view {
     /* booking */
     char session[CONTENT_ID_SIZE];
     instant starts_at, ends_at;
-    instant was_at; /* when it was to start, before it was moved; else 0 */
+    instant was_at;  /* when it was to start, before it was moved; else 0 */
+    bool is_changed; /* It was rebooked, or has another place or length. */
     int32_t seats;
-    int32_t rank;             /* on the waiting list, else 0 */
-    instant turn_at;          /* their own time within the session; 0: they have none */
-    int32_t guests;           /* of a room; 0: not asked */
-    const char *purpose;      /* … its id, or "" */
-    int32_t adults, children; /* named (features/booking/collect.h); only the hub knows */
+    int32_t rank;                  /* on the waiting list, else 0 */
+    instant turn_at;               /* their own time within the session; 0: they have none */
+    int32_t guests;                /* of a room; 0: not asked */
+    char purpose[CONTENT_ID_SIZE]; /* … its id, or "" */
+    int32_t adults, children;      /* named (features/booking/collect.h); only the hub knows */
     /* They moved up from there and have yet to say whether they come, by then; 0: nobody has told
      * them. */
     bool is_offered;
@@ -88,12 +90,14 @@ struct ticket_view {
     char urgency[CONTENT_ID_SIZE];
     char grid[CONTENT_ID_SIZE];
     instant due_at, closed_at;
-    instant agreed_at, agreed_until; /* when somebody comes; else 0 */
-    const char *door_word;           /* what they say then, for who holds the slip; or "" */
-    bool is_word_sealed;             /* door_word only says that there is one. */
+    instant waits_since;               /* while it is untaken */
+    instant agreed_at, agreed_until;   /* when somebody comes; else 0 */
+    char door_word[TICKET_WORDS_SIZE]; /* what they say then, for who holds the slip; or "" */
+    bool is_word_sealed;               /* door_word only says that there is one. */
     int32_t rating;
     struct request_status status;
-    const char *party, *party_en; /* who has it; "": an office whose name is not told */
+    /* The outside party that has it; "": an office whose name is not told. */
+    char party[TICKET_WORDS_SIZE], party_en[TICKET_WORDS_SIZE];
     instant party_comes_at;
     struct ticket_event {
         instant at;

@@ -42,7 +42,9 @@ static void take_events(const struct ticket_view *view, struct lookup_ticket *ti
 {
     size_t first = view->events_len > LOOKUP_EVENTS_MAX ? view->events_len - LOOKUP_EVENTS_MAX : 0;
     ticket->events_n = 0;
-    ticket->events_more = (int64_t)(first + view->events_more);
+    ticket->view.events = NULL;
+    ticket->view.events_len = 0;
+    ticket->view.events_more += first;
     for (size_t i = first; i < view->events_len; i++) {
         struct lookup_event *event = &ticket->events[ticket->events_n++];
         event->at = view->events[i].at;
@@ -58,39 +60,14 @@ static void take_view(const struct ticket_view *view, instant now, struct lookup
     const char *state =
         view->is_request ? view->state : booking_told_word(view->state, view->ends_at, now);
     ticket->kind = view->is_request ? TICKET_REQUEST : TICKET_BOOKING;
-    str_copy(ticket->programme, sizeof ticket->programme, view->programme);
-    str_copy(ticket->session, sizeof ticket->session, view->session);
-    str_copy(ticket->urgency, sizeof ticket->urgency, view->urgency);
     str_copy(ticket->state, sizeof ticket->state, state);
-    ticket->created_at = view->created_at;
-    ticket->starts_at = view->starts_at;
-    ticket->ends_at = view->ends_at;
-    ticket->was_at = view->was_at;
-    ticket->due_at = view->due_at;
-    ticket->closed_at = view->closed_at;
-    ticket->agreed_at = view->agreed_at;
-    ticket->agreed_until = view->agreed_until;
-    str_copy(ticket->door_word, sizeof ticket->door_word,
-             ticket->token[0] != '\0' && !view->is_word_sealed ? view->door_word : "");
-    ticket->is_word_sealed = ticket->token[0] != '\0' && view->is_word_sealed;
-    bool was_joined = ticket->status.is_joined; /* An older hub says so only on its board. */
-    ticket->status = view->status;
-    ticket->status.is_joined |= was_joined;
-    if (!str_copy(ticket->party.zh, sizeof ticket->party.zh, view->party) ||
-        !str_copy(ticket->party.en, sizeof ticket->party.en, view->party_en)) {
-        ticket->party = (struct lookup_title){"", ""};
+    bool was_joined = ticket->view.status.is_joined; /* An older hub says so only on its board. */
+    ticket->view = *view;
+    ticket->view.status.is_joined |= was_joined;
+    if (ticket->token[0] == '\0' || view->is_word_sealed) {
+        wipe_memory(ticket->view.door_word, sizeof ticket->view.door_word);
     }
-    ticket->party_comes_at = view->party_comes_at;
-    ticket->seats = view->seats;
-    ticket->rating = view->rating;
-    ticket->rank = view->rank;
-    ticket->turn_at = view->turn_at;
-    ticket->guests = view->guests;
-    ticket->adults = view->adults;
-    ticket->children = view->children;
-    str_copy(ticket->purpose, sizeof ticket->purpose, view->purpose);
-    ticket->is_offered = view->is_offered;
-    ticket->answer_by = view->answer_by;
+    ticket->view.is_word_sealed &= ticket->token[0] != '\0';
     take_events(view, ticket);
 }
 
@@ -103,6 +80,7 @@ static bool take_json(const char *json, const char *number, instant now,
     if (is_read) {
         take_view(&view, now, ticket);
     }
+    wipe_memory(&view, sizeof view);
     arena_wipe(&arena);
     arena_fini(&arena);
     return is_read;
@@ -114,7 +92,7 @@ static void tell_taken_back(struct lookup_ticket *ticket)
 {
     if (ticket->is_taken_back) {
         bool is_request = ticket->kind == TICKET_REQUEST;
-        ticket->status.state = REQUEST_WITHDRAWN;
+        ticket->view.status.state = REQUEST_WITHDRAWN;
         str_copy(ticket->state, sizeof ticket->state,
                  is_request ? request_state_word(REQUEST_WITHDRAWN)
                             : booking_state_word(BOOKING_CANCELLED));
@@ -125,11 +103,12 @@ static void tell_taken_back(struct lookup_ticket *ticket)
 static void tell_done_here(struct store *store, const char *kind, struct lookup_ticket *ticket)
 {
     if (request_is_move_of((enum op_kind)op_kind_parse(kind), MOVER_STAFF)) {
-        struct request_standing standing = {.status = ticket->status};
+        struct request_standing standing = {.status = ticket->view.status};
         request_stands(store, ticket->number, &standing);
         if (standing.status.state != REQUEST_STATE_COUNT) {
-            ticket->status = standing.status;
-            str_copy(ticket->state, sizeof ticket->state, request_state_word(ticket->status.state));
+            ticket->view.status = standing.status;
+            str_copy(ticket->state, sizeof ticket->state,
+                     request_state_word(ticket->view.status.state));
         }
     } else if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
         str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_CHECKED_IN));
@@ -146,8 +125,8 @@ static void tell_called_off(const struct app *app, struct lookup_ticket *ticket)
     bool is_open =
         state == BOOKING_BOOKED || state == BOOKING_WAITING || state == BOOKING_PROVISIONAL;
     if (is_open && app->setup.catalogue &&
-        catalogue_find_session(app->setup.catalogue, ticket->session, &plan) && plan.is_withdrawn &&
-        plan.ends_at > app->setup.now) {
+        catalogue_find_session(app->setup.catalogue, ticket->view.session, &plan) &&
+        plan.is_withdrawn && plan.ends_at > app->setup.now) {
         str_copy(ticket->state, sizeof ticket->state, "called_off");
     }
 }
@@ -163,11 +142,11 @@ static void read_waiting(struct app *app, struct lookup_ticket *ticket)
     bool is_withdrawn = str_equal(kind, op_kind_word(OP_WITHDRAW));
     tell_done_here(app->setup.store, kind, ticket);
     ticket->is_pending = kind[0] != '\0';
-    ticket->status.is_joined |=
+    ticket->view.status.is_joined |=
         sighting_is_shown_joined(app->setup.store, app->setup.station, ticket->number);
     ticket->is_taken_back = is_withdrawn || str_equal(kind, op_kind_word(OP_CANCEL));
     ticket->is_untold = ticket->kind == TICKET_REQUEST && (is_told ? is_reopened : !is_withdrawn);
-    ticket->due_at = is_told && !is_reopened ? ticket->due_at : 0;
+    ticket->view.due_at = is_told && !is_reopened ? ticket->view.due_at : 0;
     promise_check_ticket(app, ticket);
 }
 
@@ -287,7 +266,7 @@ static void open_ticket(struct app *app, const char *number, const char *token,
             return;
         }
         ticket->kind = said.kind;
-        ticket->created_at = said.issued_at;
+        ticket->view.created_at = said.issued_at;
         ticket->printed = said.verdict;
     }
     if (check == PROOF_GENUINE) {

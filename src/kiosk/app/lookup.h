@@ -56,25 +56,10 @@ struct lookup_ticket {
     char number[TICKET_SIZE];
     char token[TOKEN_TEXT_SIZE]; /* "": the number alone has to do */
     enum ticket_kind kind;
-    char programme[CONTENT_ID_SIZE]; /* series, room or request kind */
     struct lookup_title title;
-    char session[CONTENT_ID_SIZE];
-    char urgency[CONTENT_ID_SIZE]; /* of a request: what its due time promises */
-    char state[LOOKUP_WORD_SIZE];  /* as it is told: for a booking booking_told_word */
-    instant created_at, starts_at, ends_at, due_at, closed_at;
-    instant was_at;                  /* when it was to start, before it was moved; else 0 */
-    instant agreed_at, agreed_until; /* of a request: when somebody comes; else 0 */
-    char door_word[DOOR_WORD_SIZE];  /* … and what they say, for who holds the slip */
-    instant turn_at;                 /* their own time within the session; else 0 */
-    struct request_status status;    /* of a request, as in struct ticket_view */
-    struct lookup_title party;
-    instant party_comes_at;
-    int32_t seats, rating, rank;
-    int32_t guests, adults, children; /* as in struct ticket_view */
-    char purpose[CONTENT_ID_SIZE];
-    struct party attendance; /* with shortened names, if any */
-    bool is_offered;         /* they have a place off the waiting list, and say whether they come */
-    instant answer_by;       /* … before then; 0: nobody has told them */
+    struct ticket_view view;      /* Its events are kept below. */
+    char state[LOOKUP_WORD_SIZE]; /* as it is told, after the moves that wait here */
+    struct party attendance;      /* with shortened names, if any */
     enum verdict_code printed;    /* by the token: the verdict when the slip was made */
     bool is_pending;              /* a move made here is not answered by the hub yet */
     bool is_taken_back;           /* that move cancels or withdraws it */
@@ -82,13 +67,11 @@ struct lookup_ticket {
     bool is_untold;               /* a request, or its reopening, that the hub cannot know of yet */
     bool is_unreached;            /* the hub has it, but no staff can learn of it in time */
     bool is_latest;               /* the hub said so just now, or that it knows no more either */
-    bool is_word_sealed;          /* the password cannot be opened here */
     bool is_state_only;           /* it was found by a number that shows no details */
     bool needs_code;              /* … and that allows no move (core/staff/bare_number.h) */
     char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
     struct lookup_event events[LOOKUP_EVENTS_MAX];
     int events_n;
-    int64_t events_more; /* earlier ones */
 };
 
 struct lookup_words {

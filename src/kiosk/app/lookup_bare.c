@@ -23,8 +23,8 @@ static struct number_rights judge_by_content(const struct app *app)
 {
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     const struct catalogue *catalogue = app->setup.catalogue;
-    const struct request_kind *kind = catalogue_find_request(catalogue, ticket->programme);
-    const struct series *series = catalogue_find_bookable(catalogue, ticket->programme);
+    const struct request_kind *kind = catalogue_find_request(catalogue, ticket->view.programme);
+    const struct series *series = catalogue_find_bookable(catalogue, ticket->view.programme);
     bool is_request = ticket->kind == TICKET_REQUEST;
     bool is_discreet = is_request ? kind != NULL && request_is_discreet(catalogue, kind)
                                   : series != NULL && series->is_confidential;
@@ -57,9 +57,9 @@ static void keep_state_only(struct lookup_ticket *ticket)
 {
     struct lookup_ticket all = *ticket;
     *ticket = (struct lookup_ticket){.kind = all.kind,
-                                     .created_at = all.created_at,
-                                     .rating = all.rating,
-                                     .status = all.status,
+                                     .view.created_at = all.view.created_at,
+                                     .view.rating = all.view.rating,
+                                     .view.status = all.view.status,
                                      .is_pending = all.is_pending,
                                      .is_taken_back = all.is_taken_back,
 

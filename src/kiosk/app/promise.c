@@ -51,7 +51,7 @@ const char *promise_say(const struct app *app, const struct urgency *urgency, en
                         struct arena *arena)
 {
     instant filed_at =
-        app_location(app)->screen == SCREEN_TICKET ? app->visit.lookup.ticket.created_at : 0;
+        app_location(app)->screen == SCREEN_TICKET ? app->visit.lookup.ticket.view.created_at : 0;
     return promise_words_say(find_promiser(app), urgency, filed_at != 0 ? filed_at : app->setup.now,
                              lang, arena);
 }
@@ -70,17 +70,10 @@ static bool is_unreached(const struct app *app, const struct untaken_request *re
 
 void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket)
 {
-    /* The last event of a request that waits to be taken is what made it wait, unless that was only
-     * a reply. */
-    int n = ticket->events_n;
-    while (n > 0 && str_equal(ticket->events[n - 1].kind, op_kind_word(OP_REPLY))) {
-        n--;
-    }
     struct untaken_request request = {.number = ticket->number,
-                                      .since =
-                                          n > 0 ? ticket->events[n - 1].at : ticket->created_at,
-                                      .due_at = ticket->due_at,
-                                      .kind = ticket->programme};
+                                      .since = ticket->view.waits_since,
+                                      .due_at = ticket->view.due_at,
+                                      .kind = ticket->view.programme};
     ticket->is_unreached = ticket->kind == TICKET_REQUEST &&
                            str_equal(ticket->state, request_state_word(REQUEST_FILED)) &&
                            is_unreached(app, &request);

@@ -175,17 +175,17 @@ static void recall_intent(const struct lookup_ticket *ticket, struct intent *int
 {
     if (ticket->kind == TICKET_REQUEST) {
         intent->kind = OP_FILE;
-        str_copy(intent->file.request, sizeof intent->file.request, ticket->programme);
-        str_copy(intent->file.urgency, sizeof intent->file.urgency, ticket->urgency);
+        str_copy(intent->file.request, sizeof intent->file.request, ticket->view.programme);
+        str_copy(intent->file.urgency, sizeof intent->file.urgency, ticket->view.urgency);
         str_copy(intent->file.shown, sizeof intent->file.shown, ticket->shown);
         return;
     }
     intent->kind = OP_BOOK;
-    intent->book.seats = ticket->seats;
-    intent->book.starts_at = ticket->starts_at;
-    intent->book.extras.guests = ticket->guests;
-    str_copy(intent->book.extras.purpose, sizeof intent->book.extras.purpose, ticket->purpose);
-    str_copy(intent->book.session, sizeof intent->book.session, ticket->session);
+    intent->book.seats = ticket->view.seats;
+    intent->book.starts_at = ticket->view.starts_at;
+    intent->book.extras.guests = ticket->view.guests;
+    str_copy(intent->book.extras.purpose, sizeof intent->book.extras.purpose, ticket->view.purpose);
+    str_copy(intent->book.session, sizeof intent->book.session, ticket->view.session);
 }
 
 /* As it stands now. */
@@ -209,7 +209,7 @@ static void recall_dates(const struct app *app, struct intent_answer *answer)
                 .starts_at = date->starts_at,
                 .ends_at = date->ends_at,
                 .code = recall_code(date->state),
-                .seats = date->seats != lookup->ticket.seats ? date->seats : 0};
+                .seats = date->seats != lookup->ticket.view.seats ? date->seats : 0};
         }
     }
 }
@@ -236,13 +236,14 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     submission->state = SUBMISSION_ANSWERED;
     submission->link = app_intent_link(app);
     submission->is_recalled = true;
-    submission->starts_at = ticket->starts_at;
-    submission->ends_at = ticket->ends_at;
-    submission->turn_at = ticket->turn_at;
+    submission->starts_at = ticket->view.starts_at;
+    submission->ends_at = ticket->view.ends_at;
+    submission->turn_at = ticket->view.turn_at;
     recall_intent(ticket, &submission->intent);
     submission->answer.kind = submission->intent.kind;
-    submission->answer.verdict = (struct verdict){
-        .code = recall_code(ticket->state), .rank = ticket->rank, .due_at = ticket->due_at};
+    submission->answer.verdict = (struct verdict){.code = recall_code(ticket->state),
+                                                  .rank = ticket->view.rank,
+                                                  .due_at = ticket->view.due_at};
     recall_dates(app, &submission->answer);
     submission->answer.hub_answered = !ticket->is_untold;
     submission->is_unreached = ticket->is_unreached;
@@ -273,17 +274,18 @@ static void take_rebooked(struct app *app, struct effects *effects)
         !catalogue_find_session(app->setup.catalogue, submission->intent.move.session, &plan)) {
         return;
     }
-    if (!str_equal(ticket->session, submission->intent.move.session)) {
+    if (!str_equal(ticket->view.session, submission->intent.move.session)) {
         str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_BOOKED));
     }
-    str_copy(ticket->session, sizeof ticket->session, submission->intent.move.session);
-    submission->first_added = submission->intent.move.seats > ticket->seats ? ticket->seats + 1 : 0;
-    ticket->seats = submission->intent.move.seats;
-    ticket->starts_at = plan.starts_at;
-    ticket->ends_at = plan.ends_at;
-    ticket->is_offered = false; /* who changes it comes */
+    str_copy(ticket->view.session, sizeof ticket->view.session, submission->intent.move.session);
+    submission->first_added =
+        submission->intent.move.seats > ticket->view.seats ? ticket->view.seats + 1 : 0;
+    ticket->view.seats = submission->intent.move.seats;
+    ticket->view.starts_at = plan.starts_at;
+    ticket->view.ends_at = plan.ends_at;
+    ticket->view.is_offered = false; /* who changes it comes */
     if (submission->answer.verdict.turn_at != 0 || submission->answer.verdict.has_no_turn) {
-        ticket->turn_at = submission->answer.verdict.turn_at;
+        ticket->view.turn_at = submission->answer.verdict.turn_at;
     }
     submission->is_changed = true;
     if (app->visit.lookup.dates_n > 1) {
@@ -307,12 +309,13 @@ static void follow_start(struct app *app)
     }
     struct lookup_ticket ticket;
     struct session_plan plan;
-    bool is_known = lookup_own(app, submission->answer.ticket, &ticket) && ticket.starts_at != 0;
-    instant starts_at = is_known ? ticket.starts_at : submission->intent.book.starts_at;
-    instant turn_at = is_known ? ticket.turn_at : 0;
+    bool is_known =
+        lookup_own(app, submission->answer.ticket, &ticket) && ticket.view.starts_at != 0;
+    instant starts_at = is_known ? ticket.view.starts_at : submission->intent.book.starts_at;
+    instant turn_at = is_known ? ticket.view.turn_at : 0;
     instant shown_end = submission->ends_at;
     submission->ends_at =
-        is_known                               ? ticket.ends_at
+        is_known                               ? ticket.view.ends_at
         : submission->intent.book.ends_at != 0 ? submission->intent.book.ends_at
         : catalogue_find_session(app->setup.catalogue, submission->intent.book.session, &plan)
             ? plan.ends_at

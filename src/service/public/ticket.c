@@ -54,12 +54,6 @@ static enum token_proof check_token(struct store *store, const char *number, con
     return proof != PROOF_GENUINE && is_known ? PROOF_FORGED : proof;
 }
 
-static bool is_only_told(const char *event)
-{
-    int kind = op_kind_parse(event);
-    return kind == OP_REPLY || kind == OP_RECLASSIFY || kind == OP_MERGE;
-}
-
 static const char *find_phone_to_call(struct store *store, const struct ticket_view *view,
                                       instant now)
 {
@@ -67,14 +61,8 @@ static const char *find_phone_to_call(struct store *store, const struct ticket_v
         return NULL;
     }
     const struct catalogue *catalogue = store_catalogue(store);
-    /* The last event of a request that waits to be taken is what made it wait, unless that was only
-     * a reply. */
-    size_t n = view->events_len;
-    while (n > 0 && is_only_told(view->events[n - 1].kind)) {
-        n--;
-    }
     struct untaken_request request = {.number = view->ticket,
-                                      .since = n > 0 ? view->events[n - 1].at : view->created_at,
+                                      .since = view->waits_since,
                                       .due_at = view->due_at,
                                       .kind = view->programme};
     const struct station *station = promise_find_unreached(store, catalogue, &request, now);

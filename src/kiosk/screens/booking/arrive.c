@@ -18,8 +18,8 @@ static const struct series *series_of(const struct app *app)
 {
     const struct series *series = timetable_series_of(
         app->setup.catalogue,
-        catalogue_find_bookable(app->setup.catalogue, ticket_of(app)->programme),
-        ticket_of(app)->session);
+        catalogue_find_bookable(app->setup.catalogue, ticket_of(app)->view.programme),
+        ticket_of(app)->view.session);
     return series != NULL && catalogue_is_for(series->station, app->setup.station) ? series : NULL;
 }
 
@@ -44,8 +44,9 @@ static bool has_state(const struct lookup_ticket *ticket, enum booking_state sta
 static bool is_in_time(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    struct booking_move_facts facts = booking_guest_facts(
-        ticket->state, has_state(ticket, BOOKING_MISSED), ticket->starts_at, ticket->ends_at);
+    struct booking_move_facts facts =
+        booking_guest_facts(ticket->state, has_state(ticket, BOOKING_MISSED),
+                            ticket->view.starts_at, ticket->view.ends_at);
     return ticket->kind == TICKET_BOOKING && !ticket->is_pending && !app->setup.has_lost_time &&
            booking_judge_check_in(&facts, app->setup.now).code == VERDICT_ACCEPTED;
 }
@@ -125,7 +126,7 @@ static bool may_be_outdated(const struct app *app, const struct series *series)
                    has_state(ticket, BOOKING_PROVISIONAL);
     session_id_make(series->id, day_of_instant(app->setup.now), -1, today);
     return app->link.state == LINK_OFFLINE && is_open &&
-           (is_open_now(app, ticket->starts_at, ticket->ends_at) ||
+           (is_open_now(app, ticket->view.starts_at, ticket->view.ends_at) ||
             (catalogue_find_session(app->setup.catalogue, today, &plan) &&
              is_open_now(app, plan.starts_at, plan.ends_at)));
 }
@@ -221,8 +222,8 @@ static const char *next_words(const struct canvas *canvas, const struct series *
 {
     const struct lookup_ticket *ticket = ticket_of(canvas->app);
     return series->is_collected ? T(canvas, MSG_ARRIVE_COLLECTED)
-           : ticket->turn_at > canvas->app->setup.now
-               ? TF(canvas, MSG_ARRIVE_TURN, text_clock(canvas->arena, ticket->turn_at))
+           : ticket->view.turn_at > canvas->app->setup.now
+               ? TF(canvas, MSG_ARRIVE_TURN, text_clock(canvas->arena, ticket->view.turn_at))
                : NULL;
 }
 
@@ -233,8 +234,8 @@ static bool is_early(const struct app *app, const struct series *series)
     return series != NULL && series->bookable.has_check_in &&
            !clerk_is_in(&app->visit.staff.clerk) &&
            str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) &&
-           day_of_instant(ticket->starts_at) == day_of_instant(app->setup.now) &&
-           app->setup.now < booking_check_in_opens(ticket->starts_at);
+           day_of_instant(ticket->view.starts_at) == day_of_instant(app->setup.now) &&
+           app->setup.now < booking_check_in_opens(ticket->view.starts_at);
 }
 
 bool arrive_put(const struct canvas *canvas, struct column *column)
@@ -248,16 +249,17 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
                     str_equal(submission->intent.move.ticket, ticket->number);
     bool is_in = str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN));
     put_recorded(canvas, column);
-    if (series != NULL && is_in && ticket->ends_at > app->setup.now &&
+    if (series != NULL && is_in && ticket->view.ends_at > app->setup.now &&
         !lookup_has_event(ticket, OP_COLLECT) && !clerk_is_in(&app->visit.staff.clerk)) {
         const char *parts[3] = {T(canvas, MSG_ARRIVE_HERE)};
         size_t n = 1;
         if (series->bookable.capacity > 1) {
             int32_t came = ticket->attendance.came;
-            parts[n++] =
-                TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, came > 0 ? came : ticket->seats));
+            parts[n++] = TF(canvas, MSG_SESSION_PARTY_COUNT,
+                            TN(canvas, came > 0 ? came : ticket->view.seats));
         }
-        struct text where = catalogue_session_where(app->setup.catalogue, series, ticket->session);
+        struct text where =
+            catalogue_session_where(app->setup.catalogue, series, ticket->view.session);
         if (!series->is_confidential && !text_is_empty(where)) {
             parts[n++] = canvas_text(canvas, where);
         }
@@ -266,12 +268,12 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
                                                next_words(canvas, series)});
         put_party(canvas, column, was_sent);
     } else if (is_early(app, series)) {
-        column_banner(column,
-                      &(struct banner){
-                          TONE_BLUE, "clock",
-                          TF(canvas, MSG_ARRIVE_EARLY,
-                             text_clock(canvas->arena, booking_check_in_opens(ticket->starts_at))),
-                          NULL});
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "clock",
+                                     TF(canvas, MSG_ARRIVE_EARLY,
+                                        text_clock(canvas->arena,
+                                                   booking_check_in_opens(ticket->view.starts_at))),
+                                     NULL});
     } else if (was_sent && submission->answer.verdict.code == VERDICT_REFUSED &&
                str_equal(ticket->state, booking_state_word(BOOKING_MISSED))) {
         column_banner(column, &(struct banner){TONE_YELLOW, "clock", T(canvas, MSG_ARRIVE_LATE),

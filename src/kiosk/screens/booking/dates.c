@@ -80,11 +80,11 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct lookup *lookup = &app->visit.lookup;
     struct row rows[BOOKING_DATES_MAX];
     size_t n = 0;
-    column_title(
-        column,
-        programme_words(canvas, lookup_programme(app->setup.catalogue, TICKET_BOOKING,
-                                                 lookup->ticket.programme, &lookup->ticket.title)),
-        asks(app) ? NULL : T(canvas, MSG_DATES_HINT));
+    column_title(column,
+                 programme_words(canvas, lookup_programme(app->setup.catalogue, TICKET_BOOKING,
+                                                          lookup->ticket.view.programme,
+                                                          &lookup->ticket.title)),
+                 asks(app) ? NULL : T(canvas, MSG_DATES_HINT));
     if (asks(app)) {
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "info",

@@ -14,16 +14,18 @@ static const struct lookup_ticket *ticket_of(const struct app *app)
 static const char *adults_words(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas->app);
-    return !ticket->is_latest    ? NULL
-           : ticket->adults == 0 ? T(canvas, MSG_NAMED_HOLDER)
-                                 : TF(canvas, MSG_NAMED_ADULTS, TN(canvas, ticket->adults));
+    return !ticket->is_latest ? NULL
+           : ticket->view.adults == 0
+               ? T(canvas, MSG_NAMED_HOLDER)
+               : TF(canvas, MSG_NAMED_ADULTS, TN(canvas, ticket->view.adults));
 }
 
 static bool may_name(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
-    bool is_ahead = ticket->ends_at > app->setup.now &&
+    const struct series *series =
+        catalogue_find_series(app->setup.catalogue, ticket->view.programme);
+    bool is_ahead = ticket->view.ends_at > app->setup.now &&
                     (app->visit.lookup.dates_n > 1 ||
                      str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) ||
                      str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)));
@@ -112,10 +114,11 @@ static void put_ways(const struct canvas *canvas, struct column *column)
     const struct row rows[] = {
         way(canvas, NAMED_ADULT, "users", MSG_NAMED_ADD_ADULT, T(canvas, MSG_NAMED_ADULT_LINE)),
         way(canvas, NAMED_CHILD, "child", MSG_NAMED_ADD_CHILD,
-            ticket->children > 0 ? TF(canvas, MSG_NAMED_CHILDREN, TN(canvas, ticket->children))
-                                 : T(canvas, MSG_NAMED_CHILD_LINE)),
+            ticket->view.children > 0
+                ? TF(canvas, MSG_NAMED_CHILDREN, TN(canvas, ticket->view.children))
+                : T(canvas, MSG_NAMED_CHILD_LINE)),
         way(canvas, NAMED_NOBODY, "trash", MSG_NAMED_CLEAR, NULL)};
-    column_rows(column, rows, ticket->adults + ticket->children > 0 ? 3 : 2);
+    column_rows(column, rows, ticket->view.adults + ticket->view.children > 0 ? 3 : 2);
 }
 
 static void body(const struct canvas *canvas, struct column *column)

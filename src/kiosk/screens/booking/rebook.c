@@ -25,12 +25,12 @@ static bool asks_party(const struct app *app)
 static struct held held_of(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    return (struct held){.programme = ticket->programme,
-                         .session = ticket->session,
+    return (struct held){.programme = ticket->view.programme,
+                         .session = ticket->view.session,
                          .state = ticket->state,
-                         .starts_at = ticket->starts_at,
-                         .ends_at = ticket->ends_at,
-                         .seats = ticket->seats,
+                         .starts_at = ticket->view.starts_at,
+                         .ends_at = ticket->view.ends_at,
+                         .seats = ticket->view.seats,
                          .has_clock = !app->setup.has_lost_time};
 }
 
@@ -54,11 +54,13 @@ const char *rebook_words(const struct canvas *canvas)
     const struct lookup_ticket *ticket = ticket_of(canvas->app);
     const struct series *series = timetable_series_of(
         canvas->app->setup.catalogue,
-        catalogue_find_bookable(canvas->app->setup.catalogue, ticket->programme), ticket->session);
-    const char *parts[] = {text_moment(canvas->arena, canvas->lang,
-                                       ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
-                                       canvas->app->setup.now),
-                           TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->seats))};
+        catalogue_find_bookable(canvas->app->setup.catalogue, ticket->view.programme),
+        ticket->view.session);
+    const char *parts[] = {
+        text_moment(canvas->arena, canvas->lang,
+                    ticket->view.turn_at != 0 ? ticket->view.turn_at : ticket->view.starts_at,
+                    canvas->app->setup.now),
+        TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->view.seats))};
     bool is_whole = series && series->bookable.capacity == 1;
     return text_join(canvas->arena, canvas->lang, parts, is_whole ? 1 : 2);
 }
@@ -127,8 +129,9 @@ static void load(struct app *app)
 {
     struct agenda_source source = app_agenda_source(app);
     const struct lookup_ticket *ticket = ticket_of(app);
-    app->model.has_session = agenda_find(&source, ticket->session, &app->model.session);
-    app->model.agenda = agenda_next(&source, ticket->programme, HELD_DATES_MAX, &app->model.arena);
+    app->model.has_session = agenda_find(&source, ticket->view.session, &app->model.session);
+    app->model.agenda =
+        agenda_next(&source, ticket->view.programme, HELD_DATES_MAX, &app->model.arena);
 }
 
 static struct button *change_button(const struct canvas *canvas, const char *id,
@@ -181,7 +184,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
             free_n++;
             rows[n].button =
                 change_button(canvas, arena_printf(canvas->arena, "date.%s", info->id), info,
-                              ticket_of(app)->seats, T(canvas, MSG_REBOOK_TO_DATE));
+                              ticket_of(app)->view.seats, T(canvas, MSG_REBOOK_TO_DATE));
         }
         n++;
     }
@@ -213,7 +216,7 @@ static void put_parties(const struct canvas *canvas, struct column *column)
         const char *label = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats));
         struct row *row = &rows[n++];
         *row = (struct row){.icon = "users", .title = label};
-        if (seats == ticket_of(app)->seats) {
+        if (seats == ticket_of(app)->view.seats) {
             row->tag = (struct tag){
                 .label = T(canvas, MSG_REBOOK_AS_NOW), .icon = "check", .tone = TONE_GOOD};
         } else if (is_free(app, info, seats)) {

@@ -137,9 +137,9 @@ static void begin_rebook(const struct canvas *canvas, const struct intent *inten
     order->is_bare = plan.series->is_confidential;
     out->when =
         (struct slip_field){T(canvas, MSG_SLIP_STARTS), moment_words(canvas, plan.starts_at)};
-    if (str_equal(was->number, intent->move.ticket) && was->starts_at != plan.starts_at) {
-        out->asked[n++] =
-            (struct slip_field){T(canvas, MSG_TICKET_WAS), moment_words(canvas, was->starts_at)};
+    if (str_equal(was->number, intent->move.ticket) && was->view.starts_at != plan.starts_at) {
+        out->asked[n++] = (struct slip_field){T(canvas, MSG_TICKET_WAS),
+                                              moment_words(canvas, was->view.starts_at)};
     }
     if (plan.series->bookable.capacity > 1) {
         out->asked[n] =
@@ -203,8 +203,8 @@ void order_slip_begin(const struct app *app, const struct intent *intent, struct
 
 static bool is_confidential(const struct catalogue *catalogue, const struct lookup_ticket *ticket)
 {
-    const struct request_kind *kind = catalogue_find_request(catalogue, ticket->programme);
-    const struct series *series = catalogue_find_bookable(catalogue, ticket->programme);
+    const struct request_kind *kind = catalogue_find_request(catalogue, ticket->view.programme);
+    const struct series *series = catalogue_find_bookable(catalogue, ticket->view.programme);
     if (ticket->kind == TICKET_REQUEST) {
         return !kind || request_is_discreet(catalogue, kind);
     }
@@ -226,20 +226,21 @@ static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *
         *out =
             (struct slip_data){.title = T(canvas, MSG_ORDER_CONFIDENTIAL), .number = out->number};
     } else if (!out->title) {
-        out->title = canvas_text(
-            canvas, lookup_programme(catalogue, ticket->kind, ticket->programme, &ticket->title));
+        out->title = canvas_text(canvas, lookup_programme(catalogue, ticket->kind,
+                                                          ticket->view.programme, &ticket->title));
     }
     if (out->when.text) {
         return; /* this terminal need not have heard of a change that it asked for */
     }
-    if (ticket->starts_at != 0) {
+    if (ticket->view.starts_at != 0) {
+        out->when = (struct slip_field){T(canvas, MSG_SLIP_STARTS),
+                                        moment_words(canvas, ticket->view.turn_at != 0
+                                                                 ? ticket->view.turn_at
+                                                                 : ticket->view.starts_at)};
+    } else if (is_new && ticket->view.due_at != 0) {
         out->when = (struct slip_field){
-            T(canvas, MSG_SLIP_STARTS),
-            moment_words(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at)};
-    } else if (is_new && ticket->due_at != 0) {
-        out->when =
-            (struct slip_field){due_words(canvas, ticket->programme, ticket->urgency),
-                                TF(canvas, MSG_DAY_BEFORE, moment_words(canvas, ticket->due_at))};
+            due_words(canvas, ticket->view.programme, ticket->view.urgency),
+            TF(canvas, MSG_DAY_BEFORE, moment_words(canvas, ticket->view.due_at))};
     }
 }
 
@@ -266,7 +267,7 @@ static const char *read_code(const struct app *app, const struct kiosk_keys *key
     struct store *store = app->setup.store;
     struct kiosk_row maker;
     struct ticket said = {
-        .kind = ticket->kind, .issued_at = ticket->created_at, .verdict = VERDICT_ACCEPTED};
+        .kind = ticket->kind, .issued_at = ticket->view.created_at, .verdict = VERDICT_ACCEPTED};
     if (ticket->token[0] != '\0') {
         intent_qr_text(store, ticket->number, ticket->token, qr);
     } else if (query_ticket_key(store, ticket->number, &maker) &&
@@ -334,7 +335,8 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
             return false;
         }
         /* Here somebody knows of it, also while the hub does not. */
-        ticket.due_at = answer && ticket.due_at == 0 ? answer->verdict.due_at : ticket.due_at;
+        ticket.view.due_at =
+            answer && ticket.view.due_at == 0 ? answer->verdict.due_at : ticket.view.due_at;
         put_ticket(&canvas, &ticket, order);
         out->qr = order->is_bare                    ? NULL
                   : answer && answer->qr[0] != '\0' ? answer->qr
@@ -343,7 +345,7 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
     out->station = heading((enum op_kind)order->event);
     put_remark(&canvas, answer, order);
     /* One that was left says when it was made, as far as that is known. */
-    instant at = answer && !app->setup.has_lost_time ? app->setup.now : ticket.created_at;
+    instant at = answer && !app->setup.has_lost_time ? app->setup.now : ticket.view.created_at;
     out->printed_at =
         at == 0 ? kiosk : TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, at), kiosk);
     put_how(&canvas, order);
@@ -374,12 +376,12 @@ void order_slip_elsewhere(struct app *app, const struct lookup_ticket *ticket, c
         out->where = (struct slip_field){T(&canvas, MSG_FIELD_WHERE), grid_words(&canvas, grid)};
         out->remark = T(&canvas, MSG_ORDER_ELSEWHERE);
     }
-    if (!order->is_bare && ticket->seats > 1) {
+    if (!order->is_bare && ticket->view.seats > 1) {
         out->asked[0] =
-            (struct slip_field){T(&canvas, MSG_ORDER_PARTY), TN(&canvas, ticket->seats)};
+            (struct slip_field){T(&canvas, MSG_ORDER_PARTY), TN(&canvas, ticket->view.seats)};
     }
     out->station = heading((enum op_kind)order->event);
-    const char *moment = moment_words(&canvas, ticket->created_at);
+    const char *moment = moment_words(&canvas, ticket->view.created_at);
     /* An order from the hub may come from a phone, so the slip must not name the desk's PC. */
     out->printed_at = str_equal(from, "hub")
                           ? moment

@@ -58,8 +58,8 @@ static struct clerk_guest guest_shown(const struct app *app)
     const struct lookup *lookup = &app->visit.lookup;
     struct clerk_guest guest = app->visit.staff.clerk.guest;
     if (lookup->state == LOOKUP_FOUND) {
-        guest.starts_at = lookup->ticket.starts_at;
-        guest.ends_at = lookup->ticket.ends_at;
+        guest.starts_at = lookup->ticket.view.starts_at;
+        guest.ends_at = lookup->ticket.view.ends_at;
         str_copy(guest.state, sizeof guest.state, lookup->ticket.state);
         if (!str_equal(guest.ticket, lookup->ticket.number) || guest.party.seats == 0) {
             guest.party = lookup->ticket.attendance;
@@ -157,7 +157,8 @@ static bool may_collect(const struct app *app)
 {
     const struct staff_state *staff = &app->visit.staff;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
+    const struct series *series =
+        catalogue_find_series(app->setup.catalogue, ticket->view.programme);
     bool is_told = str_equal(staff->clerk.guest.ticket, ticket->number);
     bool is_done = staff->has_moved && staff->move.kind == OP_COLLECT && staff->status == OK &&
                    staff->verdict.code != VERDICT_REFUSED;

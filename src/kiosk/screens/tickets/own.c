@@ -221,8 +221,8 @@ static void load_list(struct app *app)
         (void)str_copy(opened->ticket, sizeof opened->ticket, ticket->number);
         (void)str_copy(opened->lead, sizeof opened->lead, app->visit.lookup.slip);
         (void)str_copy(opened->state, sizeof opened->state, ticket->state);
-        opened->starts_at = ticket->starts_at;
-        opened->ends_at = ticket->ends_at;
+        opened->starts_at = ticket->view.starts_at;
+        opened->ends_at = ticket->view.ends_at;
     }
 }
 

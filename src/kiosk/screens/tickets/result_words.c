@@ -9,8 +9,8 @@ const char *submission_title(const struct app *app, enum lang lang)
     const struct intent *intent = &app->visit.submission.intent;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     if (app->visit.submission.is_recalled) { /* it may be another station's */
-        struct text told =
-            lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
+        struct text told = lookup_programme(app->setup.catalogue, ticket->kind,
+                                            ticket->view.programme, &ticket->title);
         return text_is_empty(told) ? text_get(lang, MSG_TICKET_UNLISTED) : text_in(told, lang);
     }
     bool is_request = intent->kind == OP_FILE;

@@ -163,7 +163,7 @@ static void fill_request(const struct app *app, const struct intent *intent,
 static bool is_unanswered(const struct app *app)
 {
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    return app->visit.submission.mark == SLIP_REPRINT && ticket->is_offered &&
+    return app->visit.submission.mark == SLIP_REPRINT && ticket->view.is_offered &&
            !ticket->is_pending && str_equal(ticket->number, app->visit.submission.answer.ticket) &&
            str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
 }

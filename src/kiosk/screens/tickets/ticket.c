@@ -31,7 +31,8 @@ static struct text title_of(const struct app *app)
         return (struct text){text_get(LANG_ZH, MSG_SLIP_CODE_TITLE),
                              text_get(LANG_EN, MSG_SLIP_CODE_TITLE)};
     }
-    return lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
+    return lookup_programme(app->setup.catalogue, ticket->kind, ticket->view.programme,
+                            &ticket->title);
 }
 
 /* ---- what may be done ---- */
@@ -67,10 +68,10 @@ static struct booking_move_facts facts_of_booking(const struct lookup_ticket *ti
                                        .is_proven = true,
                                        .has_clock = true,
                                        .state = (enum booking_state)state,
-                                       .starts_at = ticket->starts_at,
-                                       .ends_at = ticket->ends_at,
-                                       .is_offered = ticket->is_offered,
-                                       .answer_by = ticket->answer_by};
+                                       .starts_at = ticket->view.starts_at,
+                                       .ends_at = ticket->view.ends_at,
+                                       .is_offered = ticket->view.is_offered,
+                                       .answer_by = ticket->view.answer_by};
 }
 
 /* The rules say; while a move waits for the hub's answer nobody knows what comes after it. */
@@ -85,7 +86,8 @@ static bool may_cancel(const struct app *app)
         return false;
     }
     struct booking_move_facts facts = facts_of_booking(ticket, state);
-    const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
+    const struct series *series =
+        catalogue_find_series(app->setup.catalogue, ticket->view.programme);
     return booking_may_leave(facts.state, series != NULL && series->is_collected, facts.starts_at,
                              app->setup.now) ||
            booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED;
@@ -151,9 +153,9 @@ static void put_caveats(const struct canvas *canvas, struct column *column)
 static bool is_as_wanted(const struct lookup_ticket *ticket, enum op_kind kind)
 {
     return (kind == OP_CANCEL && str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED))) ||
-           (kind == OP_WITHDRAW && ticket->status.state == REQUEST_WITHDRAWN) ||
+           (kind == OP_WITHDRAW && ticket->view.status.state == REQUEST_WITHDRAWN) ||
            (kind == OP_ACCEPT && booking_state_parse(ticket->state) == BOOKING_BOOKED &&
-            !ticket->is_offered);
+            !ticket->view.is_offered);
 }
 
 static const struct {
@@ -207,7 +209,7 @@ static void put_move(const struct canvas *canvas, struct column *column)
         }
     }
     if (submission->intent.kind == OP_REOPEN &&
-        (ticket_of(canvas->app)->status.passed != PASSED_NO ||
+        (ticket_of(canvas->app)->view.status.passed != PASSED_NO ||
          ticket_was_disputed(ticket_of(canvas->app)))) {
         column_banner(column, &(struct banner){TONE_GOOD, "check",
                                                T(canvas, MSG_PASSED_TOLD_NOT_MENDED), NULL});
@@ -236,7 +238,7 @@ static void put_changed(const struct canvas *canvas, struct column *column)
 
 static void put_rating(const struct canvas *canvas, struct column *column)
 {
-    bool is_finished = ticket_of(canvas->app)->status.passed == PASSED_FINISHED;
+    bool is_finished = ticket_of(canvas->app)->view.status.passed == PASSED_FINISHED;
     if (!may_move(canvas->app, is_finished ? OP_CONFIRM : OP_RATE)) {
         return;
     }
@@ -321,7 +323,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     }
     asked_put_unless(canvas, column, has_answers);
     /* The content says who at the station does such work, and at what cost. */
-    if (app->visit.lookup.ticket.status.passed == PASSED_NO) {
+    if (app->visit.lookup.ticket.view.status.passed == PASSED_NO) {
         ticket_put_facts(canvas, column);
     }
 }
@@ -411,8 +413,8 @@ static void body_other(const struct canvas *canvas, struct column *column)
         .icon = "clock",
         .label = T(canvas, MSG_TICKET_ISSUED_AT),
         .value = arena_printf(canvas->arena, "%s %s",
-                              text_day(canvas->arena, canvas->lang, ticket->created_at),
-                              text_clock(canvas->arena, ticket->created_at))};
+                              text_day(canvas->arena, canvas->lang, ticket->view.created_at),
+                              text_clock(canvas->arena, ticket->view.created_at))};
     column_facts(column, FACTS_BESIDE, facts, n);
 }
 
@@ -468,7 +470,7 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
                                            : sure_buttons(canvas, out);
     }
     const struct series *series =
-        catalogue_find_series(app->setup.catalogue, ticket_of(app)->programme);
+        catalogue_find_series(app->setup.catalogue, ticket_of(app)->view.programme);
     bool is_lost = str_equal(ticket_of(app)->state, "called_off") ||
                    str_equal(ticket_of(app)->state, "lapsed");
     if (is_lost && series) {
@@ -575,7 +577,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         move(app, OP_CONFIRM, app->visit.lookup.rating, effects);
         return true;
     case ACT_REOPEN:
-        move(app, OP_REOPEN, ticket_of(app)->status.is_rated ? 0 : app->visit.lookup.rating,
+        move(app, OP_REOPEN, ticket_of(app)->view.status.is_rated ? 0 : app->visit.lookup.rating,
              effects);
         return true;
     case ACT_REPRINT:

@@ -62,7 +62,7 @@ void asked_put(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
     const struct request_kind *kind =
-        catalogue_find_request(canvas->app->setup.catalogue, ticket->programme);
+        catalogue_find_request(canvas->app->setup.catalogue, ticket->view.programme);
     struct fact facts[DRAFT_ANSWERS_MAX];
     size_t n = kind ? asked_facts(canvas, kind, ticket->shown, facts) : 0;
     size_t first = asked_find_posting(canvas, ticket->shown) != NULL; /* It heads the page. */
@@ -97,8 +97,8 @@ void asked_put_unless(const struct canvas *canvas, struct column *column, bool i
 void asked_put_joined(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
-    if (ticket->status.is_joined &&
-        request_allows(ticket->status.state, false, OP_WITHDRAW, MOVER_VISITOR)) {
+    if (ticket->view.status.is_joined &&
+        request_allows(ticket->view.status.state, false, OP_WITHDRAW, MOVER_VISITOR)) {
         column_banner(
             column, &(struct banner){TONE_BLUE, "users", T(canvas, MSG_REASON_OTHERS_WAIT), NULL});
     }

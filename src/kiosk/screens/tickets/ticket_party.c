@@ -6,16 +6,17 @@
 void ticket_put_party(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
-    if (ticket->status.passed == PASSED_NO || ticket->is_pending) {
+    if (ticket->view.status.passed == PASSED_NO || ticket->is_pending) {
         return;
     }
     struct passed_words words =
-        passed_say(canvas->arena, canvas->lang, ticket->status.passed,
-                   canvas->lang == LANG_EN ? ticket->party.en : ticket->party.zh,
-                   ticket->party_comes_at, canvas->app->setup.now);
+        passed_say(canvas->arena, canvas->lang, ticket->view.status.passed,
+                   canvas->lang == LANG_EN ? ticket->view.party_en : ticket->view.party,
+                   ticket->view.party_comes_at, canvas->app->setup.now);
     column_banner(
-        column, &(struct banner){ticket->status.passed == PASSED_FINISHED ? TONE_YELLOW : TONE_BLUE,
-                                 "building", words.title, words.line});
+        column,
+        &(struct banner){ticket->view.status.passed == PASSED_FINISHED ? TONE_YELLOW : TONE_BLUE,
+                         "building", words.title, words.line});
 }
 
 bool ticket_had_job(const struct lookup_ticket *ticket)

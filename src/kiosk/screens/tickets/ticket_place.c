@@ -14,18 +14,18 @@ struct facts ticket_find_facts(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    const struct request_kind *kind = ticket->kind == TICKET_REQUEST
-                                          ? catalogue_find_request(catalogue, ticket->programme)
-                                          : NULL;
+    const struct request_kind *kind =
+        ticket->kind == TICKET_REQUEST ? catalogue_find_request(catalogue, ticket->view.programme)
+                                       : NULL;
     const struct series *series = ticket->kind == TICKET_REQUEST
                                       ? NULL
-                                      : catalogue_find_bookable(catalogue, ticket->programme);
+                                      : catalogue_find_bookable(catalogue, ticket->view.programme);
     if (kind && !request_is_discreet(catalogue, kind)) {
         return kind->facts;
     }
     if (series && !series->is_confidential) {
-        struct facts facts = timetable_series_of(catalogue, series, ticket->session)->facts;
-        facts.where = catalogue_session_where(catalogue, series, ticket->session);
+        struct facts facts = timetable_series_of(catalogue, series, ticket->view.session)->facts;
+        facts.where = catalogue_session_where(catalogue, series, ticket->view.session);
         return facts;
     }
     return (struct facts){0};
@@ -71,7 +71,7 @@ void ticket_put_new_place(const struct canvas *canvas, struct column *column, co
     const struct lookup_ticket *ticket = ticket_of(canvas);
     struct session_plan plan;
     if (!ticket_is_open(ticket) ||
-        !catalogue_find_session(canvas->app->setup.catalogue, ticket->session, &plan) ||
+        !catalogue_find_session(canvas->app->setup.catalogue, ticket->view.session, &plan) ||
         (!plan.is_elsewhere && !ticket_is_relocated(ticket))) {
         return;
     }

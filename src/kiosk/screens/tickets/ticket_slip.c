@@ -23,7 +23,7 @@ static bool is_of_use(const struct app *app)
     const struct lookup_ticket *ticket = ticket_of(app);
     return ticket_is_open(ticket) ||
            (str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)) &&
-            ticket->ends_at > app->setup.now && app->visit.lookup.dates_n > 1);
+            ticket->view.ends_at > app->setup.now && app->visit.lookup.dates_n > 1);
 }
 
 static bool is_possible(const struct app *app)
@@ -42,16 +42,16 @@ bool ticket_slip_is_by_staff(const struct app *app)
 static bool is_outdated(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    bool is_old = ticket->was_at != 0 || ticket->printed == VERDICT_WAITING ||
+    bool is_old = ticket->view.was_at != 0 || ticket->printed == VERDICT_WAITING ||
                   lookup_has_event(ticket, OP_REBOOK) || ticket_is_relocated(ticket) ||
                   ticket_find_old_hours(ticket) != NULL;
     /* Nobody needs it twice. */
     bool is_out = has_slip(app) && !slip_is_old(app) &&
                   app->visit.submission.job_state == PRINTER_JOB_CONFIRMED;
     return ticket->kind == TICKET_BOOKING &&
-           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) && !ticket->is_offered &&
-           is_old && !is_out && ticket->token[0] != '\0' && ticket->is_latest &&
-           ticket->starts_at > app->setup.now;
+           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) &&
+           !ticket->view.is_offered && is_old && !is_out && ticket->token[0] != '\0' &&
+           ticket->is_latest && ticket->view.starts_at > app->setup.now;
 }
 
 static struct button button_of(const struct canvas *canvas, enum msg label)

@@ -55,7 +55,7 @@ static bool is_called_off(const struct lookup_ticket *ticket)
 /* Somebody has yet to say whether they come. */
 static bool is_offered(const struct lookup_ticket *ticket)
 {
-    return ticket->is_offered && str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
+    return ticket->view.is_offered && str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
 }
 
 static const char *state_words(const struct canvas *canvas)
@@ -84,8 +84,8 @@ static const struct urgency *urgency_of(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     const struct request_kind *kind =
-        catalogue_find_request(canvas->app->setup.catalogue, ticket->programme);
-    return kind ? request_find_urgency(kind, ticket->urgency) : NULL;
+        catalogue_find_request(canvas->app->setup.catalogue, ticket->view.programme);
+    return kind ? request_find_urgency(kind, ticket->view.urgency) : NULL;
 }
 
 /* When somebody came, where that is what was promised; else 0. */
@@ -99,12 +99,12 @@ static enum request_mark mark_of(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     if (ticket->kind != TICKET_REQUEST || ticket->is_unreached ||
-        ticket->status.passed == PASSED_FINISHED) {
+        ticket->view.status.passed == PASSED_FINISHED) {
         return MARK_NONE;
     }
     bool is_due = arrived_at(canvas) == 0 && ticket_is_timed(canvas->app);
-    return request_mark(ticket->status.state, ticket_find_limit(ticket).began_at,
-                        is_due ? ticket->due_at : 0, canvas->app->setup.now);
+    return request_mark(ticket->view.status.state, ticket_find_limit(ticket).began_at,
+                        is_due ? ticket->view.due_at : 0, canvas->app->setup.now);
 }
 
 static struct tag tag_without_mark(const struct canvas *canvas)
@@ -119,7 +119,8 @@ static struct tag tag_without_mark(const struct canvas *canvas)
     if (is_one_of(ticket, good) && !is_offered(ticket)) {
         return (struct tag){.label = words, .icon = "check", .tone = TONE_GOOD};
     }
-    if (is_one_of(ticket, open) || is_offered(ticket) || ticket->status.passed == PASSED_FINISHED) {
+    if (is_one_of(ticket, open) || is_offered(ticket) ||
+        ticket->view.status.passed == PASSED_FINISHED) {
         return (struct tag){.label = words, .icon = "clock", .tone = TONE_YELLOW};
     }
     bool is_over = str_equal(ticket->state, "over");
@@ -197,7 +198,7 @@ static const char *due_label(const struct canvas *canvas, const struct lookup_ti
             return T(canvas, MSG_RESULT_DUE);
         }
     }
-    return due_words(canvas, ticket->programme, ticket->urgency);
+    return due_words(canvas, ticket->view.programme, ticket->view.urgency);
 }
 
 static void put_request_due(const struct canvas *canvas, struct column *column)
@@ -213,18 +214,18 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
         return;
     }
     /* What was agreed has taken the place of what was promised. */
-    if (ticket->due_at == 0 || ticket->due_at == ticket->agreed_until) {
+    if (ticket->view.due_at == 0 || ticket->view.due_at == ticket->view.agreed_until) {
         return;
     }
     instant came_at = arrived_at(canvas);
     if (came_at != 0) {
-        bool is_late = request_is_late(ticket->due_at, came_at);
+        bool is_late = request_is_late(ticket->view.due_at, came_at);
         column_banner(
-            column,
-            &(struct banner){is_late ? TONE_YELLOW : TONE_GOOD, "clock",
-                             T(canvas, is_late ? MSG_TICKET_CAME_LATE : MSG_TICKET_CAME_IN_TIME),
-                             TF(canvas, MSG_TICKET_CAME_LINE, moment_words(canvas, ticket->due_at),
-                                moment_words(canvas, came_at))});
+            column, &(struct banner){
+                        is_late ? TONE_YELLOW : TONE_GOOD, "clock",
+                        T(canvas, is_late ? MSG_TICKET_CAME_LATE : MSG_TICKET_CAME_IN_TIME),
+                        TF(canvas, MSG_TICKET_CAME_LINE, moment_words(canvas, ticket->view.due_at),
+                           moment_words(canvas, came_at))});
         return;
     }
     if (!is_settled(ticket)) {
@@ -232,23 +233,23 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
             column_figure(column,
                           &(struct readout){.icon = "clock",
                                             .label = due_label(canvas, ticket),
-                                            .side = time_left(canvas, ticket->due_at),
+                                            .side = time_left(canvas, ticket->view.due_at),
                                             .value = TF(canvas, MSG_DAY_BEFORE,
-                                                        moment_words(canvas, ticket->due_at)),
+                                                        moment_words(canvas, ticket->view.due_at)),
                                             .type = TYPE_TITLE});
         }
         return;
     }
     /* When it was done, as its history says; a state without that says nothing on time. */
     instant done_at = ticket_find_limit(ticket).done_at;
-    bool is_late = request_is_late(ticket->due_at, done_at);
+    bool is_late = request_is_late(ticket->view.due_at, done_at);
     if (done_at != 0) {
         column_banner(
-            column,
-            &(struct banner){is_late ? TONE_YELLOW : TONE_GOOD, "clock",
-                             T(canvas, is_late ? MSG_TICKET_DONE_LATE : MSG_TICKET_DONE_IN_TIME),
-                             TF(canvas, MSG_TICKET_DONE_LINE, moment_words(canvas, ticket->due_at),
-                                moment_words(canvas, done_at))});
+            column, &(struct banner){
+                        is_late ? TONE_YELLOW : TONE_GOOD, "clock",
+                        T(canvas, is_late ? MSG_TICKET_DONE_LATE : MSG_TICKET_DONE_IN_TIME),
+                        TF(canvas, MSG_TICKET_DONE_LINE, moment_words(canvas, ticket->view.due_at),
+                           moment_words(canvas, done_at))});
     }
 }
 
@@ -257,13 +258,13 @@ static void put_change(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    const struct notice *notice = catalogue_find_session_notice(catalogue, ticket->session);
-    struct text said = catalogue_session_why(catalogue, ticket->session);
+    const struct notice *notice = catalogue_find_session_notice(catalogue, ticket->view.session);
+    struct text said = catalogue_session_why(catalogue, ticket->view.session);
     if (is_called_off(ticket)) { /* why it was moved before is no reason */
         said = notice ? notice->title : (struct text){"", ""};
     }
     /* The reason could reveal what a confidential booking is for. */
-    const struct series *series = catalogue_find_bookable(catalogue, ticket->programme);
+    const struct series *series = catalogue_find_bookable(catalogue, ticket->view.programme);
     const char *why = text_is_empty(said) || series == NULL || series->is_confidential
                           ? NULL
                           : canvas_text(canvas, said);
@@ -271,18 +272,19 @@ static void put_change(const struct canvas *canvas, struct column *column)
     if (is_called_off(ticket)) {
         column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_TICKET_CALLED_OFF),
                                                why ? why : T(canvas, MSG_TICKET_CALLED_OFF_HINT)});
-    } else if (ticket->was_at != 0 && ticket_is_open(ticket) &&
+    } else if (ticket->view.was_at != 0 && ticket_is_open(ticket) &&
                !canvas->app->visit.submission.is_changed) { /* whoever just did that knows */
-        column_banner(column,
-                      &(struct banner){
-                          TONE_YELLOW, "alert",
-                          TF(canvas, MSG_TICKET_MOVED, moment_words(canvas, ticket->was_at)), why});
-    } else if (ticket->was_at == 0 && ticket_is_open(ticket) && hours != NULL &&
-               !str_equal(hours, text_span(canvas->arena, ticket->starts_at, ticket->ends_at))) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "alert",
+                                               TF(canvas, MSG_TICKET_MOVED,
+                                                  moment_words(canvas, ticket->view.was_at)),
+                                               why});
+    } else if (ticket->view.was_at == 0 && ticket_is_open(ticket) && hours != NULL &&
+               !str_equal(hours,
+                          text_span(canvas->arena, ticket->view.starts_at, ticket->view.ends_at))) {
         column_banner(column, &(struct banner){TONE_YELLOW, "alert",
                                                TF(canvas, MSG_TICKET_MOVED, hours), why});
     }
-    ticket_put_new_place(canvas, column, ticket->was_at == 0 ? why : NULL);
+    ticket_put_new_place(canvas, column, ticket->view.was_at == 0 ? why : NULL);
 }
 
 /* Whether they come; or that they have said so, which the hub has yet to hear. */
@@ -298,48 +300,50 @@ static void put_offer(const struct canvas *canvas, struct column *column)
                                        TF(canvas, MSG_OFFER_NOTED_HINT, ticket_say_phone(canvas))});
         return;
     }
-    const char *by = moment_words(canvas, ticket->answer_by);
-    bool is_late = ticket->answer_by <= canvas->app->setup.now;
+    const char *by = moment_words(canvas, ticket->view.answer_by);
+    bool is_late = ticket->view.answer_by <= canvas->app->setup.now;
     column_banner(column, &(struct banner){TONE_YELLOW, "calendar", T(canvas, MSG_OFFER_TITLE),
-                                           ticket->answer_by == 0 ? T(canvas, MSG_OFFER_SAY)
-                                           : is_late              ? TF(canvas, MSG_OFFER_LATE, by)
-                                                                  : TF(canvas, MSG_OFFER_BY, by)});
+                                           ticket->view.answer_by == 0 ? T(canvas, MSG_OFFER_SAY)
+                                           : is_late ? TF(canvas, MSG_OFFER_LATE, by)
+                                                     : TF(canvas, MSG_OFFER_BY, by)});
 }
 
 static void put_booking_start(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    if (ticket->starts_at == 0) {
+    if (ticket->view.starts_at == 0) {
         return;
     }
     put_offer(canvas, column);
     put_change(canvas, column);
     bool is_off = is_called_off(ticket) || str_equal(ticket->state, "lapsed") ||
                   str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED));
-    bool has_turn = ticket->turn_at != 0 && !is_off;
-    bool is_ahead = ticket_is_open(ticket) && ticket->starts_at > canvas->app->setup.now;
-    column_figure(
-        column,
-        &(struct readout){
-            .icon = "calendar",
-            .label = T(canvas, is_off     ? MSG_TICKET_WAS
-                               : has_turn ? MSG_BOOKED_TURN
-                                          : MSG_FIELD_WHEN),
-            .side =
-                is_ahead ? time_left(canvas, has_turn ? ticket->turn_at : ticket->starts_at) : NULL,
-            .value = has_turn ? moment_words(canvas, ticket->turn_at)
-                              : arena_printf(
-                                    canvas->arena, "%s %s",
-                                    text_day_near(canvas->arena, canvas->lang, ticket->starts_at,
-                                                  canvas->app->setup.now),
-                                    text_span(canvas->arena, ticket->starts_at, ticket->ends_at)),
-            .type = TYPE_TITLE});
+    bool has_turn = ticket->view.turn_at != 0 && !is_off;
+    bool is_ahead = ticket_is_open(ticket) && ticket->view.starts_at > canvas->app->setup.now;
+    column_figure(column,
+                  &(struct readout){
+                      .icon = "calendar",
+                      .label = T(canvas, is_off     ? MSG_TICKET_WAS
+                                         : has_turn ? MSG_BOOKED_TURN
+                                                    : MSG_FIELD_WHEN),
+                      .side = is_ahead ? time_left(canvas, has_turn ? ticket->view.turn_at
+                                                                    : ticket->view.starts_at)
+                                       : NULL,
+                      .value = has_turn
+                                   ? moment_words(canvas, ticket->view.turn_at)
+                                   : arena_printf(canvas->arena, "%s %s",
+                                                  text_day_near(canvas->arena, canvas->lang,
+                                                                ticket->view.starts_at,
+                                                                canvas->app->setup.now),
+                                                  text_span(canvas->arena, ticket->view.starts_at,
+                                                            ticket->view.ends_at)),
+                      .type = TYPE_TITLE});
     const struct series *room =
-        catalogue_find_room(canvas->app->setup.catalogue, ticket->programme);
-    struct fact use = {.icon = "users",
-                       .label = T(canvas, MSG_HOURS_USE),
-                       .value =
-                           room ? booked_use(canvas, room, ticket->guests, ticket->purpose) : NULL};
+        catalogue_find_room(canvas->app->setup.catalogue, ticket->view.programme);
+    struct fact use = {
+        .icon = "users",
+        .label = T(canvas, MSG_HOURS_USE),
+        .value = room ? booked_use(canvas, room, ticket->view.guests, ticket->view.purpose) : NULL};
     column_facts(column, FACTS_BESIDE, &use, use.value != NULL && !is_off);
 }
 
@@ -349,29 +353,29 @@ static void put_agreed(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     const char *day =
-        text_day_near(canvas->arena, canvas->lang, ticket->agreed_at, canvas->app->setup.now);
-    if (ticket->agreed_at == 0 || !ticket_is_open(ticket) || is_settled(ticket)) {
-        return;
-    }
-    column_figure(
-        column, &(struct readout){.icon = "calendar",
-                                  .label = T(canvas, MSG_TICKET_AGREED),
-                                  .value = arena_printf(canvas->arena, "%s %s", day,
-                                                        text_span(canvas->arena, ticket->agreed_at,
-                                                                  ticket->agreed_until)),
-                                  .type = TYPE_TITLE});
-    if (ticket->door_word[0] == '\0') {
-        enum msg how =
-            ticket->is_word_sealed ? MSG_SLIP_CODE_WORD_WAITS : MSG_TICKET_DOOR_WORD_SCAN;
-        column_banner(column, &(struct banner){TONE_BLUE, "key", T(canvas, how), NULL});
+        text_day_near(canvas->arena, canvas->lang, ticket->view.agreed_at, canvas->app->setup.now);
+    if (ticket->view.agreed_at == 0 || !ticket_is_open(ticket) || is_settled(ticket)) {
         return;
     }
     column_figure(column, &(struct readout){
-                              .icon = "key",
-                              .label = T(canvas, MSG_TICKET_DOOR_WORD),
-                              .value = door_word_in(canvas->arena, canvas->lang, ticket->door_word),
-                              .type = TYPE_TITLE,
-                              .secrecy = SECRECY_VALUE});
+                              .icon = "calendar",
+                              .label = T(canvas, MSG_TICKET_AGREED),
+                              .value = arena_printf(canvas->arena, "%s %s", day,
+                                                    text_span(canvas->arena, ticket->view.agreed_at,
+                                                              ticket->view.agreed_until)),
+                              .type = TYPE_TITLE});
+    if (ticket->view.door_word[0] == '\0') {
+        enum msg how =
+            ticket->view.is_word_sealed ? MSG_SLIP_CODE_WORD_WAITS : MSG_TICKET_DOOR_WORD_SCAN;
+        column_banner(column, &(struct banner){TONE_BLUE, "key", T(canvas, how), NULL});
+        return;
+    }
+    column_figure(column, &(struct readout){.icon = "key",
+                                            .label = T(canvas, MSG_TICKET_DOOR_WORD),
+                                            .value = door_word_in(canvas->arena, canvas->lang,
+                                                                  ticket->view.door_word),
+                                            .type = TYPE_TITLE,
+                                            .secrecy = SECRECY_VALUE});
     column_banner(column, &(struct banner){TONE_YELLOW, "shield",
                                            T(canvas, MSG_TICKET_DOOR_WORD_HINT), NULL});
 }
@@ -381,7 +385,7 @@ void ticket_put_promise(const struct canvas *canvas, struct column *column)
     if (ticket_of(canvas)->kind == TICKET_REQUEST) {
         ticket_put_wording(canvas, column);
         ticket_put_party(canvas, column);
-        if (ticket_of(canvas)->status.passed != PASSED_FINISHED) {
+        if (ticket_of(canvas)->view.status.passed != PASSED_FINISHED) {
             put_agreed(canvas, column);
             put_request_due(canvas, column);
         }
@@ -443,7 +447,7 @@ static int32_t seats_at_first(const struct lookup_ticket *ticket)
             return (int32_t)seats;
         }
     }
-    return ticket->seats;
+    return ticket->view.seats;
 }
 
 static const char *past_words(const struct canvas *canvas, const struct lookup_event *event)
@@ -463,7 +467,7 @@ static size_t put_past(const struct canvas *canvas, struct moment *out)
     const char *seats =
         is_request || party < 2 ? "" : TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, party));
     size_t n = 0;
-    out[n++] = moment_at(canvas, ticket->created_at, event_words(canvas, made), seats);
+    out[n++] = moment_at(canvas, ticket->view.created_at, event_words(canvas, made), seats);
     for (int i = 0; i < ticket->events_n; i++) {
         const struct lookup_event *event = &ticket->events[i];
         if (!str_equal(event->kind, made)) {
@@ -484,7 +488,7 @@ static struct moment moment_next(const char *title)
 static size_t request_ahead(const struct canvas *canvas, struct moment *out)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    if (str_equal(ticket->state, "done") || ticket->status.passed == PASSED_FINISHED) {
+    if (str_equal(ticket->state, "done") || ticket->view.status.passed == PASSED_FINISHED) {
         return 0;
     }
     size_t n = ticket_list_steps_ahead(canvas, out);
@@ -502,15 +506,16 @@ static size_t booking_ahead(const struct canvas *canvas, struct moment *out)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     size_t n = 0;
-    if (ticket->starts_at <= canvas->app->setup.now) {
+    if (ticket->view.starts_at <= canvas->app->setup.now) {
         return 0;
     }
     if (str_equal(ticket->state, "waiting")) {
         out[n++] = moment_next(event_words(canvas, "promoted"));
     }
     const char *where = canvas_text(canvas, ticket_find_facts(canvas).where);
-    out[n] = moment_at(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
-                       T(canvas, MSG_TICKET_STEP_COME), where);
+    out[n] =
+        moment_at(canvas, ticket->view.turn_at != 0 ? ticket->view.turn_at : ticket->view.starts_at,
+                  T(canvas, MSG_TICKET_STEP_COME), where);
     out[n++].state = MOMENT_NEXT;
     return n;
 }
@@ -527,15 +532,15 @@ void ticket_put_steps(const struct canvas *canvas, struct column *column)
                                      .title = state_words(canvas),
                                      .line = mark_words(canvas),
                                      .state = MOMENT_OPEN};
-        if (ticket->rank > 0) {
-            moments[n].line = TF(canvas, MSG_RESULT_WAITING_PLACE, TN(canvas, ticket->rank));
+        if (ticket->view.rank > 0) {
+            moments[n].line = TF(canvas, MSG_RESULT_WAITING_PLACE, TN(canvas, ticket->view.rank));
         }
         n++;
         n += ticket->kind == TICKET_REQUEST ? request_ahead(canvas, &moments[n])
                                             : booking_ahead(canvas, &moments[n]);
     }
     column_history(column, T(canvas, MSG_TICKET_HISTORY), moments, n);
-    more_put_note(canvas, column, MSG_LIST_STEPS_MORE, ticket->events_more);
+    more_put_note(canvas, column, MSG_LIST_STEPS_MORE, (int64_t)ticket->view.events_more);
 }
 
 /* A booking that was called off is moved if it can be, so that its holder types nothing again. */
@@ -545,7 +550,7 @@ struct button ticket_others_button(const struct canvas *canvas, const struct ser
     const struct lookup_ticket *ticket = ticket_of(canvas);
     bool is_moved = app_location(app)->screen == SCREEN_TICKET && is_called_off(ticket) &&
                     ticket->is_changeable && !ticket->is_pending && !app->link.is_refused &&
-                    app->link.state != LINK_OFFLINE && ticket->starts_at > app->setup.now;
+                    app->link.state != LINK_OFFLINE && ticket->view.starts_at > app->setup.now;
     return (struct button){.tap = {.id = "ticket.others",
                                    .action = {ACT_GO, is_moved ? SCREEN_REBOOK : SCREEN_SERIES,
                                               is_moved ? NULL : series->id}},
@@ -584,7 +589,7 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
     const struct urgency *urgency = is_elsewhere ? NULL : urgency_of(canvas);
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
-    if (ticket_of(canvas)->status.passed == PASSED_FINISHED) {
+    if (ticket_of(canvas)->view.status.passed == PASSED_FINISHED) {
         anew.title = T(canvas, MSG_PASSED_DUE_STAYS);
     } else if (urgency ? !promise_holds(canvas->app, urgency)
                        : canvas->app->link.state == LINK_OFFLINE) {

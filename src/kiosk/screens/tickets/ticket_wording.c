@@ -8,7 +8,7 @@
 
 struct request_limit ticket_find_limit(const struct lookup_ticket *ticket)
 {
-    struct request_limit limit = {.began_at = ticket->created_at};
+    struct request_limit limit = {.began_at = ticket->view.created_at};
     for (int i = 0; i < ticket->events_n; i++) {
         request_limit_follow(&limit, ticket->events[i].kind, ticket->events[i].at);
         limit.is_posted &= !course_is_removal(ticket->events[i].kind, ticket->events[i].note);
@@ -22,7 +22,7 @@ const struct request_wording *ticket_find_wording(const struct app *app)
     const struct catalogue *catalogue = app->setup.catalogue;
     bool is_known = ticket->kind == TICKET_REQUEST && !ticket->is_state_only;
     return wording_of(catalogue,
-                      is_known ? catalogue_find_request(catalogue, ticket->programme) : NULL);
+                      is_known ? catalogue_find_request(catalogue, ticket->view.programme) : NULL);
 }
 
 bool ticket_is_timed(const struct app *app)
@@ -35,10 +35,11 @@ struct request_status ticket_find_status(const struct app *app)
 {
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     const struct catalogue *catalogue = app->setup.catalogue;
-    struct request_status status = ticket->status;
-    bool is_known = ticket->kind == TICKET_REQUEST && ticket->programme[0] != '\0';
+    struct request_status status = ticket->view.status;
+    bool is_known = ticket->kind == TICKET_REQUEST && ticket->view.programme[0] != '\0';
     for (size_t i = 0; is_known && i < catalogue_len(catalogue, CONTENT_WALL); i++) {
-        status.is_following |= str_equal(catalogue_walls(catalogue)[i].follows, ticket->programme);
+        status.is_following |=
+            str_equal(catalogue_walls(catalogue)[i].follows, ticket->view.programme);
     }
     status.is_unrated |= ticket_find_wording(app)->is_unrated;
     return status;
@@ -81,7 +82,7 @@ void ticket_put_wording(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    const char *state = request_told_word(&ticket->status);
+    const char *state = request_told_word(&ticket->view.status);
     const struct wording_step *step =
         wording_find(ticket_find_wording(app), find_stage(app, state));
     const char *about = asked_find_posting(canvas, ticket->shown);
