@@ -12,6 +12,12 @@ add_custom_command(
   DEPENDS i18n/generate.py ${catalogues}
   VERBATIM)
 add_custom_target(messages DEPENDS ${generated}/i18n/msg.c ${generated}/i18n/msg.h)
+set(phrases ${PROJECT_SOURCE_DIR}/assets/lang/phrases.tsv)
+add_custom_command(OUTPUT ${generated}/phrases.c
+  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/i18n/generate.py --phrases
+    ${generated}/phrases.c ${phrases}
+  DEPENDS i18n/generate.py ${phrases}
+  VERBATIM)
 
 # The names of all icons, so that the content checker can report a misspelt one.
 file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
@@ -32,7 +38,8 @@ add_custom_command(OUTPUT ${generated}/migrations_flat.c
   VERBATIM)
 
 yizhan_library(core EXCEPT "^migrations/"
-  SOURCES ${generated}/i18n/msg.c ${generated}/icons.c ${generated}/migrations_flat.c
+  SOURCES ${generated}/i18n/msg.c ${generated}/phrases.c ${generated}/icons.c
+    ${generated}/migrations_flat.c
   LINKS migrations sqlite postgres image speech base
     PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::YAML PkgConfig::ZIP PkgConfig::EXPAT)
 add_dependencies(core messages)

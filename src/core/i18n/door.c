@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 
 /* The n-th of words with a space between them; its length, 0: there are not so many. */
@@ -28,7 +29,7 @@ static uint32_t count_words(const char *words)
 
 void door_word_make(uint32_t random, char *out, size_t size)
 {
-    const char *words = text_get(LANG_ZH, MSG_DOOR_WORDS), *first, *second;
+    const char *words = phrase_get(LANG_ZH, MSG_DOOR_WORDS), *first, *second;
     uint32_t all = count_words(words);
     uint32_t one = random % all;
     uint32_t other = (one + 1 + random / all % (all - 1)) % all; /* never the same */
@@ -39,11 +40,11 @@ void door_word_make(uint32_t random, char *out, size_t size)
 
 static const char *say(struct arena *arena, enum lang lang, const char *word, size_t len)
 {
-    const char *words = text_get(LANG_ZH, MSG_DOOR_WORDS), *at;
+    const char *words = phrase_get(LANG_ZH, MSG_DOOR_WORDS), *at;
     size_t at_len;
     for (uint32_t n = 0; (at_len = find_word(words, n, &at)) > 0; n++) {
         if (at_len == len && memcmp(at, word, len) == 0) {
-            at_len = find_word(text_get(lang, MSG_DOOR_WORDS), n, &at);
+            at_len = find_word(phrase_get(lang, MSG_DOOR_WORDS), n, &at);
             return arena_strndup(arena, at, at_len);
         }
     }

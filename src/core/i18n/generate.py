@@ -3,6 +3,7 @@
 
 Usage: generate.py OUT_DIR FOLDER …   (each folder has a zh.po and an en.po)
        generate.py --sentences OUT.c FILE.po   (the table of src/ctl/say.h)
+       generate.py --phrases OUT.c FILE.tsv    (the table of phrase.h)
 Every catalogue must have the same identifiers, no empty text, and the same placeholders {1} … {9}
 in each, and all keys that begin with the same word must be in one folder. Anything else
 stops the build with the file and the line.
@@ -125,7 +126,24 @@ def write_sentences(out, path):
     write(out, '\n'.join(source))
 
 
+def write_phrases(out: str, path: str) -> None:
+    source = ['/* Made from assets/lang; do not edit. */', '#include "core/i18n/phrase.h"', '',
+              'const struct phrase phrase_table[] = {']
+    with open(path, encoding='utf-8') as file:
+        for number, line in enumerate(file, 1):
+            key, *words = line.rstrip('\n').split('\t')
+            if key and not key.startswith('#'):
+                if len(words) != len(LANGUAGES) or not all(words):
+                    fail(path, number, 'expected a key and its words in each language')
+                source.append(f'    {{{symbol(key)}, {{{", ".join(map(c_string, words))}}}}},')
+    source += ['};', 'const size_t phrase_table_len = sizeof phrase_table / sizeof *phrase_table;', '']
+    write(out, '\n'.join(source))
+
+
 def main():
+    if sys.argv[1] == '--phrases':
+        write_phrases(*sys.argv[2:])
+        return
     if sys.argv[1] == '--sentences':
         write_sentences(*sys.argv[2:])
         return

@@ -2,7 +2,7 @@
 
 #include <assert.h>
 
-#include "base/str.h"
+#include "core/i18n/phrase.h"
 
 static enum msg first_words(enum op_kind kind)
 {
@@ -35,5 +35,5 @@ enum msg ready_words(enum op_kind kind, int n)
 
 bool ready_is_referral(enum op_kind kind, const char *words)
 {
-    return kind == OP_REFUSE && str_starts(words, text_get(LANG_ZH, MSG_STAFF_WORDS_REFUSE_1));
+    return kind == OP_REFUSE && phrase_begins(words, MSG_STAFF_WORDS_REFUSE_1);
 }

@@ -6,6 +6,7 @@
 
 #include "core/domain/calendar.h"
 #include "core/domain/phone.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/table.h"
 
 const char *text_get(enum lang lang, enum msg msg)
@@ -130,13 +131,8 @@ const char *text_word(enum lang lang, const char *group, const char *word)
 
 const char *text_said(enum lang lang, const char *words)
 {
-    assert(lang < LANG_COUNT);
-    for (size_t i = 0; lang != LANG_ZH && words[0] != '\0' && i < MSG_COUNT; i++) {
-        if (strcmp(lang_table[LANG_ZH][i], words) == 0) {
-            return lang_table[lang][i];
-        }
-    }
-    return words;
+    enum msg msg = phrase_find(LANG_ZH, words);
+    return msg != MSG_COUNT ? text_get(lang, msg) : words;
 }
 
 const char *text_number(struct arena *arena, int64_t number)

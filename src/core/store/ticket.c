@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 #include "core/domain/passed.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "core/store/counted_changes.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
@@ -83,7 +83,7 @@ static void put_note(struct store *store, const struct hub_keys *keys, const cha
     struct typed_text note = typed_read(store, keys, stored, &arena);
     bool is_waiting = note.state == TYPED_SEALED && !str_equal(kind, op_kind_word(OP_REOPEN)) &&
                       !str_equal(kind, JOB_EVENT_NOT_MENDED);
-    put_text(out, "note", is_waiting ? text_get(LANG_ZH, MSG_TYPED_WAITING) : note.text);
+    put_text(out, "note", is_waiting ? phrase_get(LANG_ZH, MSG_TYPED_WAITING) : note.text);
     if (is_waiting) {
         put_int(out, "is_sealed", 1);
     }

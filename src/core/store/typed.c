@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
@@ -43,12 +44,7 @@ bool typed_next_member(const char **members, char out[TYPED_STORED_SIZE])
 
 bool typed_is_ready(const char *text)
 {
-    for (int i = 0; i < MSG_COUNT; i++) {
-        if (str_equal(text_get(LANG_ZH, (enum msg)i), text)) {
-            return true;
-        }
-    }
-    return false;
+    return phrase_find(LANG_ZH, text) != MSG_COUNT;
 }
 
 bool typed_is_text(const struct typed_row *row, const char *value)

@@ -8,7 +8,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/public_words.h"
 #include "core/domain/session_off.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/booking/places.h"
@@ -100,8 +100,8 @@ void session_off_strike_reason(struct store *store, const char *session)
 {
     db_run(store->db,
            "UPDATE session_off SET zh = ?2, en = ?3 WHERE session = ?1 AND op = 0 AND is_off <> 0",
-           "sss", session, text_get(LANG_ZH, MSG_STAFF_OFF_IS),
-           text_get(LANG_EN, MSG_STAFF_OFF_IS));
+           "sss", session, phrase_get(LANG_ZH, MSG_STAFF_OFF_IS),
+           phrase_get(LANG_EN, MSG_STAFF_OFF_IS));
     follow_content(store);
     feed_mark(store, "session_off", session);
 }

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/phone.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
@@ -295,9 +296,9 @@ static void find_neighbours(struct rights_search *search)
 
 static const char *find_sex(const struct rights_record *record)
 {
-    return str_equal(record->salutation, text_get(LANG_ZH, MSG_CONTACT_MR))   ? "m"
-           : str_equal(record->salutation, text_get(LANG_ZH, MSG_CONTACT_MS)) ? "f"
-                                                                              : "";
+    return phrase_is(record->salutation, MSG_CONTACT_MR)   ? "m"
+           : phrase_is(record->salutation, MSG_CONTACT_MS) ? "f"
+                                                           : "";
 }
 
 /* Visitors often give only a surname, or no name. */

@@ -4,6 +4,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/counted_changes.h"
@@ -158,26 +159,36 @@ static void tell_party(struct application *a, const struct slip *other)
     arena_fini(&arena);
 }
 
+/* Earlier releases took any message's words for a ready-made note, so a rebuild goes by what the
+ * hub recorded then. */
+static bool is_typed(struct application *a, const struct slip *moved)
+{
+    return typed_is_event_note(a->store, moved->event, moved->note) &&
+           (!a->store->is_rebuilding || !str_equal(moved->note, a->body.note) ||
+            typed_find_row(a->store, (int)a->kind) == NULL ||
+            db_int(a->store->db, 0, "SELECT has_text FROM typed_text WHERE op = ?1", "i", a->n) !=
+                0);
+}
+
 /* Typed words and the reasons for refusing or reopening are about one resident. The others get a
  * general sentence, unless staff have addressed the words to all. */
 static const char *choose_note(struct application *a, const struct slip *moved, const char *event)
 {
     bool is_same = str_equal(event, moved->event);
-    const char *ready =
-        is_same && !typed_is_event_note(a->store, event, moved->note) ? moved->note : "";
+    const char *ready = is_same && !is_typed(a, moved) ? moved->note : "";
     if (!a->verdict.concerns_others || !is_same) {
         return ready;
     }
     if (a->kind == OP_DELAY) { /* Only one resident has agreed to the new time. */
-        return str_equal(ready, text_get(LANG_ZH, MSG_STAFF_WORDS_DELAY_1)) ? "" : ready;
+        return phrase_is(ready, MSG_STAFF_WORDS_DELAY_1) ? "" : ready;
     }
     if (row_int(a->body.json, MERGED_FOR_GROUP) == 1 && a->kind != OP_REOPEN) {
         return moved->note;
     }
     bool is_referral = row_int(a->body.json, "referred") == 1;
-    return a->kind == OP_REOPEN   ? text_get(LANG_ZH, MSG_REGROUP_TOLD_REOPENED)
-           : a->kind == OP_REFUSE ? text_get(LANG_ZH, is_referral ? MSG_REGROUP_TOLD_REFERRED
-                                                                  : MSG_REGROUP_TOLD_REFUSED)
+    return a->kind == OP_REOPEN   ? phrase_get(LANG_ZH, MSG_REGROUP_TOLD_REOPENED)
+           : a->kind == OP_REFUSE ? phrase_get(LANG_ZH, is_referral ? MSG_REGROUP_TOLD_REFERRED
+                                                                    : MSG_REGROUP_TOLD_REFUSED)
                                   : ready;
 }
 

@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 
@@ -125,5 +126,5 @@ bool alarm_names_is_at_origin(const struct alarm *alarm, const struct alarm_orig
 {
     const char *where = alarm->where[LANG_ZH];
     return where[0] == '\0' || str_equal(where, text_in(origin->name, LANG_ZH)) ||
-           str_equal(where, text_get(LANG_ZH, MSG_ALARM_HERE));
+           phrase_is(where, MSG_ALARM_HERE);
 }

@@ -13,6 +13,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
+#include "core/i18n/phrase.h"
 #include "core/pages/ringing.h"
 #include "core/pages/table.h"
 #include "features/emergency/alarm_names.h"
@@ -545,7 +546,7 @@ static bool show_new(struct ledger_call *call, const struct alarm_kind *kind)
         str_starts(area, "e.") ? catalogue_find_estate(call->catalogue, area + 2) : NULL;
     const struct road *road =
         str_starts(area, "r.") ? catalogue_find_road(call->catalogue, area + 2) : NULL;
-    struct text where = {text_get(LANG_ZH, MSG_ALARM_HERE), text_get(LANG_EN, MSG_ALARM_HERE)};
+    struct text where = {phrase_get(LANG_ZH, MSG_ALARM_HERE), phrase_get(LANG_EN, MSG_ALARM_HERE)};
     ledger_title(call, LT(call, MSG_ALARM_WHERE), text_in(kind->name, call->lang));
     if (area[0] == '\0') {
         call->page.up = "alarm";
@@ -555,8 +556,8 @@ static bool show_new(struct ledger_call *call, const struct alarm_kind *kind)
     if (estate != NULL || road != NULL) {
         where = spot_of(call, estate, road, call->args[3]);
     } else if (str_equal(area, "other")) {
-        where = (struct text){text_get(LANG_ZH, MSG_ALARM_ASK_PLACE),
-                              text_get(LANG_EN, MSG_ALARM_ASK_PLACE)};
+        where = (struct text){phrase_get(LANG_ZH, MSG_ALARM_ASK_PLACE),
+                              phrase_get(LANG_EN, MSG_ALARM_ASK_PLACE)};
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ALARM_TELL_PLACE), NULL);
     } else if (!str_equal(area, "here")) {
         return false;

@@ -1,11 +1,11 @@
 /* How far a screen or a message can rely on an alarm's record. */
+#include "features/emergency/alarm_trust.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 
-#include <string.h>
-
 #include "base/str.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/former_post.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
@@ -30,24 +30,14 @@ bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
            (request.is_own || member_may(member->role, right_of_move(OP_TAKE), &request));
 }
 
-/* The words end with a source. Earlier releases stored them without their first three characters.
- */
-static bool is_of_unattached_device(const char *where)
-{
-    enum { ADDED_BYTES = 9 };
-    const char *words = text_get(LANG_ZH, MSG_SENSOR_PLACE_UNKNOWN), *older = words + ADDED_BYTES;
-    return strncmp(where, words, strcspn(words, "{")) == 0 ||
-           strncmp(where, older, strcspn(older, "{")) == 0;
-}
-
 bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue)
 {
     const char *where = alarm->where[LANG_ZH];
     if (alarm->ticket[0] == '\0') {
-        return !str_equal(where, text_get(LANG_ZH, MSG_ALARM_ASK_PLACE)) &&
-               !is_of_unattached_device(where);
+        return !phrase_is(where, MSG_ALARM_ASK_PLACE) &&
+               !phrase_begins(where, MSG_SENSOR_PLACE_UNKNOWN);
     }
-    bool is_vague = str_equal(where, text_get(LANG_ZH, MSG_DANGER_SEE_PLACE));
+    bool is_vague = phrase_is(where, MSG_DANGER_SEE_PLACE);
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         is_vague = is_vague || str_equal(where, text_in(catalogue->grids[i].name, LANG_ZH));
     }
@@ -80,11 +70,17 @@ bool alarm_is_taker_gone(struct store *store, const struct alarm *alarm)
                                  !alarm_concerns(store, alarm->station, taker.station)));
 }
 
-bool alarm_is_overdue(struct store *store, const struct alarm *alarm, instant now)
+bool alarm_is_overdue_at(const struct alarm *alarm, bool is_taker_gone, instant now)
 {
     return alarm->taken_at != 0 && !alarm->is_by_link && alarm->arrived_at == 0 &&
-           alarm->closed_at == 0 &&
-           (now >= alarm_arrive_by(alarm) || alarm_is_taker_gone(store, alarm));
+           alarm->closed_at == 0 && (is_taker_gone || now >= alarm_arrive_by(alarm));
+}
+
+/* The taker's account is read only if it decides the answer. */
+bool alarm_is_overdue(struct store *store, const struct alarm *alarm, instant now)
+{
+    return alarm_is_overdue_at(alarm, false, now) ||
+           (alarm_is_overdue_at(alarm, true, now) && alarm_is_taker_gone(store, alarm));
 }
 
 instant alarm_last_taking(const struct alarm *alarm)

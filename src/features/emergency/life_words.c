@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 
@@ -14,7 +14,7 @@
 
 static struct text say(enum msg msg)
 {
-    return (struct text){text_get(LANG_ZH, msg), text_get(LANG_EN, msg)};
+    return (struct text){phrase_get(LANG_ZH, msg), phrase_get(LANG_EN, msg)};
 }
 
 static struct text join(struct arena *arena, struct text first, struct text second)

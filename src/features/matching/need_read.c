@@ -9,6 +9,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
@@ -429,7 +430,7 @@ const char *need_taker(const struct need_reader *reader, const char *ticket)
     }
     return party == NULL      ? need_helper(reader->store, ticket, reader->arena)
            : party[0] != '\0' ? party
-                              : text_get(LANG_ZH, MSG_PASSED_SOMEBODY);
+                              : phrase_get(LANG_ZH, MSG_PASSED_SOMEBODY);
 }
 
 const char *need_taker_offer(const struct need_reader *reader, const char *ticket)

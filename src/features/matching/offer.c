@@ -10,6 +10,7 @@
 #include "core/domain/phone.h"
 #include "core/domain/public_words.h"
 #include "core/domain/request.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/early_move.h"
@@ -224,7 +225,7 @@ static void close_request(struct application *a)
     request_attachments_schedule(a->store, a->body.ticket);
     request_passed_end(a, a->body.ticket, "ended");
     ticket_event_add(a, a->body.ticket, op_kind_word(OP_DONE),
-                     text_get(LANG_ZH, MSG_MATCHING_THANKS));
+                     phrase_get(LANG_ZH, MSG_MATCHING_THANKS));
 }
 
 static void set_ended(struct application *a, const char *id, int64_t how)

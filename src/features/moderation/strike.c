@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/right.h"
 #include "core/store/erase_at_once.h"
 #include "core/store/internal.h"
@@ -87,8 +88,8 @@ static void strike_posting(struct application *a, const char *id, const char *pa
         if (words != NULL) {
             strike_copies(a->store, posting.source, words->zh);
             strike_copies(a->store, posting.claim, words->zh);
-            *words = words == &posting.words ? (struct text){text_get(LANG_ZH, MSG_STRIKE_STRUCK),
-                                                             text_get(LANG_EN, MSG_STRIKE_STRUCK)}
+            *words = words == &posting.words ? (struct text){phrase_get(LANG_ZH, MSG_STRIKE_STRUCK),
+                                                             phrase_get(LANG_EN, MSG_STRIKE_STRUCK)}
                                              : (struct text){"", ""};
             posting_write(a->store, &posting);
         }
@@ -104,8 +105,8 @@ static void strike_offer(struct application *a, const char *id, const char *part
            " employer = CASE ?2 WHEN 'employer' THEN ?3 ELSE employer END,"
            " place = CASE ?2 WHEN 'place' THEN ?3 ELSE place END,"
            " pay = CASE ?2 WHEN 'pay' THEN ?3 ELSE pay END WHERE id = ?1",
-           "ssss", id, part, text_get(LANG_ZH, MSG_STRIKE_STRUCK),
-           text_get(LANG_EN, MSG_STRIKE_STRUCK));
+           "ssss", id, part, phrase_get(LANG_ZH, MSG_STRIKE_STRUCK),
+           phrase_get(LANG_EN, MSG_STRIKE_STRUCK));
     feed_mark(a->store, "offer", id);
 }
 

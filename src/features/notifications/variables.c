@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "lib/messaging/variable.h"
 
@@ -47,7 +48,7 @@ static const char *fit_place(struct arena *arena, const char *place, size_t room
         return place;
     }
     char *name = arena_strdup(arena, place);
-    char *second = strstr(name, text_fmt(arena, LANG_ZH, MSG_SENSOR_HOME_EITHER, "", ""));
+    char *second = strstr(name, phrase_fill(arena, LANG_ZH, MSG_SENSOR_HOME_EITHER, "", ""));
     const char *tail = "";
     if (second != NULL) {
         *second = '\0';

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/care/file.h"
@@ -141,7 +142,7 @@ static struct ledger_deed *make_deed(struct ledger_call *call, const struct work
     json_t *body = is_nobody(to) ? json_object() : json_pack("{ss}", "to", to->id);
     if (work->kind == WORK_REQUEST) {
         json_object_set_new(body, "ticket", json_string(work->id));
-        json_object_set_new(body, "note", json_string(LT(call, MSG_POSTS_NOTE)));
+        json_object_set_new(body, "note", json_string(phrase_get(LANG_ZH, MSG_POSTS_NOTE)));
         json_object_set_new(body, "former", json_string(work->holder));
         return ledger_deed(call, OP_TRANSFER, body, NULL, NULL, "");
     }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/phrase.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
@@ -173,7 +174,8 @@ void agreed_put_word(struct store *store, const struct hub_keys *keys, const str
     }
     struct arena arena = {0};
     struct typed_text word = typed_read(store, keys, agreed->word, &arena);
-    put_text(out, "door_word", word.state == TYPED_SEALED ? text_get(LANG_ZH, instead) : word.text);
+    put_text(out, "door_word",
+             word.state == TYPED_SEALED ? phrase_get(LANG_ZH, instead) : word.text);
     if (word.state == TYPED_SEALED) {
         put_int(out, "is_word_sealed", 1);
     }

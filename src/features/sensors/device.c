@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/care/move.h"
@@ -178,7 +178,7 @@ const char *sensor_device_place(const struct catalogue *catalogue,
                 ? building_name(estate, device->other_building, BUILDING_REGISTER, lang, arena)
                 : people_building_words(catalogue, lang, device->other_estate,
                                         device->other_building, arena);
-        return text_fmt(arena, lang, MSG_SENSOR_HOME_EITHER, own, other);
+        return phrase_fill(arena, lang, MSG_SENSOR_HOME_EITHER, own, other);
     }
     const struct station *station = catalogue_find_station(catalogue, device->station);
     return station != NULL ? text_in(station->name, lang) : device->station;

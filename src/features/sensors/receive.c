@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
@@ -286,9 +287,10 @@ static void receive_stray(struct report *report, const char *source, const struc
         has_enough_stray_alarms(report)) {
         return;
     }
-    json_t *body = make_alarm(report, guess.alarm,
-                              text_fmt(&report->arena, LANG_ZH, MSG_SENSOR_PLACE_UNKNOWN, source),
-                              text_fmt(&report->arena, LANG_EN, MSG_SENSOR_PLACE_UNKNOWN, source));
+    json_t *body =
+        make_alarm(report, guess.alarm,
+                   phrase_fill(&report->arena, LANG_ZH, MSG_SENSOR_PLACE_UNKNOWN, source, ""),
+                   phrase_fill(&report->arena, LANG_EN, MSG_SENSOR_PLACE_UNKNOWN, source, ""));
     json_object_set_new(body, "source", json_string(source));
     json_object_set_new(body, "code", json_string(push->device));
     submit(report, OP_WHISTLE, guess.alarm->id, body);
@@ -554,7 +556,7 @@ static void withdraw_home_task(struct report *report)
         query_end(query);
         submit(report, OP_WITHDRAW, "_home",
                json_pack("{ss ss}", "ticket", report->identity, "note",
-                         text_get(LANG_ZH, MSG_SENSOR_HOME_SETTLED)));
+                         phrase_get(LANG_ZH, MSG_SENSOR_HOME_SETTLED)));
     }
 }
 

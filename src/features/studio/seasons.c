@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "features/studio/pages.h"
 
 const char *seasons_audience(const struct studio *studio, struct arena *arena)
@@ -130,7 +131,7 @@ static struct day_span days_of_ready(const struct studio *studio, enum ready rea
     day_number today = studio_today(studio);
     struct day_span span = {0, 0};
     if (ready == READY_FESTIVAL) {
-        (void)find_feast(studio, text_get(LANG_ZH, MSG_STUDIO_FESTIVAL), today, &span);
+        (void)find_feast(studio, phrase_get(LANG_ZH, MSG_STUDIO_FESTIVAL), today, &span);
     }
     for (size_t i = calendar->terms_len; ready == READY_SCHOOL && i-- > 0;) {
         if (calendar->terms[i].first + INTO_SCHOOL >= today) {
@@ -151,7 +152,7 @@ static void make_ready(struct doing *doing, const struct studio_deed *deed)
 {
     enum msg msg = name_of_ready((enum ready)deed->number);
     struct day_span span = days_of_ready(doing->studio, (enum ready)deed->number);
-    json_t *name = json_make_text(text_get(LANG_ZH, msg), text_get(LANG_EN, msg));
+    json_t *name = json_make_text(phrase_get(LANG_ZH, msg), phrase_get(LANG_EN, msg));
     seasons_make(doing, name, deed->word, span.first, span.last);
     json_decref(name);
 }
@@ -258,7 +259,7 @@ void seasons_put_others(struct maker *maker)
 static void put_ready(struct maker *maker, enum ready ready, const char *audience)
 {
     enum msg name = name_of_ready(ready);
-    const json_t *former = find_named(maker->studio->copy, text_get(LANG_ZH, name), audience);
+    const json_t *former = find_named(maker->studio->copy, phrase_get(LANG_ZH, name), audience);
     struct day_span span = days_of_ready(maker->studio, ready);
     if (former != NULL &&
         json_day(json_object_get(former, "until")) >= studio_today(maker->studio)) {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/domain/public_words.h"
+#include "core/i18n/phrase.h"
 #include "core/store/internal.h"
 #include "features/booking/party.h"
 #include "features/teams/content.h"
@@ -35,7 +36,7 @@ static const char *saying_at(const struct form *form, size_t n)
     if (occasion != NULL && occasion->sayings_len > 0) {
         return n < occasion->sayings_len ? occasion->sayings[n].zh : NULL;
     }
-    return n < sizeof usual / sizeof usual[0] ? text_get(LANG_ZH, usual[n]) : NULL;
+    return n < sizeof usual / sizeof usual[0] ? phrase_get(LANG_ZH, usual[n]) : NULL;
 }
 
 static const char *ask_saying(struct ledger_call *call, const struct form *form)

@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "features/wall/content.h"
@@ -13,7 +13,7 @@
 #define DUE_S (POSTING_DUE_DAYS * (instant)DAY_S)
 
 /* Notes on tickets are Chinese, as staff write them. */
-#define NOTE(msg) text_get(LANG_ZH, (msg))
+#define NOTE(msg) phrase_get(LANG_ZH, (msg))
 
 /* ---- its requests ---- */
 
@@ -266,7 +266,7 @@ void course_remove(struct application *a, struct posting *posting, const char *n
 bool course_is_removal(const char *event_kind, const char *note)
 {
     return str_equal(event_kind, op_kind_word(OP_POSTING_STEP)) &&
-           str_equal(note, NOTE(MSG_WALL_NOTE_TAKEN_DOWN));
+           phrase_is(note, MSG_WALL_NOTE_TAKEN_DOWN);
 }
 
 bool course_takes_outcome(struct store *store, const struct wall *wall,
@@ -494,8 +494,12 @@ static void attend_moved(struct application *a, struct arena *arena)
 void course_attend(struct application *a)
 {
     struct arena arena = {0};
+    struct posting posting;
     if (a->kind == OP_FILE) {
         attend_filed(a, &arena);
+    } else if (a->kind == OP_JOIN &&
+               posting_find_latest(a->store, a->body.ticket, &arena, &posting)) {
+        feed_mark(a->store, "posting", posting.id); /* It has another supporter. */
     } else if (is_move(a->kind)) {
         attend_moved(a, &arena);
     }

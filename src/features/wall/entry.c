@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/pages/form.h"
 #include "features/wall/course.h"
 #include "features/wall/pages.h"
@@ -35,7 +36,7 @@ static struct wall_phrases reasons_to_remove(struct ledger_call *call)
     size_t len = sizeof reasons / sizeof reasons[0];
     struct text *list = arena_array(call->arena, len, sizeof *list);
     for (size_t i = 0; i < len; i++) {
-        list[i] = (struct text){text_get(LANG_ZH, reasons[i]), text_get(LANG_EN, reasons[i])};
+        list[i] = (struct text){phrase_get(LANG_ZH, reasons[i]), phrase_get(LANG_EN, reasons[i])};
     }
     return (struct wall_phrases){list, len};
 }
@@ -142,8 +143,11 @@ static const char *ask_phrase(struct ledger_call *call, const struct entry *entr
     size_t n = 0;
     options[n++] = (struct ledger_option){.id = "write", .label = LT(call, MSG_WALL_DESK_WRITE)};
     for (size_t i = 0; i < entry->phrases.len; i++) {
-        options[n++] = (struct ledger_option){.id = LN(call, (int64_t)i + 1),
-                                              .label = words_in(call, entry->phrases.list[i])};
+        options[n++] =
+            (struct ledger_option){.id = LN(call, (int64_t)i + 1),
+                                   .label = entry->kind == OP_POSTING_REMOVE
+                                                ? text_said(call->lang, entry->phrases.list[i].zh)
+                                                : words_in(call, entry->phrases.list[i])};
     }
     if (entry->may_be_empty) {
         options[n++] =

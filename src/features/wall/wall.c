@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -203,7 +204,7 @@ static void judge(struct application *a)
     a->verdict.is_followed =
         a->verdict.code == VERDICT_ACCEPTED && op_is_of_staff(a->store, a->kind);
     if (a->verdict.is_followed && a->kind == OP_POSTING_REMOVE &&
-        str_equal(deed.zh, text_get(LANG_ZH, MSG_WALL_DESK_REMOVE_MISTAKE))) {
+        phrase_is(deed.zh, MSG_WALL_DESK_REMOVE_MISTAKE)) {
         a->verdict.limit = KEEPS_SOURCE;
     }
     arena_fini(&deed.arena);
@@ -234,7 +235,7 @@ static void change(struct application *a, struct deed *deed)
     if (a->kind == OP_POSTING_BACK) {
         posting->supporters += deed->opinion[0] == '\0';
     } else if (a->kind == OP_POSTING_LAPSE) {
-        course_release(a, deed->wall, posting, text_get(LANG_ZH, MSG_WALL_NOTE_LAPSED));
+        course_release(a, deed->wall, posting, phrase_get(LANG_ZH, MSG_WALL_NOTE_LAPSED));
     } else if (a->kind == OP_POSTING_REMOVE) {
         course_remove(a, posting, a->verdict.limit == KEEPS_SOURCE ? NULL : deed->zh);
     } else if (a->kind == OP_POSTING_CHANGE && str_equal(deed->what, "photo")) {

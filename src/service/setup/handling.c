@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
+#include "core/i18n/phrase.h"
 
 /* Even a station that is staffed once a week can keep a promise of a week. */
 enum { DAY_HOURS = 24, WEEK_HOURS = 7 * DAY_HOURS, HOUR_MINUTES = 60 };
@@ -61,8 +62,8 @@ enum handling handling_read(const struct adoption *adoption, const struct statio
             continue;
         }
         const json_t *form = copy_object(adoption->content, "request", one->own);
-        if (str_equal(json_text(json_object_get(form, "who"), LANG_ZH),
-                      text_get(LANG_ZH, MSG_SETUP_PROMISE_RELAY_WHO))) {
+        if (phrase_is(json_text(json_object_get(form, "who"), LANG_ZH),
+                      MSG_SETUP_PROMISE_RELAY_WHO)) {
             return HANDLING_RELAY;
         }
         usual = runs_at_night(form) ? usual : HANDLING_BY_DAY;

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -66,8 +67,8 @@ static bool lacks_surname(const char *given, const char *registered)
 
 static bool is_other_sex(const char *title, const char *sex)
 {
-    return (str_equal(sex, "f") && str_equal(title, text_get(LANG_ZH, MSG_CONTACT_MR))) ||
-           (str_equal(sex, "m") && str_equal(title, text_get(LANG_ZH, MSG_CONTACT_MS)));
+    return (str_equal(sex, "f") && phrase_is(title, MSG_CONTACT_MR)) ||
+           (str_equal(sex, "m") && phrase_is(title, MSG_CONTACT_MS));
 }
 
 /* A wish may have been left with a phone number that is searched later. */

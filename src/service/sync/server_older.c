@@ -7,7 +7,7 @@
 #include "core/content/diff/later_keys.h"
 #include "core/content/load/objects.h"
 #include "core/fleet/vitals.h"
-#include "core/i18n/text.h"
+#include "core/i18n/phrase.h"
 #include "service/sync/server_private.h"
 
 /* Of the releases that do not count their keys, only 78d5200c takes remote commands. It says so in
@@ -70,7 +70,7 @@ bool server_older_withhold_replies(json_t *ticket)
         json_t *event = json_array_get(events, i);
         if (wire_text(event, "note")[0] != '\0') {
             bool is_hers = str_equal(wire_text(event, "kind"), op_kind_word(OP_REOPEN));
-            const char *note = is_hers ? "" : text_get(LANG_ZH, MSG_SLIP_CODE_REPLY_WAITS);
+            const char *note = is_hers ? "" : phrase_get(LANG_ZH, MSG_SLIP_CODE_REPLY_WAITS);
             json_object_set_new(event, "note", json_string(note));
         }
     }

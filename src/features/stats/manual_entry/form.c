@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/pages/form.h"
 #include "core/store/typed.h"
 #include "features/stats/indicators/content.h"
@@ -224,7 +225,7 @@ static const char *ask_source(struct ledger_call *call, const struct form *form)
     for (size_t i = 0; i < SOURCES; i++) {
         options[i] =
             (struct ledger_option){.id = LP(call, "%zu", i + 1), .label = LT(call, sources[i])};
-        if (str_equal(text_get(LANG_ZH, sources[i]), former)) {
+        if (phrase_is(former, sources[i])) {
             stored = options[i].id;
             former = "";
         }
@@ -239,7 +240,7 @@ static const char *ask_source(struct ledger_call *call, const struct form *form)
                                                  .options = options,
                                                  .options_len = SOURCES + 1});
     if (!str_equal(id, SOURCE_OWN)) {
-        return str_to_int(id, 1, SOURCES, &ready) ? text_get(LANG_ZH, sources[ready - 1]) : "";
+        return str_to_int(id, 1, SOURCES, &ready) ? phrase_get(LANG_ZH, sources[ready - 1]) : "";
     }
     return ledger_field(call, (struct ledger_field){.name = "words",
                                                     .label = LT(call, MSG_RECAP_WORDS_OWN),

@@ -1,12 +1,12 @@
 #include "features/stats/manual_entry/own_report.h"
 
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "features/stats/indicators/content.h"
 
 static bool says(struct cell cell, enum msg msg)
 {
-    return str_equal(cell.text, text_get(LANG_ZH, msg)) ||
-           str_equal(cell.text, text_get(LANG_EN, msg));
+    return phrase_is(cell.text, msg) || phrase_find(LANG_EN, cell.text) == msg;
 }
 
 struct own_report own_report_find(const struct sheet *sheet)

@@ -112,7 +112,7 @@ static bool is_gate_of_plan(const struct map_view *view, struct map_thing gate)
     for (size_t i = 0; plan != NULL && gate.estate == estate_at(view, 0) && i < plan->points_len;
          i++) {
         if (plan->points[i].kind == POINT_GATE &&
-            str_equal(text_in(plan->points[i].name, LANG_ZH), name)) {
+            str_equal(text_said(LANG_ZH, text_in(plan->points[i].name, LANG_ZH)), name)) {
             return !is_placed(view, gate);
         }
     }

@@ -2,6 +2,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "features/requests/photos.h"
@@ -82,7 +83,7 @@ static const char *take_note(struct job_work *work, struct job_body *body)
                    : NULL;
     }
     if (str_to_int(take_field(work, "why"), 1, JOB_PAGE_REASONS, &why)) {
-        const char *reason = text_get(LANG_ZH, job_page_reason(why));
+        const char *reason = phrase_get(LANG_ZH, job_page_reason(why));
         body->note = body->note[0] == '\0'
                          ? reason
                          : text_fmt(html->arena, LANG_ZH, MSG_REQUESTS_PAIR, reason, body->note);

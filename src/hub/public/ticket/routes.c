@@ -1,5 +1,6 @@
 /* Answers the address of a ticket, and turns its forms into the ops that a kiosk would make. */
 #include "base/str.h"
+#include "core/i18n/phrase.h"
 #include "core/staff/stead.h"
 #include "features/requests/photos.h"
 #include "hub/public/frame/allow.h"
@@ -122,7 +123,7 @@ static bool take_verdict(struct ticket_work *work, struct intent *intent)
         work->error = text_get(lang, MSG_PHONES_CONFIRM_OR_REOPEN);
     } else if (work->kind == OP_REOPEN) {
         str_copy(intent->move.why, sizeof intent->move.why,
-                 text_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + why - 1)));
+                 phrase_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + why - 1)));
         intent->move.rating = work->ticket.view.status.passed != PASSED_NO ? work->rating : 0;
     } else if (work->kind == OP_RATE || rated == 0 || rated == work->rating) {
         intent->move.rating = work->rating; /* A request is rated once. */

@@ -13,6 +13,7 @@
 #include "core/domain/number.h"
 #include "core/domain/public_words.h"
 #include "core/domain/request.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "core/store/submit.h"
@@ -131,7 +132,7 @@ static void take_reason(const char *form, struct draft *draft)
     char why[4];
     int64_t n = 0;
     if (form_take(form, "why", why, sizeof why) && str_to_int(why, 1, OPEN_WHY_TO_RING, &n)) {
-        str_copy(draft->note, sizeof draft->note, text_get(LANG_ZH, open_why((int)n)));
+        str_copy(draft->note, sizeof draft->note, phrase_get(LANG_ZH, open_why((int)n)));
     }
 }
 
@@ -144,7 +145,7 @@ static void take_ready(const char *form, struct draft *draft)
     if (kind >= 0 && ready_is_for((enum op_kind)kind) && form_take(form, "why", why, sizeof why) &&
         str_to_int(why, 1, READY_WORDS, &n)) {
         str_copy(draft->note, sizeof draft->note,
-                 text_get(LANG_ZH, ready_words((enum op_kind)kind, (int)n - 1)));
+                 phrase_get(LANG_ZH, ready_words((enum op_kind)kind, (int)n - 1)));
     }
 }
 

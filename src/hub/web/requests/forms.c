@@ -12,6 +12,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/notes.h"
@@ -52,13 +53,13 @@ static const char *take_sentence(const struct turn *turn, enum op_kind kind)
         return "";
     }
     if (why <= READY_WORDS) {
-        return text_get(LANG_ZH, ready_words(kind, (int)why - 1));
+        return phrase_get(LANG_ZH, ready_words(kind, (int)why - 1));
     }
     /* The usual sentence must also be true of another system. */
     const char *to = request_take_words(turn, "to");
     bool is_taken_back = to != NULL && str_equal(to, turn->member.id);
     enum msg usual = is_taken_back ? MSG_REQUESTS_ASSIGNED : MSG_REQUESTS_ARRANGING;
-    return kind == OP_TRANSFER ? text_get(LANG_ZH, usual) : "";
+    return kind == OP_TRANSFER ? phrase_get(LANG_ZH, usual) : "";
 }
 
 static void add_internal_note(struct turn *turn, const char *text)

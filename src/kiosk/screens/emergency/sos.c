@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "features/emergency/alarm_trust.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/emergency/sos_panel.h"
@@ -33,8 +34,7 @@ static bool is_taken(const struct app *app, const struct alarm *alarm)
 
 static bool is_overdue(const struct app *app, const struct alarm *alarm)
 {
-    return alarm->taken_at != 0 && !alarm->is_by_link && alarm->arrived_at == 0 &&
-           app->setup.now >= alarm_arrive_by(alarm);
+    return alarm_is_overdue_at(alarm, app->model.alert.has_taker_left, app->setup.now);
 }
 
 static struct banner taken_message(const struct canvas *canvas)
@@ -85,7 +85,9 @@ static struct banner tell_state(const struct canvas *canvas)
     if (is_overdue(app, alert->own)) {
         return (struct banner){.tone = TONE_RED,
                                .title = T(canvas, MSG_FOLLOW_NOBODY_CAME),
-                               .line = T(canvas, MSG_FOLLOW_NOBODY_CAME_HINT)};
+                               .line =
+                                   T(canvas, alert->has_taker_left ? MSG_FOLLOW_TAKER_LEFT_HINT
+                                                                   : MSG_FOLLOW_NOBODY_CAME_HINT)};
     }
     /* The reader may be the person who still waits, or a new visitor for whom nobody is coming. */
     if (is_taken(app, alert->own) && !str_equal(alert->own->id, app->visit.sos.id)) {

@@ -11,6 +11,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/helped.h"
 #include "core/i18n/passed_words.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "features/requests/times.h"
 
@@ -41,11 +42,12 @@ static const char *move_words(const struct canvas *canvas, enum op_kind kind)
 /* What stands on record of what is not one's own; 0: nothing need. */
 enum { WHY_LEN = 3, WHY_TO_RING };
 
-static const char *why_words(enum lang lang, int64_t why)
+static const char *why_words(int64_t why)
 {
-    return why == 0             ? ""
-           : why == WHY_TO_RING ? text_get(lang, MSG_STAFF_WHY_TO_RING)
-                                : text_get(lang, (enum msg)(MSG_STAFF_WHY_1 + (unsigned)why - 1));
+    return why == 0 ? ""
+           : why == WHY_TO_RING
+               ? phrase_get(LANG_ZH, MSG_STAFF_WHY_TO_RING)
+               : phrase_get(LANG_ZH, (enum msg)(MSG_STAFF_WHY_1 + (unsigned)why - 1));
 }
 
 /* Who may not is told how to come to it. */
@@ -79,7 +81,7 @@ static void put_open(const struct canvas *canvas, struct column *column)
                                        .action = {ACT_OPEN, why, NULL},
                                        .secrecy = SECRECY_NONE},
                                .icon = "phone",
-                               .title = is_asked ? why_words(canvas->lang, why)
+                               .title = is_asked ? text_said(canvas->lang, why_words(why))
                                                  : T(canvas, MSG_STAFF_OPEN),
                                .end = ROW_CHEVRON};
     }
@@ -499,7 +501,7 @@ static void finish_move(struct app *app, int choice, struct effects *effects)
     if (kind == OP_AGREE) {
         work_agree(app, choice, effects);
     } else if (words_n > 0) {
-        const char *words = text_get(LANG_ZH, ready_words(kind, words_n - 1));
+        const char *words = phrase_get(LANG_ZH, ready_words(kind, words_n - 1));
         if (kind == OP_DELAY) {
             staff_delay(app, words, choice, effects);
         } else if (kind == OP_TRANSFER) {
@@ -520,7 +522,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     struct staff_state *staff = &app->visit.staff;
     switch ((enum action_kind)action->kind) {
     case ACT_OPEN:
-        staff_open(app, staff->clerk.one.ticket, why_words(LANG_ZH, action->arg), effects);
+        staff_open(app, staff->clerk.one.ticket, why_words(action->arg), effects);
         return true;
     case ACT_NAME:
         staff_edit_contact(app, staff->clerk.one.ticket, effects);

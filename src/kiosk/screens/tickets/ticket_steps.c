@@ -7,6 +7,7 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/helped.h"
+#include "core/i18n/phrase.h"
 #include "features/wall/content.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
@@ -568,7 +569,7 @@ const char *reopen_note(const struct app *app)
 {
     int reason = app->visit.lookup.reason;
     return reason > 0 && reason <= REASONS
-               ? text_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + reason - 1))
+               ? phrase_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + reason - 1))
                : NULL;
 }
 

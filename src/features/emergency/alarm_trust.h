@@ -1,0 +1,10 @@
+/* The rule for an overdue alarm, for screens, which cannot read the store. */
+#ifndef FEATURES_EMERGENCY_ALARM_TRUST_H
+#define FEATURES_EMERGENCY_ALARM_TRUST_H
+
+#include "features/emergency/alarm.h"
+
+/* As alarm_is_overdue, given the result of alarm_is_taker_gone. */
+bool alarm_is_overdue_at(const struct alarm *alarm, bool is_taker_gone, instant now);
+
+#endif
