@@ -62,6 +62,14 @@ void roster_routine_id(const char *station, const char *routine, const char *gri
     snprintf(out, ROSTER_CARD_ID_SIZE, "%.32s/%.32s", routine, grid[0] != '\0' ? grid : station);
 }
 
+const char *roster_place_grid(struct store *store, const char *estate, const char *grid)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct estate *found =
+        catalogue != NULL ? catalogue_find_estate(catalogue, estate) : NULL;
+    return found != NULL ? found->grid : grid;
+}
+
 struct roster_people roster_people_read(struct store *store, const char *station,
                                         struct arena *arena)
 {
@@ -74,10 +82,14 @@ struct roster_people roster_people_read(struct store *store, const char *station
                  "s", station);
     while (people.n < most && query_next(query)) {
         take_card(query, &people.at[people.n]);
-        if (json_object_get(people.at[people.n].notes, "since") != NULL) {
+        json_t *notes = people.at[people.n].notes;
+        if (json_object_get(notes, "since") != NULL) {
+            json_string_set(
+                json_object_get(notes, "grid"),
+                roster_place_grid(store, row_text(notes, "estate"), row_text(notes, "grid")));
             people.n++;
         } else {
-            json_decref(people.at[people.n].notes);
+            json_decref(notes);
         }
     }
     query_end(query);

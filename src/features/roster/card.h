@@ -55,7 +55,9 @@ struct roster_people {
     struct roster_card *at; /* in the arena */
     size_t n;
 };
-/* Who has a post at the station now. End with roster_people_fini. */
+/* Returns today's grid of a post. A post in an estate follows it when grids are redrawn. */
+const char *roster_place_grid(struct store *store, const char *estate, const char *grid);
+/* Who has a post at the station now, with today's grids. End with roster_people_fini. */
 struct roster_people roster_people_read(struct store *store, const char *station,
                                         struct arena *arena);
 void roster_people_fini(struct roster_people *people);

@@ -159,17 +159,30 @@ static const struct roster_term *head_post(const struct roster *roster)
     return NULL;
 }
 
+static bool is_head_post(const struct roster_view *view, const char *id)
+{
+    const struct roster_term *post = roster_find_term(view->roster->posts, id);
+    return post != NULL && post->post_level == POST_OF_BUILDING;
+}
+
+/* A head has a card or an account for the building. An account whose card names another post, such
+ * as a volunteer's, does not count. */
 static bool has_head(const struct roster_view *view, const struct estate *estate, int32_t building)
 {
     for (size_t i = 0; i < view->people.n; i++) {
         const json_t *notes = view->people.at[i].notes;
         if (row_int(notes, "building") == building &&
-            str_equal(row_text(notes, "estate"), estate->id)) {
-            const struct roster_term *post =
-                roster_find_term(view->roster->posts, row_text(notes, "post"));
-            if (post != NULL && post->post_level == POST_OF_BUILDING) {
-                return true;
-            }
+            str_equal(row_text(notes, "estate"), estate->id) &&
+            is_head_post(view, row_text(notes, "post"))) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < view->wardens.n; i++) {
+        const struct warden_link *link = &view->wardens.all[i];
+        if (link->building == building && str_equal(link->estate, estate->id) &&
+            warden_is_in_post(link, estate->station) &&
+            (link->card[0] == '\0' || is_head_post(view, link->card_post))) {
+            return true;
         }
     }
     return false;
@@ -209,7 +222,8 @@ static bool show_vacant(struct roster_view *view)
                      LT(call, MSG_ROSTER_VACANT_LINE));
         return chosen != NULL && put_vacant(view, chosen, true) > 0;
     }
-    ledger_title(call, LT(call, MSG_ROSTER_VACANT), NULL);
+    ledger_title(call, LT(call, MSG_ROSTER_VACANT),
+                 is_hub(call->store) ? NULL : LT(call, MSG_ROSTER_VACANT_OFFLINE));
     int estates = 0;
     for (size_t i = 0; i < call->catalogue->estates_len; i++) {
         const struct estate *estate = &call->catalogue->estates[i];
@@ -427,6 +441,9 @@ static bool show(struct ledger_call *call)
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(pages[i].word, call->args[0]) && begin(call, &view)) {
             view.people = roster_people_read(call->store, call->station, call->arena);
+            if (is_hub(call->store)) {
+                view.wardens = warden_list_links(call->store, call->arena);
+            }
             sort_people(&view);
             bool is_tab = call->is_browser && pages[i].is_tab && call->args[1][0] == '\0';
             if (is_tab) {

@@ -242,13 +242,15 @@ static void find_posts(struct finder *finder, const char *station)
         return;
     }
     struct query *query = db_query(search->store->db,
-                                   "SELECT id, notes ->> 'post', coalesce(notes ->> 'grid', '')"
+                                   "SELECT id, notes ->> 'post', coalesce(notes ->> 'grid', ''),"
+                                   " coalesce(notes ->> 'estate', '')"
                                    " FROM roster_card WHERE station = ?1 AND ended_at = 0"
                                    " AND notes ->> 'member' = ?2 ORDER BY id",
                                    "ss", station, finder->member->id);
     while (query_next(query)) {
-        const struct grid *grid =
-            roster_find_grid(finder->catalogue, station, query_text(query, 2));
+        const struct grid *grid = roster_find_grid(
+            finder->catalogue, station,
+            roster_place_grid(search->store, query_text(query, 3), query_text(query, 2)));
         add(finder, MENTION_POST,
             grid != NULL ? departed_has_left_grid(&finder->staff, finder->member, grid)
                          : has_left(finder, station),

@@ -11,6 +11,7 @@
 #include "core/pages/row.h"
 #include "features/roster/card.h"
 #include "features/roster/content.h"
+#include "features/wardens/link.h"
 
 extern const struct ledger roster_ledger;
 
@@ -18,6 +19,7 @@ struct roster_view {
     struct ledger_call *call;
     const struct roster *roster;
     struct roster_people people; /* by post, then by place */
+    struct warden_links wardens; /* Only the hub knows them. */
     day_number today;
     int rows; /* of people, so far */
 };

@@ -65,12 +65,6 @@ static const char *team_of(const struct roster_view *view, const struct roster_c
                                                       : "roster/team";
 }
 
-static struct warden_links list_wardens(const struct roster_view *view)
-{
-    return view->call->keys != NULL ? warden_list_links(view->call->store, view->call->arena)
-                                    : (struct warden_links){NULL, 0};
-}
-
 /* Names can be alike, so staff say which account is this person's. Returns its id, "" for none,
  * or NULL if all accounts are known to be others'. */
 static const char *ask_warden(const struct roster_view *view, struct warden_links wardens)
@@ -129,7 +123,7 @@ static bool put_mentions(const struct roster_view *view, const char *account)
 static void show_end(const struct roster_view *view, const struct roster_card *person)
 {
     struct ledger_call *call = view->call;
-    struct warden_links wardens = list_wardens(view);
+    struct warden_links wardens = view->wardens;
     const struct warden_link *linked = warden_find_by_card(wardens, person->id);
     const char *member = row_text(person->notes, "member"), *then = team_of(view, person);
     json_t *body = json_pack("{s:s}", "person", person->id);
@@ -215,7 +209,7 @@ static void show_card(const struct roster_view *view, const struct roster_card *
                        : ""));
     ledger_fact(call, LT(call, MSG_ROSTER_BADGE),
                 member[0] ? ledger_member_name(call, member) : NULL);
-    const struct warden_link *warden = warden_find_by_card(list_wardens(view), person->id);
+    const struct warden_link *warden = warden_find_by_card(view->wardens, person->id);
     ledger_fact(call, LT(call, MSG_POSTS_ACCOUNT), warden != NULL ? warden->account.name : NULL);
     roster_put_courses(view, person);
     put_abilities(view, person);

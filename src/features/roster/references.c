@@ -17,7 +17,8 @@ static const struct reference_row references[] = {
      find_post, MSG_DANGLING_POSTS},
     {KIND(GRID),
      "SELECT station, notes ->> 'grid', count(*), '' FROM roster_card"
-     " WHERE ended_at = 0 AND pending = 0 AND notes ->> 'post' <> '' GROUP BY 1, 2",
+     " WHERE ended_at = 0 AND pending = 0 AND notes ->> 'post' <> ''"
+     " AND coalesce(notes ->> 'estate', '') = '' GROUP BY 1, 2",
      reference_find_grid, MSG_DANGLING_POSTS},
     {KIND(ESTATE),
      "SELECT station, notes ->> 'estate', count(*), '' FROM roster_card"

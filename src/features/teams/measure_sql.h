@@ -13,7 +13,9 @@
     " FROM volunteer v JOIN volunteer_hours h ON h.volunteer = v.id WHERE v.station = ?1" ON_DAYS(                        \
         "h.day") " AND h.minutes > 0 GROUP BY h.event, h.day"
 
-#define VOLUNTEERS                                                                                 \
-    "SELECT 0, 1, '', '', '', ''" NOWHERE " FROM volunteer WHERE station = ?1 AND op <> 0"
+/* The list of volunteers and its figure. A volunteer whose name was erased has left both. */
+#define VOLUNTEER_NAMED                                                                            \
+    " FROM volunteer v JOIN envelope e ON e.op = v.op WHERE e.box IS NOT NULL AND v.station = ?1"
+#define VOLUNTEERS "SELECT 0, 1, '', '', '', ''" NOWHERE VOLUNTEER_NAMED
 
 #endif

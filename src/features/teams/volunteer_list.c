@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/i18n/consent.h"
 #include "core/store/internal.h"
+#include "features/teams/measure_sql.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
 #include "features/teams/volunteer.h"
@@ -14,8 +15,6 @@
 enum { FOUND_FROM = 8 };
 
 #define VOLUNTEER_COLUMNS "SELECT v.id, v.op, v.is_student"
-#define VOLUNTEER_NAMED                                                                            \
-    " FROM volunteer v JOIN envelope e ON e.op = v.op WHERE e.box IS NOT NULL AND v.station = ?1"
 
 /* False: the name does not open. */
 static bool read_volunteer(struct ledger_call *call, struct query *query, struct volunteer *out)

@@ -9,8 +9,14 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
+/* Neighbours who joined the proposal support it too. The hub's column holds only the taps, and a
+ * kiosk's holds the sum, because a kiosk has no joins. */
+#define JOINED                                                                                     \
+    "(SELECT count(*) FROM sighting s JOIN request r ON r.ticket = s.ticket"                       \
+    " WHERE s.ticket = posting.source AND s.op <> r.op)"
 #define POSTING_SELECT                                                                             \
-    "SELECT id, station, wall, source, claim, claim_until, supporters, posted_at, ended_at,"       \
+    "SELECT id, station, wall, source, claim, claim_until, supporters + " JOINED                   \
+    ", posted_at, ended_at,"                                                                       \
     " is_removed, said FROM posting"
 enum {
     ID,
@@ -231,7 +237,7 @@ void posting_write(struct store *store, const struct posting *posting)
         store->db,
         "INSERT INTO posting(id, station, wall, source, claim, claim_until, supporters, posted_at,"
         " ended_at, is_removed, said) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)"
-        " ON CONFLICT(id) DO UPDATE SET claim = ?5, claim_until = ?6, supporters = ?7,"
+        " ON CONFLICT(id) DO UPDATE SET claim = ?5, claim_until = ?6, supporters = ?7 - " JOINED ","
         " posted_at = ?8, ended_at = ?9, is_removed = ?10, said = ?11",
         "sssssiiiiis", posting->id, posting->station, posting->wall, posting->source,
         posting->claim, posting->claim_until, posting->supporters, posting->posted_at,

@@ -8,6 +8,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
 #include "core/store/body.h"
+#include "core/store/ticket_refusal.h"
 #include "features/booking/party.h"
 #include "lib/db/db.h"
 #include "service/public/instructions.h"
@@ -165,7 +166,11 @@ static void put_ticket(struct handling *h, const char *number, bool has_code,
     struct ticket_view view;
     if (!query_ticket_opened_json(store, has_code ? h->server->keys : NULL, number, &json, NULL) ||
         ticket_view_parse(json.data, &arena, &view) != OK) {
+        enum reason refusal = has_code ? ticket_find_refusal(store, number) : REASON_NONE;
         buf_puts(out, "null");
+        if (refusal != REASON_NONE) {
+            put_text(out, "refused", reason_word(refusal));
+        }
         goto out;
     }
     if (rights.shows_details) {

@@ -383,13 +383,11 @@ static void read_posts(struct reading *reading)
     struct roster_people people = roster_people_read(count->store, count->station, count->arena);
     for (size_t i = 0; i < people.n; i++) {
         const json_t *notes = people.at[i].notes;
-        const struct estate *estate =
-            catalogue_find_estate(count->catalogue, row_text(notes, "estate"));
-        reading_add(reading, (struct counted){
-                                 .n = 1,
-                                 .grid = estate != NULL ? estate->grid : row_text(notes, "grid"),
-                                 .subject = arena_strdup(count->arena, row_text(notes, "post")),
-                                 .ref = people.at[i].id});
+        reading_add(reading,
+                    (struct counted){.n = 1,
+                                     .grid = row_text(notes, "grid"),
+                                     .subject = arena_strdup(count->arena, row_text(notes, "post")),
+                                     .ref = people.at[i].id});
     }
     roster_people_fini(&people);
 }

@@ -1,33 +1,39 @@
 /* The pages for a ticket that the hub does not have. */
 #include "core/content/catalogue/presence.h"
+#include "core/store/ticket_refusal.h"
 #include "hub/public/ticket/parts.h"
 #include "service/public/station_pages.h"
 
 enum { SHOWN = 200, NOT_FOUND = 404, REFUSED = 409, GONE = 410 };
 
-static void begin_page(struct public_visit *visit, enum msg title, enum msg hint)
+static void begin_page(struct public_visit *visit, enum msg title, const char *hint)
 {
     struct html *html = &visit->html;
     public_page_begin(visit, &(struct public_head){.title = text_get(html->lang, title)});
-    html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p></div></div>\n",
-               html_say(html, hint));
+    html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p></div></div>\n", hint);
 }
 
 enum route_next ticket_write_unknown(struct public_visit *visit)
 {
-    begin_page(visit, MSG_PAGE_UNKNOWN, MSG_PAGE_UNKNOWN_HINT);
+    begin_page(visit, MSG_PAGE_UNKNOWN, text_get(visit->html.lang, MSG_PAGE_UNKNOWN_HINT));
     public_put_loss(visit);
     return public_page_end(visit, NOT_FOUND);
 }
 
-static enum route_next write_on_its_way(struct public_visit *visit, int64_t enrolment)
+static enum route_next write_of_kiosk(struct public_visit *visit, int64_t enrolment,
+                                      enum reason refusal)
 {
     const struct catalogue *catalogue = store_catalogue(visit->html.store);
     struct kiosk_row kiosk;
     if (catalogue != NULL && query_kiosk_by_number(visit->html.store, enrolment, &kiosk)) {
         visit->station = catalogue_find_station(catalogue, kiosk.station);
     }
-    begin_page(visit, MSG_PAGE_ON_ITS_WAY, MSG_PAGE_ON_ITS_WAY_HINT);
+    if (refusal != REASON_NONE) {
+        begin_page(visit, MSG_RESULT_REFUSED, ticket_say_refusal(visit->html.lang, refusal));
+    } else {
+        begin_page(visit, MSG_PAGE_ON_ITS_WAY,
+                   text_get(visit->html.lang, MSG_PAGE_ON_ITS_WAY_HINT));
+    }
     public_put_contact(visit);
     return public_page_end(visit, visit->is_post ? REFUSED : SHOWN);
 }
@@ -61,7 +67,8 @@ static enum route_next write_lost(struct public_visit *visit, enum ticket_kind k
 {
     const struct catalogue *catalogue = store_catalogue(visit->html.store);
     begin_page(visit, MSG_PAGE_LOST,
-               kind == TICKET_BOOKING ? MSG_PAGE_LOST_BOOKING : MSG_PAGE_LOST_REQUEST);
+               text_get(visit->html.lang,
+                        kind == TICKET_BOOKING ? MSG_PAGE_LOST_BOOKING : MSG_PAGE_LOST_REQUEST));
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
         put_station(visit, &catalogue->stations[i]);
     }
@@ -76,6 +83,7 @@ enum route_next ticket_write_absent(struct ticket_work *work)
     struct ticket said;
     return enrolment != NUMBER_OF_HUB ||
                    ticket_verify(ticket->number, ticket->token, NULL, &said) == PROOF_FORGED
-               ? write_on_its_way(&work->visit, enrolment)
+               ? write_of_kiosk(&work->visit, enrolment,
+                                ticket_find_refusal(work->visit.html.store, ticket->number))
                : write_lost(&work->visit, said.kind);
 }

@@ -65,9 +65,10 @@ static struct row row_of(const struct canvas *canvas, const struct wall *wall, s
         .tap = {.id = arena_printf(canvas->arena, "posting.%zu", i + 1),
                 .action = {ACT_GO, SCREEN_POSTING, posting->id}},
         .title = canvas_text(canvas, posting->words),
-        .line = posting->is_removed ? canvas_text(canvas, posting_outcome(posting))
-                                    : text_join(canvas->arena, canvas->lang, parts,
-                                                posting->supporters > 0 ? 2 : 1),
+        .line = posting->is_removed
+                    ? canvas_text(canvas, posting_outcome(posting))
+                    : text_join(canvas->arena, canvas->lang, parts,
+                                wall->manner == WALL_SUPPORT && posting->supporters > 0 ? 2 : 1),
         .tag = {.label = is_free ? T(canvas, MSG_WALL_FREE) : NULL, .tone = TONE_GOOD},
         .end = ROW_CHEVRON};
 }
