@@ -594,6 +594,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_45_envelopes},
     {format_46_hours},
     {format_47_cases},
+    {format_48_promises},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

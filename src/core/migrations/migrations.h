@@ -103,6 +103,7 @@ extern const char format_44_cards[];
 extern const char format_45_envelopes[];
 extern const char format_46_hours[];
 extern const char format_47_cases[];
+extern const char format_48_promises[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

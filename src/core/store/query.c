@@ -88,6 +88,7 @@ static void take_words(const json_t *object, struct ticket_view *view)
 {
     str_copy(view->party, sizeof view->party, member_text(object, "party"));
     str_copy(view->party_en, sizeof view->party_en, member_text(object, "party_en"));
+    str_copy(view->promised, sizeof view->promised, member_text(object, "promised"));
     str_copy(view->purpose, sizeof view->purpose, member_text(object, "purpose"));
     str_copy(view->door_word, sizeof view->door_word, member_text(object, "door_word"));
 }
@@ -179,6 +180,9 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
         str_copy(view.session, sizeof view.session, member_text(object, "session")) &&
         str_copy(view.urgency, sizeof view.urgency, member_text(object, "urgency")) &&
         str_copy(view.grid, sizeof view.grid, member_text(object, "grid"))) {
+        view.first_due_at = json_object_get(object, "first_due_at") != NULL
+                                ? member_int(object, "first_due_at")
+                                : view.due_at;
         take_words(object, &view);
         take_events(object, arena, &view);
         follow_events(&view);

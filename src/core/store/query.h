@@ -89,6 +89,8 @@ struct ticket_view {
     /* request */
     char urgency[CONTENT_ID_SIZE];
     char grid[CONTENT_ID_SIZE];
+    char promised[4 * TICKET_WORDS_SIZE]; /* for promised_read (core/store/promised.h) */
+    instant first_due_at;                 /* by which it is on time or late; 0: it is neither */
     instant due_at, closed_at;
     instant waits_since;               /* while it is untaken */
     instant agreed_at, agreed_until;   /* when somebody comes; else 0 */

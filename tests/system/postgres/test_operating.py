@@ -156,7 +156,7 @@ class OperatingTest(StageTest):
              " DROP COLUMN needs_attention;"
              "ALTER TABLE care_alert DROP COLUMN knocked_at;"
              "ALTER TABLE care_alert DROP COLUMN taker, DROP COLUMN is_dropped;"
-             "DROP TABLE sensor_home;"
+             "DROP TABLE sensor_home; DROP TABLE former_urgency;"
              "ALTER TABLE channel DROP COLUMN limits; ALTER TABLE channel DROP COLUMN party;"
              "ALTER TABLE channel_try DROP COLUMN service;"
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
