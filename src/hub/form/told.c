@@ -1,25 +1,56 @@
 #include "hub/form/told.h"
 
-#include "base/str.h"
-#include "core/content/catalogue/timetable.h"
+#include <string.h>
+
+#include <jansson.h>
+
+#include "service/public/ticket.h"
+
+/* Returns the first warning of an answer that anybody may read. */
+static struct text find_warning(const struct request_kind *kind, const json_t *answers,
+                                struct arena *arena)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        const json_t *value = json_object_get(answers, field->id);
+        size_t n = json_is_array(value) ? json_array_size(value) : 1;
+        for (size_t k = 0; field->class == FIELD_CLASS_OPEN && k < n; k++) {
+            const char *id =
+                json_string_value(json_is_array(value) ? json_array_get(value, k) : value);
+            const struct option *option =
+                id != NULL ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
+                           : NULL;
+            if (option != NULL && !text_is_empty(option->warning)) {
+                return option->warning;
+            }
+        }
+    }
+    return (struct text){0};
+}
+
+const char *told_read_warning(struct store *store, const struct ticket_reading *reading)
+{
+    if (reading->kind == NULL || reading->view.closed_at != 0 || !ticket_shows_programme(reading)) {
+        return "";
+    }
+    struct query *query = db_query(
+        store_db(store), "SELECT o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+        "s", reading->view.ticket);
+    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    struct text warning =
+        find_warning(reading->kind, json_object_get(body, "fields"), reading->arena);
+    json_decref(body);
+    return text_in(warning, reading->lang);
+}
 
 const char *told_put_facts(struct html *html, const struct ticket_view *view)
 {
-    struct instructions told = instructions_read(html->store, view, html->arena);
-    html_fact(html, html_say(html, MSG_FIELD_WHERE), text_in(told.where, html->lang));
-    html_fact(html, html_say(html, MSG_SLIP_BY), text_in(told.who, html->lang));
-    html_fact(html, html_say(html, MSG_SLIP_BRING), text_in(told.bring, html->lang));
-    html_fact(html, html_say(html, MSG_SLIP_COST), text_in(told.cost, html->lang));
-    const struct series *series =
-        view->is_request ? NULL
-                         : timetable_series_of(store_catalogue(html->store), NULL, view->session);
-    if (series != NULL && view->ends_at > html->now && str_equal(view->state, "booked")) {
-        html_fact(html, html_say(html, MSG_SLIP_ARRIVAL),
-                  instructions_say_arrival(html->arena, html->lang, series,
-                                           view->turn_at != 0 ? view->turn_at : view->starts_at));
+    struct ticket_reading reading =
+        public_ticket_read(html->store, view, html->lang, html->now, html->arena);
+    const struct ticket_description *told = ticket_describe(&reading);
+    for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
+        html_fact(html, line->label, line->role == LINE_GUIDE ? line->value : NULL);
     }
-    if (series != NULL && series->is_collected) {
-        html_fact(html, html_say(html, MSG_SLIP_COLLECTING), html_say(html, MSG_SLIP_COLLECTED));
-    }
-    return text_in(told.warning, html->lang);
+    return told_read_warning(html->store, &reading);
 }

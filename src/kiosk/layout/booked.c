@@ -231,20 +231,6 @@ size_t booked_answer_dates(const struct canvas *canvas, struct fact out[BOOKED_L
 
 /* ---- other words ---- */
 
-const char *booked_use(const struct canvas *canvas, const struct series *room, int32_t guests,
-                       const char *purpose)
-{
-    const char *parts[2];
-    size_t n = 0;
-    if (guests > 0) {
-        parts[n++] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, guests));
-    }
-    if (!text_is_empty(series_purpose(room, purpose))) {
-        parts[n++] = canvas_text(canvas, series_purpose(room, purpose));
-    }
-    return n > 0 ? text_join(canvas->arena, canvas->lang, parts, n) : NULL;
-}
-
 /* A room that one party has to itself is not given on (core/domain/booking.h). */
 static instant next_of(const struct canvas *canvas, const char *id, instant sooner)
 {

@@ -23,9 +23,6 @@ const struct date_answer *booked_find_first(const struct date_answer *dates, siz
 /* Returns the activity's facts, with the place and the cost of that date. */
 struct facts booked_find_facts(const struct canvas *canvas, const struct series *series,
                                const struct date_answer *date);
-/* “8 位，过生日”; NULL: neither was asked. */
-const char *booked_use(const struct canvas *canvas, const struct series *room, int32_t guests,
-                       const char *purpose);
 
 /* When it is next, “明天 8:30”; NULL: not within months. */
 const char *series_next_words(const struct canvas *canvas, const char *series);

@@ -1,11 +1,9 @@
-/* A ticket as its page on a phone knows it, and what the visitor may do with it there. */
+/* Finds a ticket at the hub by its number or by the code on its slip. */
 #ifndef SERVICE_PUBLIC_TICKET_H
 #define SERVICE_PUBLIC_TICKET_H
 
-#include "core/content/catalogue/catalogue.h"
 #include "core/crypto/ticket.h"
-#include "core/domain/request.h"
-#include "core/store/query.h"
+#include "features/tickets/description.h"
 
 enum public_access {
     ACCESS_UNKNOWN,    /* There is no such number. */
@@ -27,9 +25,6 @@ struct public_ticket {
     /* The rest is set only with ACCESS_CODE. */
     struct slip_date dates[BOOKING_DATES_MAX];
     size_t dates_n;
-    const struct series *series;     /* of a booking, or NULL */
-    const struct request_kind *kind; /* NULL also if it is discreet, so the page stays neutral */
-    struct request_wording wording;  /* of that kind, or empty; is_untimed also by number */
     struct text wall_name, posting_words; /* of the wish or topic that it answers; may be empty */
 };
 
@@ -43,24 +38,10 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
 void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
                         struct public_ticket *ticket);
 
-/* The word of its state, for the message groups request_state and booking_state. */
-const char *public_ticket_state(const struct public_ticket *ticket, instant now);
 /* Whether the request is still to be settled, or the booking still has or awaits its places. */
 bool public_ticket_is_open(const struct public_ticket *ticket, instant now);
-struct request_limit public_ticket_limit(const struct public_ticket *ticket);
-/* Whether the visitor was promised a time that still counts. */
-bool public_ticket_is_timed(const struct public_ticket *ticket);
-/* The request's own words for its present step, or NULL. */
-const struct wording_step *public_ticket_step(const struct public_ticket *ticket, instant now);
-/* Its latest event of this kind since it was last reopened, or NULL. */
-const struct ticket_event *public_ticket_event(const struct public_ticket *ticket,
-                                               enum op_kind kind);
-
-/* Whether a phone may ask for this kind of op about such a ticket at all. */
-bool public_ticket_knows(const struct public_ticket *ticket, enum op_kind kind);
-/* Whether the rules would accept it now, so that the page offers it. */
-bool public_ticket_offers(const struct public_ticket *ticket, enum op_kind kind, instant now);
-bool public_ticket_may_cancel(const struct public_ticket *ticket, const struct slip_date *date,
-                              instant now);
+/* Prepares the description for the slip's holder, on paper or a phone. */
+struct ticket_reading public_ticket_read(struct store *store, const struct ticket_view *view,
+                                         enum lang lang, instant now, struct arena *arena);
 
 #endif

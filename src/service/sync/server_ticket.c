@@ -11,7 +11,6 @@
 #include "core/store/ticket_refusal.h"
 #include "features/booking/party.h"
 #include "lib/db/db.h"
-#include "service/public/instructions.h"
 #include "service/public/short_code.h"
 #include "service/public/ticket.h"
 #include "service/staff_api/token.h"
@@ -109,15 +108,11 @@ static void put_words(struct buf *out, const char *name, struct text words)
     }
 }
 
-/* The facts of a confidential programme would tell what it is. */
-static void put_facts(const struct catalogue *catalogue, const struct ticket_view *view,
-                      struct buf *out)
+static void put_facts(struct handling *h, const struct ticket_view *view, struct buf *out)
 {
-    const struct request_kind *kind = catalogue_find_request(catalogue, view->programme);
-    const struct series *series = catalogue_find_bookable(catalogue, view->programme);
-    struct instructions facts = view->is_request
-                                    ? instructions_for_request(catalogue, kind)
-                                    : instructions_for_booking(catalogue, series, view->session);
+    struct ticket_reading reading =
+        public_ticket_read(h->server->store, view, LANG_ZH, now_of(h), h->arena);
+    struct facts facts = ticket_find_guide(&reading);
     put_words(out, "where", facts.where);
     put_words(out, "bring", facts.bring);
     put_words(out, "cost", facts.cost);
@@ -151,7 +146,7 @@ static void put_station(struct handling *h, const char *number, bool shows_detai
                     presence_find_change(catalogue, station, PRESENCE_THERE, now_of(h)));
         }
         if (shows_details) {
-            put_facts(catalogue, &ticket.view, out);
+            put_facts(h, &ticket.view, out);
         }
     }
     buf_putc(out, '}');

@@ -67,7 +67,7 @@ class OfferTest(MemberTest):
         self.kiosk.wait(lambda tree: "已告知，等回话到" in tree.text(), "their time to run")
         self.kiosk.end_visit()
         self.scan(second, "前回话，过了就给下一位")
-        self.assertIn("最晚回话", self.hub.get("/T/" + second.rsplit("/T/", 1)[1])[1])
+        self.assertIn("前回话", self.hub.get("/T/" + second.rsplit("/T/", 1)[1])[1])
         self.kiosk.end_visit()
 
         self.clocks.pass_s(4 * 3600 + 60)

@@ -32,13 +32,9 @@ static void compare_residents(struct walk *walk, int slip)
     struct ticket_view online = walk_read_slip(walk, walk->hub, slip);
     struct ticket_view offline = walk_read_slip(walk, walk->home.world.kiosks[0].store, slip);
     const char *html = walk_read(walk, ON_PHONE, slip);
-    const struct catalogue *catalogue = store_catalogue(walk->hub);
-    struct public_ticket ticket = {
-        .view = online,
-        .wording = *wording_of(catalogue, catalogue_find_request(catalogue, online.programme))};
-    const struct wording_step *own = public_ticket_step(&ticket, walk->home.world.clock.wall);
-    expect(walk, slip, "the phone", find_text(walk, html, "<h1"),
-           own != NULL ? own->name.zh : request_say(LANG_ZH, &online.status, TOLD_RESIDENT));
+    struct ticket_reading reading = public_ticket_read(
+        walk->hub, &online, LANG_ZH, walk->home.world.clock.wall, &walk->phone.arena);
+    expect(walk, slip, "the phone", find_text(walk, html, "<h1"), ticket_describe(&reading)->state);
     expect(walk, slip, "the offline slip", request_told_word(&offline.status),
            request_told_word(&online.status));
     expect(walk, slip, "the offline slip's party", offline.party, online.party);

@@ -1,10 +1,11 @@
 /* The forms of a ticket's page. A step that cannot be undone is folded away and asks once more. */
+#include "base/str.h"
 #include "features/requests/photos.h"
 #include "hub/public/ticket/parts.h"
 
 static bool offers(const struct ticket_work *work, enum op_kind kind)
 {
-    return public_ticket_offers(&work->ticket, kind, work->visit.html.now);
+    return ticket_describe_move(&work->reading, kind).is_offered;
 }
 
 /* The form names its date, so that a page that was left open cannot cancel the following one. */
@@ -101,9 +102,7 @@ static void put_reopening(struct ticket_work *work)
 static void put_verdict_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    bool may_confirm = offers(work, OP_CONFIRM),
-         may_rate = offers(work, OP_RATE) ||
-                    (may_confirm && work->ticket.view.status.passed == PASSED_FINISHED);
+    bool may_confirm = offers(work, OP_CONFIRM), may_rate = offers(work, OP_RATE);
     public_put_form(&work->visit, ticket_path(work, "?"), "stack", false);
     if (may_confirm || may_rate) {
         html_write(html, "<div class=\"card stack rating\">");
@@ -124,8 +123,8 @@ static void put_photo_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     size_t room = request_photos_count_room(html->store, work->ticket.number);
-    if (room == 0 || work->ticket.wording.is_untimed || work->ticket.view.status.is_following ||
-        !public_ticket_knows(&work->ticket, OP_VISITOR_PHOTO)) {
+    if (room == 0 || !work->has_photos || work->reading.kind->wording.is_untimed ||
+        work->ticket.view.status.is_following) {
         return;
     }
     begin_fold(html, op_kind_word(OP_VISITOR_PHOTO), "camera", MSG_PHONES_ADD_PHOTOS,
@@ -142,7 +141,7 @@ static void put_photo_removal(struct ticket_work *work)
     struct html *html = &work->visit.html;
     struct request_photo *photos = NULL;
     const char *move = op_kind_word(OP_PHOTO_REMOVE);
-    size_t n = public_ticket_knows(&work->ticket, OP_PHOTO_REMOVE)
+    size_t n = work->has_photos
                    ? request_photos_list(html->store, work->ticket.number, html->arena, &photos)
                    : 0;
     int64_t count = 0;
@@ -166,33 +165,22 @@ static void put_photo_removal(struct ticket_work *work)
     html_write(html, "%s", count > 0 ? MARKUP("</div></details>\n") : MARKUP(""));
 }
 
-static void put_request_actions(struct ticket_work *work)
-{
-    if (offers(work, OP_CONFIRM) || offers(work, OP_RATE) || offers(work, OP_REOPEN)) {
-        put_verdict_form(work);
-    }
-    put_photo_form(work);
-    put_photo_removal(work);
-    if (offers(work, OP_WITHDRAW) && work->ticket.view.status.is_following) {
-        const char *text = text_get(work->visit.html.lang, MSG_WALL_UNFOLLOW_SURE);
-        put_question(work, &(struct question){op_kind_word(OP_WITHDRAW), "undo", MSG_WALL_UNFOLLOW,
-                                              text, NULL, MSG_WALL_UNFOLLOW});
-    } else if (offers(work, OP_WITHDRAW)) {
-        const char *text = text_get(work->visit.html.lang, MSG_TICKET_SURE_WITHDRAW);
-        put_question(work,
-                     &(struct question){op_kind_word(OP_WITHDRAW), "undo", MSG_TICKET_WITHDRAW,
-                                        text, NULL, MSG_TICKET_DO_WITHDRAW});
-    }
-}
-
 /* ---- bookings ---- */
+
+bool ticket_may_cancel_date(const struct ticket_work *work, const struct slip_date *date)
+{
+    struct ticket_reading reading = work->reading;
+    reading.view = (struct ticket_view){.starts_at = date->starts_at, .ends_at = date->ends_at};
+    str_copy(reading.view.state, sizeof reading.view.state, date->state);
+    return ticket_describe_move(&reading, OP_CANCEL).is_offered;
+}
 
 static void put_cancel_all(struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
     int64_t left = 0;
     for (size_t i = 0; i < work->ticket.dates_n; i++) {
-        left += public_ticket_may_cancel(&work->ticket, &work->ticket.dates[i], html->now);
+        left += ticket_may_cancel_date(work, &work->ticket.dates[i]);
     }
     if (left > 1) {
         const char *text =
@@ -203,31 +191,30 @@ static void put_cancel_all(struct ticket_work *work)
     }
 }
 
-static void put_booking_actions(struct ticket_work *work)
+static void put_ending(struct ticket_work *work, enum op_kind kind, const char *icon,
+                       const char *hint)
 {
-    struct html *html = &work->visit.html;
-    bool is_one_of_many = work->ticket.dates_n > 1;
-    if (offers(work, OP_ACCEPT)) {
-        begin_form(work, op_kind_word(OP_ACCEPT), "accept", false);
-        html_submit(html, html_say(html, MSG_OFFER_YES), "full primary large");
+    struct ticket_move move = ticket_describe_move(&work->reading, kind);
+    if (move.is_offered) {
+        const char *text = text_get(work->reading.lang, move.question);
+        put_question(work, &(struct question){op_kind_word(kind), icon, move.label, text, hint,
+                                              move.answer});
     }
-    if (offers(work, OP_CANCEL)) {
-        put_question(
-            work,
-            &(struct question){
-                .move = op_kind_word(OP_CANCEL),
-                .icon = "close",
-                .label = offers(work, OP_ACCEPT) ? MSG_OFFER_NO
-                         : is_one_of_many        ? MSG_DATES_LEAVE_THIS
-                                                 : MSG_TICKET_CANCEL,
-                .text = text_get(html->lang, is_one_of_many ? MSG_DATES_SURE_ONE : MSG_TICKET_SURE),
-                .hint = text_get(html->lang, MSG_TICKET_CANCEL_CONFIRM),
-                .answer = is_one_of_many ? MSG_DATES_DO_LEAVE : MSG_TICKET_YES_CANCEL});
-    }
-    put_cancel_all(work);
 }
 
 void ticket_put_actions(struct ticket_work *work)
 {
-    (work->ticket.view.is_request ? put_request_actions : put_booking_actions)(work);
+    struct html *html = &work->visit.html;
+    if (offers(work, OP_CONFIRM) || offers(work, OP_RATE) || offers(work, OP_REOPEN)) {
+        put_verdict_form(work);
+    }
+    if (offers(work, OP_ACCEPT)) {
+        begin_form(work, op_kind_word(OP_ACCEPT), "accept", false);
+        html_submit(html, html_say(html, MSG_OFFER_YES), "full primary large");
+    }
+    put_photo_form(work);
+    put_photo_removal(work);
+    put_ending(work, OP_WITHDRAW, "undo", NULL);
+    put_ending(work, OP_CANCEL, "close", html_say(html, MSG_TICKET_CANCEL_CONFIRM));
+    put_cancel_all(work);
 }

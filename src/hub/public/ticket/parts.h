@@ -16,12 +16,12 @@
 
 #define TICKET_CANCEL_ALL "cancel_all"
 
-enum { TICKET_RATINGS = 5, TICKET_REOPEN_REASONS = 5 };
-
 struct ticket_work {
     struct public_visit visit;
     struct public_ticket ticket; /* is read anew in each step */
-    const char *error;           /* why the form was not carried out, or NULL */
+    struct ticket_reading reading;
+    bool has_photos;   /* It is a request whose photos this visitor may see and add. */
+    const char *error; /* why the form was not carried out, or NULL */
 
     enum op_kind kind; /* of the form's move */
     int rating;        /* that the form had, or 0 */
@@ -48,15 +48,13 @@ enum route_next ticket_write_page(struct ticket_work *work, int status);
 enum route_next ticket_write_absent(struct ticket_work *work);
 enum route_next ticket_write_unknown(struct public_visit *visit);
 
-/* progress.c and booking.c: the cards that show the state of the ticket. */
-void ticket_put_request(struct ticket_work *work);
-void ticket_put_history(struct ticket_work *work);
-void ticket_put_booking(struct ticket_work *work);
+/* progress.c: the cards that lay the description out. */
+void ticket_put_description(struct ticket_work *work, const struct ticket_description *told);
+void ticket_put_history(struct ticket_work *work, const struct ticket_description *told);
 void ticket_put_dates(struct ticket_work *work);
-/* page.c: the sentence that says what happens next. */
-void ticket_put_next(struct ticket_work *work);
 
 /* actions.c: the forms. */
 void ticket_put_actions(struct ticket_work *work);
+bool ticket_may_cancel_date(const struct ticket_work *work, const struct slip_date *date);
 
 #endif

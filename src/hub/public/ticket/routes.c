@@ -15,7 +15,16 @@ static struct ticket_work *find_ticket(struct public_visit *visit)
                        route_query(visit->call, "date"), visit->html.now, &work->ticket);
     public_ticket_open(visit->html.store, visit->call->host->keys, visit->html.arena,
                        &work->ticket);
-    visit->station = work->ticket.station;
+    bool has_code = work->ticket.access == ACCESS_CODE;
+    struct ticket_reading *reading = &work->reading;
+    *reading = public_ticket_read(visit->html.store, &work->ticket.view, visit->html.lang,
+                                  visit->html.now, visit->html.arena);
+    reading->station = visit->station = work->ticket.station;
+    reading->audience = has_code ? READER_SLIP : READER_NUMBER;
+    reading->may_move = has_code && visit->is_on;
+    reading->has_dates = work->ticket.dates_n > 1;
+    reading->is_unheard = work->ticket.phone_to_call != NULL;
+    work->has_photos = reading->view.is_request && ticket_shows_programme(reading);
     return work;
 }
 
@@ -32,7 +41,7 @@ static enum route_next send_photo(struct ticket_work *work, const char *id)
     struct request_photo photo;
     char *jpeg = NULL;
     size_t len = 0;
-    if (work->ticket.kind == NULL || !request_photo_find(visit->html.store, id, &photo) ||
+    if (!work->has_photos || !request_photo_find(visit->html.store, id, &photo) ||
         !photo.is_shown || !str_equal(photo.ticket, work->ticket.number) ||
         request_photo_open(visit->html.store, visit->call->host->keys, &photo, visit->html.arena,
                            &jpeg, &len) != OK) {
@@ -159,7 +168,7 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     bool is_made =
         is_for_all || (add_rating_before_reopening(work) && add_op(work, intent, work->about));
     for (size_t i = 0; is_for_all && is_made && i < ticket->dates_n; i++) {
-        is_made = !public_ticket_may_cancel(ticket, &ticket->dates[i], visit->html.now) ||
+        is_made = !ticket_may_cancel_date(work, &ticket->dates[i]) ||
                   add_op(work, intent, ticket->dates[i].ticket);
     }
     return is_made ? ROUTE_CHANGES : public_notice(visit, NOTICE_NOT_STORED);
@@ -175,9 +184,13 @@ static enum route_next prepare_move(struct ticket_work *work)
     if (ticket->access != ACCESS_CODE) {
         return public_notice_with(visit, FORBIDDEN, MSG_PHONES_NOT_SENT, MSG_PHONES_NUMBER_ONLY);
     }
-    if (kind < 0 || !public_ticket_knows(ticket, (enum op_kind)kind) ||
-        (ticket->dates_n > 1 &&
-         !str_equal(route_query(visit->call, "date"), ticket->view.ticket))) {
+    bool is_known =
+        kind == OP_VISITOR_PHOTO || kind == OP_PHOTO_REMOVE
+            ? work->has_photos
+            : kind >= 0 &&
+                  ticket_describe_move(&work->reading, (enum op_kind)kind).done != MSG_COUNT;
+    if (!is_known || (ticket->dates_n > 1 &&
+                      !str_equal(route_query(visit->call, "date"), ticket->view.ticket))) {
         return public_notice(visit, NOTICE_BAD_FORM);
     }
     if (!public_allow(visit, LIMIT_TICKET, ticket->number)) {
@@ -242,8 +255,7 @@ static bool is_as_wanted(const struct ticket_work *work)
 static bool is_outdated(const struct ticket_work *work)
 {
     return work->ops_n > 0 && work->ops[work->ops_n - 1].is_repeat &&
-           work->kind != OP_PHOTO_REMOVE &&
-           public_ticket_offers(&work->ticket, work->kind, work->visit.html.now);
+           ticket_describe_move(&work->reading, work->kind).is_offered;
 }
 
 static const char *find_refusal(const struct ticket_work *work)

@@ -50,7 +50,7 @@ static void put_when(struct html *html, const json_t *guest, const json_t *matte
     instant starts_at = row_int(guest, "starts_at"), due_at = row_int(matter, "due_at");
     if (row_int(guest, "is_request") == 0) {
         /* A slip is read on other days, too: no “tomorrow” stands on it. */
-        put_line(html, MSG_PAGE_WHEN,
+        put_line(html, MSG_FIELD_WHEN,
                  arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, starts_at),
                               text_span(html->arena, starts_at, row_int(guest, "ends_at"))));
         if (row_int(guest, "turn_at") != 0) {
@@ -60,7 +60,7 @@ static void put_when(struct html *html, const json_t *guest, const json_t *matte
                  html_say(html, MSG_PAGE_SEATS_N,
                           row_int(guest, row_int(guest, "guests") > 0 ? "guests" : "seats")));
     } else if (due_at != 0) {
-        put_line(html, MSG_PAGE_DUE, html_say(html, MSG_PAGE_DUE_BY, say_in_full(html, due_at)));
+        put_line(html, MSG_PAGE_DUE, html_say(html, MSG_DAY_BEFORE, say_in_full(html, due_at)));
     }
 }
 
@@ -140,7 +140,9 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
     }
     struct markup facts = html_cut(html, mark);
     html_write(html, "%s<dl>", html_some(html, "<p class=\"standing\">%s</p>", warning));
-    if (!found.view.is_request || public_ticket_is_timed(&found)) {
+    struct ticket_reading reading =
+        public_ticket_read(html->store, &found.view, html->lang, html->now, html->arena);
+    if (!found.view.is_request || ticket_describe(&reading)->is_timed) {
         put_when(html, guest, matter);
     }
     put_line(html, MSG_PAGE_NUMBER, shown);

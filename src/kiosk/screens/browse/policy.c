@@ -48,7 +48,7 @@ void policy_put_facts(const struct canvas *canvas, struct column *column, const 
 {
     const struct fact facts[] = {
         {.icon = "bag",
-         .label = T(canvas, MSG_SLIP_BRING),
+         .label = T(canvas, MSG_FIELD_BRING),
          .value = canvas_text(canvas, page->card.bring)},
         {.icon = "pin",
          .label = T(canvas, MSG_POLICY_WHERE),
@@ -225,7 +225,7 @@ static bool prints(const struct app *app, struct arena *arena, struct slip_data 
         .title = slip_place_words(arena, canvas.lang, progress.page->name),
         .remark = T(&canvas, outlooks[progress.outlook].title),
         .where = {T(&canvas, MSG_POLICY_WHERE), slip_place_words(arena, canvas.lang, card->where)},
-        .bring = {T(&canvas, MSG_SLIP_BRING), canvas_text(&canvas, card->bring)},
+        .bring = {T(&canvas, MSG_FIELD_BRING), canvas_text(&canvas, card->bring)},
         .phone = {T(&canvas, MSG_SLIP_PHONE), slip_phone_words(&canvas)},
         /* Not the question's `otherwise`: it would tell whoever finds the slip what was answered.
          */

@@ -6,12 +6,12 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "features/tickets/description.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/layout/written.h"
-#include "service/public/instructions.h"
 
 /* Everything once more before it is sent; each line can be changed. Only here is anything sent. */
 
@@ -191,7 +191,8 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     const struct booking_extras *extras = &app->visit.draft.extras;
     const char *span = text_span(canvas->arena, info->starts_at, info->ends_at);
     const char *day = text_day(canvas->arena, canvas->lang, info->starts_at);
-    const char *use = booked_use(canvas, info->series, extras->guests, extras->purpose);
+    const char *use =
+        ticket_say_use(canvas->arena, canvas->lang, info->series, extras->guests, extras->purpose);
     add_line(canvas, lines, "clock", T(canvas, MSG_FIELD_WHEN),
              extras->dates_n > 0 ? span : arena_printf(canvas->arena, "%s %s", day, span),
              EDIT_NONE);
@@ -341,7 +342,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
     } else {
         const struct series *series = app->model.has_session ? app->model.session.series : NULL;
         const char *arrival = series && mark_of(app) == SESSION_OPEN
-                                  ? instructions_say_arrival(canvas->arena, canvas->lang, series, 0)
+                                  ? ticket_say_arrival(canvas->arena, canvas->lang, series, 0)
                                   : NULL;
         if (series && series->bookable.turn_s > 0) {
             lines[n++] = T(canvas, MSG_SESSION_TURN);

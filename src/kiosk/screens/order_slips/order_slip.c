@@ -10,6 +10,7 @@
 #include "core/fleet/name.h"
 #include "core/store/query.h"
 #include "features/riders/content.h"
+#include "features/tickets/description.h"
 #include "kiosk/app/staff.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
@@ -115,7 +116,8 @@ static void begin_booking(const struct canvas *canvas, const struct intent *inte
     }
     const struct booking_extras *extras = &intent->book.extras;
     out->asked[1] = (struct slip_field){
-        T(canvas, MSG_HOURS_USE), booked_use(canvas, info.series, extras->guests, extras->purpose)};
+        T(canvas, MSG_HOURS_USE),
+        ticket_say_use(canvas->arena, canvas->lang, info.series, extras->guests, extras->purpose)};
     if (extras->slots > 1 &&
         agenda_find_slots(&source, intent->book.session, extras->slots, &info)) {
         out->asked[2] = (struct slip_field){T(canvas, MSG_FIELD_WHEN),

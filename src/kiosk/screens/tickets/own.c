@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/booking_words.h"
 #include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/more.h"
@@ -239,8 +240,8 @@ static struct row date_row(const struct canvas *canvas, int i)
                           programme_words(canvas, (struct text){date->title.zh, date->title.en}),
                       .line = when,
                       .end = ROW_CHEVRON};
-    if (!str_equal(date->state, booking_state_word(BOOKING_BOOKED))) {
-        row.tag = (struct tag){.label = text_word(canvas->lang, "booking_state", date->state),
+    if (booking_status_of(date->state) != BOOKING_STATUS_BOOKED) {
+        row.tag = (struct tag){.label = booking_say(canvas->lang, booking_status_of(date->state)),
                                .tone = TONE_YELLOW};
     }
     return row;

@@ -2,12 +2,11 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
-#include "kiosk/app/promise.h"
+#include "core/i18n/booking_words.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
@@ -17,8 +16,7 @@
 #include "kiosk/screens/tickets/result_words.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 #include "kiosk/screens/tickets/ticket_home.h"
-#include "kiosk/screens/tickets/ticket_wording.h"
-#include "service/public/instructions.h"
+#include "kiosk/screens/tickets/ticket_steps.h"
 #include "service/public/short_code.h"
 #include "service/public/switch.h"
 
@@ -27,14 +25,34 @@ static const char *words(enum lang lang, struct text text)
     return text_in(text, lang);
 }
 
-static void fill_instructions(struct arena *arena, enum lang lang, struct instructions told,
+static void fill_instructions(struct arena *arena, enum lang lang, struct facts told,
                               struct slip_data *out)
 {
     out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
                                      slip_place_words(arena, lang, told.where)};
-    out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, told.who)};
-    out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, told.bring)};
-    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, told.cost)};
+    out->who = (struct slip_field){text_get(lang, MSG_FIELD_BY), words(lang, told.who)};
+    out->bring = (struct slip_field){text_get(lang, MSG_FIELD_BRING), words(lang, told.bring)};
+    out->cost = (struct slip_field){text_get(lang, MSG_FIELD_COST), words(lang, told.cost)};
+}
+
+/* A new ticket is described from the form, because the database may not have it yet. */
+static const struct ticket_reading *read_for_slip(const struct canvas *canvas,
+                                                  const char *programme)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    struct ticket_view view = {.is_request = submission->intent.kind != OP_BOOK,
+                               .created_at = submission->answered_at,
+                               .due_at = submission->answer.verdict.due_at};
+    str_copy(view.programme, sizeof view.programme, programme);
+    if (view.is_request) {
+        str_copy(view.urgency, sizeof view.urgency, submission->intent.file.urgency);
+    } else {
+        str_copy(view.session, sizeof view.session, submission->intent.book.session);
+    }
+    struct ticket_reading *reading =
+        submission->is_recalled ? ticket_read(canvas) : ticket_read_view(canvas, &view);
+    reading->is_kept = true;
+    return reading;
 }
 
 static const struct date_answer *first_date(const struct intent_answer *answer)
@@ -87,22 +105,22 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     if (series == NULL) {
         return;
     }
-    out->remark = instructions_say_arrival(canvas->arena, canvas->lang, series,
-                                           submission->turn_at != 0 ? submission->turn_at
-                                                                    : submission->starts_at);
-    out->asked[n] = (struct slip_field){
-        T(canvas, MSG_HOURS_USE),
-        booked_use(canvas, series, intent->book.extras.guests, intent->book.extras.purpose)};
+    out->remark =
+        ticket_say_arrival(canvas->arena, canvas->lang, series,
+                           submission->turn_at != 0 ? submission->turn_at : submission->starts_at);
+    out->asked[n] = (struct slip_field){T(canvas, MSG_HOURS_USE),
+                                        ticket_say_use(canvas->arena, canvas->lang, series,
+                                                       intent->book.extras.guests,
+                                                       intent->book.extras.purpose)};
     bool has_no_turn = submission->answer.verdict.has_no_turn && submission->turn_at == 0;
     out->uses[1] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED)
                    : has_no_turn        ? T(canvas, MSG_BOOKED_NO_TURN)
                                         : NULL;
-    struct instructions told =
-        instructions_for_booking(canvas->app->setup.catalogue, series, intent->book.session);
-    if (submission->answer.dates_n > 0 && !series->is_confidential) {
+    const struct ticket_reading *reading = read_for_slip(canvas, series->id);
+    struct facts told = ticket_find_guide(reading);
+    if (submission->answer.dates_n > 0 && ticket_shows_programme(reading)) {
         struct facts first = booked_find_facts(canvas, series, first_date(&submission->answer));
-        told =
-            (struct instructions){.where = first.where, .bring = first.bring, .cost = first.cost};
+        told = (struct facts){.where = first.where, .bring = first.bring, .cost = first.cost};
     }
     fill_instructions(canvas->arena, canvas->lang, told, out);
 }
@@ -118,44 +136,34 @@ static void fill_answers(const struct canvas *canvas, const struct request_kind 
     }
 }
 
-static void fill_request(const struct app *app, const struct intent *intent,
-                         const struct intent_answer *answer, struct arena *arena,
+static void fill_request(const struct canvas *canvas, const struct intent *intent,
                          struct slip_data *out)
 {
-    enum lang lang = app->visit.lang;
-    const struct request_kind *kind =
-        catalogue_find_request(app->setup.catalogue, intent->file.request);
-    /* A slip that is printed again must not bring back a promise that has been kept. */
-    bool is_timed = app->visit.submission.is_recalled ? ticket_is_timed(app)
-                                                      : !result_find_wording(app)->is_untimed;
-    out->uses[1] = result_say_next(app, lang);
-    if (submission_is_untold(&app->visit.submission)) {
-        const struct canvas canvas = {.app = app, .arena = arena, .lang = lang};
-        bool is_unreached = app->visit.submission.is_unreached;
-        struct readout figure = app->visit.submission.is_recalled
-                                    ? ticket_tell_untold(&canvas, is_unreached)
-                                    : promise_text_figure(&canvas, is_unreached);
+    const struct submission *submission = &canvas->app->visit.submission;
+    const struct ticket_reading *reading = read_for_slip(canvas, intent->file.request);
+    const struct ticket_description *told = ticket_describe(reading);
+    out->uses[1] = result_say_next(canvas->app, canvas->lang);
+    if (submission_is_untold(submission)) {
+        struct readout figure =
+            (submission->is_recalled ? ticket_tell_untold
+                                     : promise_text_figure)(canvas, submission->is_unreached);
         out->when = (struct slip_field){figure.label, figure.value};
-    } else if (answer->verdict.due_at != 0 && is_timed) {
-        const char *due =
-            arena_printf(arena, "%s %s", text_day(arena, lang, answer->verdict.due_at),
-                         text_clock(arena, answer->verdict.due_at));
-        const char *promise = due_words(&(struct canvas){.app = app, .arena = arena, .lang = lang},
-                                        intent->file.request, intent->file.urgency);
-        bool is_kept = app->visit.submission.is_recalled &&
-                       ticket_find_limit(&app->visit.lookup.ticket).is_contacted;
-        out->when = (struct slip_field){is_kept ? text_get(lang, MSG_RESULT_DUE) : promise,
-                                        text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
     }
-    if (!kind || request_is_discreet(app->setup.catalogue, kind)) {
+    for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
+        if (line->role == LINE_TIME && out->when.text == NULL) {
+            out->when =
+                (struct slip_field){line->promise ? line->promise : line->label, line->value};
+        }
+    }
+    if (!ticket_shows_programme(reading)) {
         return;
     }
-    fill_answers(&(struct canvas){.app = app, .arena = arena, .lang = lang}, kind, intent, out);
+    fill_answers(canvas, reading->kind, intent, out);
     struct draft_warning warning;
-    if (submission_warning(app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
-        out->warning = words(lang, warning.option->warning);
+    if (submission_warning(canvas->app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
+        out->warning = canvas_text(canvas, warning.option->warning);
     }
-    fill_instructions(arena, lang, instructions_for_request(app->setup.catalogue, kind), out);
+    fill_instructions(canvas->arena, canvas->lang, ticket_find_guide(reading), out);
 }
 
 /* The slip of a place off the waiting list that is printed anew before they have said that they
@@ -165,18 +173,18 @@ static bool is_unanswered(const struct app *app)
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     return app->visit.submission.mark == SLIP_REPRINT && ticket->view.is_offered &&
            !ticket->is_pending && str_equal(ticket->number, app->visit.submission.answer.ticket) &&
-           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
+           booking_status_of(ticket->state) == BOOKING_STATUS_BOOKED;
 }
 
 static const char *remark(const struct app *app, struct arena *arena, enum lang lang)
 {
     const struct intent_answer *answer = &app->visit.submission.answer;
     if (is_unanswered(app)) {
-        return text_word(lang, "booking_state", "offered");
+        return booking_say(lang, BOOKING_STATUS_OFFERED);
     }
     switch (answer->verdict.code) {
     case VERDICT_WAITING:
-        return answer->dates_n > 0 ? text_word(lang, "booking_state", "waiting")
+        return answer->dates_n > 0 ? booking_say(lang, BOOKING_STATUS_WAITING)
                                    : text_fmt(arena, lang, MSG_SLIP_WAITING,
                                               text_number(arena, answer->verdict.rank));
     case VERDICT_PROVISIONAL:
@@ -210,15 +218,12 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     enum lang lang = app->visit.lang;
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
+    const struct canvas canvas = {.app = app, .arena = arena, .lang = lang};
     memset(out, 0, sizeof *out);
     out->station = station ? slip_place_words(arena, lang, station->name) : app->setup.station;
     out->title = submission_title(app, lang);
-    if (submission->intent.kind == OP_BOOK) {
-        fill_booking(&(struct canvas){.app = app, .arena = arena, .lang = lang},
-                     &submission->intent, out);
-    } else {
-        fill_request(app, &submission->intent, &submission->answer, arena, out);
-    }
+    (submission->intent.kind == OP_BOOK ? fill_booking : fill_request)(&canvas, &submission->intent,
+                                                                       out);
     const struct staff *helper =
         catalogue_find_staff(app->setup.catalogue, submission->intent.helper);
     if (submission->intent.helper[0] != '\0') {
@@ -236,15 +241,14 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     }
     /* A slip that asks the visitor to ring has that number already, and a second would confuse. */
     if (station && (!submission_is_untold(submission) || desk_phone(app).is_unanswered)) {
-        const char *numbers =
-            slip_phone_words(&(struct canvas){.app = app, .arena = arena, .lang = lang});
+        const char *numbers = slip_phone_words(&canvas);
         if (station->text_phone[0] != '\0') {
             numbers = text_fmt(arena, lang, MSG_SLIP_PHONE_AND_TEXT, numbers, station->text_phone);
         }
         out->phone = (struct slip_field){text_get(lang, MSG_SLIP_PHONE), numbers};
     }
     if (submission->is_recalled) {
-        ticket_fill_home(&(struct canvas){.app = app, .arena = arena, .lang = lang}, out);
+        ticket_fill_home(&canvas, out);
     }
     char *number = arena_alloc(arena, NUMBER_SHOWN_SIZE);
     number_show(submission->answer.ticket, number);
@@ -254,7 +258,7 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     out->uses[0] =
         submission->is_recalled ? NULL : short_code_say(arena, lang, submission->answer.ticket);
     out->uses[2] = text_get(lang, footer_of(app));
-    out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
+    out->printed_at = slip_printed_at(&canvas);
 }
 
 static bool fill_slip(const struct app *app, struct arena *arena, struct slip_data *out)

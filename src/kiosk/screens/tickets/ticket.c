@@ -3,21 +3,17 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/booking.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 #include "kiosk/screens/tickets/ticket_home.h"
-#include "kiosk/screens/tickets/ticket_party.h"
 #include "kiosk/screens/tickets/ticket_slip.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
-#include "kiosk/screens/tickets/ticket_wording.h"
 
 /* One ticket: its state, what happened to it, and what its holder may do now. */
-
-enum { RATING_MOST = 5 };
 
 static const struct lookup_ticket *ticket_of(const struct app *app)
 {
@@ -62,67 +58,30 @@ static bool may_take_back_ahead(const struct app *app)
            (!has_moved(app) || answer->status != OK || answer->verdict.code == VERDICT_REFUSED);
 }
 
-static struct booking_move_facts facts_of_booking(const struct lookup_ticket *ticket, int state)
+static struct ticket_move find_move(const struct canvas *canvas, enum op_kind kind)
 {
-    return (struct booking_move_facts){.is_known = true,
-                                       .is_proven = true,
-                                       .has_clock = true,
-                                       .state = (enum booking_state)state,
-                                       .starts_at = ticket->view.starts_at,
-                                       .ends_at = ticket->view.ends_at,
-                                       .is_offered = ticket->view.is_offered,
-                                       .answer_by = ticket->view.answer_by};
+    struct ticket_move move = ticket_describe_move(ticket_read(canvas), kind);
+    if (is_unseen(canvas->app)) {
+        move.is_offered = (kind == OP_CANCEL || kind == OP_WITHDRAW) && move.done != MSG_COUNT &&
+                          !ticket_of(canvas->app)->view.status.is_joined &&
+                          may_take_back_ahead(canvas->app);
+    }
+    return move;
 }
 
-/* The rules say; while a move waits for the hub's answer nobody knows what comes after it. */
-static bool may_cancel(const struct app *app)
+static bool may_move(const struct canvas *canvas, enum op_kind kind)
 {
-    const struct lookup_ticket *ticket = ticket_of(app);
-    int state = booking_state_parse(ticket->state);
-    if (is_unseen(app)) {
-        return ticket->kind == TICKET_BOOKING && may_take_back_ahead(app);
-    }
-    if (ticket->kind != TICKET_BOOKING || ticket->needs_code || ticket->is_pending || state < 0) {
-        return false;
-    }
-    struct booking_move_facts facts = facts_of_booking(ticket, state);
-    const struct series *series =
-        catalogue_find_series(app->setup.catalogue, ticket->view.programme);
-    return booking_may_leave(facts.state, series != NULL && series->is_collected, facts.starts_at,
-                             app->setup.now) ||
-           booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED;
+    return find_move(canvas, kind).is_offered;
 }
 
-/* Somebody has moved up from the waiting list and is asked whether they come. */
-static bool may_accept(const struct app *app)
-{
-    const struct lookup_ticket *ticket = ticket_of(app);
-    int state = booking_state_parse(ticket->state);
-    if (app->visit.lookup.state != LOOKUP_FOUND || ticket->is_pending || state < 0) {
-        return false;
-    }
-    struct booking_move_facts facts = facts_of_booking(ticket, state);
-    return booking_judge_accept(&facts, app->setup.now).code == VERDICT_ACCEPTED;
-}
-
-static bool may_move(const struct app *app, enum op_kind kind)
-{
-    const struct lookup_ticket *ticket = ticket_of(app);
-    struct request_status status = ticket_find_status(app);
-    bool is_ready = is_unseen(app) ? kind == OP_WITHDRAW && may_take_back_ahead(app)
-                                   : app->visit.lookup.state == LOOKUP_FOUND && !ticket->is_pending;
-    return is_ready && ticket->kind == TICKET_REQUEST && !ticket->needs_code &&
-           request_offers(&status, kind, MOVER_VISITOR);
-}
+static const enum op_kind sure_moves[] = {
+    [SURE_CANCEL] = OP_CANCEL, [SURE_WITHDRAW] = OP_WITHDRAW, [SURE_REOPEN] = OP_REOPEN};
 
 /* What is to be confirmed, unless it has become impossible since it was asked. */
-static enum lookup_sure sure_of(const struct app *app)
+static enum lookup_sure sure_of(const struct canvas *canvas)
 {
-    enum lookup_sure sure = app->visit.lookup.sure;
-    bool is_possible = sure == SURE_CANCEL
-                           ? may_cancel(app)
-                           : may_move(app, sure == SURE_REOPEN ? OP_REOPEN : OP_WITHDRAW);
-    return is_possible ? sure : SURE_NO;
+    enum lookup_sure sure = canvas->app->visit.lookup.sure;
+    return sure != SURE_NO && may_move(canvas, sure_moves[sure]) ? sure : SURE_NO;
 }
 
 /* ---- view ---- */
@@ -152,20 +111,11 @@ static void put_caveats(const struct canvas *canvas, struct column *column)
 /* Refused, as somebody was quicker, elsewhere. */
 static bool is_as_wanted(const struct lookup_ticket *ticket, enum op_kind kind)
 {
-    return (kind == OP_CANCEL && str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED))) ||
+    return (kind == OP_CANCEL && booking_status_of(ticket->state) == BOOKING_STATUS_CANCELLED) ||
            (kind == OP_WITHDRAW && ticket->view.status.state == REQUEST_WITHDRAWN) ||
-           (kind == OP_ACCEPT && booking_state_parse(ticket->state) == BOOKING_BOOKED &&
+           (kind == OP_ACCEPT && booking_status_of(ticket->state) == BOOKING_STATUS_BOOKED &&
             !ticket->view.is_offered);
 }
-
-static const struct {
-    enum op_kind kind;
-    enum msg words;
-} said[] = {{OP_CANCEL, MSG_TICKET_CANCELLED},
-            {OP_ACCEPT, MSG_OFFER_ACCEPTED},
-            {OP_WITHDRAW, MSG_TICKET_WITHDRAWN},
-            {OP_CONFIRM, MSG_TICKET_CONFIRMED},
-            {OP_RATE, MSG_TICKET_RATED}};
 
 /* What the last move came to. */
 static void put_move(const struct canvas *canvas, struct column *column)
@@ -202,25 +152,15 @@ static void put_move(const struct canvas *canvas, struct column *column)
     if (submission->intent.kind == OP_ACCEPT && ticket_of(canvas->app)->is_pending) {
         return; /* the offer itself says that it is noted */
     }
-    for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
-        if (submission->intent.kind == said[i].kind) {
-            const char *words = ticket_say(canvas, said[i].words), *rest = dates_rest_words(canvas);
-            column_banner(column, &(struct banner){TONE_GOOD, "check", words, rest});
-        }
-    }
-    if (submission->intent.kind == OP_REOPEN &&
-        (ticket_of(canvas->app)->view.status.passed != PASSED_NO ||
-         ticket_was_disputed(ticket_of(canvas->app)))) {
+    enum msg done = find_move(canvas, submission->intent.kind).done;
+    instant due_at = submission->answer.hub_answered ? submission->answer.verdict.due_at : 0;
+    if (done == MSG_PHONES_REOPENED && due_at != 0) {
+        const char *due = text_moment(canvas->arena, canvas->lang, due_at, canvas->app->setup.now);
         column_banner(column, &(struct banner){TONE_GOOD, "check",
-                                               T(canvas, MSG_PASSED_TOLD_NOT_MENDED), NULL});
-    } else if (submission->intent.kind == OP_REOPEN && submission->answer.hub_answered &&
-               submission->answer.verdict.due_at != 0) {
-        column_banner(column, &(struct banner){TONE_GOOD, "check",
-                                               TF(canvas, MSG_TICKET_REOPENED,
-                                                  text_moment(canvas->arena, canvas->lang,
-                                                              submission->answer.verdict.due_at,
-                                                              canvas->app->setup.now)),
-                                               NULL});
+                                               TF(canvas, MSG_TICKET_REOPENED, due), NULL});
+    } else if (done != MSG_PHONES_REOPENED && done != MSG_COUNT) {
+        column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, done),
+                                               dates_rest_words(canvas)});
     }
 }
 
@@ -238,12 +178,11 @@ static void put_changed(const struct canvas *canvas, struct column *column)
 
 static void put_rating(const struct canvas *canvas, struct column *column)
 {
-    bool is_finished = ticket_of(canvas->app)->view.status.passed == PASSED_FINISHED;
-    if (!may_move(canvas->app, is_finished ? OP_CONFIRM : OP_RATE)) {
+    if (!may_move(canvas, OP_RATE)) {
         return;
     }
-    struct choice *choices = arena_array(canvas->arena, RATING_MOST, sizeof *choices);
-    for (int i = 0; i < RATING_MOST; i++) {
+    struct choice *choices = arena_array(canvas->arena, TICKET_RATINGS, sizeof *choices);
+    for (int i = 0; i < TICKET_RATINGS; i++) {
         bool is_chosen = canvas->app->visit.lookup.rating == i + 1;
         choices[i] = (struct choice){
             .tap = {.id = arena_printf(canvas->arena, "rating.%d", i + 1),
@@ -256,22 +195,20 @@ static void put_rating(const struct canvas *canvas, struct column *column)
     column_section(column, T(canvas, MSG_TICKET_RATE), NULL);
     column_gap(column, style_px(&canvas->app->style, 16));
     bool is_large = canvas->app->visit.type_scale == SCALE_LARGE;
-    column_choices(column, choices, RATING_MOST, is_large ? 2 : 3);
+    column_choices(column, choices, TICKET_RATINGS, is_large ? 2 : 3);
 }
 
 /* What is asked stands first: the answers are in the bottom bar. */
 static void put_sure(const struct canvas *canvas, struct column *column)
 {
-    enum lookup_sure sure = sure_of(canvas->app);
+    enum lookup_sure sure = sure_of(canvas);
     bool is_cancel = sure == SURE_CANCEL;
-    bool is_one_of_many = canvas->app->visit.lookup.dates_n > 1;
-    enum msg ask = !is_cancel       ? MSG_TICKET_SURE_WITHDRAW
-                   : is_one_of_many ? MSG_DATES_SURE_ONE
-                                    : MSG_TICKET_SURE;
     enum msg hint = is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY : MSG_TICKET_CANCEL_CONFIRM;
     if (sure != SURE_NO) {
-        column_banner(column, &(struct banner){TONE_YELLOW, "info", ticket_say(canvas, ask),
-                                               is_cancel ? T(canvas, hint) : NULL});
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "info",
+                                       T(canvas, find_move(canvas, sure_moves[sure]).question),
+                                       is_cancel ? T(canvas, hint) : NULL});
     }
 }
 
@@ -281,30 +218,31 @@ static void body_found(const struct canvas *canvas, struct column *column)
     const struct lookup_ticket *ticket = ticket_of(app);
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
     number_show(app->visit.lookup.dates_n > 0 ? app->visit.lookup.slip : ticket->number, number);
-    struct tag tag = ticket_tag(canvas);
+    const struct ticket_description *told = ticket_describe(ticket_read(canvas));
+    struct tag tag = ticket_tag(told);
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     column_title_tag(column, programme_words(canvas, title_of(app)),
                      is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number), &tag);
     column->is_informing = true; /* the title says what a move is about */
-    if (sure_of(app) == SURE_REOPEN) {
+    if (sure_of(canvas) == SURE_REOPEN) {
         reopen_put_question(canvas, column);
         return;
     }
     put_sure(canvas, column);
     work_put_guest(canvas, column, ticket_slip_is_by_staff(app));
-    if (sure_of(app) == SURE_NO && !arrive_put(canvas, column)) {
+    if (sure_of(canvas) == SURE_NO && !arrive_put(canvas, column)) {
         put_move(canvas, column);
     }
     put_changed(canvas, column);
     ticket_put_home(canvas, column);
-    if (ticket->is_state_only && sure_of(app) == SURE_NO) {
-        ticket_put_state_only(canvas, column);
+    if (ticket->is_state_only && sure_of(canvas) == SURE_NO) {
+        ticket_put_state_only(canvas, column, told->state);
     }
-    if (sure_of(app) == SURE_NO) {
+    if (sure_of(canvas) == SURE_NO) {
         ticket_slip_put_news(canvas, column);
     }
-    ticket_put_promise(canvas, column);
-    if (sure_of(app) == SURE_NO) {
+    ticket_put_lines(canvas, column, told);
+    if (sure_of(canvas) == SURE_NO) {
         dates_put_row(canvas, column);
         named_put_row(canvas, column);
         rebook_put_ways(canvas, column);
@@ -315,17 +253,14 @@ static void body_found(const struct canvas *canvas, struct column *column)
     }
     bool has_answers = asked_put_at_left(canvas, column);
     if (!ticket->is_state_only) {
-        ticket_put_steps(canvas, column);
+        ticket_put_steps(canvas, column, told);
     }
     put_rating(canvas, column);
-    if (sure_of(app) == SURE_NO) {
+    if (sure_of(canvas) == SURE_NO) {
         ticket_slip_put_again(canvas, column);
     }
     asked_put_unless(canvas, column, has_answers);
-    /* The content says who at the station does such work, and at what cost. */
-    if (app->visit.lookup.ticket.view.status.passed == PASSED_NO) {
-        ticket_put_facts(canvas, column);
-    }
+    ticket_put_guide(column, told);
 }
 
 static struct banner trouble_of(const struct canvas *canvas)
@@ -437,12 +372,10 @@ static struct button move_button(const struct canvas *canvas, const char *id, en
 
 static size_t sure_buttons(const struct canvas *canvas, struct button *out)
 {
-    bool is_cancel = sure_of(canvas->app) == SURE_CANCEL;
+    bool is_cancel = sure_of(canvas) == SURE_CANCEL;
     out[0] = move_button(canvas, "ticket.keep", ACT_KEEP, T(canvas, MSG_TICKET_KEEP), NULL,
                          BUTTON_OUTLINE);
-    enum msg cancel =
-        canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_DO_LEAVE : MSG_TICKET_YES_CANCEL;
-    const char *label = ticket_say(canvas, is_cancel ? cancel : MSG_TICKET_DO_WITHDRAW);
+    const char *label = T(canvas, find_move(canvas, sure_moves[sure_of(canvas)]).answer);
     out[1] = move_button(canvas, "submit", is_cancel ? ACT_CANCEL : ACT_WITHDRAW, label, "check",
                          BUTTON_FILLED);
     return 2;
@@ -465,37 +398,35 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
     if (app->visit.lookup.state != LOOKUP_FOUND && !is_unseen(app)) {
         return 0;
     }
-    if (sure_of(app) != SURE_NO) {
-        return sure_of(app) == SURE_REOPEN ? reopen_buttons(canvas, out)
-                                           : sure_buttons(canvas, out);
+    if (sure_of(canvas) != SURE_NO) {
+        return sure_of(canvas) == SURE_REOPEN ? reopen_buttons(canvas, out)
+                                              : sure_buttons(canvas, out);
     }
     const struct series *series =
         catalogue_find_series(app->setup.catalogue, ticket_of(app)->view.programme);
-    bool is_lost = str_equal(ticket_of(app)->state, "called_off") ||
-                   str_equal(ticket_of(app)->state, "lapsed");
-    if (is_lost && series) {
+    if (booking_is_taken_away(booking_status_of(ticket_of(app)->state)) && series) {
         out[n++] = ticket_others_button(canvas, series);
     }
-    if (may_accept(app)) {
+    if (may_move(canvas, OP_ACCEPT)) {
         out[n++] = move_button(canvas, "offer.no", ACT_CANCEL, T(canvas, MSG_OFFER_NO), "close",
                                BUTTON_OUTLINE);
         out[n++] = move_button(canvas, "offer.yes", ACT_ACCEPT, T(canvas, MSG_OFFER_YES), "check",
                                BUTTON_FILLED);
-    } else if (may_cancel(app)) {
+    } else if (may_move(canvas, OP_CANCEL)) {
         struct button beside;
         bool is_narrow =
             clerk_is_in(&app->visit.staff.clerk) || ticket_slip_button(canvas, &beside) > 0;
-        out[n++] = move_button(canvas, "ticket.cancel", ACT_ASK_CANCEL,
-                               T(canvas, app->visit.lookup.dates_n > 1 ? MSG_DATES_LEAVE_THIS
-                                         : is_narrow                   ? MSG_TICKET_DO_CANCEL
-                                                                       : MSG_TICKET_CANCEL),
-                               "close", BUTTON_OUTLINE);
+        enum msg label = find_move(canvas, OP_CANCEL).label;
+        label = label == MSG_TICKET_CANCEL && is_narrow ? MSG_TICKET_DO_CANCEL : label;
+        out[n++] = move_button(canvas, "ticket.cancel", ACT_ASK_CANCEL, T(canvas, label), "close",
+                               BUTTON_OUTLINE);
     }
-    if (may_move(app, OP_WITHDRAW)) {
-        out[n++] = move_button(canvas, "ticket.withdraw", ACT_ASK_WITHDRAW,
-                               ticket_say(canvas, MSG_TICKET_WITHDRAW), "undo", BUTTON_OUTLINE);
+    if (may_move(canvas, OP_WITHDRAW)) {
+        out[n++] =
+            move_button(canvas, "ticket.withdraw", ACT_ASK_WITHDRAW,
+                        T(canvas, find_move(canvas, OP_WITHDRAW).label), "undo", BUTTON_OUTLINE);
     }
-    if (may_move(app, OP_REOPEN)) {
+    if (may_move(canvas, OP_REOPEN)) {
         out[n++] = move_button(canvas, "ticket.reopen", ACT_ASK_REOPEN,
                                T(canvas, MSG_TICKET_REOPEN), "redo", BUTTON_OUTLINE);
     }
@@ -504,11 +435,11 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
     n += ticket_slip_button(canvas, out + n);
     int rating = app->visit.lookup.rating;
     const char *stars = rating > 0 ? T(canvas, (enum msg)(MSG_RATING_1 + rating - 1)) : NULL;
-    if (may_move(app, OP_CONFIRM)) {
+    if (may_move(canvas, OP_CONFIRM)) {
         out[n++] = move_button(canvas, "ticket.confirm", ACT_CONFIRM,
                                T(canvas, stars ? MSG_TICKET_CONFIRM_RATED : MSG_TICKET_CONFIRM),
                                "check", BUTTON_FILLED);
-    } else if (may_move(app, OP_RATE) && stars) {
+    } else if (may_move(canvas, OP_RATE) && stars) {
         out[n++] = move_button(canvas, "ticket.rate", ACT_SUBMIT,
                                TF(canvas, MSG_TICKET_RATE_SEND, stars), "star", BUTTON_FILLED);
     }

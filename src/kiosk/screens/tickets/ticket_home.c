@@ -80,7 +80,7 @@ void ticket_fill_home(const struct canvas *canvas, struct slip_data *out)
         (struct slip_field){T(canvas, MSG_FIELD_WHERE),
                             slip_place_words(canvas->arena, canvas->lang, text_of(&home->where))};
     out->bring =
-        (struct slip_field){T(canvas, MSG_SLIP_BRING), canvas_text(canvas, text_of(&home->bring))};
+        (struct slip_field){T(canvas, MSG_FIELD_BRING), canvas_text(canvas, text_of(&home->bring))};
     out->cost =
-        (struct slip_field){T(canvas, MSG_SLIP_COST), canvas_text(canvas, text_of(&home->cost))};
+        (struct slip_field){T(canvas, MSG_FIELD_COST), canvas_text(canvas, text_of(&home->cost))};
 }

@@ -1,8 +1,8 @@
 #include "kiosk/screens/tickets/ticket_slip.h"
 
 #include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "kiosk/screens/tickets/slip_news.h"
-#include "kiosk/screens/tickets/ticket_steps.h"
 
 static const struct lookup_ticket *ticket_of(const struct app *app)
 {
@@ -21,8 +21,11 @@ static bool has_slip(const struct app *app)
 static bool is_of_use(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    return ticket_is_open(ticket) ||
-           (str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)) &&
+    if (ticket->kind == TICKET_REQUEST) {
+        return request_is_current(ticket->view.status.state);
+    }
+    return booking_is_open(booking_status_of(ticket->state)) ||
+           (booking_status_of(ticket->state) == BOOKING_STATUS_CHECKED_IN &&
             ticket->view.ends_at > app->setup.now && app->visit.lookup.dates_n > 1);
 }
 
@@ -42,16 +45,15 @@ bool ticket_slip_is_by_staff(const struct app *app)
 static bool is_outdated(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    bool is_old = ticket->view.was_at != 0 || ticket->printed == VERDICT_WAITING ||
-                  lookup_has_event(ticket, OP_REBOOK) || ticket_is_relocated(ticket) ||
-                  ticket_find_old_hours(ticket) != NULL;
+    bool is_old =
+        ticket->view.was_at != 0 || ticket->printed == VERDICT_WAITING || ticket->view.is_changed;
     /* Nobody needs it twice. */
     bool is_out = has_slip(app) && !slip_is_old(app) &&
                   app->visit.submission.job_state == PRINTER_JOB_CONFIRMED;
     return ticket->kind == TICKET_BOOKING &&
-           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) &&
-           !ticket->view.is_offered && is_old && !is_out && ticket->token[0] != '\0' &&
-           ticket->is_latest && ticket->view.starts_at > app->setup.now;
+           booking_status_of(ticket->state) == BOOKING_STATUS_BOOKED && !ticket->view.is_offered &&
+           is_old && !is_out && ticket->token[0] != '\0' && ticket->is_latest &&
+           ticket->view.starts_at > app->setup.now;
 }
 
 static struct button button_of(const struct canvas *canvas, enum msg label)

@@ -9,6 +9,7 @@
 #include "base/wipe.h"
 #include "core/content/catalogue/phone_lookup.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/more.h"
 
@@ -466,9 +467,10 @@ static void body_list(const struct canvas *canvas, struct column *column)
             .line = text_day(canvas->arena, canvas->lang, found->at),
         };
         if (found->is_called_off) {
-            rows[i].tag = (struct tag){.label = T(canvas, MSG_BOOKING_STATE_CALLED_OFF),
-                                       .icon = "alert",
-                                       .tone = TONE_RED};
+            rows[i].tag =
+                (struct tag){.label = booking_say(canvas->lang, BOOKING_STATUS_CALLED_OFF),
+                             .icon = "alert",
+                             .tone = TONE_RED};
         } else if (found->was_at != 0) {
             rows[i].tag = (struct tag){
                 .label = T(canvas, MSG_EVENT_MOVED), .icon = "alert", .tone = TONE_YELLOW};

@@ -71,7 +71,7 @@ static void test_a_contact(void)
     CHECK_INT(move(&world, said.number, OP_FOLLOW_UP).reason, REASON_NOT_ALLOWED_NOW);
     CHECK_INT(move(&world, said.number, OP_TAKE).code, VERDICT_ACCEPTED);
     phone_get(&phone, arena_printf(&phone.arena, "/T/%s.%s", said.number, token));
-    CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_OVERDUE)) &&
+    CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_TICKET_OVERDUE)) &&
           phone_shows(&phone, "We ring"));
 
     instant due_at = move(&world, said.number, OP_FOLLOW_UP).due_at;
@@ -82,7 +82,7 @@ static void test_a_contact(void)
     CHECK_INT(read_promise(&world, said.number), due_at);
     phone_get(&phone, arena_printf(&phone.arena, "/T/%s.%s", said.number, token));
     CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_EVENT_CONTACTED)));
-    CHECK(!phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_OVERDUE)) &&
+    CHECK(!phone_shows(&phone, text_get(LANG_ZH, MSG_TICKET_OVERDUE)) &&
           !phone_shows(&phone, "We ring"));
 
     /* A second call wins no time, and no call does where more was promised. */
@@ -134,7 +134,7 @@ static void test_an_arrival(void)
         CHECK_INT(verdict.code, VERDICT_ACCEPTED);
         phone_get(&phone, arena_printf(&phone.arena, "/T/%s.%s", said.number, token));
         CHECK_INT(phone.status, 200);
-        CHECK_INT(phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_OVERDUE)), steps[i].is_overdue);
+        CHECK_INT(phone_shows(&phone, text_get(LANG_ZH, MSG_TICKET_OVERDUE)), steps[i].is_overdue);
     }
     phone_close(&phone);
     world_stop(&world);

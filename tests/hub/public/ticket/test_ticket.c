@@ -496,7 +496,7 @@ static void test_an_offered_place(struct stage *stage)
     tell(stage, tickets[1]);
     tell(stage, tickets[2]);
     struct phone_form accept = open_form(stage, pages[1], "accept");
-    CHECK(phone_shows(phone, text_get(LANG_ZH, MSG_OFFER_UNTIL)));
+    CHECK(phone_shows(phone, "前回话"));
     for (int i = 0; i < 3; i++) {
         phone_send(phone, i < 2 ? accept : other_tab, "");
         phone_follow(phone);

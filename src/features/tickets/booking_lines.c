@@ -1,0 +1,149 @@
+/* A booking's state and time, and how it differs from its slip. */
+#include "base/str.h"
+#include "core/i18n/booking_words.h"
+#include "features/tickets/builder.h"
+
+const char *ticket_say_arrival(struct arena *arena, enum lang lang, const struct series *series,
+                               instant at)
+{
+    int32_t minutes = series->bookable.capacity > 1 ? series->bookable.no_show_minutes : 0;
+    return !series->bookable.has_check_in ? NULL
+           : minutes == 0                 ? text_get(lang, MSG_BOOKED_CHECK_IN)
+           : at == 0
+               ? text_fmt(arena, lang, MSG_BOOKED_CHECK_IN_WITHIN, text_number(arena, minutes))
+               : text_fmt(arena, lang, MSG_BOOKED_CHECK_IN_BY,
+                          text_clock(arena, at + (instant)minutes * MINUTE_S));
+}
+
+const char *ticket_say_use(struct arena *arena, enum lang lang, const struct series *room,
+                           int32_t guests, const char *purpose)
+{
+    const char *parts[2];
+    size_t n = 0;
+    if (guests > 0) {
+        parts[n++] = text_fmt(arena, lang, MSG_SESSION_PARTY_COUNT, text_number(arena, guests));
+    }
+    if (!text_is_empty(series_purpose(room, purpose))) {
+        parts[n++] = text_in(series_purpose(room, purpose), lang);
+    }
+    return n > 0 ? text_join(arena, lang, parts, n) : NULL;
+}
+
+/* Returns the note of the first such event, or NULL if there is none. */
+static const char *find_note(const struct ticket_view *view, const char *kind)
+{
+    for (size_t i = 0; i < view->events_len; i++) {
+        if (str_equal(view->events[i].kind, kind)) {
+            return view->events[i].note;
+        }
+    }
+    return NULL;
+}
+
+static void set_state(struct ticket_builder *b)
+{
+    static const char *const icons[] = {[TICKET_PLAIN] = "close",
+                                        [TICKET_GOOD] = "check",
+                                        [TICKET_WARNING] = "clock",
+                                        [TICKET_BAD] = "alert"};
+    bool is_offered = b->booking == BOOKING_STATUS_OFFERED;
+    const char *words = booking_say(
+        b->lang, is_offered && b->reading->is_pending ? BOOKING_STATUS_PROVISIONAL : b->booking);
+    b->out->state = find_note(b->view, op_kind_word(OP_COLLECT)) != NULL ? SAY(b, MSG_NAMED_OUT)
+                    : words != NULL                                      ? words
+                                                                         : b->view->state;
+    b->out->is_open = booking_is_open(b->booking);
+    b->out->tone = b->booking == BOOKING_STATUS_CALLED_OFF        ? TICKET_BAD
+                   : booking_has_place(b->booking) && !is_offered ? TICKET_GOOD
+                   : b->out->is_open                              ? TICKET_WARNING
+                                                                  : TICKET_PLAIN;
+    b->out->icon = b->booking == BOOKING_STATUS_OVER ? "calendar" : icons[b->out->tone];
+    if (b->view->rank > 0 && b->out->is_open) {
+        b->out->remark =
+            SAY_WITH(b, MSG_RESULT_WAITING_PLACE, text_number(b->arena, b->view->rank));
+    }
+}
+
+static void add_offer(struct ticket_builder *b)
+{
+    instant by = b->view->answer_by;
+    const char *line = by == 0 ? SAY(b, MSG_OFFER_SAY)
+                               : SAY_WITH(b, by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_BY,
+                                          ticket_say_time(b, by, 0));
+    ticket_add_notice(b, TICKET_WARNING, "calendar", SAY(b, MSG_OFFER_TITLE), line);
+}
+
+/* A reason could reveal what a confidential booking is for. */
+static const char *say_reason(const struct ticket_builder *b, struct text reason)
+{
+    return b->shows_programme && !text_is_empty(reason) ? text_in(reason, b->lang) : NULL;
+}
+
+static void add_changes(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    const struct catalogue *catalogue = b->reading->catalogue;
+    const char *why = say_reason(b, catalogue_session_why(catalogue, view->session));
+    const char *was =
+        view->was_at != 0 ? ticket_say_time(b, view->was_at, 0) : find_note(view, "resized");
+    if (was != NULL && !str_equal(was, text_span(b->arena, view->starts_at, view->ends_at))) {
+        ticket_add_notice(b, TICKET_WARNING, "alert", SAY_WITH(b, MSG_TICKET_MOVED, was), why);
+        why = NULL;
+    }
+    struct session_plan plan;
+    if (catalogue_find_session(catalogue, view->session, &plan) &&
+        (plan.is_elsewhere || find_note(view, "relocated") != NULL)) {
+        const char *words = b->shows_programme
+                                ? SAY_WITH(b, MSG_SESSIONS_RELOCATED, text_in(plan.where, b->lang))
+                                : SAY(b, MSG_SESSIONS_ELSEWHERE);
+        ticket_add_notice(b, TICKET_WARNING, "pin", words, why);
+    }
+}
+
+static void add_facts(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    bool is_off = booking_is_cancelled(b->booking), has_turn = view->turn_at != 0 && !is_off;
+    bool is_ahead = b->out->is_open && view->starts_at > b->now;
+    instant at = has_turn ? view->turn_at : view->starts_at;
+    enum msg label = is_off ? MSG_TICKET_WAS : has_turn ? MSG_BOOKED_TURN : MSG_FIELD_WHEN;
+    ticket_add_line(b, (struct ticket_line){
+                           LINE_TIME, "calendar", SAY(b, label),
+                           ticket_say_time(b, at, has_turn ? 0 : view->ends_at),
+                           .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : NULL});
+    const char *use =
+        b->shows_programme && !is_off
+            ? ticket_say_use(b->arena, b->lang, b->reading->series, view->guests, view->purpose)
+            : NULL;
+    ticket_add_fact(b, LINE_FACT, "users", MSG_HOURS_USE, use);
+    if (use == NULL) {
+        const char *people = text_number(b->arena, view->guests > 0 ? view->guests : view->seats);
+        ticket_add_fact(b, LINE_SUMMARY, "users", MSG_PAGE_SEATS,
+                        SAY_WITH(b, MSG_PAGE_SEATS_N, people));
+    }
+}
+
+void ticket_build_booking(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    bool has_time = view->starts_at != 0; /* A kiosk may have been told only the state. */
+    b->booking = has_time ? booking_status_at(view->state, view->is_offered, view->ends_at, b->now)
+                          : booking_status_of(view->state);
+    set_state(b);
+    if (!has_time) {
+        return;
+    }
+    if (b->booking == BOOKING_STATUS_OFFERED && !b->reading->is_pending) {
+        add_offer(b);
+    }
+    if (b->booking == BOOKING_STATUS_CALLED_OFF) {
+        const struct notice *notice =
+            catalogue_find_session_notice(b->reading->catalogue, view->session);
+        const char *why = notice != NULL ? say_reason(b, notice->title) : NULL;
+        ticket_add_notice(b, TICKET_BAD, "alert", SAY(b, MSG_TICKET_CALLED_OFF),
+                          why != NULL ? why : SAY(b, MSG_TICKET_CALLED_OFF_HINT));
+    } else if (booking_is_current(b->booking) && view->ends_at > b->now) {
+        add_changes(b);
+    }
+    add_facts(b);
+}

@@ -1,0 +1,65 @@
+/* What the files that build a ticket's description share. */
+#ifndef FEATURES_TICKETS_BUILDER_H
+#define FEATURES_TICKETS_BUILDER_H
+
+#include <assert.h>
+
+#include "core/domain/booking_status.h"
+#include "features/tickets/description.h"
+
+struct ticket_builder {
+    const struct ticket_reading *reading;
+    const struct ticket_view *view;
+    struct ticket_description *out;
+    enum lang lang;
+    instant now;
+    struct arena *arena;
+    bool shows_programme, shows_history;
+    const struct request_wording *wording; /* It is empty unless the programme is shown. */
+    struct request_limit limit;
+    bool had_job;
+    enum booking_status booking;
+};
+
+#define SAY(b, msg) text_get((b)->lang, (msg))
+#define SAY_WITH(b, msg, ...) text_fmt((b)->arena, (b)->lang, (msg), __VA_ARGS__)
+
+static inline void ticket_add_line(struct ticket_builder *b, struct ticket_line line)
+{
+    assert(b->out->lines_n < TICKET_LINES_MAX);
+    b->out->lines[b->out->lines_n++] = line;
+}
+
+static inline void ticket_add_fact(struct ticket_builder *b, enum ticket_role role,
+                                   const char *icon, enum msg label, const char *value)
+{
+    if (value != NULL && value[0] != '\0') {
+        ticket_add_line(b, (struct ticket_line){role, icon, SAY(b, label), .value = value});
+    }
+}
+
+static inline void ticket_add_notice(struct ticket_builder *b, enum ticket_tone tone,
+                                     const char *icon, const char *title, const char *more)
+{
+    ticket_add_line(b, (struct ticket_line){LINE_NOTICE, icon, title, more, .tone = tone});
+}
+
+/* `until` is 0 for a moment. */
+static inline const char *ticket_say_time(const struct ticket_builder *b, instant at, instant until)
+{
+    if (until == 0 && !b->reading->is_kept) {
+        return text_moment(b->arena, b->lang, at, b->now);
+    }
+    return arena_printf(b->arena, "%s %s",
+                        b->reading->is_kept ? text_day(b->arena, b->lang, at)
+                                            : text_day_near(b->arena, b->lang, at, b->now),
+                        until != 0 ? text_span(b->arena, at, until) : text_clock(b->arena, at));
+}
+
+/* These two set the state and add the lines. */
+void ticket_build_request(struct ticket_builder *b);
+void ticket_build_booking(struct ticket_builder *b);
+void ticket_build_history(struct ticket_builder *b);
+void ticket_build_progress(struct ticket_builder *b, const char *where);
+
+#endif

@@ -1,0 +1,129 @@
+/* Decides how much a reader may know, and puts the description together. */
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/timetable.h"
+#include "features/tickets/builder.h"
+#include "features/wall/course.h"
+
+bool ticket_shows_programme(const struct ticket_reading *reading)
+{
+    return reading->audience >= READER_CARD &&
+           (reading->view.is_request
+                ? reading->kind != NULL && !request_is_discreet(reading->catalogue, reading->kind)
+                : reading->series != NULL && !reading->series->is_confidential);
+}
+
+struct facts ticket_find_guide(const struct ticket_reading *reading)
+{
+    struct facts facts = {0};
+    struct session_plan plan;
+    if (!ticket_shows_programme(reading)) {
+        if (!reading->view.is_request && reading->series != NULL &&
+            reading->audience >= READER_CARD) {
+            facts.where = (struct text){text_get(LANG_ZH, MSG_TICKET_ASK_FOR_ROOM),
+                                        text_get(LANG_EN, MSG_TICKET_ASK_FOR_ROOM)};
+        }
+    } else if (reading->view.is_request) {
+        facts = reading->kind->facts;
+    } else {
+        bool is_planned = catalogue_find_session(reading->catalogue, reading->view.session, &plan);
+        facts = (is_planned ? plan.series : reading->series)->facts;
+        facts.where = is_planned ? plan.where : facts.where;
+        facts.who = reading->is_kept ? (struct text){0} : facts.who; /* It may change by then. */
+    }
+    return facts;
+}
+
+static void add_guide(struct ticket_builder *b, const struct facts *facts)
+{
+    const struct ticket_view *view = b->view;
+    /* The content says who at the station does such work, which is untrue of an outside party. */
+    if (view->is_request ? !b->out->is_open || view->status.passed != PASSED_NO
+                         : !booking_is_current(b->booking)) {
+        return;
+    }
+    ticket_add_fact(b, LINE_GUIDE, "pin", MSG_FIELD_WHERE, text_in(facts->where, b->lang));
+    ticket_add_fact(b, LINE_GUIDE, "info", MSG_FIELD_COST, text_in(facts->cost, b->lang));
+    ticket_add_fact(b, LINE_GUIDE, "hand", MSG_FIELD_BY, text_in(facts->who, b->lang));
+    if (!view->is_request || request_is_open(view->status.state)) {
+        ticket_add_fact(b, LINE_GUIDE, "bag", MSG_FIELD_BRING, text_in(facts->bring, b->lang));
+    }
+    if (!b->reading->is_kept) {
+        ticket_add_fact(b, LINE_GUIDE, "info", MSG_FIELD_NOT_DONE,
+                        text_in(facts->not_done, b->lang));
+        return;
+    }
+    const struct series *series =
+        b->reading->audience >= READER_CARD
+            ? timetable_series_of(b->reading->catalogue, NULL, view->session)
+            : NULL;
+    if (series != NULL && b->out->is_open && booking_has_place(b->booking)) {
+        instant at = view->turn_at != 0 ? view->turn_at : view->starts_at;
+        ticket_add_fact(b, LINE_GUIDE, "scan", MSG_SLIP_ARRIVAL,
+                        ticket_say_arrival(b->arena, b->lang, series, at));
+    }
+    if (series != NULL && series->is_collected) {
+        ticket_add_fact(b, LINE_GUIDE, "users", MSG_SLIP_COLLECTING, SAY(b, MSG_SLIP_COLLECTED));
+    }
+}
+
+/* The usual sentences promise a time limit, and ask for a confirmation or a reopening. */
+static bool is_usual(const struct ticket_builder *b)
+{
+    const struct request_status *status = &b->view->status;
+    if (request_is_open(status->state)) {
+        return b->out->is_timed &&
+               !request_is_overdue(status->state,
+                                   status->state == REQUEST_TAKEN ? b->view->due_at : 0, b->now);
+    }
+    return !status->is_following &&
+           (!status->is_unrated || status->is_referred || status->state == REQUEST_WITHDRAWN);
+}
+
+/* A kiosk has buttons and a timeline instead. Where a phone can make the move itself, its sentence
+ * does not send the holder to a kiosk. */
+static const char *say_usual_next(const struct ticket_builder *b)
+{
+    bool is_request = b->view->is_request;
+    if (!b->reading->is_kept || (is_request && !is_usual(b))) {
+        return NULL;
+    }
+    const char *state =
+        is_request ? request_told_word(&b->view->status) : booking_status_word(b->booking);
+    const char *here = b->reading->may_move ? text_word(b->lang, "phones_next", state) : NULL;
+    return here != NULL ? here
+                        : text_word(b->lang, is_request ? "page_request" : "page_booking", state);
+}
+
+const struct ticket_description *ticket_describe(const struct ticket_reading *reading)
+{
+    const struct ticket_view *view = &reading->view;
+    bool shows_programme = ticket_shows_programme(reading);
+    struct ticket_builder b = {
+        .reading = reading,
+        .view = view,
+        .out = arena_array(reading->arena, 1, sizeof *b.out),
+        .lang = reading->lang,
+        .now = reading->now,
+        .arena = reading->arena,
+        .shows_programme = shows_programme,
+        .shows_history = reading->audience >= READER_SLIP && (shows_programme || !reading->is_kept),
+        .wording = wording_of(reading->catalogue, shows_programme ? reading->kind : NULL),
+        .limit = {.began_at = view->created_at}};
+    for (size_t i = 0; i < view->events_len; i++) {
+        const struct ticket_event *event = &view->events[i];
+        request_limit_follow(&b.limit, event->kind, event->at);
+        b.limit.is_posted &= !course_is_removal(event->kind, event->note);
+        b.had_job |= str_starts(event->kind, JOB_EVENT_START);
+    }
+    (view->is_request ? ticket_build_request : ticket_build_booking)(&b);
+    const char *next = b.out->next != NULL ? b.out->next : say_usual_next(&b);
+    b.out->next = next != NULL && next[0] != '\0' ? next : NULL;
+    struct facts guide = ticket_find_guide(reading);
+    add_guide(&b, &guide);
+    ticket_build_progress(&b, text_in(guide.where, b.lang));
+    if (b.shows_history) {
+        ticket_build_history(&b);
+    }
+    return b.out;
+}

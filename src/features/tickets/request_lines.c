@@ -1,0 +1,187 @@
+/* A request's state, its promise and how that was kept. */
+#include "base/str.h"
+#include "core/content/catalogue/promise_words.h"
+#include "core/i18n/door.h"
+#include "core/i18n/passed_words.h"
+#include "features/tickets/builder.h"
+
+static const struct urgency *find_urgency(const struct ticket_builder *b)
+{
+    return b->reading->kind != NULL && (b->shows_programme || b->shows_history)
+               ? request_find_urgency(b->reading->kind, b->view->urgency)
+               : NULL;
+}
+
+/* Returns when somebody came, if that is what was promised, and otherwise 0. */
+static instant find_arrival(const struct ticket_builder *b)
+{
+    const struct urgency *urgency = find_urgency(b);
+    return urgency != NULL && urgency->is_arrival ? b->limit.came_at : 0;
+}
+
+/* The promise's words no longer apply after a postponement, an agreed visit or a first contact. */
+static const char *say_promise(const struct ticket_builder *b)
+{
+    const struct urgency *urgency = find_urgency(b);
+    if (!b->shows_programme || b->limit.is_replaced || b->limit.is_contacted ||
+        promise_words_ask_to_ring(urgency)) {
+        return NULL;
+    }
+    const char *words =
+        promise_words_say(b->reading->station, urgency, b->view->created_at, b->lang, b->arena);
+    return words[0] != '\0' ? words : NULL;
+}
+
+static void set_mark(struct ticket_builder *b)
+{
+    static const char *const icons[] = {[MARK_NONE] = "close",
+                                        [MARK_BLUE] = "mark-blue",
+                                        [MARK_YELLOW] = "mark-yellow",
+                                        [MARK_RED] = "mark-red"};
+    static const enum ticket_tone tones[] = {
+        [MARK_BLUE] = TICKET_INFO, [MARK_YELLOW] = TICKET_WARNING, [MARK_RED] = TICKET_BAD};
+    const struct request_status *status = &b->view->status;
+    bool is_completed = request_is_completed(status->state);
+    if (is_completed || status->passed == PASSED_FINISHED) {
+        b->out->icon = is_completed ? "check" : "clock";
+        b->out->tone = is_completed ? TICKET_GOOD : TICKET_WARNING;
+        return;
+    }
+    bool is_due = b->out->is_timed && !b->reading->is_unheard && find_arrival(b) == 0;
+    enum request_mark mark =
+        request_mark(status->state, b->limit.began_at, is_due ? b->view->due_at : 0, b->now);
+    b->out->icon = icons[mark];
+    b->out->tone = tones[mark];
+    if (mark == MARK_RED || (mark == MARK_YELLOW && !status->is_unrated && !b->reading->is_kept)) {
+        b->out->remark = SAY(b, mark == MARK_RED ? MSG_TICKET_OVERDUE : MSG_MARK_YELLOW);
+    }
+}
+
+/* Returns NULL where the usual sentence applies, and "" where none does. */
+static const char *say_next(const struct ticket_builder *b, const struct wording_step *own)
+{
+    const struct ticket_view *view = b->view;
+    const struct request_status *status = &view->status;
+    if (status->is_following && status->state == REQUEST_WITHDRAWN) {
+        return SAY(b, MSG_WALL_UNFOLLOWED_LINE);
+    }
+    if (own != NULL) {
+        return text_in(own->line, b->lang);
+    }
+    if (status->is_following && b->reading->audience == READER_NUMBER) {
+        return SAY(b, MSG_WORDING_FOOTER);
+    }
+    if (status->is_claim_over && status->state == REQUEST_REFUSED) {
+        return SAY(b, MSG_PHONES_CLAIM_ENDED_HINT);
+    }
+    bool is_back = b->shows_history && status->state == REQUEST_TAKEN && view->events_len > 0 &&
+                   str_equal(view->events[view->events_len - 1].kind, JOB_EVENT_BACK);
+    return is_back ? SAY(b, MSG_PASSED_TOLD_BACK) : NULL;
+}
+
+static void add_party(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    if (view->status.passed != PASSED_NO && !b->reading->is_pending && b->shows_history) {
+        struct passed_words words = passed_say(b->arena, b->lang, view->status.passed,
+                                               b->lang == LANG_EN ? view->party_en : view->party,
+                                               view->party_comes_at, b->now);
+        ticket_add_notice(b, view->status.passed == PASSED_FINISHED ? TICKET_WARNING : TICKET_INFO,
+                          "building", words.title, words.line);
+    }
+}
+
+static void add_visit(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    bool has_slip = b->reading->audience >= READER_SLIP;
+    if (view->agreed_at == 0 || !request_is_open(view->status.state)) {
+        return;
+    }
+    ticket_add_fact(b, LINE_TIME, "calendar", MSG_TICKET_AGREED,
+                    ticket_say_time(b, view->agreed_at, view->agreed_until));
+    if (has_slip && view->door_word[0] != '\0' && !view->is_word_sealed) {
+        ticket_add_fact(b, LINE_SECRET, "key", MSG_TICKET_DOOR_WORD,
+                        door_word_in(b->arena, b->lang, view->door_word));
+        ticket_add_notice(b, TICKET_WARNING, "shield", SAY(b, MSG_TICKET_DOOR_WORD_HINT), NULL);
+    } else if (!b->reading->is_kept) {
+        enum msg how =
+            has_slip && view->is_word_sealed ? MSG_SLIP_CODE_WORD_WAITS : MSG_TICKET_DOOR_WORD_SCAN;
+        ticket_add_notice(b, TICKET_INFO, "key", SAY(b, how), NULL);
+    }
+}
+
+static void add_outcome(struct ticket_builder *b, instant due_at, instant at, enum msg in_time,
+                        enum msg late, enum msg line)
+{
+    bool is_late = request_is_late(due_at, at);
+    ticket_add_notice(b, is_late ? TICKET_WARNING : TICKET_GOOD, "clock",
+                      SAY(b, is_late ? late : in_time),
+                      SAY_WITH(b, line, ticket_say_time(b, due_at, 0), ticket_say_time(b, at, 0)));
+}
+
+static void add_due(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    bool is_completed = request_is_completed(view->status.state);
+    /* An agreed visit takes the place of the promised time. */
+    if (!b->out->is_timed || b->reading->is_unheard || view->due_at == 0 ||
+        view->due_at == view->agreed_until || (is_completed && view->status.is_unrated)) {
+        return;
+    }
+    if (find_arrival(b) != 0) {
+        add_outcome(b, view->due_at, find_arrival(b), MSG_TICKET_CAME_IN_TIME, MSG_TICKET_CAME_LATE,
+                    MSG_TICKET_CAME_LINE);
+    } else if (is_completed && view->first_due_at != 0 && b->limit.done_at != 0 &&
+               b->shows_history) {
+        add_outcome(b, view->first_due_at, b->limit.done_at, MSG_TICKET_DONE_IN_TIME,
+                    MSG_TICKET_DONE_LATE, MSG_TICKET_DONE_LINE);
+    } else if (request_is_open(view->status.state)) {
+        const char *left = b->out->tone == TICKET_BAD
+                               ? SAY(b, MSG_MARK_RED)
+                               : text_left(b->arena, b->lang, view->due_at, b->now);
+        ticket_add_line(b, (struct ticket_line){
+                               LINE_TIME, "clock", SAY(b, MSG_RESULT_DUE),
+                               SAY_WITH(b, MSG_DAY_BEFORE, ticket_say_time(b, view->due_at, 0)),
+                               .promise = say_promise(b), .left = left[0] != '\0' ? left : NULL});
+    }
+}
+
+static enum msg label_closing(const struct request_status *status)
+{
+    bool is_ended = status->is_claim_over || status->is_referred || status->is_unrated;
+    return status->state == REQUEST_WITHDRAWN ? MSG_PHONES_WITHDRAWN_AT
+           : status->state != REQUEST_REFUSED ? MSG_PAGE_CLOSED
+           : is_ended                         ? MSG_PHONES_ENDED_AT
+                                              : MSG_PHONES_REFUSED_AT;
+}
+
+void ticket_build_request(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    const struct request_status *status = &view->status;
+    bool has_times =
+        !wording_of(b->reading->catalogue, b->reading->kind)->is_untimed && !status->is_following;
+    const struct wording_step *own =
+        wording_find(b->wording, wording_stage_of(request_told_word(status), b->limit.is_posted));
+    b->out->state =
+        own != NULL ? text_in(own->name, b->lang) : request_say(b->lang, status, TOLD_RESIDENT);
+    b->out->next = say_next(b, own);
+    b->out->is_open = (status->is_unrated ? request_is_open : request_is_current)(status->state);
+    b->out->is_timed = has_times && !b->limit.is_open_ended;
+    set_mark(b);
+    add_party(b);
+    if (status->passed != PASSED_FINISHED) {
+        add_visit(b);
+        add_due(b);
+    }
+    if (has_times && !request_is_open(status->state)) {
+        ticket_add_fact(b, LINE_SUMMARY, "clock", label_closing(status),
+                        ticket_say_time(b, view->closed_at, 0));
+    }
+    if (b->reading->audience >= READER_SLIP && view->rating >= 1 &&
+        view->rating <= TICKET_RATINGS) {
+        ticket_add_fact(b, LINE_SUMMARY, "star", MSG_PHONES_YOUR_RATING,
+                        SAY(b, (enum msg)(MSG_RATING_1 + view->rating - 1)));
+    }
+}

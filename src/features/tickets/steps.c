@@ -1,0 +1,181 @@
+/* A ticket's history, and the steps from its beginning to its end. */
+#include "base/str.h"
+#include "core/i18n/helped.h"
+#include "features/tickets/builder.h"
+#include "features/wall/content.h"
+
+/* ---- history ---- */
+
+/* The latest event of each topic is news. */
+enum { TOPIC_RESULT = 1, TOPIC_REPLY = 2, TOPIC_WALL = 4, TOPIC_KIND = 8, TOPIC_MERGE = 16 };
+
+/* The events whose notes are written for the holder. A reply does not hide why it was closed. */
+static const struct event_rule {
+    const char *kind;
+    int topic, outdates;
+} rules[] = {
+    {"done", TOPIC_RESULT, TOPIC_REPLY | TOPIC_WALL},
+    {"refuse", TOPIC_RESULT, TOPIC_REPLY | TOPIC_WALL},
+    {EVENT_REFERRAL, TOPIC_RESULT, TOPIC_REPLY},
+    {"delay", TOPIC_RESULT, TOPIC_REPLY},
+    {JOB_EVENT_FINISHED, TOPIC_RESULT, 0},
+    {"reply", TOPIC_REPLY, 0},
+    {EVENT_POSTED, TOPIC_WALL, 0},
+    {"posting_step", TOPIC_WALL, 0},
+    {"reclassify", TOPIC_KIND, 0},
+    {"merge", TOPIC_MERGE, 0},
+    {"reopen", 0, ~TOPIC_WALL},
+    {"transfer", 0, 0},
+    {NULL, 0, 0},
+};
+
+static const struct event_rule *find_rule(const struct ticket_event *event)
+{
+    const struct event_rule *rule = rules;
+    while (rule->kind != NULL && !str_equal(rule->kind, event->kind)) {
+        rule++;
+    }
+    return rule;
+}
+
+/* Events are passed from the latest to the first. */
+static bool is_news(const struct ticket_view *view, const struct ticket_event *event, int *outdated)
+{
+    const struct event_rule *rule = find_rule(event);
+    bool is_mute = event->note[0] == '\0' && (rule->topic & (TOPIC_RESULT | TOPIC_REPLY)) != 0;
+    bool is_over = str_equal(event->kind, JOB_EVENT_FINISHED)
+                       ? view->status.passed != PASSED_FINISHED
+                       : view->status.is_following && rule->topic == TOPIC_RESULT && *outdated != 0;
+    bool is_latest = (rule->topic & ~*outdated) != 0;
+    *outdated |= (rule->topic | rule->outdates) & ~(is_mute ? TOPIC_REPLY : 0);
+    return is_latest && !is_mute && !is_over;
+}
+
+static const char *name_event(const struct ticket_builder *b, const struct ticket_event *event)
+{
+    const char *helped = b->reading->is_kept
+                             ? NULL
+                             : helped_event_words(b->arena, b->lang, event->kind, event->helper);
+    if (helped != NULL) {
+        return helped;
+    }
+    if (b->had_job && str_equal(event->kind, op_kind_word(OP_TAKE))) {
+        return SAY(b, MSG_PASSED_STEP_TAKEN); /* A party accepts too, so this names the station. */
+    }
+    const struct wording_step *own = wording_find_event(b->wording, event->kind);
+    const char *name =
+        own != NULL ? text_in(own->name, b->lang) : text_word(b->lang, "event", event->kind);
+    return name != NULL ? name : event->kind;
+}
+
+/* The note of a changed booking is its former time, hours or number of people. */
+static const char *say_note(const struct ticket_builder *b, const struct ticket_event *event)
+{
+    instant was_at = 0;
+    bool is_rebook = str_equal(event->kind, op_kind_word(OP_REBOOK));
+    if (b->reading->is_kept && find_rule(event)->kind == NULL &&
+        !str_starts(event->kind, JOB_EVENT_START)) {
+        return "";
+    }
+    if (event->is_sealed) {
+        return SAY(b, MSG_SLIP_CODE_REPLY_WAITS);
+    }
+    if ((is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)) {
+        return SAY_WITH(b, MSG_TICKET_WAS_AT, ticket_say_time(b, was_at, 0));
+    }
+    if (is_rebook || str_equal(event->kind, "resized")) {
+        return SAY_WITH(b, is_rebook ? MSG_REBOOK_PARTY_WAS : MSG_TICKET_WAS_AT, event->note);
+    }
+    return wall_translate(b->reading->catalogue, b->arena, b->lang, event->note);
+}
+
+void ticket_build_history(struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    const char *made = op_kind_word(view->is_request ? OP_FILE : OP_BOOK);
+    struct ticket_step *steps = arena_array(b->arena, view->events_len + 1, sizeof *steps);
+    size_t first = view->events_len;
+    int64_t seats = view->seats, former = 0;
+    int outdated = 0;
+    for (size_t i = view->events_len; i > 0; i--) {
+        const struct ticket_event *event = &view->events[i - 1];
+        if (str_equal(event->kind, op_kind_word(OP_REBOOK)) &&
+            str_to_int(event->note, 1, INT32_MAX, &former)) {
+            seats = former;
+        }
+        if (!str_equal(event->kind, made)) {
+            steps[first--] =
+                (struct ticket_step){name_event(b, event), say_note(b, event), event->at,
+                                     .is_news = is_news(view, event, &outdated)};
+        }
+    }
+    /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */
+    const char *party =
+        seats > 1 ? SAY_WITH(b, MSG_SESSION_PARTY_COUNT, text_number(b->arena, seats)) : "";
+    steps[first] =
+        (struct ticket_step){text_word(b->lang, "event", made), party, .at = view->created_at};
+    b->out->history = steps + first;
+    b->out->history_n = view->events_len + 1 - first;
+}
+
+/* ---- progress ---- */
+
+/* `done` and `ahead` are its usual names once it is reached, and before. */
+static struct ticket_step *add_step(struct ticket_builder *b, const char *event, bool is_reached,
+                                    enum msg done, enum msg ahead)
+{
+    const struct wording_step *own = wording_find_event(b->wording, event);
+    struct ticket_step *step = &b->out->progress[b->out->progress_n++];
+    *step = (struct ticket_step){own != NULL ? text_in(own->name, b->lang)
+                                             : SAY(b, is_reached ? done : ahead),
+                                 "", .is_own = own != NULL};
+    for (size_t i = 0; is_reached && i < b->view->events_len; i++) {
+        const struct ticket_event *one = &b->view->events[i];
+        step->at = str_equal(one->kind, event) && one->at >= b->limit.began_at ? one->at : step->at;
+    }
+    b->out->reached = is_reached ? b->out->progress_n : b->out->reached;
+    return step;
+}
+
+static void add_request_steps(struct ticket_builder *b)
+{
+    const struct request_status *status = &b->view->status;
+    bool is_done = request_is_completed(status->state);
+    bool has_own_end = wording_find(b->wording, WORDING_DONE) != NULL;
+    bool names_station = b->had_job && !status->has_system;
+    add_step(b, "", true, MSG_PHONES_STEP_RECEIVED, MSG_COUNT)->at = b->limit.began_at;
+    if (!has_own_end || wording_find(b->wording, WORDING_TAKEN) != NULL) {
+        add_step(b, op_kind_word(OP_TAKE), !request_is_untaken(status->state) || b->limit.is_posted,
+                 names_station ? MSG_PASSED_STEP_TAKEN : MSG_PHONES_STEP_TAKEN,
+                 names_station ? MSG_PASSED_STEP_TAKE : MSG_PHONES_STEP_TAKE)
+            ->is_state = !has_own_end;
+    }
+    /* Staff may settle it without the wall. */
+    if (wording_find(b->wording, WORDING_POSTED) != NULL && (b->limit.is_posted || !is_done)) {
+        add_step(b, EVENT_POSTED, b->limit.is_posted, MSG_EVENT_POSTED, MSG_EVENT_POSTED);
+    }
+    bool awaits_holder = is_done || status->passed == PASSED_FINISHED;
+    add_step(b, op_kind_word(OP_DONE), is_done, MSG_PHONES_STEP_DONE, MSG_PHONES_STEP_DO)
+        ->is_state = awaits_holder;
+    if (!status->is_unrated && !has_own_end) {
+        add_step(b, op_kind_word(OP_CONFIRM), status->state == REQUEST_CONFIRMED,
+                 MSG_PHONES_STEP_CONFIRMED, MSG_PHONES_STEP_CONFIRM)
+            ->is_state = awaits_holder;
+    }
+}
+
+void ticket_build_progress(struct ticket_builder *b, const char *where)
+{
+    const struct ticket_view *view = b->view;
+    if (view->is_request && !view->status.is_following &&
+        (b->out->is_open || request_is_completed(view->status.state))) {
+        add_request_steps(b);
+    } else if (!view->is_request && b->out->is_open && view->starts_at > b->now) {
+        if (b->booking == BOOKING_STATUS_WAITING) {
+            add_step(b, "", false, MSG_COUNT, MSG_EVENT_PROMOTED);
+        }
+        struct ticket_step *come = add_step(b, "", false, MSG_COUNT, MSG_TICKET_STEP_COME);
+        come->at = view->turn_at != 0 ? view->turn_at : view->starts_at;
+        come->note = where;
+    }
+}
