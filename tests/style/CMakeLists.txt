@@ -23,6 +23,6 @@ yizhan_long_tests(lint_findings)
 
 # These read every source file. `./yizhan lint` runs them, and so does `./yizhan test --all`.
 set(slow braces calls chinese circles cycles format globals includes layers libraries markup notes
-  programmes request_terms wording)
+  phrases programmes request_terms wording)
 list(TRANSFORM slow PREPEND style_)
 set_tests_properties(${slow} PROPERTIES LABELS "lint;long;extra")

@@ -14,6 +14,7 @@ import form  # noqa: F401
 import layers  # noqa: F401
 import links  # noqa: F401
 import markup  # noqa: F401
+import phrases  # noqa: F401
 import request_terms  # noqa: F401
 import wording  # noqa: F401
 import words  # noqa: F401

@@ -7,6 +7,8 @@
 #include "core/i18n/door.h"
 #include "core/i18n/opening_words.h"
 #include "core/i18n/passed_words.h"
+#include "core/i18n/phrase.h"
+#include "core/i18n/ready.h"
 #include "core/i18n/table.h"
 #include "core/i18n/text.h"
 
@@ -179,6 +181,24 @@ static void test_words_that_depend_on_the_case(void)
     arena_fini(&arena);
 }
 
+/* Exported reports and new content have today's words, so the table must know them too. */
+static void test_phrases(void)
+{
+    for (size_t i = 0; i < phrase_table_len; i++) {
+        enum msg msg = phrase_table[i].msg;
+        CHECK(phrase_is(phrase_table[i].words[LANG_ZH], msg)); /* No two share their words. */
+        if (!phrase_is(text_get(LANG_ZH, msg), msg) ||
+            phrase_find(LANG_EN, text_get(LANG_EN, msg)) == MSG_COUNT) {
+            check_fail("add the new wording of %s to assets/lang/phrases.tsv", lang_keys[msg]);
+        }
+    }
+    for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {
+        for (int n = 0; ready_is_for(kind) && n < READY_WORDS; n++) {
+            CHECK(phrase_is(text_get(LANG_ZH, ready_words(kind, n)), ready_words(kind, n)));
+        }
+    }
+}
+
 static void test_ready_words(void)
 {
     CHECK_STR(text_said(LANG_EN, "已经办好了。"), text_get(LANG_EN, MSG_STAFF_WORDS_DONE_1));
@@ -191,6 +211,7 @@ int main(void)
 {
     struct arena arena = {0};
     test_door_words(&arena);
+    test_phrases();
     test_ready_words();
     test_words_that_depend_on_the_case();
     test_every_message_is_there();

@@ -462,6 +462,24 @@ static void test_a_neighbour_has_agreed_to_no_postponement(struct stage *s)
     }
 }
 
+/* A release shared any note that happened to equal a message, and recorded no typed text. */
+static void test_a_note_that_a_release_shared_survives_a_rebuild(struct stage *s)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    move(s, OP_TAKE, s->a, "");
+    const char *body =
+        arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"办好了\"}", s->a);
+    CHECK_INT(store_submit(hub_of(s), OP_DONE, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM ticket_event WHERE note = '办好了'"), 1);
+    CHECK(world_holds(&s->world));
+    db_script(
+        store_db(hub_of(s)),
+        "DELETE FROM typed_text; UPDATE ticket_event SET note = '办好了' WHERE kind = 'done'");
+    CHECK(world_holds(&s->world));
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage * s) = {
@@ -473,6 +491,7 @@ int main(void)
         test_staff_must_take_over_from_a_withdrawn_job,
         test_a_neighbour_has_agreed_to_no_postponement,
         test_a_duplicate_withdraws,
+        test_a_note_that_a_release_shared_survives_a_rebuild,
         test_a_step_from_an_offline_kiosk_moves_both,
         test_a_colleague_who_leaves_frees_both,
         test_work_of_outsiders_and_visits_stand_in_the_way,

@@ -7,6 +7,7 @@
 #include "core/pages/ledger.h"
 #include "core/store/query.h"
 #include "features/roster/card.h"
+#include "features/wardens/warden.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/hire.h"
@@ -17,6 +18,7 @@ static const char content[] =
     "\"buildings\":[{\"first\":1,\"last\":2,\"units\":2,\"floors\":1,\"rooms\":1}]}],"
     "[\"roster\",\"r\",{\"id\":\"r\",\"station\":\"demo\",\"name\":\"R\",\"requests\":[\"hazard\"],"
     "\"posts\":[{\"id\":\"officer\",\"level\":\"grid\",\"courses\":[\"c\"]},"
+    "{\"id\":\"head\",\"level\":\"building\"},"
     "{\"id\":\"stair\",\"level\":\"unit\"}],\"courses\":[{\"id\":\"c\",\"given_by\":\"grid\"}],"
     "\"abilities\":[{\"id\":\"x\"},{\"id\":\"y\"}],\"backgrounds\":[{\"id\":\"b\"}],"
     "\"routines\":[{\"id\":\"meet\",\"every\":\"week\",\"each_grid\":true}]}]";
@@ -92,19 +94,24 @@ static void check_everywhere(struct stage *stage, const char *id, const char *te
     }
 }
 
-static bool terminal_shows(struct stage *stage, const char *path, const char *text)
+static bool shows(struct stage *stage, struct store *store, const char *path, const char *text)
 {
     struct arena arena = {0};
     struct buf out = {0};
     static struct ledger_place place;
-    struct ledger_asker asker = {stage->world.kiosks[0].store, NULL, &stage->clerk.member,
-                                 stage->world.clock.wall, LANG_EN};
+    struct ledger_asker asker = {store, NULL, &stage->clerk.member, stage->world.clock.wall,
+                                 LANG_EN};
     str_copy(place.path, sizeof place.path, path);
     struct ledger_page page = ledger_make(&asker, &place, &arena);
     bool is_shown = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
     buf_fini(&out);
     arena_fini(&arena);
     return is_shown;
+}
+
+static bool terminal_shows(struct stage *stage, const char *path, const char *text)
+{
+    return shows(stage, stage->world.kiosks[0].store, path, text);
 }
 
 static void test_offline(void)
@@ -236,8 +243,50 @@ static void test_erased(void)
     world_stop(&stage.world);
 }
 
+static void test_redrawn_grids(void)
+{
+    struct stage stage;
+    struct buf rows = {0};
+    start(&stage);
+    stage.sealed = SEALED;
+    act(&stage, OP_ROSTER_ADD, "'post':'head','grid':'g1','estate':'e','building':1," WHO);
+    hex_encode(stage.op.bytes, OP_ID_SIZE, stage.person);
+    world_settle(&stage.world);
+    CHECK(terminal_shows(&stage, "roster/team/g1", stage.person));
+    buf_printf(&rows, ",%s,[\"grid\",\"g2\",{\"id\":\"g2\",\"station\":\"demo\",\"name\":\"H\"}]",
+               content);
+    strstr(rows.data, "g1\",\"name\":\"E")[1] = '2';
+    fixture_publish_changed(stage.world.hub.store, 3, NULL, NULL, rows.data);
+    world_settle(&stage.world);
+    CHECK(terminal_shows(&stage, "roster/team/g2", stage.person));
+    CHECK(!terminal_shows(&stage, "roster/team/g1", stage.person));
+    buf_fini(&rows);
+    world_stop(&stage.world);
+}
+
+static void test_a_head_with_only_an_account(void)
+{
+    struct stage stage;
+    struct clerk head;
+    enum admin_refusal refusal;
+    start(&stage);
+    struct store *hub = stage.world.hub.store;
+    hire_alone(&stage.world, "gao", MEMBER_WARDEN, "demo", &head);
+    CHECK_INT(warden_assign(hub, NULL, "gao", "{\"estate\":\"e\",\"building\":1,\"people\":[]}",
+                            &refusal),
+              OK);
+    CHECK(shows(&stage, hub, "roster/vacant/e", "place.2"));
+    CHECK(!shows(&stage, hub, "roster/vacant/e", "place.1"));
+    CHECK(terminal_shows(&stage, "roster/vacant", text_get(LANG_EN, MSG_ROSTER_VACANT_OFFLINE)));
+    hire_end(&stage.world, "gao");
+    CHECK(shows(&stage, hub, "roster/vacant/e", "place.1"));
+    world_stop(&stage.world);
+}
+
 int main(void)
 {
+    test_redrawn_grids();
+    test_a_head_with_only_an_account();
     test_offline();
     test_two_terminals();
     test_refusals();

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/query.h"
+#include "features/stats/indicators/count.h"
 #include "features/teams/recap.h"
 #include "features/teams/volunteer.h"
 #include "support/check.h"
@@ -296,6 +297,16 @@ static void pass_days(struct stage *stage, int days)
     world_settle(&stage->world);
 }
 
+static int64_t count_volunteers(struct stage *stage)
+{
+    instant now = stage->world.clock.wall;
+    struct figure figure = {
+        .id = "f", .station = "demo", .measure = MEASURE_VOLUNTEERS, .sex = "", .share_of = ""};
+    struct count *count = count_begin(stage->world.hub.store, NULL, "demo", now, &stage->arena);
+    return count_amount(count, &figure, months_around(day_of_instant(now), A_MONTH), WHOLE_STATION)
+        .n;
+}
+
 /* A name goes when it is corrected, when its owner asks, and long after their last hours. */
 static void test_names(void)
 {
@@ -318,6 +329,7 @@ static void test_names(void)
     CHECK_INT(names_kept(&stage), 1);
     CHECK(strstr(page(&stage, &stage.li, "volunteers"), "Zhou") != NULL);
     CHECK(strstr(page(&stage, &stage.li, "volunteers"), "Idle") == NULL);
+    CHECK_INT(count_volunteers(&stage), 1);
     pass_days(&stage, 10);
     CHECK_INT(names_kept(&stage), 0);
     end(&stage);

@@ -66,7 +66,7 @@ bool street_do(struct street *s, enum op_kind kind, const char *members)
                                     .proof = PROOF_GENUINE,
                                     .recorded = s->is_release ? &old : NULL};
     const char *body = requote(s, TEXT("{%s%s}", context.by_staff ? "'by':'wang'," : "", members));
-    bool is_at_kiosk = kind == OP_POSTING_BACK;
+    bool is_at_kiosk = kind == OP_POSTING_BACK || kind == OP_JOIN;
     if (is_at_kiosk) {
         world_settle(&s->world);
     }

@@ -213,9 +213,33 @@ static void test_an_invitation_on_an_old_form(struct street *s)
     CHECK_INT(street_count(s, MEASURE_LATE, NULL), 1);
 }
 
+static void check_supporters(struct street *s, const char *id, int n)
+{
+    struct posting posting;
+    world_settle(&s->world);
+    CHECK(posting_find(s->store, id, &s->arena, &posting) && posting.supporters == n);
+    CHECK(posting_find(s->world.kiosks[0].store, id, &s->arena, &posting) &&
+          posting.supporters == n);
+}
+
+static void test_joining_a_proposal_supports_it(struct street *s)
+{
+    const char *work = street_file_taken(s, "wish", ",'spot':'gate','what':'bench'");
+    CHECK(street_do(s, OP_JOIN, TEXT("'ticket':'%s'", work)));
+    const char *id = street_post(s, "works", work);
+    check_supporters(s, id, 1);
+    CHECK(street_do(s, OP_POSTING_BACK, TEXT("'posting':'%s'", id)));
+    check_supporters(s, id, 2);
+    CHECK(street_do(s, OP_JOIN, TEXT("'ticket':'%s'", work)));
+    check_supporters(s, id, 3);
+    step(s, id, "'step':'b'");
+    check_supporters(s, id, 3);
+}
+
 int main(void)
 {
     void (*const tests[])(struct street *) = {test_a_mistaken_delivery,
+                                              test_joining_a_proposal_supports_it,
                                               test_the_public_sentence,
                                               test_the_ops_of_a_release,
                                               test_several_items,

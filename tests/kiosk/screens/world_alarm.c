@@ -91,6 +91,9 @@ static bool carry_out(struct world *world, const char *word)
                                    {[LANG_ZH] = "刘姐、赵站长", [LANG_EN] = "Ms Liu, Ms Zhao"},
                                    world->now});
     }
+    if (str_equal(word, "dismiss")) {
+        return submit(world, OP_MEMBER_END, "\"member\":\"officer\"");
+    }
     if (str_equal(word, "link")) {
         return submit(world, OP_ALARM_TAKE_BY_LINK, "\"member\":\"officer\"");
     }

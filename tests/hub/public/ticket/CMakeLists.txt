@@ -4,6 +4,8 @@ target_link_libraries(public_phone PRIVATE flags PUBLIC hub)
 
 yizhan_test(test_public_frame SOURCES test_frame.c LINKS store_fixture public_phone)
 yizhan_test(test_public_arrival SOURCES test_arrival.c LINKS store_fixture public_phone)
+yizhan_test(test_public_refused SOURCES test_refused.c ../../../features/wall/street.c
+  LINKS store_fixture public_phone)
 yizhan_test(test_public_ticket SOURCES test_ticket.c ../../web/browser.c
   LINKS store_fixture public_phone)
 yizhan_test(test_public_removal SOURCES test_removal.c ../../web/browser.c

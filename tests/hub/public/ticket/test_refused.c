@@ -1,0 +1,39 @@
+/* A kiosk prints a slip for a claim that it cannot send yet, and a neighbour is quicker. */
+#include "core/crypto/ticket.h"
+#include "core/domain/number.h"
+#include "features/wall/street.h"
+#include "hub/public/ticket/phone.h"
+#include "support/check.h"
+
+int main(void)
+{
+    static struct street street;
+    struct street *s = &street;
+    struct test_kiosk *kiosk = &s->world.kiosks[0];
+    struct ticket said = {
+        .kind = TICKET_REQUEST, .issued_at = TEST_NOW, .verdict = VERDICT_PROVISIONAL};
+    struct phone phone;
+    char token[TOKEN_TEXT_SIZE];
+    street_start(s);
+    const char *id = street_post(s, "wishes", street_file_taken(s, "wish", ""));
+    world_settle(&s->world);
+    number_make(1, 1, said.number);
+    ticket_sign(&said, &kiosk->keys, token);
+    const char *claim = TEXT(",\"request\":\"claim\",\"urgency\":\"u\",\"posting\":\"%s\"", id);
+    CHECK_INT(world_do(kiosk->store, &kiosk->env, OP_FILE, said.number, claim, PROOF_NONE).code,
+              VERDICT_PROVISIONAL);
+    phone_open(&phone, s->store, &s->world.hub.env, &s->world.hub.keys);
+    phone_get(&phone, TEXT("/T/%s.%s", said.number, token));
+    CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_ON_ITS_WAY)));
+
+    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != NULL);
+    world_settle(&s->world);
+    phone_get(&phone, TEXT("/T/%s.%s", said.number, token));
+    CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_REASON_POSTING_CLAIMED)));
+    CHECK(!phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_ON_ITS_WAY)));
+    phone_get(&phone, TEXT("/T/%s", said.number)); /* A guessed number tells nothing. */
+    CHECK_INT(phone.status, 404);
+    phone_close(&phone);
+    street_stop(s);
+    return check_done();
+}

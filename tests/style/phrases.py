@@ -1,0 +1,23 @@
+"""No decision depends on a message's present wording (src/core/i18n/phrase.h)."""
+import re
+
+from tree import check
+
+# These compare what is being typed or has just been worded, and never a stored record.
+EXEMPT = (r"src/(core/content/load/rules_surprise|ctl/publishing|hub/public/form/form"
+          r"|hub/web/editor/read|kiosk/layout/timeline|service/api/form_values)\.c")
+COMPARISON = (r"\b(?:str_equal|str_starts|strn?cmp)\((?:(?:[^(),;]|\([^();]*\))*,)?\s*"
+              r"(?:text_get|text_word|text_fmt|html_say|L?T)\(")
+
+
+@check("phrases",
+       bad=[{"src/core/a.c": "bool b = str_equal(note, text_get(LANG_ZH, MSG_A));\n"},
+            {"src/core/a.c": 'bool b = str_starts(row_text(row, "a"),\n LT(call, MSG_A));\n'},
+            {"src/core/a.c": "int n = strcmp(text_get(lang, MSG_A), note);\n"}],
+       good=[{"src/core/a.c": "bool b = phrase_is(note, MSG_A);\n"},
+             {"src/core/a.c": "int n = f(str_equal(a, b), text_get(lang, MSG_A));\n"}])
+def phrases(tree):
+    """Stored words are recognised by phrase_is, not by comparing them with a message."""
+    return [source.says(line, "compares a text with a message; use phrase_is")
+            for source in tree.c("src") if not re.match(EXEMPT, source.path)
+            for line, _ in source.find(COMPARISON, source.code)]
