@@ -470,13 +470,13 @@ static void test_a_note_that_a_release_shared_survives_a_rebuild(struct stage *s
     CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
     move(s, OP_TAKE, s->a, "");
     const char *body =
-        arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"办好了\"}", s->a);
+        arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"记好了\"}", s->a);
     CHECK_INT(store_submit(hub_of(s), OP_DONE, body, NULL, &context, NULL, &verdict), OK);
-    CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM ticket_event WHERE note = '办好了'"), 1);
+    CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM ticket_event WHERE note = '记好了'"), 1);
     CHECK(world_holds(&s->world));
     db_script(
         store_db(hub_of(s)),
-        "DELETE FROM typed_text; UPDATE ticket_event SET note = '办好了' WHERE kind = 'done'");
+        "DELETE FROM typed_text; UPDATE ticket_event SET note = '记好了' WHERE kind = 'done'");
     CHECK(world_holds(&s->world));
 }
 
