@@ -321,22 +321,6 @@ struct verdict booking_judge_lapse(const struct booking_move_facts *facts, insta
                               : answer(VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW, judged_at);
 }
 
-struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
-                                              instant ends_at)
-{
-    int known = booking_state_parse(state);
-    if ((known == BOOKING_MISSED || known == BOOKING_WAITING) && has_room) {
-        known = BOOKING_BOOKED;
-    }
-    return (struct booking_move_facts){.is_known = true,
-                                       .is_proven = true,
-                                       .has_clock = true,
-                                       .state =
-                                           known >= 0 ? (enum booking_state)known : BOOKING_REFUSED,
-                                       .starts_at = starts_at,
-                                       .ends_at = ends_at};
-}
-
 int32_t booking_allotment(int32_t capacity, int32_t kiosks)
 {
     if (capacity < CAPACITY_LENT_MIN || kiosks < 1) {

@@ -53,6 +53,11 @@ bool booking_is_taken_away(enum booking_status status)
     return status == BOOKING_STATUS_CALLED_OFF || status == BOOKING_STATUS_LAPSED;
 }
 
+bool booking_is_given_up(enum booking_status status)
+{
+    return status == BOOKING_STATUS_CANCELLED || status == BOOKING_STATUS_LAPSED;
+}
+
 bool booking_is_cancelled(enum booking_status status)
 {
     return status == BOOKING_STATUS_CANCELLED || booking_is_taken_away(status);
@@ -63,4 +68,25 @@ enum verdict_code booking_slip_verdict(enum booking_status status)
     return status == BOOKING_STATUS_WAITING       ? VERDICT_WAITING
            : status == BOOKING_STATUS_PROVISIONAL ? VERDICT_PROVISIONAL
                                                   : VERDICT_ACCEPTED;
+}
+
+enum booking_state booking_find_stored(enum booking_status status)
+{
+    return booking_is_cancelled(status)       ? BOOKING_CANCELLED
+           : status == BOOKING_STATUS_OFFERED ? BOOKING_BOOKED
+           : status < BOOKING_STATUS_REFUSED  ? (enum booking_state)status
+                                              : BOOKING_REFUSED;
+}
+
+struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
+                                              instant ends_at)
+{
+    enum booking_state stored = booking_find_stored(booking_status_of(state));
+    bool is_let_in = has_room && (stored == BOOKING_MISSED || stored == BOOKING_WAITING);
+    return (struct booking_move_facts){.is_known = true,
+                                       .is_proven = true,
+                                       .has_clock = true,
+                                       .state = is_let_in ? BOOKING_BOOKED : stored,
+                                       .starts_at = starts_at,
+                                       .ends_at = ends_at};
 }

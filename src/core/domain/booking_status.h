@@ -35,8 +35,12 @@ bool booking_is_current(enum booking_status status);
 bool booking_has_place(enum booking_status status);
 /* The station cancelled it: it was called off, or its offer lapsed. */
 bool booking_is_taken_away(enum booking_status status);
+/* The holder cancelled it, or let its offer lapse. */
+bool booking_is_given_up(enum booking_status status);
 /* The holder or the station cancelled it. */
 bool booking_is_cancelled(enum booking_status status);
+/* The state that the rules see. It is REFUSED for OVER and UNKNOWN, which allow no move. */
+enum booking_state booking_find_stored(enum booking_status status);
 /* The verdict that a new slip or code of the booking carries. */
 enum verdict_code booking_slip_verdict(enum booking_status status);
 

@@ -1,14 +1,15 @@
-/* The words for a booking's status. */
+/* The words for a booking's status, and for a change of its time. */
 #ifndef CORE_I18N_BOOKING_WORDS_H
 #define CORE_I18N_BOOKING_WORDS_H
 
 #include "core/domain/booking_status.h"
 #include "core/i18n/text.h"
 
-/* As the holder reads it. */
-static inline const char *booking_say(enum lang lang, enum booking_status status)
-{
-    return text_word(lang, "booking_state", booking_status_word(status));
-}
+/* Both return NULL for an unknown status. The first is for the holder. */
+const char *booking_say(enum lang lang, enum booking_status status);
+const char *booking_say_to_staff(enum lang lang, enum booking_status status);
+/* The news that staff pass on. `was_at` is as in struct concerned_row. */
+const char *booking_say_change(struct arena *arena, enum lang lang, instant was_at,
+                               instant starts_at, bool is_called_off, instant now);
 
 #endif

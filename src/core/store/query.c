@@ -1,4 +1,6 @@
 #include "core/store/query.h"
+#include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/request.h"
 
 #include <stdlib.h>
@@ -243,12 +245,12 @@ bool query_asked_json(struct store *store, const struct catalogue *catalogue, co
 size_t query_dates(struct store *store, const char *ticket, struct slip_date out[BOOKING_DATES_MAX])
 {
     size_t n = 0;
-    struct query *query = db_query(
-        store->db,
-        "SELECT b.ticket, b.starts_at, b.ends_at, b.seats, CASE WHEN " BOOKING_IS_CALLED_OFF
-        " THEN 'called_off' ELSE b.state END FROM booking b WHERE b.state <> 'refused'"
-        " AND b.op IN " SLIP_OPS_SQL " ORDER BY b.starts_at, b.op LIMIT ?2",
-        "si", ticket, (int64_t)BOOKING_DATES_MAX);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT b.ticket, b.starts_at, b.ends_at, b.seats, " BOOKING_SHOWN_WORD
+                 " FROM booking b WHERE b.state <> 'refused'"
+                 " AND b.op IN " SLIP_OPS_SQL " ORDER BY b.starts_at, b.op LIMIT ?2",
+                 "si", ticket, (int64_t)BOOKING_DATES_MAX);
     for (; query_next(query); n++) {
         out[n] = (struct slip_date){.starts_at = query_int(query, 1),
                                     .ends_at = query_int(query, 2),
@@ -262,8 +264,7 @@ size_t query_dates(struct store *store, const char *ticket, struct slip_date out
 const struct slip_date *query_date_meant(const struct slip_date *dates, size_t n, instant now)
 {
     for (size_t i = 0; i < n; i++) {
-        if (dates[i].ends_at > now &&
-            !str_equal(dates[i].state, booking_state_word(BOOKING_CANCELLED))) {
+        if (dates[i].ends_at > now && !booking_is_given_up(booking_status_of(dates[i].state))) {
             return &dates[i];
         }
     }
@@ -285,7 +286,15 @@ void query_dates_json(struct store *store, const char *ticket, struct buf *out)
         put_int(out, "starts_at", dates[i].starts_at);
         put_int(out, "ends_at", dates[i].ends_at);
         put_int(out, "seats", dates[i].seats);
-        put_text(out, "state", dates[i].state);
+        /* Released kiosks read "state", and know only "called_off" of the later states there. */
+        enum booking_status status = booking_status_of(dates[i].state);
+        put_text(out, "state",
+                 status == BOOKING_STATUS_CALLED_OFF
+                     ? dates[i].state
+                     : booking_state_word(booking_find_stored(status)));
+        if (status == BOOKING_STATUS_OFFERED || status == BOOKING_STATUS_LAPSED) {
+            put_text(out, "status", dates[i].state);
+        }
         buf_putc(out, '}');
     }
     buf_putc(out, ']');
@@ -549,12 +558,12 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
             "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), ''),"
             " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', '')"
             " FROM envelope e JOIN booking b ON b.op = e.op JOIN op o ON o.n = b.op"
-            " WHERE e.contact = ?1 AND b.state IN('booked','waiting','provisional') AND b.ends_at > ?2"
+            " WHERE e.contact = ?1 AND " BOOKING_IS_OPEN " AND b.ends_at > ?2"
             /* Of a slip its next date, and those that were moved. */
             " AND (EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket AND m.kind = 'moved')"
             "  OR NOT EXISTS (SELECT 1 FROM ticket t JOIN ticket u ON u.lead = t.lead"
             "  JOIN booking c ON c.op = u.op WHERE t.number = b.ticket AND c.ends_at > ?2"
-            "  AND c.starts_at < b.starts_at AND c.state IN('booked','waiting','provisional')))"
+            "  AND c.starts_at < b.starts_at AND c.state IN(" BOOKING_OPEN_STATES ")))"
             " UNION ALL SELECT 1, r.kind, r.due_at, '',"
             " coalesce((SELECT station FROM kiosk WHERE id = r.kiosk), '')"
             " FROM envelope e JOIN request r ON r.op = e.op"
@@ -569,7 +578,7 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
             "SELECT 0, b.programme, b.starts_at, '',"
             " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', '')"
             " FROM envelope v JOIN booking b ON b.op = v.op JOIN op o ON o.n = b.op"
-            " WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_IS_CALLED_OFF " ORDER BY 3",
+            " WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_WAS_CALLED_OFF " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),
         proof, out);
     buf_putc(out, '}');

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/turn.h"
 #include "core/staff/member.h"
 #include "core/store/repair_report.h"
@@ -337,7 +338,7 @@ static bool put_booking(struct store *store, const struct hub_keys *keys, const 
         "SELECT programme, session, starts_at, ends_at, seats, state, created_at,"
         " CASE WHEN state = 'waiting' THEN (SELECT count(*) FROM booking w WHERE w.session = b.session"
         "  AND w.state = 'waiting' AND w.op <= b.op) ELSE 0 END,"
-        " is_offered, answer_by, CASE WHEN state IN('booked','checked_in') THEN turn_s ELSE -1 END,"
+        " is_offered, answer_by, CASE WHEN " BOOKING_HAS_PLACE " THEN turn_s ELSE -1 END,"
         " guests, purpose, came, came_which FROM booking b WHERE ticket = ?1",
         "s", ticket);
     if (!query_next(query)) {

@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
 #include "features/booking/promise.h"
 
 /* Of table booking as b. */
-#define IS_OPEN "b.state IN('booked','waiting','provisional')"
 #define HAS_ONE_SLOT "NOT EXISTS (SELECT 1 FROM booking_slot x WHERE x.op = b.op)"
 
 /* ---- the op ---- */
@@ -87,7 +87,7 @@ static void call_off(struct application *a)
     while (read_first(
         a,
         db_query(a->store->db,
-                 "SELECT b.ticket FROM booking b WHERE " IS_OPEN
+                 "SELECT b.ticket FROM booking b WHERE " BOOKING_IS_OPEN
                  " AND b.op IN (SELECT op FROM booking WHERE session = ?1"
                  " UNION ALL SELECT op FROM booking_slot WHERE session = ?1) ORDER BY b.op LIMIT 1",
                  "s", a->body.session),
@@ -105,7 +105,7 @@ static void call_back(struct application *a, instant starts_at)
     while (read_first(a,
                       db_query(a->store->db,
                                "SELECT b.ticket FROM booking b WHERE b.session = ?1"
-                               " AND " BOOKING_IS_CALLED_OFF " AND " HAS_ONE_SLOT
+                               " AND " BOOKING_WAS_CALLED_OFF " AND " HAS_ONE_SLOT
                                " ORDER BY b.op LIMIT 1",
                                "s", a->body.session),
                       ticket, &row)) {
@@ -127,21 +127,23 @@ static void follow_length(struct application *a, instant length_s)
                a->body.session) == length_s) {
         return;
     }
-    while (read_first(a,
-                      db_query(db,
-                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
-                               " AND NOT " HAS_ONE_SLOT " ORDER BY b.op LIMIT 1",
-                               "s", a->body.session),
-                      ticket, &row)) {
+    while (read_first(
+        a,
+        db_query(db,
+                 "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " BOOKING_IS_OPEN
+                 " AND NOT " HAS_ONE_SLOT " ORDER BY b.op LIMIT 1",
+                 "s", a->body.session),
+        ticket, &row)) {
         booking_move(a, ticket, &row, BOOKING_CANCELLED);
         tell(a, ticket, "called_off", row.facts.starts_at);
     }
-    while (read_first(a,
-                      db_query(db,
-                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
-                               " AND b.turn_s >= ?2 ORDER BY b.op LIMIT 1",
-                               "si", a->body.session, length_s),
-                      ticket, &row)) {
+    while (read_first(
+        a,
+        db_query(db,
+                 "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " BOOKING_IS_OPEN
+                 " AND b.turn_s >= ?2 ORDER BY b.op LIMIT 1",
+                 "si", a->body.session, length_s),
+        ticket, &row)) {
         change_drop_turn(a, ticket, &row);
     }
 }
@@ -151,25 +153,26 @@ static void move(struct application *a, instant starts_at, instant ends_at)
     struct db *db = a->store->db;
     char ticket[TICKET_SIZE];
     struct booking_row row;
-    while (read_first(a,
-                      db_query(db,
-                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
-                               " AND b.starts_at <> ?2 ORDER BY b.op LIMIT 1",
-                               "si", a->body.session, starts_at),
-                      ticket, &row)) {
+    while (read_first(
+        a,
+        db_query(db,
+                 "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " BOOKING_IS_OPEN
+                 " AND b.starts_at <> ?2 ORDER BY b.op LIMIT 1",
+                 "si", a->body.session, starts_at),
+        ticket, &row)) {
         db_run(db, "UPDATE booking SET starts_at = ?2, ends_at = ?3 WHERE ticket = ?1", "sii",
                ticket, starts_at, row.has_slots ? row.facts.ends_at : ends_at);
         collect_follow_dates(a, ticket);
         tell(a, ticket, "moved", row.facts.starts_at);
     }
     db_run(db,
-           "UPDATE booking AS b SET ends_at = ?2 WHERE b.session = ?1 AND " IS_OPEN
+           "UPDATE booking AS b SET ends_at = ?2 WHERE b.session = ?1 AND " BOOKING_IS_OPEN
            " AND " HAS_ONE_SLOT,
            "si", a->body.session, ends_at);
     /* Whose day to be forgotten counts from the end of it. */
     db_run(db,
            "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE erase_at IS NOT NULL"
-           " AND op IN (SELECT b.op FROM booking b WHERE b.session = ?1 AND " IS_OPEN ")",
+           " AND op IN (SELECT b.op FROM booking b WHERE b.session = ?1 AND " BOOKING_IS_OPEN ")",
            "si", a->body.session, ends_at);
 }
 
@@ -177,12 +180,13 @@ static void relocate(struct application *a)
 {
     struct booking_row row;
     char ticket[TICKET_SIZE] = "", last[TICKET_SIZE] = "";
-    while (read_first(a,
-                      db_query(a->store->db,
-                               "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " IS_OPEN
-                               " AND b.ticket > ?2 ORDER BY b.ticket LIMIT 1",
-                               "ss", a->body.session, last),
-                      ticket, &row)) {
+    while (read_first(
+        a,
+        db_query(a->store->db,
+                 "SELECT b.ticket FROM booking b WHERE b.session = ?1 AND " BOOKING_IS_OPEN
+                 " AND b.ticket > ?2 ORDER BY b.ticket LIMIT 1",
+                 "ss", a->body.session, last),
+        ticket, &row)) {
         tell(a, ticket, EVENT_RELOCATED, row.facts.starts_at);
         memcpy(last, ticket, sizeof last);
     }
@@ -276,7 +280,7 @@ void change_late_booking(struct application *a, const struct session_plan *plan)
 bool change_has_called_off(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,
-                  "SELECT 1 FROM booking b WHERE b.ticket = ?1 AND " BOOKING_IS_CALLED_OFF, "s",
+                  "SELECT 1 FROM booking b WHERE b.ticket = ?1 AND " BOOKING_WAS_CALLED_OFF, "s",
                   ticket) != 0;
 }
 
@@ -317,11 +321,13 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
     struct query *query = db_query(
         store->db,
         "SELECT b.ticket, b.programme, i.detail, b.starts_at,"
-        " b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT ","
+        " " BOOKING_IS_OFF ","
         " e.contact IS NOT NULL, b.seats, b.is_offered, b.answer_by, b.session, b.ends_at,"
         " (SELECT r.detail FROM staff_item r WHERE r.kind = '" EVENT_RELOCATED "'"
         "  AND r.ref = b.ticket ORDER BY r.n LIMIT 1) <> p.place, " BOOKING_IS_RESIZED
-        ", CASE WHEN b.state = 'booked' THEN b.turn_s ELSE 0 END"
+        ", CASE WHEN b.state = 'booked' THEN b.turn_s ELSE 0 END, b.state = 'waiting',"
+        " CASE WHEN b.is_sharer = 0 THEN e.contact END, coalesce((SELECT min(l.op) FROM ticket t"
+        "  JOIN ticket l ON l.number = t.lead WHERE t.number = b.ticket), b.op)"
         " FROM staff_item i CROSS JOIN booking b ON b.ticket = i.ref"
         " LEFT JOIN session_place p ON p.session = b.session"
         " LEFT JOIN envelope e ON e.op = b.op WHERE i.kind = ?2 AND b.ends_at > ?1"
@@ -331,7 +337,8 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
         "  WHERE ends_at > ?1)"
         " AND NOT EXISTS (SELECT 1 FROM staff_item f WHERE f.kind = i.kind"
         "  AND f.ref = b.ticket AND f.n < i.n)"
-        " AND CASE WHEN ?3 <> 0 THEN " IS_OPEN " AND b.is_offered = 0 OR " BOOKING_IS_CALLED_OFF
+        " AND CASE WHEN ?3 <> 0 THEN " BOOKING_IS_OPEN
+        " AND b.is_offered = 0 OR " BOOKING_WAS_CALLED_OFF
         "   OR b.state = 'checked_in' AND (NOT " BOOKING_HAS_COME_SINCE " OR " BOOKING_IS_RESIZED
         ")"
         "   OR ?4 <> 0 AND b.state = 'missed'"
@@ -348,9 +355,16 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
                                  .is_resized = query_int(query, 12) != 0,
                                  .has_phone = query_int(query, 5) != 0,
                                  .seats = (int32_t)query_int(query, 6),
+                                 .is_waiting = query_int(query, 14) != 0,
+                                 .holder = query_int(query, 16),
                                  .is_offered = query_int(query, 7) != 0,
                                  .answer_by =
                                      booking_until(query_int(query, 8), query_int(query, 3))};
+        size_t contact_len = 0;
+        const void *contact = query_blob(query, 15, &contact_len);
+        if (contact_len >= sizeof row.holder) {
+            memcpy(&row.holder, contact, sizeof row.holder);
+        }
         str_copy(row.ticket, sizeof row.ticket, query_text(query, 0));
         str_copy(row.programme, sizeof row.programme, query_text(query, 1));
         str_copy(row.session, sizeof row.session, query_text(query, 9));

@@ -29,6 +29,8 @@ struct change_row {
     bool is_resized;   /* Its length has changed. */
     bool has_phone;    /* and may be called */
     int32_t seats;
+    int64_t holder; /* equal for the bookings of one phone number, or else of one slip */
+    bool is_waiting;
     bool is_offered;   /* they have yet to say whether they come … */
     instant answer_by; /* … by then; 0: no time runs */
 };

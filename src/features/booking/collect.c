@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/staff/right.h"
 #include "features/booking/party.h"
 #include "features/booking/places.h"
@@ -22,7 +23,7 @@ static instant last_end(struct application *a)
 {
     return db_int(a->store->db, 0,
                   "SELECT max(b.ends_at) FROM booking b WHERE b.op IN " SLIP_OPS_SQL
-                  " AND b.state IN('booked','waiting','checked_in')",
+                  " AND " BOOKING_IS_CURRENT,
                   "s", a->body.ticket);
 }
 

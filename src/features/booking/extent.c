@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/turn.h"
 #include "features/booking/places.h"
 
@@ -145,9 +146,9 @@ int32_t slots_count_left(struct application *a, const struct session_plan *plan)
     session_id_make(plan->series->id, day_of_instant(plan->starts_at) + 1, -1, next);
     return plan->series->bookable.capacity -
            (int32_t)db_int(a->store->db, 0,
-                           "SELECT coalesce(sum(seats), 0) FROM booking WHERE session >= ?1"
+                           "SELECT coalesce(sum(seats), 0) FROM booking b WHERE session >= ?1"
                            " AND session < ?2 AND starts_at < ?4 AND ends_at + 0 > ?3"
-                           " AND state IN('booked','checked_in')",
+                           " AND " BOOKING_HAS_PLACE,
                            "ssii", first, next, plan->starts_at, plan->ends_at);
 }
 
@@ -231,8 +232,8 @@ static void read_turns(struct store *store, const char *ticket, const char *sess
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT turn_s, seats FROM booking WHERE session = ?1 AND ticket <> ?2"
-                 " AND turn_s >= 0 AND state IN('booked','checked_in') ORDER BY turn_s, op",
+                 "SELECT turn_s, seats FROM booking b WHERE session = ?1 AND ticket <> ?2"
+                 " AND turn_s >= 0 AND " BOOKING_HAS_PLACE " ORDER BY turn_s, op",
                  "ss", session, ticket);
     while (query_next(query)) {
         turns_take(turns, (int32_t)query_int(query, 0), (int32_t)query_int(query, 1));

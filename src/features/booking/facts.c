@@ -1,5 +1,6 @@
 /* What the rules need to know of a session, a contact and a booking, read by SQL. */
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
 #include "features/booking/absence_hold.h"
@@ -51,7 +52,7 @@ void facts_gather_contact(struct application *a, const unsigned char *contact, c
                  " FROM envelope e"
                  " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
                  " WHERE e.contact = ?1 AND b.ends_at > ?3"
-                 " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
+                 " AND " BOOKING_IS_OPEN " AND b.ticket <> ?4",
                  "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket,
                  a->body.lead, (int64_t)facts->is_sharer);
     facts->has_contact = true;

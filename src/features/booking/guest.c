@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -22,7 +24,8 @@ enum { REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
 enum { UNTOLD_KEPT_S = 7 * DAY_S };
 
 #define BOOKING_COLUMNS                                                                            \
-    "SELECT 0, b.ticket, b.programme, b.state, b.starts_at, b.ends_at, b.seats, e.box, b.session," \
+    "SELECT 0, b.ticket, b.programme, " BOOKING_SHOWN_WORD                                         \
+    ", b.starts_at, b.ends_at, b.seats, e.box, b.session,"                                         \
     " b.turn_s, b.guests, b.purpose"                                                               \
     " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
 #define REQUEST_COLUMNS                                                                            \
@@ -31,7 +34,7 @@ enum { UNTOLD_KEPT_S = 7 * DAY_S };
 
 static bool is_unsent_walk_in(struct store *store, const struct guest_row *row)
 {
-    return booking_state_parse(row->state) == BOOKING_PROVISIONAL &&
+    return booking_status_of(row->state) == BOOKING_STATUS_PROVISIONAL &&
            db_int(
                store->db, 0,
                "SELECT 1 FROM op WHERE acked = 0 AND ticket = ?1 AND body ->> 'there' IS NOT NULL",
@@ -46,7 +49,9 @@ static void tell_done_here(struct store *store, struct guest_row *row)
     if (str_equal(kind, op_kind_word(OP_CHECK_IN)) ||
         (kind[0] == '\0' && is_unsent_walk_in(store, row))) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CHECKED_IN));
-    } else if (str_equal(kind, op_kind_word(OP_CHECK_IN_UNDO))) {
+    } else if (str_equal(kind, op_kind_word(OP_CHECK_IN_UNDO)) ||
+               (str_equal(kind, op_kind_word(OP_ACCEPT)) &&
+                booking_status_of(row->state) == BOOKING_STATUS_OFFERED)) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_BOOKED));
     } else if (str_equal(kind, op_kind_word(OP_CANCEL))) {
         str_copy(row->state, sizeof row->state, booking_state_word(BOOKING_CANCELLED));
@@ -72,12 +77,12 @@ static void read_guest(struct store *store, struct query *query, struct arena *a
         memcpy(copy, box, row->box_len);
         row->box = copy;
     }
-    int state = booking_state_parse(row->state);
+    enum booking_status status = booking_status_of(row->state);
     instant now = store->env->wall(store->env->ctx);
-    row->has_room =
-        (state == BOOKING_MISSED || (state == BOOKING_WAITING && row->starts_at <= now)) &&
-        pool_balance(store, query_text(query, 8), "hub", 0) >= row->seats;
-    row->may_have_scanned = state == BOOKING_MISSED && is_hub(store) &&
+    row->has_room = (status == BOOKING_STATUS_MISSED ||
+                     (status == BOOKING_STATUS_WAITING && row->starts_at <= now)) &&
+                    pool_balance(store, query_text(query, 8), "hub", 0) >= row->seats;
+    row->may_have_scanned = status == BOOKING_STATUS_MISSED && is_hub(store) &&
                             absence_is_held(store, row->ticket, query_text(query, 8), now);
     if (!is_hub(store)) {
         tell_done_here(store, row);
@@ -93,7 +98,7 @@ static size_t read_guests(struct store *store, struct query *query, const char *
         read_guest(store, query, arena, &out[n]);
         n +=
             out[n].is_request || (member_expects(store, out[n].ticket, out[n].programme, station) &&
-                                  !str_equal(out[n].state, "cancelled"));
+                                  !booking_is_cancelled(booking_status_of(out[n].state)));
     }
     query_end(query);
     return n;
@@ -117,8 +122,7 @@ size_t guest_today(struct store *store, const char *station, instant now, struct
         store,
         db_query(store->db,
                  BOOKING_COLUMNS
-                 " WHERE b.starts_at < ?2 AND b.ends_at > ?1 AND b.state"
-                 " IN('booked','provisional','waiting','checked_in','missed')"
+                 " WHERE b.starts_at < ?2 AND b.ends_at > ?1 AND " BOOKING_IS_LISTED
                  " ORDER BY b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.op",
                  "ii", midnight, midnight + DAY_S),
         station, arena, out, max);
@@ -129,14 +133,13 @@ size_t guest_others(struct store *store, const char *station, instant now, struc
 {
     instant tomorrow = instant_of_day(day_of_instant(now) + 1, 0);
     assert(max > REQUESTS_MAX);
-    size_t n = read_guests(store,
-                           db_query(store->db,
-                                    BOOKING_COLUMNS " WHERE b.ends_at > ?1 AND b.starts_at >= ?1"
-                                                    " AND b.state"
-                                                    " IN('booked','provisional','waiting')"
-                                                    " ORDER BY b.ends_at, b.op",
-                                    "i", tomorrow),
-                           station, arena, out, max - REQUESTS_MAX);
+    size_t n =
+        read_guests(store,
+                    db_query(store->db,
+                             BOOKING_COLUMNS " WHERE b.ends_at > ?1 AND b.starts_at >= ?1"
+                                             " AND " BOOKING_IS_OPEN " ORDER BY b.ends_at, b.op",
+                             "i", tomorrow),
+                    station, arena, out, max - REQUESTS_MAX);
     n += read_guests(store,
                      db_query(store->db,
                               REQUEST_COLUMNS
@@ -187,22 +190,13 @@ static void read_told(struct store *store, const struct change_row *row, struct 
     }
 }
 
-/* Of an offer; at least one, should content give them no time any more. */
-static int32_t answer_hours_of(struct store *store, const struct change_row *row)
-{
-    const struct series *series =
-        row->is_offered ? catalogue_find_bookable(store_catalogue_locked(store), row->programme)
-                        : NULL;
-    return !row->is_offered                              ? 0
-           : series && series->bookable.answer_hours > 0 ? series->bookable.answer_hours
-                                                         : 1;
-}
-
 /* False: they know what is true without having been told. */
 static bool read_concerned(struct store *store, const struct change_row *row, instant now,
                            struct concerned_row *out)
 {
     struct heard heard = heard_read(store, row->ticket);
+    const struct series *series =
+        catalogue_find_bookable(store_catalogue_locked(store), row->programme);
     bool is_promoted = row->was_at == 0;
     instant known_at = heard.is_off && !row->is_called_off ? row->starts_at : heard.starts_at;
     *out = (struct concerned_row){
@@ -215,8 +209,14 @@ static bool read_concerned(struct store *store, const struct change_row *row, in
             !row->is_called_off && (heard.lacks_end || (is_promoted && row->starts_at <= now)),
         .is_over = row->ends_at <= now && known_at + row->ends_at - row->starts_at <= now,
         .is_called_off = row->is_called_off,
+        .is_waiting = row->is_waiting,
+        .is_private = series == NULL || series->is_confidential,
+        .holder = row->holder,
         .has_phone = row->has_phone,
         .seats = row->seats};
+    if (heard.starts_at != out->was_at && heard.starts_at != row->starts_at) {
+        out->planned_at = heard.starts_at;
+    }
     bool is_asked = row->is_offered && !out->is_over;
     out->is_told =
         !is_asked && (is_promoted ? heard.at != 0 && !heard.lacks_promotion
@@ -225,7 +225,9 @@ static bool read_concerned(struct store *store, const struct change_row *row, in
     str_copy(out->programme, sizeof out->programme, row->programme);
     str_copy(out->session, sizeof out->session, row->session);
     if (is_asked) {
-        out->answer_hours = answer_hours_of(store, row);
+        /* The content may have stopped asking since the offer was made. */
+        out->answer_hours =
+            series != NULL && series->bookable.answer_hours > 0 ? series->bookable.answer_hours : 1;
         out->answer_by = row->answer_by;
     }
     if (!out->is_told) {
@@ -250,6 +252,35 @@ static size_t add_once(struct concerned_row *rows, size_t n, const struct concer
     return n + 1;
 }
 
+/* The list must not show that the holder of a confidential booking has also made another one. */
+static bool is_same_person(const struct concerned_row *a, const struct concerned_row *b)
+{
+    return a->holder == b->holder &&
+           ((!a->is_private && !b->is_private) || str_equal(a->programme, b->programme));
+}
+
+bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b)
+{
+    return a->person == b->person && a->answer_hours == 0 && b->answer_hours == 0;
+}
+
+/* A person's offers come after her other rows. People with only past sessions come last. */
+static void sort_by_person(struct concerned_row *rows, size_t n, struct concerned_row *out)
+{
+    for (size_t i = 0; i < 2 * n; i++) {
+        const struct concerned_row *first = &rows[i % n];
+        bool is_next = first->person == 0 && (i >= n || (!first->is_over && !first->is_told));
+        for (int offers = 0; is_next && offers <= 1; offers++) {
+            for (struct concerned_row *row = rows; row < rows + n; row++) {
+                if (is_same_person(first, row) && (row->answer_hours != 0) == offers) {
+                    row->person = i + 1;
+                    *out++ = *row;
+                }
+            }
+        }
+    }
+}
+
 size_t guest_changed(struct store *store, const char *station, instant now,
                      struct concerned_row **out)
 {
@@ -264,11 +295,7 @@ size_t guest_changed(struct store *store, const char *station, instant now,
         }
     }
     *out = xalloc((n + 1) * sizeof **out);
-    for (size_t i = 0, sorted = 0; i < 2 * n; i++) {
-        if (found[i % n].is_over == (i >= n)) {
-            (*out)[sorted++] = found[i % n];
-        }
-    }
+    sort_by_person(found, n, *out);
     free(found);
     free(rows);
     return n;
@@ -313,6 +340,29 @@ static void tell_judge(struct application *a)
     }
 }
 
+/* The table `heard` is not derived, so a replay need not find the same bookings. */
+static void note_rest_of_call(struct application *a)
+{
+    const char *station = row_text(a->body.json, "to");
+    if (station[0] == '\0' || a->store->is_rebuilding) {
+        return;
+    }
+    struct concerned_row *rows = NULL;
+    size_t own = 0,
+           n = guest_changed(a->store, str_equal(station, TOLD_AT_ALL_STATIONS) ? "" : station,
+                             a->judged_at, &rows);
+    while (own < n && !str_equal(rows[own].ticket, a->body.ticket)) {
+        own++;
+    }
+    for (size_t i = 0; own < n && i < n; i++) {
+        if (!rows[i].is_told && guest_is_same_call(&rows[own], &rows[i]) &&
+            right_holds(a, RIGHT_TELL, rows[i].ticket)) {
+            heard_note(a, rows[i].ticket);
+        }
+    }
+    free(rows);
+}
+
 /* They heard what was true when they were told: another change puts them on the list again. */
 static void tell_effect(struct application *a)
 {
@@ -323,15 +373,15 @@ static void tell_effect(struct application *a)
             str_equal(a->body.note, "coming") || str_equal(a->body.note, "declined");
         db_run(a->store->db,
                "INSERT INTO told(ticket, about, at, by, result) SELECT b.ticket,"
-               " CASE WHEN b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT
-               " THEN 0 ELSE b.starts_at END, ?2, ?3, ?4"
+               " CASE WHEN " BOOKING_IS_OFF " THEN 0 ELSE b.starts_at END, ?2, ?3, ?4"
                " FROM booking b WHERE b.ticket = ?1 ON CONFLICT(ticket) DO UPDATE SET"
                " about = excluded.about, at = excluded.at, by = excluded.by,"
                " result = excluded.result",
                "siss", a->body.ticket, a->judged_at, a->body.by,
                has_answered ? "told" : a->body.note);
         if (has_answered || str_equal(a->body.note, "told")) {
-            heard_note(a);
+            heard_note(a, a->body.ticket);
+            note_rest_of_call(a);
         } else if (str_equal(a->body.note, TOLD_UNDELIVERED)) {
             heard_take_back(a);
         }

@@ -24,10 +24,14 @@
  * body's `seen_at` is when the resident was told before that, or 0. */
 #define TOLD_UNDELIVERED "undelivered"
 
+/* With the field `to`, OP_TELL counts for the whole call. The field names the station whose list
+ * staff have read, or has this word. */
+#define TOLD_AT_ALL_STATIONS "*"
+
 struct guest_row {
     char ticket[TICKET_SIZE];
     char programme[CONTENT_ID_SIZE];
-    char state[16];             /* with what was done here and the hub has yet to hear */
+    char state[16];             /* a booking_status_word or a request's state, with unsent moves */
     bool is_request;            /* else a booking */
     instant starts_at, ends_at; /* of a request: when it was filed, and 0 */
     int32_t seats;
@@ -56,23 +60,29 @@ struct concerned_row {
     /* The start that they know (heard.h). It is `starts_at` if they believe that the session is
      * off, and 0 if they waited for a place and have one now. */
     instant was_at;
+    instant planned_at; /* an old start that they know and that `was_at` does not give; else 0 */
     instant starts_at, ends_at; /* as it is now */
     instant turn_at;            /* their own time, if it is later than the start; else 0 */
     bool lacks_end;             /* They expect another end, or got their place after the start. */
     bool lacks_place;           /* They would go to another place. */
     bool is_over;               /* The session has passed, and so has the time that they know. */
     bool is_told;               /* Nothing is left to tell them. */
-    bool is_called_off, has_phone;
+    bool is_called_off, is_waiting, has_phone;
+    bool is_private; /* Its programme is confidential, or no longer known. */
+    int64_t holder;  /* as in struct change_row */
+    size_t person;   /* from 1; the rows of one person follow each other */
     int32_t seats;
     char result[12]; /* of the last try to tell them, "" none */
     instant tried_at;
     int32_t answer_hours; /* so long they have to say whether they come, once told; 0: not asked */
     instant answer_by;    /* they were told, and have until then; 0: not yet */
 };
-/* Everybody whose booking has changed and who was told or has to be, each once. People who were
- * never told stay for a week after their session, at the end. The caller frees *out. */
+/* The changed bookings whose holders were told or have to be. People who were never told stay for a
+ * week after their session, at the end. The caller frees *out. */
 size_t guest_changed(struct store *store, const char *station, instant now,
                      struct concerned_row **out);
+/* Whether one result of a call counts for both. An offer of a place needs an answer of its own. */
+bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b);
 /* Those of them whom nobody has told yet what is true now, or who have yet to answer. */
 size_t guest_concerned(struct store *store, const char *station, instant now,
                        struct concerned_row *out, size_t max);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 
 #define FROM_BOOKING                                                                               \
@@ -96,7 +97,10 @@ struct heard heard_read(struct store *store, const char *ticket)
         "  AND p.place <> coalesce(h.place, " PRINTED_PLACE ") THEN 1 ELSE 0 END,"
         " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'promoted'"
         "  AND e.turn > coalesce(h.turn, 0)), " BOOKING_IS_RESIZED ","
-        " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'check_in')" FROM_BOOKING,
+        " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'check_in'),"
+        " 'called_off' = coalesce((SELECT e.kind FROM ticket_event e WHERE e.ticket = b.ticket"
+        "  AND e.turn > coalesce(h.turn, 0) AND e.kind IN('called_off', 'check_in', 'accept', 'rebook')"
+        "  ORDER BY e.turn DESC LIMIT 1), '')" FROM_BOOKING,
         "s", ticket);
     if (!query_next(query)) {
         return heard;
@@ -109,6 +113,7 @@ struct heard heard_read(struct store *store, const char *ticket)
     heard.is_off = query_int(query, 4) != 0;
     heard.lacks_place = query_int(query, 5) != 0;
     heard.lacks_promotion = query_int(query, 6) != 0;
+    heard.may_think_off = query_int(query, 9) != 0;
     bool is_resized = query_int(query, 7) != 0, has_come = query_int(query, 8) != 0;
     instant starts_at = query_int(query, 2);
     query_end(query);
@@ -121,9 +126,10 @@ struct heard heard_read(struct store *store, const char *ticket)
 
 bool heard_is_true(const struct heard *heard, bool is_called_off, instant starts_at)
 {
-    return is_called_off ? heard->is_off
-                         : !heard->is_off && heard->starts_at == starts_at && !heard->lacks_place &&
-                               !heard->lacks_end;
+    return is_called_off
+               ? heard->is_off
+               : !heard->is_off && !heard->may_think_off && heard->starts_at == starts_at &&
+                     !heard->lacks_place && !heard->lacks_end;
 }
 
 struct state {
@@ -137,8 +143,7 @@ static struct state read_state_at(struct store *store, const char *ticket, insta
     struct state state = {.starts_at = 0};
     struct query *query =
         db_query(store->db,
-                 "SELECT b.starts_at, CASE WHEN b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT
-                 " THEN 1 ELSE 0 END"
+                 "SELECT b.starts_at, CASE WHEN " BOOKING_IS_OFF " THEN 1 ELSE 0 END"
                  " FROM booking b WHERE b.ticket = ?1",
                  "s", ticket);
     if (query_next(query)) {
@@ -162,12 +167,11 @@ static struct state read_state_at(struct store *store, const char *ticket, insta
     return state;
 }
 
-void heard_note(struct application *a)
+void heard_note(struct application *a, const char *ticket)
 {
     if (a->store->is_rebuilding) {
         return;
     }
-    const char *ticket = a->body.ticket;
     instant seen_at = row_int(a->body.json, "seen_at");
     seen_at = seen_at > 0 && seen_at < a->judged_at ? seen_at : a->judged_at;
     struct state state = read_state_at(a->store, ticket, seen_at);
@@ -195,6 +199,6 @@ void heard_take_back(struct application *a)
     }
     db_run(a->store->db, "DELETE FROM heard WHERE ticket = ?1", "s", a->body.ticket);
     if (row_int(a->body.json, "seen_at") > 0) {
-        heard_note(a);
+        heard_note(a, a->body.ticket);
     }
 }

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "core/domain/booking_sql.h"
 #include "core/store/store.h"
 
 struct application;
@@ -17,11 +18,6 @@ struct application;
 /* Conditions on table booking as b. */
 #define BOOKING_IS_RESIZED                                                                         \
     "EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'resized')"
-/* It was called off after the holder had come, and stays checked in. */
-#define BOOKING_IS_CUT_SHORT                                                                       \
-    "(b.state = 'checked_in' AND 'called_off' = coalesce((SELECT e.kind FROM ticket_event e"       \
-    " WHERE e.ticket = b.ticket AND e.kind IN('called_off', 'held', 'check_in')"                   \
-    " ORDER BY e.turn DESC LIMIT 1), ''))"
 /* The holder has checked in since the last change of the start or the place, and so knows both. */
 #define BOOKING_HAS_COME_SINCE                                                                     \
     "(b.state = 'checked_in' AND 'check_in' = coalesce((SELECT e.kind FROM ticket_event e"         \
@@ -34,6 +30,7 @@ struct heard {
     instant printed_at; /* the start that their slip shows */
     instant starts_at;  /* the start that they know */
     bool is_off;        /* They believe that it is called off. */
+    bool may_think_off; /* It was called off since they were told, and they may have read that. */
     bool lacks_place;   /* They would go to another place. */
     bool lacks_end;     /* They expect another end, even if they hear the new start. */
     bool lacks_promotion;
@@ -44,7 +41,7 @@ bool heard_is_true(const struct heard *heard, bool is_called_off, instant starts
 
 /* In the effect of OP_TELL: the holder was reached. They have heard what was true when staff read
  * the list, which is at the body's `seen_at` or else at the time of the op. */
-void heard_note(struct application *application);
+void heard_note(struct application *application, const char *ticket);
 /* In the effect of OP_TELL: the last telling did not reach the holder. They know only what was true
  * at the body's `seen_at`, or what their slip says if that is 0. */
 void heard_take_back(struct application *application);

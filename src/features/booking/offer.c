@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "features/booking/places.h"
 
 /* An answer that was given in time at a terminal without a network is on its way behind this. */
@@ -14,10 +15,8 @@ enum { LATE_S = HOUR_S };
 bool offer_has_lapsed(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,
-                  "SELECT 1 FROM booking b WHERE b.ticket = ?1 AND b.state = 'cancelled' AND"
-                  " 'lapse' = (SELECT e.kind FROM ticket_event e WHERE e.ticket = b.ticket"
-                  "  ORDER BY e.turn DESC LIMIT 1)",
-                  "s", ticket) != 0;
+                  "SELECT 1 FROM booking b WHERE b.ticket = ?1 AND " BOOKING_HAS_LAPSED, "s",
+                  ticket) != 0;
 }
 
 /* ---- somebody says that they come ---- */

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/booking_sql.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
 
@@ -66,14 +67,14 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
         "SELECT b.ticket, b.programme, b.session, coalesce(p.place, ''), b.starts_at, b.ends_at,"
         " b.seats, b.turn_s, (SELECT count(*) FROM booking_slot x WHERE x.op = b.op),"
         " coalesce(s.capacity, 0), coalesce(h.granted - h.returned - h.drawn, 0),"
-        " CASE WHEN b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT " THEN 1 ELSE 0 END,"
+        " CASE WHEN " BOOKING_IS_OFF " THEN 1 ELSE 0 END,"
         " CASE WHEN b.state <> 'cancelled' THEN b.state WHEN " BOOKING_HAS_WAITED
         "  THEN 'waiting' ELSE 'booked' END"
         " FROM booking b LEFT JOIN session s ON s.id = b.session"
         " LEFT JOIN session_place p ON p.session = b.session"
         " LEFT JOIN pool h ON h.session = b.session AND h.owner = 'hub'"
-        " WHERE b.ends_at > ?1 AND (b.state IN('booked', 'waiting', 'provisional', 'checked_in')"
-        "  OR " BOOKING_IS_CALLED_OFF " AND NOT EXISTS (SELECT 1 FROM staff_item i"
+        " WHERE b.ends_at > ?1 AND (" BOOKING_IS_CURRENT "  OR " BOOKING_WAS_CALLED_OFF
+        " AND NOT EXISTS (SELECT 1 FROM staff_item i"
         "   WHERE i.kind = '" ITEM_GIVEN_AWAY "' AND i.ref = b.ticket))"
         " ORDER BY b.session || '', b.op",
         "i", now);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/places.h"
 
@@ -25,8 +26,8 @@ void promote_waiting(struct application *a, const char *session)
     }
     query_end(query);
     left += (int32_t)db_int(a->store->db, 0,
-                            "SELECT seats FROM booking WHERE ticket = ?1"
-                            " AND state IN('booked','checked_in')",
+                            "SELECT seats FROM booking b WHERE ticket = ?1"
+                            " AND " BOOKING_HAS_PLACE,
                             "s", a->body.ticket);
     if (parties > 0) {
         left -= absence_count_held(a->store, session, a->context->arrived_at);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/i18n/text.h"
 #include "features/booking/advice.h"
 #include "features/booking/collect.h"
@@ -124,7 +125,7 @@ static void note_length(struct application *a, const struct booking_row *was)
     struct arena arena = {0};
     ticket_event_add(a, a->body.ticket, EVENT_RESIZED,
                      text_span(&arena, was->facts.starts_at, was->facts.ends_at));
-    heard_note(a);
+    heard_note(a, a->body.ticket);
     arena_fini(&arena);
 }
 
@@ -191,7 +192,7 @@ static void keep_place(struct application *a, const struct booking_row *was)
 {
     if (was->facts.state == BOOKING_WAITING && !str_equal(was->session, a->body.session) &&
         keep_promise(a, was->facts.starts_at)) {
-        db_run(a->store->db, "UPDATE booking SET pool = 'hub' WHERE ticket = ?1", "s",
+        db_run(a->store->db, "UPDATE booking AS b SET pool = 'hub' WHERE ticket = ?1", "s",
                a->body.ticket);
         booking_move(a, a->body.ticket, was, BOOKING_BOOKED);
         feed_mark_ticket(a->store, a->body.ticket);
@@ -252,8 +253,8 @@ static void change_to(struct application *a, const struct booking_row *was,
         booking_move(a, ticket, &now, state);
     }
     db_run(a->store->db,
-           "UPDATE booking SET pool = 'hub' WHERE ticket = ?1 AND state IN('booked','checked_in')",
-           "s", ticket);
+           "UPDATE booking AS b SET pool = 'hub' WHERE ticket = ?1 AND " BOOKING_HAS_PLACE, "s",
+           ticket);
     booking_follow_end(a, ticket, plan->ends_at);
     if (was->facts.is_offered && !is_moved) {
         keep_offer(a, was);
@@ -305,7 +306,7 @@ static void follow(struct store *store, int64_t op, const struct verdict *verdic
         db_query(store->db,
                  "SELECT o.ticket, o.body ->> 'session', o.body ->> 'seats' FROM op o"
                  " JOIN booking b ON b.ticket = o.ticket WHERE o.n = ?1"
-                 " AND b.state IN('booked','waiting','provisional')",
+                 " AND " BOOKING_IS_OPEN,
                  "i", op);
     if (!query_next(query)) {
         return;

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/public_words.h"
 #include "core/domain/session_off.h"
 #include "core/i18n/phrase.h"
@@ -213,15 +214,14 @@ struct list {
 
 static struct query *select_guests(struct store *store, const char *first, const char *last)
 {
-    return db_query(
-        store->db,
-        "SELECT b.session, sum(b.seats),"
-        " sum(CASE WHEN e.contact IS NOT NULL THEN b.seats ELSE 0 END)"
-        " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
-        " WHERE b.session >= ?1 AND b.session <= ?2"
-        " AND (b.state IN('booked','waiting','provisional','checked_in') OR " BOOKING_IS_CALLED_OFF
-        ") GROUP BY b.session",
-        "ss", first, last);
+    return db_query(store->db,
+                    "SELECT b.session, sum(b.seats),"
+                    " sum(CASE WHEN e.contact IS NOT NULL THEN b.seats ELSE 0 END)"
+                    " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
+                    " WHERE b.session >= ?1 AND b.session <= ?2"
+                    " AND (" BOOKING_IS_CURRENT " OR " BOOKING_WAS_CALLED_OFF
+                    ") GROUP BY b.session",
+                    "ss", first, last);
 }
 
 /* Adds the guests of the sessions from one id to another. */
@@ -251,8 +251,8 @@ int32_t session_off_count_displaced(struct store *store, const struct session_pl
 {
     return (int32_t)db_int(
         store->db, 0,
-        "SELECT count(*) FROM booking WHERE ends_at > ?1 AND starts_at < ?2 AND programme = ?3"
-        " AND state IN('booked', 'waiting', 'provisional', 'checked_in')",
+        "SELECT count(*) FROM booking b WHERE ends_at > ?1 AND starts_at < ?2 AND programme = ?3"
+        " AND " BOOKING_IS_CURRENT,
         "iis", plan->starts_at, plan->ends_at, plan->room);
 }
 
@@ -408,8 +408,8 @@ size_t session_off_with_later(struct store *store, const char *station, instant 
     /* The || keeps SQLite from reading all bookings in the order of their sessions. */
     struct query *query =
         db_query(store->db,
-                 "SELECT session || '' FROM booking WHERE ends_at > ?1"
-                 " AND state IN('booked', 'waiting', 'provisional')"
+                 "SELECT session || '' FROM booking b WHERE ends_at > ?1"
+                 " AND " BOOKING_IS_OPEN
                  " UNION SELECT session FROM session_off WHERE is_off <> 0 AND ends_at > ?1",
                  "i", later);
     while (query_next(query)) {

@@ -2,7 +2,8 @@
 
 #include <jansson.h>
 
-#include "base/str.h"
+#include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/store/retired.h"
@@ -88,7 +89,7 @@ static enum rights_fate find_of_booking(struct store *store, int64_t op, instant
     struct query *query = db_query(
         store_db(store),
         "SELECT b.ticket, b.state, b.programme FROM booking b WHERE b.op = ?1 AND b.ends_at > ?2"
-        " AND b.state IN('booked', 'waiting', 'provisional', 'checked_in') AND NOT EXISTS"
+        " AND " BOOKING_IS_CURRENT " AND NOT EXISTS"
         " (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'collect')",
         "ii", op, now);
     if (!query_next(query)) {
@@ -96,7 +97,7 @@ static enum rights_fate find_of_booking(struct store *store, int64_t op, instant
     }
     struct arena arena = {0};
     enum rights_fate fate = FATE_CANCELLED;
-    if (str_equal(query_text(query, 1), "checked_in")) {
+    if (booking_status_of(query_text(query, 1)) == BOOKING_STATUS_CHECKED_IN) {
         const struct series *series = retired_find_bookable(store, query_text(query, 2), &arena);
         fate = series != NULL && series->is_collected ? FATE_PRESENT : FATE_CLOSED;
     } else {

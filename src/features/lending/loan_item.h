@@ -22,6 +22,11 @@
     " WHERE c.station = t.station AND c.grp = t.grp AND c.at >= t.at AND c.act = 'counted'"        \
     " AND (o.body ->> 'settles') IS NULL)"
 
+/* SQL: the state of the loan l, as in the message group resident_loan. A lost item that has turned
+ * up keeps is_lost. */
+#define LOAN_SHOWN_WORD                                                                            \
+    "CASE WHEN l.returned_at IS NOT NULL THEN 'back' WHEN l.is_lost <> 0 THEN 'lost' ELSE 'out' END"
+
 struct loan_item {
     bool is_out; /* lent at any station and not returned, even if it was reported lost */
     bool is_broken;

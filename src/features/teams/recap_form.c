@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/public_words.h"
 #include "core/i18n/phrase.h"
 #include "core/store/internal.h"
@@ -196,7 +197,7 @@ static void count(struct ledger_call *call, struct form *form)
         db_query(call->store->db,
                  "SELECT sum(CASE WHEN state = 'checked_in' THEN " PARTY_CAME_SQL " ELSE 0 END),"
                  " sum(seats)"
-                 " FROM booking WHERE session = ?1 AND state IN('checked_in','booked')",
+                 " FROM booking b WHERE session = ?1 AND " BOOKING_HAS_PLACE,
                  "s", form->event);
     if (query_next(query) && query_int(query, 1) > 0) {
         bool have_checked_in = query_int(query, 0) > 0;

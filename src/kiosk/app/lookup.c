@@ -8,7 +8,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
-#include "core/domain/booking.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/staff/standing.h"
@@ -58,7 +58,9 @@ static void take_events(const struct ticket_view *view, struct lookup_ticket *ti
 static void take_view(const struct ticket_view *view, instant now, struct lookup_ticket *ticket)
 {
     const char *state =
-        view->is_request ? view->state : booking_told_word(view->state, view->ends_at, now);
+        view->is_request
+            ? view->state
+            : booking_status_word(booking_status_at(view->state, false, view->ends_at, now));
     ticket->kind = view->is_request ? TICKET_REQUEST : TICKET_BOOKING;
     str_copy(ticket->state, sizeof ticket->state, state);
     bool was_joined = ticket->view.status.is_joined; /* An older hub says so only on its board. */
@@ -121,13 +123,13 @@ static void tell_done_here(struct store *store, const char *kind, struct lookup_
 static void tell_called_off(const struct app *app, struct lookup_ticket *ticket)
 {
     struct session_plan plan;
-    int state = ticket->kind == TICKET_BOOKING ? booking_state_parse(ticket->state) : -1;
     bool is_open =
-        state == BOOKING_BOOKED || state == BOOKING_WAITING || state == BOOKING_PROVISIONAL;
+        ticket->kind == TICKET_BOOKING && booking_is_open(booking_status_of(ticket->state));
     if (is_open && app->setup.catalogue &&
         catalogue_find_session(app->setup.catalogue, ticket->view.session, &plan) &&
         plan.is_withdrawn && plan.ends_at > app->setup.now) {
-        str_copy(ticket->state, sizeof ticket->state, "called_off");
+        str_copy(ticket->state, sizeof ticket->state,
+                 booking_status_word(BOOKING_STATUS_CALLED_OFF));
     }
 }
 

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
-#include "core/domain/booking.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/op.h"
 #include "core/domain/request.h"
 #include "core/store/query.h"
@@ -188,14 +188,6 @@ static void recall_intent(const struct lookup_ticket *ticket, struct intent *int
     str_copy(intent->book.session, sizeof intent->book.session, ticket->view.session);
 }
 
-/* As it stands now. */
-static enum verdict_code recall_code(const char *state)
-{
-    return str_equal(state, "waiting")       ? VERDICT_WAITING
-           : str_equal(state, "provisional") ? VERDICT_PROVISIONAL
-                                             : VERDICT_ACCEPTED;
-}
-
 /* Those that are still to come. */
 static void recall_dates(const struct app *app, struct intent_answer *answer)
 {
@@ -208,7 +200,7 @@ static void recall_dates(const struct app *app, struct intent_answer *answer)
             answer->dates[answer->dates_n++] = (struct date_answer){
                 .starts_at = date->starts_at,
                 .ends_at = date->ends_at,
-                .code = recall_code(date->state),
+                .code = booking_slip_verdict(booking_status_of(date->state)),
                 .seats = date->seats != lookup->ticket.view.seats ? date->seats : 0};
         }
     }
@@ -241,9 +233,10 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     submission->turn_at = ticket->view.turn_at;
     recall_intent(ticket, &submission->intent);
     submission->answer.kind = submission->intent.kind;
-    submission->answer.verdict = (struct verdict){.code = recall_code(ticket->state),
-                                                  .rank = ticket->view.rank,
-                                                  .due_at = ticket->view.due_at};
+    submission->answer.verdict =
+        (struct verdict){.code = booking_slip_verdict(booking_status_of(ticket->state)),
+                         .rank = ticket->view.rank,
+                         .due_at = ticket->view.due_at};
     recall_dates(app, &submission->answer);
     submission->answer.hub_answered = !ticket->is_untold;
     submission->is_unreached = ticket->is_unreached;
@@ -404,12 +397,11 @@ static bool is_otherwise(struct app *app)
     }
     bool has_place = submission->answer.hub_answered &&
                      submission->answer.verdict.code == VERDICT_WAITING &&
-                     str_equal(ticket.state, booking_state_word(BOOKING_BOOKED));
-    return has_place || str_equal(ticket.state, booking_state_word(BOOKING_CANCELLED)) ||
+                     booking_status_of(ticket.state) == BOOKING_STATUS_BOOKED;
+    return has_place || booking_is_cancelled(booking_status_of(ticket.state)) ||
            str_equal(ticket.state, request_state_word(REQUEST_WITHDRAWN)) ||
            (submission->answer.verdict.code != VERDICT_REFUSED &&
-            str_equal(ticket.state, request_state_word(REQUEST_REFUSED))) ||
-           str_equal(ticket.state, "called_off") || str_equal(ticket.state, "lapsed");
+            str_equal(ticket.state, request_state_word(REQUEST_REFUSED)));
 }
 
 /* Another page may cover it. */

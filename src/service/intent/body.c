@@ -105,7 +105,7 @@ static void put_work(const struct intent *intent, struct buf *out)
         request_words_address(intent->kind, intent->work.to, out);
     }
     if (intent->work.until != 0) {
-        body_put_name(out, "number");
+        body_put_name(out, intent->kind == OP_TELL ? "seen_at" : "number");
         buf_printf(out, "%" PRId64, intent->work.until);
     }
     if (intent->work.ends != 0) {

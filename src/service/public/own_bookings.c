@@ -1,5 +1,6 @@
 #include "service/public/own_bookings.h"
 
+#include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 
@@ -7,16 +8,14 @@ struct own_booking *own_bookings_find(struct store *store, const unsigned char c
                                       instant now, struct arena *arena)
 {
     struct own_booking *first = NULL, **end = &first;
-    struct query *query =
-        db_query(store->db,
-                 "SELECT t.lead, b.ticket, CASE WHEN b.state = 'cancelled' THEN 'called_off'"
-                 "  WHEN b.state = 'booked' AND b.is_offered <> 0 THEN 'offered' ELSE b.state END,"
-                 " b.programme, b.starts_at, b.ends_at"
-                 " FROM envelope v JOIN booking b ON b.op = v.op JOIN ticket t ON t.op = b.op"
-                 " WHERE v.contact = ?1 AND b.ends_at > ?2"
-                 " AND (b.state IN('booked', 'waiting', 'provisional', 'checked_in')"
-                 "  OR (" BOOKING_IS_CALLED_OFF ")) ORDER BY b.starts_at, b.op",
-                 "bi", contact, (size_t)HASH_SIZE, now);
+    struct query *query = db_query(
+        store->db,
+        "SELECT t.lead, b.ticket, " BOOKING_SHOWN_WORD ","
+        " b.programme, b.starts_at, b.ends_at"
+        " FROM envelope v JOIN booking b ON b.op = v.op JOIN ticket t ON t.op = b.op"
+        " WHERE v.contact = ?1 AND b.ends_at > ?2"
+        " AND (" BOOKING_IS_CURRENT "  OR " BOOKING_WAS_CALLED_OFF ") ORDER BY b.starts_at, b.op",
+        "bi", contact, (size_t)HASH_SIZE, now);
     while (query_next(query)) {
         const char *programme = query_text(query, 3);
         if (retired_is_discreet(store, false, programme)) {

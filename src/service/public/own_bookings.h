@@ -8,7 +8,7 @@
 struct own_booking {
     const char *lead;   /* the number of its slip */
     const char *ticket; /* of this date */
-    const char *state;  /* a word of the message group booking_state */
+    const char *state;  /* a booking_status_word */
     struct text title;
     instant starts_at, ends_at;
     struct own_booking *next;

@@ -286,7 +286,7 @@ static void take_guest(const json_t *row, struct clerk_guest *to)
     TAKE(to->en, row_text(title, "en"));
     TAKE(to->name, row_text(row, "name"));
     TAKE(to->phone_end, row_text(row, "phone_end"));
-    TAKE(to->state, row_text(row, "state"));
+    TAKE(to->state, row_text(row, json_object_get(row, "status") != NULL ? "status" : "state"));
     to->turn_at = row_int(row, "turn_at");
     to->guests = (int32_t)row_int(row, "guests");
     to->is_collected = row_int(row, "is_collected") != 0;
@@ -357,6 +357,8 @@ static void take_concerned(struct clerk *clerk, const json_t *answer)
     json_t *row;
     clerk->concerned_n = 0;
     clerk->concerned_more = row_int(answer, "more");
+    clerk->concerned_at = row_int(answer, "seen_at");
+    TAKE(clerk->concerned_to, row_text(answer, "to"));
     json_array_foreach(json_object_get(answer, "concerned"), i, row)
     {
         if (clerk->concerned_n == CLERK_CONCERNED_MAX) {
@@ -371,12 +373,16 @@ static void take_concerned(struct clerk *clerk, const json_t *answer)
                                        .is_called_off = row_int(row, "is_called_off") != 0,
                                        .has_phone = row_int(row, "has_phone") != 0,
                                        .is_over = row_int(row, "is_over") != 0,
+                                       .is_same_call = row_int(row, "is_same_call") != 0,
                                        .seats = (int32_t)row_int(row, "seats"),
                                        .answer_hours = (int32_t)row_int(row, "answer_hours"),
                                        .answer_by = row_int(row, "answer_by")};
         TAKE(to->ticket, row_text(row, "ticket"));
-        TAKE(to->zh, row_text(title, "zh"));
-        TAKE(to->en, row_text(title, "en"));
+        bool has_name = json_object_get(title, "name_zh") != NULL;
+        TAKE(to->zh, row_text(title, has_name ? "name_zh" : "zh"));
+        TAKE(to->en, row_text(title, has_name ? "name_en" : "en"));
+        TAKE(to->details_zh, row_text(title, "details_zh"));
+        TAKE(to->details_en, row_text(title, "details_en"));
         TAKE(to->result, row_text(row, "result"));
     }
 }

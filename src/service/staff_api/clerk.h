@@ -88,7 +88,9 @@ struct clerk_named {
 struct clerk_concerned {
     char ticket[TICKET_SIZE];
     char zh[96], en[96];
-    char result[12]; /* of the last try */
+    char details_zh[224], details_en[224];
+    bool is_same_call; /* as the row before it */
+    char result[12];   /* of the last try */
     instant was_at, starts_at, tried_at;
     bool is_called_off, has_phone, is_over;
     int32_t seats;
@@ -191,6 +193,8 @@ struct clerk {
     struct clerk_concerned concerned[CLERK_CONCERNED_MAX];
     int concerned_n;
     int64_t concerned_more;
+    instant concerned_at;               /* when the hub made the list */
+    char concerned_to[CONTENT_ID_SIZE]; /* the field `to` of OP_TELL */
     struct clerk_session sessions[CLERK_SESSIONS_MAX];
     int sessions_n;
     struct list_page page; /* of the sessions or of the shelf, whichever is shown */

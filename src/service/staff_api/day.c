@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -38,7 +39,8 @@ static char *read_name(const struct desk *desk, const struct guest_row *row, str
 /* Who only waits for a place is not expected. */
 static bool is_expected(const struct guest_row *row)
 {
-    return !str_equal(row->state, "waiting") && !str_equal(row->state, "missed");
+    enum booking_status status = booking_status_of(row->state);
+    return booking_is_current(status) && status != BOOKING_STATUS_WAITING;
 }
 
 static void put_guests(const struct desk *desk, instant now, struct access_shown *shown,

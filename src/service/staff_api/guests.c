@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
@@ -207,7 +208,12 @@ static void put_guest(const struct desk *desk, const struct guest *guest,
         put_int(out, "lacks_contact", 1);
     }
     put_int(out, "is_known", guest->is_known);
-    put_text(out, "state", row->state);
+    /* Released kiosks read "state", and know only the stored states there. */
+    put_text(out, "state",
+             row->is_request
+                 ? row->state
+                 : booking_state_word(booking_find_stored(booking_status_of(row->state))));
+    put_text(out, "status", row->state);
     put_extras(desk, guest, out);
     if (str_copy(name, sizeof name, row_text(person, "name"))) {
         size_t len = strlen(name);
@@ -329,14 +335,6 @@ void guests_put_one(const struct desk *desk, const char *ticket, struct access_s
     arena_fini(&arena);
 }
 
-/* As a slip would say it that is printed now. */
-static enum verdict_code verdict_of(const struct guest_row *row)
-{
-    return str_equal(row->state, "provisional") ? VERDICT_PROVISIONAL
-           : str_equal(row->state, "waiting")   ? VERDICT_WAITING
-                                                : VERDICT_ACCEPTED;
-}
-
 /* A request's token shows the password for a home visit, also one that is agreed later. */
 static bool may_have_token(const struct desk *desk, const struct guest_row *row)
 {
@@ -353,9 +351,10 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
     enum reason reason = REASON_UNKNOWN_TICKET;
     if (guest_find(desk->store, ticket, &arena, &row)) {
         said.kind = row.is_request ? TICKET_REQUEST : TICKET_BOOKING;
-        said.verdict = verdict_of(&row);
+        said.verdict = booking_slip_verdict(booking_status_of(row.state));
         (void)str_copy(said.number, sizeof said.number, row.ticket);
-        bool is_void = str_equal(row.state, "withdrawn") || str_equal(row.state, "cancelled");
+        bool is_void =
+            str_equal(row.state, "withdrawn") || booking_is_cancelled(booking_status_of(row.state));
         bool has_token = !is_void && may_have_token(desk, &row);
         reason = !guests_may_give_slip(desk, &row)              ? REASON_NO_RIGHT
                  : has_token && !token_make(desk, &said, token) ? REASON_AWAITING_HUB
@@ -390,50 +389,72 @@ static size_t list_untold(const struct desk *desk, struct concerned_row **out)
     return n;
 }
 
+static size_t count_people(const struct concerned_row *rows, size_t n)
+{
+    size_t people = 0;
+    for (size_t i = 0; i < n; i++) {
+        people += i == 0 || rows[i].person != rows[i - 1].person;
+    }
+    return people;
+}
+
 size_t guests_count_concerned(const struct desk *desk)
 {
     struct concerned_row *rows = NULL;
-    size_t n = list_untold(desk, &rows);
+    size_t n = list_untold(desk, &rows), people = count_people(rows, n);
     free(rows);
-    return n;
+    return people;
 }
 
-static const char *say_place(const struct desk *desk, const struct concerned_row *row,
-                             enum lang lang, const char *name, struct arena *arena)
+const char *guests_say_details(const struct desk *desk, const struct concerned_row *row,
+                               enum lang lang, struct arena *arena)
 {
-    struct session_plan plan;
-    bool may_know = catalogue_find_session(store_catalogue(desk->store), row->session, &plan) &&
-                    (!plan.series->is_confidential || may(desk, RIGHT_OPEN_BOOKING, row->ticket));
-    return may_know
-               ? text_fmt(arena, lang, MSG_SESSIONS_TITLE_NOW_IN, name, text_in(plan.where, lang))
-               : text_fmt(arena, lang, MSG_SESSIONS_TITLE_ELSEWHERE, name);
+    const char *parts[5];
+    size_t n = 0;
+    if (row->lacks_place) {
+        struct session_plan plan;
+        bool may_know =
+            catalogue_find_session(store_catalogue(desk->store), row->session, &plan) &&
+            (!plan.series->is_confidential || may(desk, RIGHT_OPEN_BOOKING, row->ticket));
+        parts[n++] = may_know
+                         ? text_fmt(arena, lang, MSG_SESSIONS_NOW_IN, text_in(plan.where, lang))
+                         : text_get(lang, MSG_SESSIONS_PLACE_CHANGED);
+    }
+    if (row->planned_at != 0) {
+        parts[n++] = text_fmt(arena, lang, MSG_SESSIONS_OTHER_TIME,
+                              text_moment(arena, lang, row->planned_at, desk->now));
+    }
+    if (row->turn_at != 0) {
+        parts[n++] = text_fmt(arena, lang, MSG_SESSIONS_TURN, text_clock(arena, row->turn_at));
+    }
+    if (row->lacks_end) {
+        parts[n++] = text_fmt(arena, lang, MSG_SESSIONS_ENDS_AT, text_clock(arena, row->ends_at));
+    }
+    if (row->is_waiting) {
+        parts[n++] = booking_say_to_staff(lang, BOOKING_STATUS_WAITING);
+    }
+    return n > 0 ? text_join(arena, lang, parts, n) : "";
 }
 
-/* A turn, a new end and a new place are in the title, so that kiosks of all releases show them. */
-static void put_title_with_news(const struct desk *desk, const struct concerned_row *row,
-                                struct buf *out)
+/* Released kiosks show only "title", so it repeats as many of the details as fit. */
+static void put_news(const struct desk *desk, const struct concerned_row *row, struct buf *out)
 {
-    enum { TITLE_BYTES = 95 }; /* that a kiosk has room for */
+    enum { TITLE_BYTES = 95 };
     struct arena arena = {0};
-    struct text title = retired_find_title(desk->store, false, row->programme, &arena);
-    const enum lang langs[] = {LANG_ZH, LANG_EN};
-    for (size_t i = 0; i < 2; i++) {
-        enum lang lang = langs[i];
-        const char *name = text_in(title, lang);
-        if (row->turn_at != 0) {
-            name = text_fmt(&arena, lang, MSG_SESSIONS_TITLE_TURN, name,
-                            text_clock(&arena, row->turn_at));
-        } else if (row->lacks_end) {
-            name = text_fmt(&arena, lang, MSG_SESSIONS_TITLE_ENDS_AT, name,
-                            text_clock(&arena, row->ends_at));
-        }
-        char *words = arena_strdup(
-            &arena, row->lacks_place ? say_place(desk, row, lang, name, &arena) : name);
-        while (strlen(words) > TITLE_BYTES) {
-            utf8_drop_last(words);
+    struct text name = retired_find_title(desk->store, false, row->programme, &arena);
+    for (enum lang lang = LANG_ZH; lang <= LANG_EN; lang++) {
+        const char *details = guests_say_details(desk, row, lang, &arena);
+        char *title = arena_strdup(&arena, details[0] == '\0'
+                                               ? text_in(name, lang)
+                                               : text_fmt(&arena, lang, MSG_SESSIONS_TITLE_WITH,
+                                                          text_in(name, lang), details));
+        while (strlen(title) > TITLE_BYTES) {
+            utf8_drop_last(title);
         }
         buf_puts(out, lang == LANG_ZH ? ",\"title\":{\"zh\":" : ",\"en\":");
-        buf_put_json(out, words);
+        buf_put_json(out, title);
+        put_text(out, lang == LANG_ZH ? "name_zh" : "name_en", text_in(name, lang));
+        put_text(out, lang == LANG_ZH ? "details_zh" : "details_en", details);
     }
     buf_putc(out, '}');
     arena_fini(&arena);
@@ -444,15 +465,16 @@ void guests_put_concerned(const struct desk *desk, struct buf *out)
     struct concerned_row *rows = NULL;
     size_t n = list_untold(desk, &rows);
     size_t shown = n < SHOWN_MAX ? n : SHOWN_MAX;
+    while (shown < n && rows[shown].person == rows[shown - 1].person &&
+           rows[shown].person != rows[0].person) {
+        shown--;
+    }
     buf_puts(out, "{\"concerned\":[");
     for (size_t i = 0; i < shown; i++) {
         buf_puts(out, i > 0 ? ",{\"ticket\":" : "{\"ticket\":");
         buf_put_json(out, rows[i].ticket);
-        if (rows[i].lacks_place || rows[i].lacks_end || rows[i].turn_at != 0) {
-            put_title_with_news(desk, &rows[i], out);
-        } else {
-            put_title(desk, rows[i].programme, false, out);
-        }
+        put_news(desk, &rows[i], out);
+        put_int(out, "is_same_call", i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]));
         put_int(out, "is_over", rows[i].is_over);
         put_int(out, "was_at", rows[i].was_at);
         put_int(out, "starts_at", rows[i].starts_at);
@@ -466,7 +488,10 @@ void guests_put_concerned(const struct desk *desk, struct buf *out)
         buf_putc(out, '}');
     }
     buf_putc(out, ']');
-    put_int(out, "more", (int64_t)(n - shown));
+    put_int(out, "more", (int64_t)count_people(rows + shown, n - shown));
+    put_int(out, "seen_at", desk->now);
+    put_text(out, "to",
+             desk->member.station[0] != '\0' ? desk->member.station : TOLD_AT_ALL_STATIONS);
     buf_putc(out, '}');
     free(rows);
 }

@@ -3,6 +3,7 @@
 #define SERVICE_STAFF_API_GUESTS_H
 
 #include "base/buf.h"
+#include "core/i18n/text.h"
 #include "service/staff_api/desk.h"
 
 struct guest_row;
@@ -26,10 +27,15 @@ bool guests_may_give_slip(const struct desk *desk, const struct guest_row *row);
 void guests_put_slip(const struct desk *desk, const char *ticket, struct access *access,
                      struct buf *out);
 /* {"concerned":[{ticket title was_at starts_at is_called_off seats has_phone result tried_at
- *                answer_hours answer_by is_over}…],
- *  "more":N} */
+ *                answer_hours answer_by is_over is_same_call}…], "more":N, "seen_at", "to"}
+ * There is a row for each booking. Its title also has name_zh, name_en, details_zh and details_en.
+ * "more" counts people, and the last two fields are for OP_TELL. */
 void guests_put_concerned(const struct desk *desk, struct buf *out);
-/* As many as these are, those that are left out too. */
+/* Counts the people on that list, including those that it leaves out. */
 size_t guests_count_concerned(const struct desk *desk);
+/* All that the holder must hear besides booking_say_change, or "". */
+struct concerned_row;
+const char *guests_say_details(const struct desk *desk, const struct concerned_row *row,
+                               enum lang lang, struct arena *arena);
 
 #endif

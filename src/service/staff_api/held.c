@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/timetable.h"
-#include "core/domain/booking.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/rebook.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
@@ -13,7 +13,7 @@
 
 static bool is_called_off(const struct held *held)
 {
-    return str_equal(held->state, "called_off");
+    return booking_status_of(held->state) == BOOKING_STATUS_CALLED_OFF;
 }
 
 /* Of a session that was called off another date is wanted. */

@@ -5,6 +5,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
 #include "features/booking/collect.h"
@@ -30,13 +32,13 @@ static bool read_session(struct store *store, const char *id, struct arena *aren
     if (catalogue == NULL || !catalogue_find_session(catalogue, id, &out->plan)) {
         return false;
     }
-    struct query *query = db_query(
-        store_db(store),
-        "SELECT coalesce(sum(CASE WHEN state IN('booked', 'checked_in') THEN seats END), 0),"
-        " coalesce(sum(CASE WHEN state = 'waiting' THEN seats END), 0),"
-        " coalesce(max(CASE WHEN state IN('booked', 'checked_in') THEN ends_at END), 0)"
-        " FROM booking WHERE session = ?1",
-        "s", id);
+    struct query *query =
+        db_query(store_db(store),
+                 "SELECT coalesce(sum(CASE WHEN " BOOKING_HAS_PLACE " THEN seats END), 0),"
+                 " coalesce(sum(CASE WHEN state = 'waiting' THEN seats END), 0),"
+                 " coalesce(max(CASE WHEN " BOOKING_HAS_PLACE " THEN ends_at END), 0)"
+                 " FROM booking b WHERE session = ?1",
+                 "s", id);
     if (query_next(query)) {
         out->booked = (int32_t)query_int(query, 0);
         out->waiting = (int32_t)query_int(query, 1);
@@ -143,7 +145,8 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         .phone = arena_strdup(arena, row_text(person, "phone")),
         .children = arena_strdup(arena, row_text(person, "children")),
         .notify = arena_strdup(arena, row_text(person, "notify")),
-        .state = arena_strdup(arena, query_text(query, AT_STATE)),
+        .status = booking_status_at(query_text(query, AT_STATE), false, query_int(query, AT_ENDS),
+                                    desk->now),
         .purpose = series_purpose(series, query_text(query, AT_PURPOSE)),
         .people = (int32_t)query_int(query, AT_PEOPLE),
         .turn_at = query_int(query, AT_TURN),
@@ -152,7 +155,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
     if (is_open && series->is_collected) {
         add_named(desk, arena, out);
     }
-    if (series->is_collected && str_equal(out->state, "checked_in")) {
+    if (series->is_collected && out->status == BOOKING_STATUS_CHECKED_IN) {
         party_read(desk->store, is_open ? desk->keys : NULL, out->ticket, &out->party);
     }
     return is_open;
@@ -183,11 +186,11 @@ enum status participants_read(const struct desk *desk, const char *session, cons
     out->all = arena_array(arena, most + 1, sizeof *out->all);
     struct query *query = db_query(
         store_db(desk->store),
-        "SELECT b.ticket, CASE WHEN b.state = 'cancelled' THEN 'called_off' ELSE b.state END,"
+        "SELECT b.ticket, " BOOKING_SHOWN_WORD ","
         " CASE WHEN b.guests > 0 THEN b.guests ELSE b.seats END,"
         " CASE WHEN b.turn_s >= 0 AND b.state <> 'waiting' THEN b.starts_at + b.turn_s ELSE 0 END,"
         " b.ends_at, b.purpose, e.box FROM booking b LEFT JOIN envelope e ON e.op = b.op"
-        " WHERE b.session = ?1 AND (b.state NOT IN('cancelled', 'refused') OR " BOOKING_IS_CALLED_OFF
+        " WHERE b.session = ?1 AND (" BOOKING_IS_LISTED " OR " BOOKING_WAS_CALLED_OFF
         ") ORDER BY CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END, 4, b.op",
         "s", session);
     while (out->n < most && query_next(query)) {

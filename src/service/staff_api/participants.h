@@ -3,6 +3,7 @@
 #define SERVICE_STAFF_API_PARTICIPANTS_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/booking_status.h"
 #include "features/booking/party.h"
 #include "service/staff_api/desk.h"
 
@@ -34,7 +35,7 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
 struct participant {
     const char *ticket;
     const char *name, *phone, *children, *notify; /* "": not given, or erased */
-    const char *state;                            /* a word of booking_state */
+    enum booking_status status;
     struct text purpose;
     struct party party; /* empty unless they are checked in */
     int32_t people;

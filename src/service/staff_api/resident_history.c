@@ -7,12 +7,15 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/phone.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
+#include "features/lending/loan_item.h"
 #include "features/residents/merged.h"
 #include "service/staff_api/requests/request_summary.h"
 
@@ -160,16 +163,16 @@ static void gather_bookings(struct gathering *gathering)
 {
     struct query *query =
         db_query(store_db(gathering->call->store),
-                 "SELECT b.starts_at, b.op, b.ticket, b.programme,"
-                 " CASE WHEN " BOOKING_IS_CALLED_OFF
-                 " THEN 'called_off' ELSE b.state END, b.seats, b.ends_at"
+                 "SELECT b.starts_at, b.op, b.ticket, b.programme, " BOOKING_SHOWN_WORD
+                 ", b.seats, b.ends_at"
                  " FROM envelope e JOIN booking b ON b.op = e.op WHERE e.contact = ?1"
                  " AND b.state <> 'refused'",
                  "b", gathering->contact, sizeof gathering->contact);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_BOOKING, query);
         entry.seats = (int32_t)query_int(query, 5);
-        entry.state = booking_told_word(entry.state, query_int(query, 6), gathering->call->now);
+        entry.state = booking_status_word(
+            booking_status_at(entry.state, false, query_int(query, 6), gathering->call->now));
         if (may_list(gathering, entry.ticket, RIGHT_LIST)) {
             add_by_phone(gathering, entry);
         }
@@ -178,12 +181,11 @@ static void gather_bookings(struct gathering *gathering)
 
 static void gather_loans(struct gathering *gathering)
 {
-    struct query *query =
-        db_query(store_db(gathering->call->store),
-                 "SELECT l.lent_at, l.op, l.ticket, l.item, CASE WHEN l.is_lost <> 0 THEN 'lost'"
-                 " WHEN l.returned_at IS NULL THEN 'out' ELSE 'back' END, l.due_at, l.station"
-                 " FROM envelope e JOIN loan l ON l.op = e.op WHERE e.contact = ?1",
-                 "b", gathering->contact, sizeof gathering->contact);
+    struct query *query = db_query(
+        store_db(gathering->call->store),
+        "SELECT l.lent_at, l.op, l.ticket, l.item, " LOAN_SHOWN_WORD ", l.due_at, l.station"
+        " FROM envelope e JOIN loan l ON l.op = e.op WHERE e.contact = ?1",
+        "b", gathering->contact, sizeof gathering->contact);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_LOAN, query);
         entry.due_at = query_int(query, 5);

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/request_sql.h"
 #include "core/store/body.h"
 #include "core/store/open_envelope.h"
@@ -154,13 +155,13 @@ static void put_bookings(struct store *store, const struct asker *asker, instant
                          struct buf *out)
 {
     int n = 0;
-    struct query *query = db_query(
-        store_db(store),
-        "SELECT b.op, b.programme, b.state,"
-        " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END" OF_NUMBER
-        " JOIN booking b ON b.op = e.op WHERE b.state IN('booked', 'waiting') AND b.ends_at > ?2"
-        " ORDER BY b.starts_at, b.op",
-        "ii", card_find_op(store, asker->card), now);
+    struct query *query =
+        db_query(store_db(store),
+                 "SELECT b.op, b.programme, b.state,"
+                 " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END" OF_NUMBER
+                 " JOIN booking b ON b.op = e.op WHERE " BOOKING_IS_OPEN " AND b.ends_at > ?2"
+                 " ORDER BY b.starts_at, b.op",
+                 "ii", card_find_op(store, asker->card), now);
     buf_puts(out, ",\"bookings\":[");
     while (n < CARD_BOOKINGS_MAX && query_next(query)) {
         if (find_open_series(store, query_text(query, 1)) != NULL &&

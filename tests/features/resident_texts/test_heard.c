@@ -95,6 +95,29 @@ static void test_a_call_from_an_old_page(struct stage *s)
     CHECK_INT(to_phone(s), 0);
 }
 
+static void test_one_call_for_one_person(struct stage *s)
+{
+#define ADVICE(starts)                                                                               \
+    ",[\"series\",\"advice\",{\"id\":\"advice\",\"station\":\"demo\",\"capacity\":1,\"name\":\"A\"," \
+    "\"repeat\":{\"every\":\"day\"},\"starts\":\"" starts                                            \
+    "\",\"ends\":\"18:00\",\"opens_days\":14,"                                                       \
+    "\"confidential\":true}]"
+    plan(s, "10:00", "大厅", ADVICE("10:00"));
+    const char *first = book(s, YOGA, MOBILE, "");
+    const char *secret = book(s, "advice.2026-11-28", MOBILE, "");
+    (void)book(s, "yoga.2026-12-04", MOBILE, "");
+    plan(s, "15:00", "大厅", ADVICE("15:00"));
+    const char *old = arena_printf(&s->arena, TOLD ",\"to\":\"*\",\"seen_at\":%lld",
+                                   (long long)s->world.clock.wall);
+    plan(s, "16:00", "大厅", ADVICE("15:00"));
+    act(s, OP_TELL, first, old);
+    CHECK_INT(to_phone(s), 3);
+    act(s, OP_TELL, first, TOLD); /* A released kiosk shows one booking at a time. */
+    CHECK_INT(to_phone(s), 2);
+    act(s, OP_TELL, first, TOLD ",\"to\":\"demo\"");
+    CHECK_STR(the_one(s).ticket, secret);
+}
+
 static void test_a_place_after_a_move(struct stage *s)
 {
     const char *first = book(s, YOGA, "13800000002", ""), *second = book(s, YOGA, MOBILE, "");
@@ -225,6 +248,7 @@ int main(void)
         int ways;
     } tests[] = {{test_a_move_is_taken_back, 0},
                  {test_a_call_from_an_old_page, 0},
+                 {test_one_call_for_one_person, 0},
                  {test_a_place_after_a_move, 0},
                  {test_the_session_passes, 0},
                  {test_another_place, TEXTS},

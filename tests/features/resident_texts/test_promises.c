@@ -138,7 +138,7 @@ static void test_a_visitor_who_has_checked_in(struct stage *s)
     act(s, OP_CHECK_IN, ticket, "");
     CHECK_INT(to_phone(s), 0);
     set_session(s, OP_SESSION_OFF, YOGA);
-    CHECK_STR(look(s, ticket), "cancelled 15:00–15:45");
+    CHECK_STR(look(s, ticket), "called_off 15:00–15:45");
     CHECK(the_one(s).is_called_off);
 }
 
@@ -159,7 +159,7 @@ static void test_a_room_stays_off_when_its_closed_hour_has_passed(struct stage *
     plan(s, (struct timetable){.rows = CLOSED("1400")});
     s->world.clock.wall = at(3, 15) + MINUTE_S;
     plan(s, (struct timetable){.rows = CLOSED("1400"), .where = "广场"});
-    CHECK_STR(look(s, ticket), "cancelled 14:00–17:00");
+    CHECK_STR(look(s, ticket), "called_off 14:00–17:00");
 }
 
 static void test_a_session_that_is_cut_short(struct stage *s)
@@ -215,25 +215,25 @@ static void test_slots_of_another_length(struct stage *s)
     CHECK_STR(look(s, hour), "booked 12:00–13:30");
     CHECK_STR(look(s, two), "booked 15:00–16:30");
     CHECK_STR(look(s, half), "booked 16:30–18:00");
-    CHECK_STR(look(s, late), "cancelled 17:30–18:00");
+    CHECK_STR(look(s, late), "called_off 17:30–18:00");
     CHECK_INT(to_phone(s), 5);
     /* The room is another party's by now. */
     plan(s, (struct timetable){.slot_minutes = 30});
     CHECK_STR(look(s, half), "booked 16:30–18:00");
-    CHECK_STR(look(s, late), "cancelled 17:30–18:00");
+    CHECK_STR(look(s, late), "called_off 17:30–18:00");
     act(s, OP_CANCEL, half, "");
     plan(s, (struct timetable){.slot_minutes = 30, .where = "广场"});
-    CHECK_STR(look(s, late), "cancelled 17:30–18:00");
+    CHECK_STR(look(s, late), "called_off 17:30–18:00");
 }
 
 static void test_several_hours_return(struct stage *s)
 {
     const char *ticket = book_hours(s, HALL("1400"), 3);
     plan(s, (struct timetable){.rows = CLOSED("1600")});
-    CHECK_STR(look(s, ticket), "cancelled 14:00–17:00");
+    CHECK_STR(look(s, ticket), "called_off 14:00–17:00");
     plan(s, (struct timetable){0});
     CHECK_STR(look(s, ticket), "booked 14:00–17:00");
-    CHECK_INT(to_phone(s), 0);
+    CHECK_INT(to_phone(s), 1);
     plan(s, (struct timetable){.rows = CLOSED("1600")});
     CHECK_INT(change_hours(s, ticket, HALL("1400"), 16), REASON_NONE);
     CHECK_STR(look(s, ticket), "booked 14:00–16:00");

@@ -404,7 +404,8 @@ static void test_what_became_untrue_is_not_sent(struct stage *s)
     const char *ticket = book(s, YOGA, MOBILE, "");
     set_session(s, OP_SESSION_OFF, YOGA);
     set_session(s, OP_SESSION_ON, YOGA);
-    CHECK_STR(send_now(s), "");
+    /* She may have read on her phone that it was off. */
+    CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗入门 11月27日 10:00");
     publish(s, "14:00");
     publish(s, "15:00");
     CHECK_STR(send_now(s), "text " MOBILE " session_moved 微课堂防诈骗入门 10:00 11月27日 15:00");

@@ -2,6 +2,7 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/booking_status.h"
 #include "core/store/internal.h"
 #include "features/booking/guest.h"
 #include "features/booking/session_off.h"
@@ -120,8 +121,10 @@ static const char *describe_day(struct history *h, int day)
     bool has_tickets = false;
     for (int i = 0; i < h->holders_len; i++) {
         if (guest_find(hub, h->holders[i].ticket, &arena, &row) &&
-            day_of_instant(row.starts_at) == date && !str_equal(row.state, "cancelled")) {
-            buf_printf(&text, "%s: %s %lld %lld\n", row.ticket, row.state,
+            day_of_instant(row.starts_at) == date &&
+            !booking_is_cancelled(booking_status_of(row.state))) {
+            buf_printf(&text, "%s: %s %lld %lld\n", row.ticket,
+                       booking_state_word(booking_find_stored(booking_status_of(row.state))),
                        (long long)(row.starts_at - from), (long long)(row.ends_at - from));
             has_tickets = true;
         }
@@ -169,7 +172,7 @@ struct terms checks_read_terms(struct history *h, struct holder *holder)
     struct session_plan plan = {0};
     CHECK(guest_find(hub, holder->ticket, &h->arena, &row));
     (void)catalogue_find_session(store_catalogue(hub), content_session(h, holder->date), &plan);
-    bool is_cancelled = str_equal(row.state, "cancelled");
+    bool is_cancelled = booking_is_cancelled(booking_status_of(row.state));
     bool is_missed = str_equal(row.state, "missed");
     history_count(h, SEEN_TICKET_MISSED, is_missed && !holder->has_left);
     holder->has_come = str_equal(row.state, "checked_in");

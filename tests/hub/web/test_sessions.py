@@ -158,7 +158,7 @@ class Sessions(Station):
                           self.hub.rows("SELECT state FROM booking ORDER BY op")],
                          ["booked", "booked", "cancelled"])
         to_tell = words(self.greeter.get("/counter/tell"))
-        self.assertIn("梧桐合唱排练（改在共享舞蹈室）", to_tell)
+        self.assertRegex(to_tell, "梧桐合唱排练.*改在共享舞蹈室")
         for booking in self.bookings:
             self.assertIn("小票" + booking["ticket"], re.sub("[ -]", "", to_tell))
         ticket = self.greeter.get("/T/" + self.bookings[0]["ticket"])

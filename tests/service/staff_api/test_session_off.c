@@ -93,7 +93,7 @@ static void test_called_off(void)
     settle(&world);
     CHECK(!takes_place(hub) && !takes_place(there->store));
 
-    /* After all it does: only who was told has to hear that. */
+    /* After all it does: one was told that it is off, and the other may have read it. */
     tell(&world, ticket[0]);
     CHECK_INT(concerned(&world, rows), 1);
     world.clock.wall++;
@@ -103,7 +103,7 @@ static void test_called_off(void)
     CHECK(takes_place(here->store) && takes_place(there->store) && takes_place(hub));
     CHECK_STR(world_state(there->store, ticket[0]), "booked");
     CHECK_STR(world_state(there->store, ticket[1]), "booked");
-    CHECK_INT(concerned(&world, rows), 1);
+    CHECK_INT(concerned(&world, rows), 2);
     CHECK_STR(rows[0].ticket, ticket[0]);
     CHECK(!rows[0].is_called_off);
     CHECK(world_agrees(&world, 0) && world_agrees(&world, 1));

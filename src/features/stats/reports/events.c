@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/measure.h"
 #include "features/stats/indicators/subjects.h"
@@ -164,8 +165,8 @@ static void read_numbers(struct making *making, struct event *event)
 {
     struct db *db = making->order->store->db;
     event->booked = db_int(db, 0,
-                           "SELECT coalesce(sum(seats), 0) FROM booking WHERE session = ?1"
-                           " AND state IN('booked', 'checked_in', 'missed')",
+                           "SELECT coalesce(sum(seats), 0) FROM booking b WHERE session = ?1"
+                           " AND " BOOKING_IS_COUNTED,
                            "s", event->id);
     struct query *query = db_query(db,
                                    "SELECT count(*), coalesce(sum(minutes), 0) FROM volunteer_hours"

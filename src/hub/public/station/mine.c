@@ -1,6 +1,6 @@
 /* Leads from a phone number, confirmed by a code, to the pages of that number's bookings. The
  * bookings are not looked at before the code is right, so nothing can tell of them earlier. */
-#include "base/str.h"
+#include "core/i18n/booking_words.h"
 #include "core/staff/envelope.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
@@ -26,16 +26,15 @@ void station_put_mine_row(struct station_visit *page)
 static void put_booking(struct station_visit *page, const struct own_booking *booking)
 {
     struct html *html = &page->visit.html;
-    enum verdict_code verdict = str_equal(booking->state, "waiting")       ? VERDICT_WAITING
-                                : str_equal(booking->state, "provisional") ? VERDICT_PROVISIONAL
-                                                                           : VERDICT_ACCEPTED;
+    enum booking_status status = booking_status_of(booking->state);
+    enum verdict_code verdict = booking_slip_verdict(status);
     const char *path = arena_printf(
         html->arena, "%s?date=%s",
         public_ticket_path(&page->visit, booking->lead, TICKET_BOOKING, verdict), booking->ticket);
     const char *line = arena_printf(html->arena, "%s %s · %s",
                                     text_day(html->arena, html->lang, booking->starts_at),
                                     text_span(html->arena, booking->starts_at, booking->ends_at),
-                                    text_word(html->lang, "booking_state", booking->state));
+                                    booking_say(html->lang, status));
     station_put_row(page,
                     (struct station_row){path, "calendar", SAY_TEXT(page, booking->title), line});
 }

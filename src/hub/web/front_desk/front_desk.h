@@ -22,12 +22,11 @@ void page_hand_over(struct html *html, const struct session *session, const stru
 void page_person(struct html *html, const struct session *session);
 /* Who has to be told of a change, the answer to “concerned”. */
 void page_tell(struct html *html, const struct session *session, const struct json_t *answer);
-/* What somebody does not know yet, by the members of struct concerned_row. */
-const char *page_say_news(struct html *html, instant was_at, instant starts_at, bool is_called_off);
 /* A button that records the result of a call. label NULL: the usual one. The browser goes on to
- * `session` in the list of sessions, or for "" to the list of people to tell. */
+ * `session` in the list of sessions, or for "" to the list of people to tell. `to` is that field of
+ * OP_TELL, or "". */
 void page_put_told(struct html *html, const char *ticket, const char *result, const char *label,
-                   const char *session);
+                   const char *session, const char *to);
 /* Who comes today, or who is found by `find`, with a button for who is there. there: what lets
  * people in who have not booked, or NULL. */
 void page_guests(struct html *html, const struct session *session, const struct json_t *answer,

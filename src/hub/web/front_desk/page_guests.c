@@ -3,8 +3,7 @@
 
 #include <jansson.h>
 
-#include "base/str.h"
-#include "core/domain/booking.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
 #include "features/booking/party.h"
@@ -13,6 +12,7 @@
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
+#include "hub/web/shell/booking_tag.h"
 
 /* Whoever comes here asks a name first, so the empty field has the focus. */
 static void put_search(struct html *html, const char *find)
@@ -108,7 +108,9 @@ static void put_undo(struct html *html, const json_t *guest)
 /* A button for who can be let in now, else a word for why not. */
 void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
 {
-    const char *state = row_text(guest, "state");
+    const char *state = row_text(guest, "status");
+    enum booking_status status =
+        booking_status_at(state, false, row_int(guest, "ends_at"), html->now);
     struct booking_move_facts facts =
         booking_guest_facts(state, row_int(guest, "has_room") != 0, row_int(guest, "starts_at"),
                             row_int(guest, "ends_at"));
@@ -131,30 +133,25 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
         }
         return;
     }
+    if (status == BOOKING_STATUS_CHECKED_IN && !has_children) {
+        put_undo(html, guest);
+    }
     if (row_int(guest, "may_have_scanned") != 0) {
         html_write(html, "<span class=\"tag yellow\">%s</span>", html_say(html, MSG_ARRIVE_UNSURE));
-    } else if (verdict.code != VERDICT_REFUSED && str_equal(state, "waiting")) {
-        html_write(html, "<span class=\"tag\">%s</span>",
-                   html_say_word(html, "booking_state", state));
+    } else if (status != BOOKING_STATUS_BOOKED && !has_children) {
+        booking_tag_put(html, status);
     }
     if (verdict.code != VERDICT_REFUSED) {
         if (put_answers(html, guest, false) == 0) {
             put_check_in(html, guest, 0, html_say(html, MSG_STAFF_ARRIVED));
         }
-        return;
+    } else if (has_children) {
+        html_write(html, "<span class=\"tag green\">%s</span>", html_say(html, MSG_EVENT_COLLECT));
+    } else if (verdict.reason == REASON_NOT_OPEN) {
+        html_write(html, "<span class=\"tag\">%s</span>",
+                   html_say(html, MSG_STAFF_IN_FROM,
+                            text_moment(html->arena, html->lang, verdict.until, html->now)));
     }
-    if (facts.state == BOOKING_CHECKED_IN && !has_children) {
-        put_undo(html, guest);
-    }
-    bool is_over = verdict.reason == REASON_CLOSED ||
-                   (str_equal(state, "waiting") && html->now >= facts.ends_at);
-    const char *why = has_children ? html_say(html, MSG_EVENT_COLLECT)
-                      : verdict.reason == REASON_NOT_OPEN
-                          ? html_say(html, MSG_STAFF_IN_FROM,
-                                     text_moment(html->arena, html->lang, verdict.until, html->now))
-                          : html_say_word(html, "booking_state", is_over ? "over" : state);
-    html_write(html, "<span class=\"tag%s\">%s</span>",
-               facts.state == BOOKING_CHECKED_IN ? " green" : "", why);
 }
 
 /* The children's names with a mark between them, or "". */

@@ -4,11 +4,10 @@
 
 #include <jansson.h>
 
-#include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/ticket.h"
-#include "core/domain/booking.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "core/staff/administration.h"
 #include "core/staff/standing.h"
 #include "core/store/body.h"
@@ -77,11 +76,11 @@ static void put_standing(struct html *html, const char *ticket, const char *qr)
     const char *words = NULL;
     if (view.rank > 0) {
         words = html_say(html, MSG_SLIP_WAITING, view.rank);
-    } else if (str_equal(view.state, booking_state_word(BOOKING_PROVISIONAL))) {
+    } else if (booking_status_of(view.state) == BOOKING_STATUS_PROVISIONAL) {
         words = html_say(html,
                          ticket_qr_has_page(qr) ? MSG_SLIP_PROVISIONAL : MSG_SLIP_PROVISIONAL_HERE);
     } else if (view.is_offered) {
-        words = html_say_word(html, "booking_state", "offered");
+        words = booking_say(html->lang, BOOKING_STATUS_OFFERED);
     }
     struct markup until = view.is_offered && view.answer_by != 0
                               ? html_format(html, "<br>%s %s", html_say(html, MSG_OFFER_UNTIL),
@@ -215,9 +214,8 @@ static void put_side(struct html *html, const struct member *member, const json_
 static bool is_void(const json_t *guest)
 {
     const char *state = row_text(guest, "state");
-    return str_equal(state, row_int(guest, "is_request") != 0
-                                ? request_state_word(REQUEST_WITHDRAWN)
-                                : booking_state_word(BOOKING_CANCELLED));
+    return request_state_of(state) == REQUEST_WITHDRAWN ||
+           booking_is_cancelled(booking_status_of(state));
 }
 
 void page_slip(struct html *html, const struct session *session, const struct member *member,

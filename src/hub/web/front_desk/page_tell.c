@@ -2,22 +2,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/domain/booking.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "core/store/body.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
-
-const char *page_say_news(struct html *html, instant was_at, instant starts_at, bool is_called_off)
-{
-    const char *was = text_moment(html->arena, html->lang, was_at, html->now);
-    const char *is = text_moment(html->arena, html->lang, starts_at, html->now);
-    return is_called_off         ? html_say(html, MSG_STAFF_CALLED_OFF, was)
-           : was_at == 0         ? html_say(html, MSG_STAFF_PROMOTED, is)
-           : was_at == starts_at ? html_say(html, MSG_SESSIONS_HELD, is)
-                                 : html_say(html, MSG_STAFF_MOVED, was, is);
-}
 
 static struct markup format_progress(struct html *html, const json_t *who)
 {
@@ -37,7 +27,7 @@ static struct markup format_progress(struct html *html, const json_t *who)
 }
 
 void page_put_told(struct html *html, const char *ticket, const char *result, const char *label,
-                   const char *session)
+                   const char *session, const char *to)
 {
     html_form(html, "/move", "");
     html_hidden(html, "ticket", ticket);
@@ -47,6 +37,7 @@ void page_put_told(struct html *html, const char *ticket, const char *result, co
     html_hidden(html, "turn", text_number(html->arena, html->now));
     html_hidden(html, "seen_at", text_number(html->arena, html->now));
     html_hidden(html, "session", session);
+    html_hidden(html, "to", to);
     html_submit(html, label != NULL ? label : html_say_word(html, "staff_told", result), "little");
 }
 
@@ -63,7 +54,7 @@ static void put_offer(struct html *html, const json_t *who)
     }
 }
 
-static void put_results(struct html *html, const json_t *who)
+static void put_results(struct html *html, const json_t *who, const char *to)
 {
     /* An answer settles it; whoever has yet to think about it was told. */
     static const char *const words[] = {"coming", "declined", "told", "unreached", "later"};
@@ -73,29 +64,54 @@ static void put_results(struct html *html, const json_t *who)
     for (size_t i = first; i < end; i++) {
         bool thinks = first == 0 && str_equal(words[i], "told");
         page_put_told(html, row_text(who, "ticket"), words[i],
-                      thinks ? html_say(html, MSG_STAFF_OFFER_THINKS) : NULL, "");
+                      thinks ? html_say(html, MSG_STAFF_OFFER_THINKS) : NULL, "", to);
     }
 }
 
-static void put_one(struct html *html, const struct session *session, const json_t *who)
+static const char *read_title(const struct html *html, const json_t *who, const char *part)
 {
+    return row_text(json_object_get(who, "title"),
+                    arena_printf(html->arena, "%s_%s", part, html->lang == LANG_EN ? "en" : "zh"));
+}
+
+/* `before` is the row above it in the same call, or NULL. */
+static void put_news(struct html *html, const json_t *who, const json_t *before)
+{
+    char shown[NUMBER_SHOWN_SIZE];
+    const char *name = read_title(html, who, "name");
+    number_show(row_text(who, "ticket"), shown);
+    html_write(html, "%s<small>%s · %s%s%s</small>",
+               html_some(html, "<b>%s</b>",
+                         str_equal(name, read_title(html, before, "name")) ? NULL : name),
+               html_say(html, MSG_STAFF_SLIP_NUMBER, shown),
+               booking_say_change(html->arena, html->lang, row_int(who, "was_at"),
+                                  row_int(who, "starts_at"), row_int(who, "is_called_off") != 0,
+                                  html->now),
+               html_some(html, " · %s", read_title(html, who, "details")),
+               format_progress(html, who));
+}
+
+/* Shows the call that begins with row `first`, and returns the row after it. */
+static size_t put_call(struct html *html, const struct session *session, const json_t *answer,
+                       size_t first)
+{
+    const json_t *all = json_object_get(answer, "concerned"), *who = json_array_get(all, first);
     const char *ticket = row_text(who, "ticket");
     bool is_open = str_equal(session->opened, ticket);
-    char shown[NUMBER_SHOWN_SIZE];
-    number_show(ticket, shown);
-    html_write(html, "<li%a><div class=\"grow\"><b>%s</b><small>%s · %s%s</small>",
-               html_attribute(html, "class", is_open ? "rung" : NULL),
-               matter_title(who, html->lang), html_say(html, MSG_STAFF_SLIP_NUMBER, shown),
-               page_say_news(html, row_int(who, "was_at"), row_int(who, "starts_at"),
-                             row_int(who, "is_called_off") != 0),
-               format_progress(html, who));
+    size_t end = first + 1;
+    html_write(html, "<li%a><div class=\"grow\">",
+               html_attribute(html, "class", is_open ? "rung" : NULL));
+    put_news(html, who, NULL);
+    for (; row_int(json_array_get(all, end), "is_same_call") != 0; end++) {
+        put_news(html, json_array_get(all, end), json_array_get(all, end - 1));
+    }
     if (is_open) {
         page_person(html, session);
         put_offer(html, who);
     }
     html_write(html, "</div>");
     if (is_open || row_int(who, "has_phone") == 0) {
-        put_results(html, who);
+        put_results(html, who, end > first + 1 ? row_text(answer, "to") : "");
     }
     if (!is_open) { /* who has no phone may have said who takes word to them */
         html_form(html, "/open", "");
@@ -104,6 +120,7 @@ static void put_one(struct html *html, const struct session *session, const json
         html_submit(html, html_say(html, MSG_STAFF_OPEN), "little");
     }
     html_write(html, "</li>\n");
+    return end;
 }
 
 void page_tell(struct html *html, const struct session *session, const json_t *answer)
@@ -118,8 +135,8 @@ void page_tell(struct html *html, const struct session *session, const json_t *a
     } else {
         html_write(html, "<p class=\"body muted\">%s</p>\n<ul class=\"rows tell\">\n",
                    html_say(html, MSG_STAFF_TELL_HINT));
-        for (size_t i = 0; i < json_array_size(all); i++) {
-            put_one(html, session, json_array_get(all, i));
+        for (size_t i = 0; i < json_array_size(all);) {
+            i = put_call(html, session, answer, i);
         }
         html_write(html, "</ul>\n");
     }

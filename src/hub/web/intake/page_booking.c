@@ -1,6 +1,6 @@
 /* The pages on which staff book a session for a caller. */
-#include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
 #include "hub/form/told.h"
@@ -129,10 +129,12 @@ enum counter_next intake_show_booked(struct turn *turn)
     const struct series *series = catalogue_find_bookable(intake.catalogue, view.programme);
     number_show(view.ticket, number);
     intake_begin_page(&intake, true);
+    enum booking_status status =
+        booking_status_at(view.state, view.is_offered, view.ends_at, html->now);
     html_card_begin(html, (struct web_card){.classes = "booked"});
     html_write(html, "<div class=\"body stack\"><h2 class=\"%s\">%s</h2><dl class=\"facts\">",
-               str_equal(view.state, "booked") ? "notice good" : "notice warn",
-               html_say_word(html, "booking_state", view.state));
+               booking_has_place(status) ? "notice good" : "notice warn",
+               booking_say_to_staff(html->lang, status));
     html_fact(html, html_say(html, MSG_INTAKE_WHAT),
               series != NULL ? text_in(series->shown, turn->lang) : NULL);
     html_fact(html, html_say(html, MSG_INTAKE_WHEN),

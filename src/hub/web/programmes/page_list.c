@@ -18,7 +18,7 @@ struct row {
     const struct installed *installed;
     bool is_in[FILTERS];
     bool is_unpublished;
-    size_t untold; /* bookings that were cancelled, and whose holders do not know yet */
+    size_t untold, last_untold; /* how many people have to be told, and the last one counted */
     const char *update_address, *update_line;
 };
 
@@ -47,8 +47,11 @@ static void count_untold(const struct programme_page *page, const struct html *h
         const char *room = arena_printf(html->arena, "room/%s", all[i].programme);
         for (size_t r = 0; !all[i].is_told && r < n; r++) {
             const json_t *names = json_object_get(rows[r].installed->origin, "objects");
-            rows[r].untold += rows[r].installed->is_stopped &&
-                              (json_place(names, event) >= 0 || json_place(names, room) >= 0);
+            if (rows[r].last_untold != all[i].person && rows[r].installed->is_stopped &&
+                (json_place(names, event) >= 0 || json_place(names, room) >= 0)) {
+                rows[r].last_untold = all[i].person;
+                rows[r].untold++;
+            }
         }
     }
     free(all);

@@ -1,10 +1,12 @@
 /* A resident's care file, and their requests, bookings, loans and visits. */
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/booking_words.h"
 #include "core/store/retired.h"
 #include "features/lending/content.h"
 #include "hub/web/requests/rows.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/shell/booking_tag.h"
 #include "service/staff_api/resident_history.h"
 
 /* Few enough that every ticket on a page fits into the record of the reading. */
@@ -247,16 +249,16 @@ static void put_booking(struct resident_page *page, const struct history_entry *
 {
     struct html *html = &page->html;
     struct text name = retired_find_title(html->store, false, entry->subject, html->arena);
-    bool is_coming = str_equal(entry->state, "booked") || str_equal(entry->state, "waiting");
-    const char *tone = str_equal(entry->state, "checked_in") ? "green" : is_coming ? "blue" : "";
+    enum booking_status status = booking_status_of(entry->state);
     struct markup what = html_format(html,
                                      "<a class=\"open\" href=\"" COUNTER_ROOT
                                      "/new/booked/%s\">%s</a> <small>%s · %s</small>",
                                      entry->ticket, name, text_clock(html->arena, entry->at),
                                      html_say(html, MSG_SESSION_PARTY_COUNT, entry->seats));
     put_row(html, entry,
-            (struct history_row){html_say(html, MSG_RESIDENT_BOOKINGS), what, tone,
-                                 .state = html_say_word(html, "booking_state", entry->state)});
+            (struct history_row){html_say(html, MSG_RESIDENT_BOOKINGS), what,
+                                 booking_tag_tone(status),
+                                 .state = booking_say_to_staff(html->lang, status)});
 }
 
 static void put_loan(struct resident_page *page, const struct history_entry *entry)

@@ -3,9 +3,11 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
+#include "hub/web/shell/booking_tag.h"
 #include "service/staff_api/participants.h"
 
 /* Paper has empty lines for people who come without a booking. */
@@ -51,10 +53,12 @@ static void put_participant(struct html *html, const struct listed_session *sess
                        : session->plan.series->is_room
                            ? text_span(html->arena, session->plan.starts_at, one->ends_at)
                            : NULL;
-    bool is_in = str_equal(one->state, "checked_in") && !party_is_unconfirmed(&one->party);
-    const char *tone = is_in                             ? "green"
-                       : str_equal(one->state, "booked") ? "blue on-screen"
-                                                         : "yellow";
+    /* Paper leaves the cell of an expected visitor empty, for a tick. */
+    const char *tone =
+        one->status == BOOKING_STATUS_BOOKED || one->status == BOOKING_STATUS_OVER
+            ? arena_printf(html->arena, "%s on-screen", booking_tag_tone(one->status))
+        : party_is_unconfirmed(&one->party) ? "yellow"
+                                            : booking_tag_tone(one->status);
     number_show(one->ticket, number);
     html_write(html,
                "<tr><td class=\"nth\">%d</td><th scope=\"row\">%s</th><td class=\"whole\">%s%s</td>"
@@ -62,7 +66,7 @@ static void put_participant(struct html *html, const struct listed_session *sess
                "<td><span class=\"tag %s\">%s</span>%s</td></tr>\n",
                nth, who, html_say(html, MSG_SESSION_PARTY_COUNT, one->people),
                html_some(html, " · %s", when), markup_phone(html, one), one->ticket, number, tone,
-               html_say_word(html, "booking_state", one->state),
+               booking_say_to_staff(html->lang, one->status),
                html_some(html, "<br><small>%s</small>",
                          party_describe(&one->party, html->lang, html->arena)));
 }

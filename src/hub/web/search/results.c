@@ -4,12 +4,13 @@
 
 #include <jansson.h>
 
-#include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
 #include "core/store/body.h"
 #include "features/lending/overdue.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
+#include "hub/web/shell/booking_tag.h"
 
 static void note_shown(const struct results_page *page, const char *id)
 {
@@ -147,14 +148,9 @@ static void put_booking(const struct results_page *page, const char *ticket, con
         html_write(html, "</div></li>\n");
         return;
     }
-    const char *state = row_text(guest, "state");
-    bool is_booked = str_equal(state, "booked"), is_missed = is_booked && starts_at < html->now;
-    const char *tone = is_booked && !is_missed          ? " blue"
-                       : str_equal(state, "checked_in") ? " green"
-                                                        : "";
-    html_write(html, "<span class=\"tag%s\">%s</span></li>\n", tone,
-               is_missed ? html_say(html, MSG_FIND_NOT_CHECKED_IN)
-                         : html_say_word(html, "booking_state", state));
+    booking_tag_put(html, booking_status_at(row_text(guest, "status"), false,
+                                            row_int(guest, "ends_at"), html->now));
+    html_write(html, "</li>\n");
 }
 
 /* The borrower is not named: only an overdue loan's own page does that. */
@@ -166,9 +162,9 @@ static void put_loan(const struct results_page *page, const char *ticket)
         return;
     }
     bool is_out = !loan.is_lost && loan.returned_at == 0, is_late = loan.due_at < html->now;
-    enum msg state = is_out         ? (is_late ? MSG_FIND_LOAN_LATE : MSG_FIND_LOAN_OUT)
-                     : loan.is_lost ? MSG_FIND_LOAN_LOST
-                                    : MSG_FIND_LOAN_BACK;
+    enum msg state = is_out                  ? (is_late ? MSG_FIND_LOAN_LATE : MSG_FIND_LOAN_OUT)
+                     : loan.returned_at == 0 ? MSG_FIND_LOAN_LOST
+                                             : MSG_FIND_LOAN_BACK;
     const char *href =
         ledger_link(html->arena, arena_printf(html->arena, OVERDUE_PATH "%s", ticket));
     const char *tone = !is_out ? "" : is_late ? " red" : " blue";

@@ -203,14 +203,17 @@ static struct session_list list_untold(const struct timetable *page, const struc
 /* A session that a new timetable has removed has no row, but its people still have to be told. */
 static size_t count_untold_without_session(const struct timetable *page)
 {
-    size_t n = 0;
+    size_t n = 0, last = 0;
     for (size_t i = 0; i < page->changed_n; i++) {
         const struct concerned_row *row = &page->changed[i];
         const struct series *series = timetable_find_programme(page->catalogue, row->programme);
         struct session_plan plan;
-        n += !row->is_told && series != NULL &&
-             participants_may_read(&page->turn->member, series) &&
-             !catalogue_find_session(page->catalogue, row->session, &plan);
+        if (!row->is_told && row->person != last && series != NULL &&
+            participants_may_read(&page->turn->member, series) &&
+            !catalogue_find_session(page->catalogue, row->session, &plan)) {
+            last = row->person;
+            n++;
+        }
     }
     return n;
 }

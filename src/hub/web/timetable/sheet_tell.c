@@ -2,6 +2,8 @@
  * ring, and a notice for the door. */
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/booking_words.h"
+#include "core/store/retired.h"
 #include "features/booking/change.h"
 #include "features/booking/session_off.h"
 #include "features/notifications/notification.h"
@@ -11,6 +13,7 @@
 #include "hub/web/residents/parts.h"
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
+#include "service/staff_api/guests.h"
 
 struct markup timetable_markup_close(struct timetable *page, enum msg label)
 {
@@ -52,7 +55,7 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
     int32_t texts = 0, calls = 0, others = 0;
     for (size_t i = 0; is_read && i < list.n; i++) {
         const struct participant *one = &list.all[i];
-        if (!str_equal(one->state, "missed")) {
+        if (one->status != BOOKING_STATUS_MISSED) {
             (*(one->phone[0] == '\0' ? &others : can_text && takes_texts(one) ? &texts : &calls))++;
         }
     }
@@ -204,14 +207,14 @@ struct told_count timetable_count_told(const struct timetable *page, const char 
     return count;
 }
 
-static void put_results(struct html *html, const struct concerned_row *row)
+static void put_results(struct html *html, const struct concerned_row *row, const char *to)
 {
     html_write(html, "<div class=\"line\">");
     if (row->answer_hours != 0) { /* An offer of a place has more answers. */
         residents_put_button(html, "little", "/tell", html_say(html, MSG_STAFF_TELL));
     } else {
-        page_put_told(html, row->ticket, "told", NULL, row->session);
-        page_put_told(html, row->ticket, "unreached", NULL, row->session);
+        page_put_told(html, row->ticket, "told", NULL, row->session, to);
+        page_put_told(html, row->ticket, "unreached", NULL, row->session, to);
         if (!row->is_called_off && row->starts_at > html->now) {
             residents_put_button(html, "plain little",
                                  arena_printf(html->arena, "/slip/%s", row->ticket),
@@ -221,41 +224,54 @@ static void put_results(struct html *html, const struct concerned_row *row)
     html_write(html, "</div>");
 }
 
-static void put_call(struct html *html, const struct participants *list,
+static struct markup format_news(struct timetable *page, const struct concerned_row *row)
+{
+    struct html *html = &page->html;
+    const char *details =
+        guests_say_details(residents_make_desk(page->turn), row, html->lang, html->arena);
+    return html_format(
+        html, "%s%s%s",
+        booking_say_change(html->arena, html->lang, row->was_at, row->starts_at, row->is_called_off,
+                           html->now),
+        html_some(html, " · %s", details),
+        html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : NULL));
+}
+
+static void put_call(struct timetable *page, const struct participants *list,
                      const struct concerned_row *row)
 {
+    struct html *html = &page->html;
     struct participant one = {.name = "", .phone = "", .notify = ""};
     for (size_t i = 0; i < list->n; i++) {
         one = str_equal(list->all[i].ticket, row->ticket) ? list->all[i] : one;
     }
-    const char *place = row->lacks_place ? html_say(html, MSG_SESSIONS_NOW_IN,
-                                                    text_in(list->session.plan.where, html->lang))
-                                         : NULL;
     const char *tried =
         row->result[0] != '\0'
             ? arena_printf(html->arena, "%s %s",
                            text_moment(html->arena, html->lang, row->tried_at, html->now),
                            html_say_word(html, "staff_told", row->result))
             : NULL;
-    html_write(
-        html,
-        "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s"
-        "<small>%s%s%s%s%s</small></span>",
-        row->ticket, one.name[0] != '\0' ? one.name : html_say(html, MSG_PARTICIPANTS_NO_NAME),
-        one.phone[0] != '\0' ? residents_markup_phone(html, "whole", one.phone)
-                             : html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE)),
-        html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
-        page_say_news(html, row->was_at, row->starts_at, row->is_called_off),
-        html_some(html, " · %s",
-                  row->turn_at != 0
-                      ? html_say(html, MSG_SESSIONS_TURN, text_clock(html->arena, row->turn_at))
-                  : row->lacks_end
-                      ? html_say(html, MSG_SESSIONS_ENDS_AT, text_clock(html->arena, row->ends_at))
-                      : NULL),
-        html_some(html, " · %s", place),
-        html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : NULL),
-        html_some(html, " · %s", tried));
-    put_results(html, row);
+    html_write(html,
+               "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s"
+               "<small>%s%s</small>",
+               row->ticket,
+               one.name[0] != '\0' ? one.name : html_say(html, MSG_PARTICIPANTS_NO_NAME),
+               one.phone[0] != '\0' ? residents_markup_phone(html, "whole", one.phone)
+                                    : html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE)),
+               html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
+               format_news(page, row), html_some(html, " · %s", tried));
+    const char *to = "";
+    for (size_t i = 0; i < page->changed_n; i++) {
+        const struct concerned_row *other = &page->changed[i];
+        if (other != row && !other->is_told && guest_is_same_call(row, other)) {
+            html_write(html, "<small>%s · %s</small>",
+                       retired_find_title(html->store, false, other->programme, html->arena),
+                       format_news(page, other));
+            to = page->station[0] != '\0' ? page->station : TOLD_AT_ALL_STATIONS;
+        }
+    }
+    html_write(html, "</span>");
+    put_results(html, row, to);
     html_write(html, "</li>\n");
 }
 
@@ -280,7 +296,7 @@ static void put_untold(struct timetable *page, const char *session)
     }
     html_write(html, "<ul class=\"rows\">\n");
     for (size_t i = 0; i < n; i++) {
-        put_call(html, &list, rows[i]);
+        put_call(page, &list, rows[i]);
     }
     html_write(html, "</ul>");
 }

@@ -2,6 +2,7 @@
  * there. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/booking_status.h"
 #include "kiosk/layout/who_came.h"
 #include "kiosk/screens/booking/sessions.h"
 
@@ -35,9 +36,9 @@ static const struct slip_date *date_meant(const struct app *app)
     return query_date_meant(lookup->dates, (size_t)lookup->dates_n, app->setup.now);
 }
 
-static bool has_state(const struct lookup_ticket *ticket, enum booking_state state)
+static bool has_state(const struct lookup_ticket *ticket, enum booking_status status)
 {
-    return str_equal(ticket->state, booking_state_word(state));
+    return booking_status_of(ticket->state) == status;
 }
 
 /* Who was marked as absent may still have the place: the hub knows. */
@@ -45,7 +46,7 @@ static bool is_in_time(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
     struct booking_move_facts facts =
-        booking_guest_facts(ticket->state, has_state(ticket, BOOKING_MISSED),
+        booking_guest_facts(ticket->state, has_state(ticket, BOOKING_STATUS_MISSED),
                             ticket->view.starts_at, ticket->view.ends_at);
     return ticket->kind == TICKET_BOOKING && !ticket->is_pending && !app->setup.has_lost_time &&
            booking_judge_check_in(&facts, app->setup.now).code == VERDICT_ACCEPTED;
@@ -122,8 +123,7 @@ static bool may_be_outdated(const struct app *app, const struct series *series)
     const struct lookup_ticket *ticket = ticket_of(app);
     char today[CONTENT_ID_SIZE];
     struct session_plan plan;
-    bool is_open = has_state(ticket, BOOKING_BOOKED) || has_state(ticket, BOOKING_WAITING) ||
-                   has_state(ticket, BOOKING_PROVISIONAL);
+    bool is_open = booking_is_open(booking_status_of(ticket->state));
     session_id_make(series->id, day_of_instant(app->setup.now), -1, today);
     return app->link.state == LINK_OFFLINE && is_open &&
            (is_open_now(app, ticket->view.starts_at, ticket->view.ends_at) ||
@@ -144,10 +144,10 @@ static void put_recorded(const struct canvas *canvas, struct column *column)
     const struct lookup_ticket *ticket = &lookup->ticket;
     bool is_found = lookup->state == LOOKUP_FOUND;
     bool had_place =
-        is_found ? has_state(ticket, BOOKING_BOOKED) : ticket->printed == VERDICT_ACCEPTED;
+        is_found ? has_state(ticket, BOOKING_STATUS_BOOKED) : ticket->printed == VERDICT_ACCEPTED;
     if (lookup->is_recorded && arrive_is_recorded(canvas->app) && !ticket->is_taken_back &&
         canvas->app->visit.submission.answer.verdict.code == VERDICT_PROVISIONAL &&
-        !(is_found && (ticket->is_latest || has_state(ticket, BOOKING_CHECKED_IN))) &&
+        !(is_found && (ticket->is_latest || has_state(ticket, BOOKING_STATUS_CHECKED_IN))) &&
         lookup->sure == SURE_NO) {
         column_banner(column, &(struct banner){TONE_BLUE, "check", T(canvas, MSG_ARRIVE_NOTED),
                                                T(canvas, had_place ? MSG_ARRIVE_NOTED_LINE
@@ -233,7 +233,7 @@ static bool is_early(const struct app *app, const struct series *series)
     const struct lookup_ticket *ticket = ticket_of(app);
     return series != NULL && series->bookable.has_check_in &&
            !clerk_is_in(&app->visit.staff.clerk) &&
-           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) &&
+           booking_status_of(ticket->state) == BOOKING_STATUS_BOOKED &&
            day_of_instant(ticket->view.starts_at) == day_of_instant(app->setup.now) &&
            app->setup.now < booking_check_in_opens(ticket->view.starts_at);
 }
@@ -247,7 +247,7 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
     bool was_sent = submission->intent.kind == OP_CHECK_IN &&
                     submission->state == SUBMISSION_ANSWERED && submission->answer.status == OK &&
                     str_equal(submission->intent.move.ticket, ticket->number);
-    bool is_in = str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN));
+    bool is_in = booking_status_of(ticket->state) == BOOKING_STATUS_CHECKED_IN;
     put_recorded(canvas, column);
     if (series != NULL && is_in && ticket->view.ends_at > app->setup.now &&
         !lookup_has_event(ticket, OP_COLLECT) && !clerk_is_in(&app->visit.staff.clerk)) {
@@ -275,7 +275,7 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
                                                    booking_check_in_opens(ticket->view.starts_at))),
                                      NULL});
     } else if (was_sent && submission->answer.verdict.code == VERDICT_REFUSED &&
-               str_equal(ticket->state, booking_state_word(BOOKING_MISSED))) {
+               booking_status_of(ticket->state) == BOOKING_STATUS_MISSED) {
         column_banner(column, &(struct banner){TONE_YELLOW, "clock", T(canvas, MSG_ARRIVE_LATE),
                                                T(canvas, MSG_ARRIVE_LATE_LINE)});
     }

@@ -1,6 +1,7 @@
 /* The dates on one slip: each opens as a ticket of its own, 请假 gives up one, and one act all that
  * are left. */
 #include "base/str.h"
+#include "core/i18n/booking_words.h"
 #include "kiosk/screens/booking/sessions.h"
 
 static bool is_open(const struct app *app, const struct slip_date *date)
@@ -55,8 +56,8 @@ static struct row row_of(const struct canvas *canvas, const struct slip_date *da
     const struct app *app = canvas->app;
     const char *parts[] = {
         TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, date->seats)),
-        text_word(canvas->lang, "booking_state",
-                  booking_told_word(date->state, date->ends_at, app->setup.now))};
+        booking_say(canvas->lang,
+                    booking_status_at(date->state, false, date->ends_at, app->setup.now))};
     struct row row = {.tap = {.id = arena_printf(canvas->arena, "date.%d", i + 1),
                               .action = {ACT_CHOOSE, 0, date->ticket}},
                       .title =

@@ -2,6 +2,7 @@
  * (features/booking/collect.h). A name stands here only while it is being written: afterwards the
  * page says how many there are. */
 #include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "service/intent/compose.h"
@@ -25,10 +26,9 @@ static bool may_name(const struct app *app)
     const struct lookup_ticket *ticket = ticket_of(app);
     const struct series *series =
         catalogue_find_series(app->setup.catalogue, ticket->view.programme);
-    bool is_ahead = ticket->view.ends_at > app->setup.now &&
-                    (app->visit.lookup.dates_n > 1 ||
-                     str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) ||
-                     str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)));
+    bool is_ahead =
+        ticket->view.ends_at > app->setup.now &&
+        (app->visit.lookup.dates_n > 1 || booking_has_place(booking_status_of(ticket->state)));
     return ticket->kind == TICKET_BOOKING && series != NULL && series->is_collected && is_ahead &&
            app_can_send(app, OP_ENTRUST);
 }

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/booking_status.h"
 #include "kiosk/layout/more.h"
 #include "service/staff_api/held.h"
 
@@ -89,7 +90,7 @@ void rebook_put_ways(const struct canvas *canvas, struct column *column)
     struct button ways[2];
     int n = 0;
     /* The page of an activity that was called off has this way in its bottom bar. */
-    bool is_in_bar = str_equal(held.state, "called_off") &&
+    bool is_in_bar = booking_status_of(held.state) == BOOKING_STATUS_CALLED_OFF &&
                      catalogue_find_series(app->setup.catalogue, held.programme) != NULL;
     if (is_in_bar || !may_change(app) ||
         !held_has_dates(&held, app->setup.catalogue, app->setup.now)) {
@@ -153,7 +154,7 @@ static bool is_on_slip(const struct app *app, const struct session_info *info)
     for (int i = 0; i < lookup->dates_n; i++) {
         if (lookup->dates[i].starts_at == info->starts_at &&
             !str_equal(lookup->dates[i].ticket, lookup->ticket.number) &&
-            !str_equal(lookup->dates[i].state, booking_state_word(BOOKING_CANCELLED))) {
+            !booking_is_given_up(booking_status_of(lookup->dates[i].state))) {
             return true;
         }
     }
@@ -198,7 +199,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
     if (held_has_later_dates(agenda)) {
         more_put_note(canvas, column, MSG_LIST_DATES_MORE, HELD_DATES_MAX);
     }
-    if (free_n > 0 && !str_equal(ticket_of(app)->state, "called_off")) {
+    if (free_n > 0 && booking_status_of(ticket_of(app)->state) != BOOKING_STATUS_CALLED_OFF) {
         column_banner_if_room(
             column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REBOOK_GIVES), NULL});
     }
@@ -240,8 +241,9 @@ static void body(const struct canvas *canvas, struct column *column)
     column_title(column,
                  T(canvas, asks_party(app) ? MSG_REBOOK_WHICH_PARTY : MSG_REBOOK_WHICH_DATE),
                  TF(canvas,
-                    str_equal(ticket_of(canvas->app)->state, "called_off") ? MSG_TICKET_WAS_AT
-                                                                           : MSG_REBOOK_NOW,
+                    booking_status_of(ticket_of(canvas->app)->state) == BOOKING_STATUS_CALLED_OFF
+                        ? MSG_TICKET_WAS_AT
+                        : MSG_REBOOK_NOW,
                     rebook_words(canvas)));
     column_content(column);
     if (app->visit.lookup.dates_n > 1) {

@@ -1,6 +1,7 @@
 /* 我报的事: the requests that were made with the scanned card, and how far each has got. */
 #include "kiosk/screens/riders/riders.h"
 
+#include "core/i18n/booking_words.h"
 #include "core/i18n/passed_words.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/own_lookup.h"
@@ -41,12 +42,13 @@ static struct row booking_row(const struct canvas *canvas, const struct card_boo
     const struct series *series = catalogue_find_bookable(setup->catalogue, booking->programme);
     struct text title =
         lookup_programme(setup->catalogue, TICKET_BOOKING, booking->programme, &booking->title);
-    return (struct row){.icon = series != NULL ? series->icon : "ticket",
-                        .title = programme_words(canvas, title),
-                        .line = text_moment(canvas->arena, canvas->lang, booking->at, setup->now),
-                        .tag = {.label = text_word(canvas->lang, "booking_state",
-                                                   booking->is_waiting ? "waiting" : "booked"),
-                                .tone = booking->is_waiting ? TONE_YELLOW : TONE_GOOD}};
+    return (struct row){
+        .icon = series != NULL ? series->icon : "ticket",
+        .title = programme_words(canvas, title),
+        .line = text_moment(canvas->arena, canvas->lang, booking->at, setup->now),
+        .tag = {.label = booking_say(canvas->lang, booking->is_waiting ? BOOKING_STATUS_WAITING
+                                                                       : BOOKING_STATUS_BOOKED),
+                .tone = booking->is_waiting ? TONE_YELLOW : TONE_GOOD}};
 }
 
 size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max)

@@ -5,9 +5,9 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "core/domain/booking.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
 #include "kiosk/layout/who_came.h"
@@ -40,14 +40,14 @@ const char *work_why_not_in(const struct canvas *canvas, const struct clerk_gues
         return NULL;
     }
     bool is_today = day_of_instant(verdict.until) == day_of_instant(app->setup.now);
+    enum booking_status status =
+        booking_status_at(guest->state, false, guest->ends_at, app->setup.now);
     return verdict.reason == REASON_NOT_OPEN
                ? TF(canvas, MSG_STAFF_IN_FROM,
                     is_today
                         ? text_clock(canvas->arena, verdict.until)
                         : text_moment(canvas->arena, canvas->lang, verdict.until, app->setup.now))
-           : verdict.reason == REASON_CLOSED
-               ? T(canvas, MSG_BOOKING_STATE_OVER)
-               : text_word(canvas->lang, "booking_state", guest->state);
+               : booking_say_to_staff(canvas->lang, status);
 }
 
 /* ---- on the ticket's page ---- */
@@ -90,7 +90,7 @@ bool work_asks_who_came(const struct app *app, const struct clerk_guest *guest)
 static void put_party(const struct canvas *canvas, struct column *column,
                       const struct clerk_guest *guest)
 {
-    bool is_in = str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN));
+    bool is_in = booking_status_of(guest->state) == BOOKING_STATUS_CHECKED_IN;
     if (is_in || may_arrive(canvas)) {
         who_came_put_answers(canvas, column, &guest->party, true,
                              canvas->app->visit.staff.is_moving);
@@ -111,7 +111,7 @@ const char *work_say_children(const struct canvas *canvas, const struct clerk_gu
     const char *names = guest->name[0] != '\0' && guest->children[0] != '\0'
                             ? arena_strdup(canvas->arena, guest->children)
                             : NULL;
-    const char *came = str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))
+    const char *came = booking_status_of(guest->state) == BOOKING_STATUS_CHECKED_IN
                            ? party_describe(&guest->party, canvas->lang, canvas->arena)
                            : NULL;
     if (names != NULL && came != NULL && party_is_unconfirmed(&guest->party)) {
@@ -163,7 +163,7 @@ static bool may_collect(const struct app *app)
     bool is_done = staff->has_moved && staff->move.kind == OP_COLLECT && staff->status == OK &&
                    staff->verdict.code != VERDICT_REFUSED;
     return series != NULL && series->is_collected &&
-           str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)) && !is_done &&
+           booking_status_of(ticket->state) == BOOKING_STATUS_CHECKED_IN && !is_done &&
            !(is_told && staff->clerk.guest.is_out) && !lookup_has_event(ticket, OP_COLLECT) &&
            app_can_send(app, OP_COLLECT);
 }
@@ -224,7 +224,7 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     work_put_news(canvas, column);
     if (str_equal(guest.ticket, lookup->ticket.number) && guest.is_known) {
         bool is_awaited = lookup->ticket.kind == TICKET_BOOKING &&
-                          str_equal(guest.state, booking_state_word(BOOKING_BOOKED));
+                          booking_status_of(guest.state) == BOOKING_STATUS_BOOKED;
         const char *why = is_awaited ? work_why_not_in(canvas, &guest) : NULL;
         rows[n] = (struct row){.tap = {.secrecy = SECRECY_ALL},
                                .icon = "user",
@@ -248,8 +248,8 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     if (has_slip) {
         rows[n++] = print_row(canvas);
     }
-    if (str_equal(guest.state, booking_state_word(BOOKING_CHECKED_IN)) &&
-        !may_collect(canvas->app) && !lookup_has_event(&lookup->ticket, OP_COLLECT) &&
+    if (booking_status_of(guest.state) == BOOKING_STATUS_CHECKED_IN && !may_collect(canvas->app) &&
+        !lookup_has_event(&lookup->ticket, OP_COLLECT) &&
         app_can_send(canvas->app, OP_CHECK_IN_UNDO)) {
         rows[n++] = (struct row){.tap = {.id = "guest.undo", .action = {.kind = ACT_LEDGER}},
                                  .icon = "undo",

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/booking.h"
+#include "core/i18n/booking_words.h"
 #include "kiosk/layout/writing.h"
 
 enum { PHONE_END = 4, SURNAMES_MAX = 200 };
@@ -38,10 +38,13 @@ static struct row row_of(const struct canvas *canvas, const struct clerk_guest *
 static const char *say_more(const struct canvas *canvas, const struct clerk_guest *guest)
 {
     const char *children = work_say_children(canvas, guest);
+    enum booking_status status =
+        booking_status_at(guest->state, false, guest->ends_at, canvas->app->setup.now);
     return guest->may_have_scanned ? T(canvas, MSG_ARRIVE_UNSURE)
            : guest->lacks_contact  ? T(canvas, MSG_DETAILS_MISSING)
-           : guest->has_room && str_equal(guest->state, booking_state_word(BOOKING_WAITING))
-               ? T(canvas, MSG_BOOKING_STATE_WAITING)
+           : status == BOOKING_STATUS_OFFERED ||
+                   (guest->has_room && status == BOOKING_STATUS_WAITING)
+               ? booking_say_to_staff(canvas->lang, status)
            : children != NULL
                ? children
                : canvas_text(canvas, (struct text){guest->purpose_zh, guest->purpose_en});
@@ -62,15 +65,14 @@ static void put_guests(const struct canvas *canvas, struct column *column)
             TF(canvas, MSG_SESSION_PARTY_COUNT,
                TN(canvas, guest->guests > 0 ? guest->guests : guest->seats)));
         rows[i].line2 = say_more(canvas, guest);
-        if (guest->is_collected &&
-            str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
+        if (guest->is_collected && booking_status_of(guest->state) == BOOKING_STATUS_CHECKED_IN) {
             rows[i].tag = guest->is_out ? (struct tag){.label = T(canvas, MSG_EVENT_COLLECT),
                                                        .icon = "exit",
                                                        .tone = TONE_GREY}
                                         : (struct tag){.label = T(canvas, MSG_NAMED_IN),
                                                        .icon = "child",
                                                        .tone = TONE_YELLOW};
-        } else if (str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
+        } else if (booking_status_of(guest->state) == BOOKING_STATUS_CHECKED_IN) {
             rows[i].tag = (struct tag){
                 .label = T(canvas, MSG_STAFF_HERE), .icon = "check", .tone = TONE_GOOD};
         } else if (why) {
@@ -441,15 +443,25 @@ static const struct clerk_concerned *chosen(const struct app *app)
 /* “原定 9:00，改到 14:00” */
 static const char *news_of(const struct canvas *canvas, const struct clerk_concerned *who)
 {
-    instant now = canvas->app->setup.now;
-    const char *was = text_moment(canvas->arena, canvas->lang, who->was_at, now);
-    const char *is = text_moment(canvas->arena, canvas->lang, who->starts_at, now);
-    return who->is_called_off ? TF(canvas, MSG_STAFF_CALLED_OFF, was)
-           : who->was_at == 0
-               ? arena_printf(canvas->arena, "%s · %s", TF(canvas, MSG_STAFF_PROMOTED, is),
-                              TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, who->seats)))
-           : who->was_at == who->starts_at ? TF(canvas, MSG_SESSIONS_HELD, is)
-                                           : TF(canvas, MSG_STAFF_MOVED, was, is);
+    const char *news = booking_say_change(canvas->arena, canvas->lang, who->was_at, who->starts_at,
+                                          who->is_called_off, canvas->app->setup.now);
+    const char *details = canvas->lang == LANG_EN ? who->details_en : who->details_zh;
+    if (who->was_at == 0) {
+        news = arena_printf(canvas->arena, "%s · %s", news,
+                            TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, who->seats)));
+    }
+    return details[0] != '\0' ? arena_printf(canvas->arena, "%s · %s", news, details) : news;
+}
+
+/* How many rows after `who` belong to the same call. */
+static int count_further(const struct app *app, const struct clerk_concerned *who)
+{
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    int n = 0;
+    while (who + n + 1 < clerk->concerned + clerk->concerned_n && who[n + 1].is_same_call) {
+        n++;
+    }
+    return n;
 }
 
 static const char *tried(const struct canvas *canvas, const struct clerk_concerned *who)
@@ -476,6 +488,17 @@ static void put_one(const struct canvas *canvas, struct column *column,
     column_title(column, programme_words(canvas, (struct text){who->zh, who->en}),
                  news_of(canvas, who));
     work_put_news(canvas, column);
+    int further = count_further(canvas->app, who);
+    if (further > 0) {
+        struct row *rows = arena_array(canvas->arena, (size_t)further, sizeof *rows);
+        for (int i = 1; i <= further; i++) {
+            rows[i - 1] =
+                (struct row){.title = programme_words(canvas, (struct text){who[i].zh, who[i].en}),
+                             .line = news_of(canvas, &who[i])};
+        }
+        column_section(column, TF(canvas, MSG_SESSIONS_FURTHER_CHANGES, TN(canvas, further)), NULL);
+        column_rows(column, rows, (size_t)further);
+    }
     if (person->is_open) {
         work_put_person(canvas, column);
     } else {
@@ -502,17 +525,24 @@ static void body_tell(const struct canvas *canvas, struct column *column)
     work_put_news(canvas, column);
     column_content(column);
     struct row *rows = arena_array(canvas->arena, CLERK_CONCERNED_MAX, sizeof *rows);
-    for (int i = 0; i < clerk->concerned_n; i++) {
+    size_t n = 0;
+    for (int i = 0; i < clerk->concerned_n; i++, n++) {
         const struct clerk_concerned *who = &clerk->concerned[i];
-        rows[i] = (struct row){.tap = {.id = arena_printf(canvas->arena, "concerned.%d", i + 1),
-                                       .action = {ACT_GO, SCREEN_TELL, who->ticket}},
-                               .title = programme_words(canvas, (struct text){who->zh, who->en}),
-                               .line = news_of(canvas, who),
-                               .line2 = tried(canvas, who),
-                               .end = ROW_CHEVRON};
+        int further = count_further(canvas->app, who);
+        i += further;
+        rows[n] = (struct row){
+            .tap = {.id = arena_printf(canvas->arena, "concerned.%zu", n + 1),
+                    .action = {ACT_GO, SCREEN_TELL, who->ticket}},
+            .title = programme_words(canvas, (struct text){who->zh, who->en}),
+            .line = further == 0 ? news_of(canvas, who)
+                                 : arena_printf(canvas->arena, "%s · %s", news_of(canvas, who),
+                                                TF(canvas, MSG_SESSIONS_FURTHER_CHANGES,
+                                                   TN(canvas, further))),
+            .line2 = tried(canvas, who),
+            .end = ROW_CHEVRON};
     }
     if (clerk->concerned_n > 0) {
-        column_rows(column, rows, (size_t)clerk->concerned_n);
+        column_rows(column, rows, n);
         more_put_note(canvas, column, MSG_STAFF_TELL_MORE, clerk->concerned_more);
     } else if (clerk->asked != CLERK_ASKED_NOTHING) {
         column_banner(column,
@@ -549,6 +579,20 @@ static void view_tell(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.tell", T(canvas, MSG_STAFF_TELL), body_tell);
 }
 
+static void tell(struct app *app, const struct clerk_concerned *who, const char *result,
+                 struct effects *effects)
+{
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    struct intent intent = {.kind = OP_TELL, .is_signed = true, .work.until = clerk->concerned_at};
+    str_copy(intent.work.ticket, sizeof intent.work.ticket, who->ticket);
+    str_copy(intent.work.by, sizeof intent.work.by, clerk->member.id);
+    str_copy(intent.work.note, sizeof intent.work.note, result);
+    if (!who->is_same_call && count_further(app, who) > 0) {
+        str_copy(intent.work.to, sizeof intent.work.to, clerk->concerned_to);
+    }
+    staff_submit(app, &intent, effects);
+}
+
 static bool act_tell(struct app *app, const struct action *action, struct effects *effects)
 {
     struct staff_state *staff = &app->visit.staff;
@@ -566,7 +610,7 @@ static bool act_tell(struct app *app, const struct action *action, struct effect
         return true;
     case ACT_TOLD:
         if (one) {
-            staff_do(app, OP_TELL, one->ticket, action->ref, effects);
+            tell(app, one, action->ref, effects);
             keys_wipe(&staff->clerk.person, sizeof staff->clerk.person);
             app_back(app);
         }

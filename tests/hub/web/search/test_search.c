@@ -107,7 +107,7 @@ static void test_past_booking(struct counter_world *home, struct browser *li)
     follow(li);
     post(li, "/search", "find=K");
     follow(li);
-    CHECK(says(li, "没有签到") && strstr(li->html, "约好了") == NULL);
+    CHECK(says(li, "已结束") && strstr(li->html, "约好了") == NULL);
 }
 
 int main(void)

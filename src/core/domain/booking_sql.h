@@ -1,0 +1,33 @@
+/* The terms of booking_status.h as SQL about the row `booking b`. None of them looks at the time.
+ */
+#ifndef CORE_DOMAIN_BOOKING_SQL_H
+#define CORE_DOMAIN_BOOKING_SQL_H
+
+#define BOOKING_OPEN_STATES "'booked', 'waiting', 'provisional'"
+#define BOOKING_IS_OPEN "b.state IN(" BOOKING_OPEN_STATES ")"
+#define BOOKING_IS_CURRENT "b.state IN(" BOOKING_OPEN_STATES ", 'checked_in')"
+#define BOOKING_HAS_PLACE "b.state IN('booked', 'checked_in')"
+/* The figures count it as booked, whether or not the holder came. */
+#define BOOKING_IS_COUNTED "b.state IN('booked', 'checked_in', 'missed')"
+/* It is on the list by which staff check visitors in. */
+#define BOOKING_IS_LISTED "b.state NOT IN('cancelled', 'refused')"
+
+/* The last event of a cancelled booking says why it was cancelled. */
+#define BOOKING_LAST_EVENT                                                                         \
+    "(SELECT e.kind FROM ticket_event e WHERE e.ticket = b.ticket ORDER BY e.turn DESC LIMIT 1)"
+#define BOOKING_WAS_CALLED_OFF "(b.state = 'cancelled' AND " BOOKING_LAST_EVENT " = 'called_off')"
+#define BOOKING_HAS_LAPSED "(b.state = 'cancelled' AND " BOOKING_LAST_EVENT " = 'lapse')"
+/* The word for booking_status_at. */
+#define BOOKING_SHOWN_WORD                                                                         \
+    "CASE WHEN " BOOKING_WAS_CALLED_OFF " THEN 'called_off' WHEN " BOOKING_HAS_LAPSED              \
+    " THEN 'lapsed'"                                                                               \
+    " WHEN b.state = 'booked' AND b.is_offered <> 0 THEN 'offered' ELSE b.state END"
+
+/* The session was called off after the holder had come, and the booking stays checked in. */
+#define BOOKING_IS_CUT_SHORT                                                                       \
+    "(b.state = 'checked_in' AND 'called_off' = coalesce((SELECT e.kind FROM ticket_event e"       \
+    " WHERE e.ticket = b.ticket AND e.kind IN('called_off', 'held', 'check_in')"                   \
+    " ORDER BY e.turn DESC LIMIT 1), ''))"
+#define BOOKING_IS_OFF "(b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT ")"
+
+#endif
