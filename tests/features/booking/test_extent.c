@@ -99,6 +99,32 @@ static void test_hours_are_all_or_none(void)
     world_stop(&world);
 }
 
+/* The restored hub has slots of 20 minutes, so the hour that she waits for now takes three. */
+static void test_kiosks_get_every_slot_of_a_waiting_booking(void)
+{
+    struct world world;
+    char first[TICKET_SIZE], waits[TICKET_SIZE];
+    const char *slots = "SELECT count(*) FROM session WHERE id LIKE 'hall.2026-11-25.%'";
+    start(&world);
+    world_copy(&world, "hub");
+    world.kiosks[0].is_older = true; /* This booking states no times, so it keeps one slot. */
+    CHECK_INT(book(&world, "hall.2026-11-25.1400", 1, 1, "", first).code, VERDICT_ACCEPTED);
+    world.kiosks[0].is_older = false;
+    CHECK_INT(book(&world, "hall.2026-11-25.1400", 1, 2, "", waits).code, VERDICT_WAITING);
+    link_hub_stop(&world.hub);
+    world.clock.wall += MINUTE_S;
+    world.clock.mono_ms += MINUTE_S * 1000LL;
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    publish(&world,
+            "[\"room\",\"hall\",{\"id\":\"hall\"," DAILY "\"starts\":\"13:00\",\"ends\":\"20:00\","
+            "\"slot_minutes\":20,\"slots_max\":3,\"capacity\":1,\"waiting_max\":2}]");
+    CHECK_STR(world_state(world.hub.store, waits), "waiting");
+    CHECK_INT(world_int(world.hub.store, slots), 3);
+    CHECK_INT(world_int(world.kiosks[0].store, slots), 3);
+    world_stop(&world);
+}
+
 static void test_an_event_needs_the_room(void)
 {
     struct world world;
@@ -312,6 +338,7 @@ static void test_limits_count_slips(void)
 int main(void)
 {
     test_hours_are_all_or_none();
+    test_kiosks_get_every_slot_of_a_waiting_booking();
     test_an_event_needs_the_room();
     test_turns();
     test_walk_ins_get_no_past_turn();
