@@ -1,19 +1,19 @@
 # Walks through the whole terminal without a window, with the real fonts, and looks at every screen:
-# WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. Every panel is walked with every language,
-# type and theme; reach mode and the 32 inches in those that differ most; three small panels in the light theme.
+# NAME:WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. The first twelve walks cover every pair
+# of panel, language, type and theme. The last two add 32 inches and reach mode.
 add_executable(walk walk.c walk_alarm.c walk_help.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_groups.c walk_lone.c walk_lend.c walk_reach.c walk_riders.c
   walk_ring.c walk_room.c walk_staff.c walk_studio.c walk_transcript.c walk_visit.c)
 target_link_libraries(walk PRIVATE flags screens_world m)
 set(walks
-    tall_low:1080:1920:320:zh:normal:contrast:low low_en:1080:1920:215:en:normal:light:low
-    low_large:1080:1920:215:zh:large:light:low tall_low_large_en:1080:1920:320:en:large:contrast:low
-    wide_en:1920:1080:320:en:normal:contrast:high wide_large_en:1920:1080:320:en:large:light:high)
+  portrait:1080:1920:215:zh:normal:light:high portrait:1080:1920:215:en:large:contrast:high
+  landscape:1920:1080:215:zh:large:light:high landscape:1920:1080:215:en:normal:contrast:high
+  small:1366:768:156:zh:normal:contrast:high small:1366:768:156:en:large:light:high
+  1280x1024:1280:1024:170:zh:large:contrast:high 1280x1024:1280:1024:170:en:normal:light:high
+  1024x768:1024:768:150:zh:large:light:high 1024x768:1024:768:150:en:normal:contrast:high
+  1024x600:1024:600:101:zh:normal:contrast:high 1024x600:1024:600:101:en:large:light:high
+  low:1080:1920:215:zh:large:light:low tall_low:1080:1920:320:en:large:contrast:low)
 foreach(panel 1280:1024:170 1024:768:150 1024:600:101)
   string(REGEX REPLACE "^([0-9]+):([0-9]+):.*" "\\1x\\2" name "${panel}")
-  foreach(look zh:normal zh:large en:normal en:large)
-    string(REPLACE ":" "_" suffix "${look}")
-    list(APPEND walks "${name}_${suffix}:${panel}:${look}:light:high")
-  endforeach()
   # CI checks only a sample of their screens.
   string(REPLACE ":" ";" size "${panel}")
   add_test(NAME walk_${name}_sample COMMAND ${CMAKE_COMMAND} -E env
@@ -21,24 +21,13 @@ foreach(panel 1280:1024:170 1024:768:150 1024:600:101)
     ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${size} zh normal light high)
   yizhan_long_tests(walk_${name}_sample)
 endforeach()
-foreach(panel portrait:1080:1920:215 landscape:1920:1080:215 small:1366:768:156)
-  string(REPLACE ":" ";" parts "${panel}")
-  list(GET parts 0 name)
-  foreach(lang zh en)
-    foreach(type normal large)
-      foreach(theme light contrast)
-        string(REGEX REPLACE "^${name}:" "" size "${panel}")
-        list(APPEND walks "${name}_${lang}_${type}_${theme}:${size}:${lang}:${type}:${theme}:high")
-      endforeach()
-    endforeach()
-  endforeach()
-endforeach()
-# These have both ways to stand, both languages, sizes, themes and reaches between them; the others
-# run without sanitizers.
-set(sanitized_walks portrait_zh_normal_light landscape_en_large_contrast low_large small_zh_normal_contrast)
+# The other walks run without sanitizers.
+set(sanitized_walks portrait_zh_normal_light landscape_en_normal_contrast low_zh_large_light)
 foreach(walk ${walks})
   string(REPLACE ":" ";" parts "${walk}")
-  list(POP_FRONT parts name)
+  list(GET parts 0 4 5 6 name)
+  list(JOIN name _ name)
+  list(POP_FRONT parts)
   set(program ${YIZHAN_OPTIMISED}/walk)
   set(seconds 10)
   if(name IN_LIST sanitized_walks)

@@ -1,11 +1,15 @@
 # The offices' programmes on the demo content, one script each; kiosk-config/README.md lists them.
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
 set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py)
-# These run optimised, because programme_renamed plays the same scripts, outside CI with sanitizers.
+set(renamed --renamed=${CMAKE_CURRENT_BINARY_DIR}/renamed)
+add_test(NAME programme_content COMMAND ${play} ${YIZHAN_JOURNEYS} ${renamed})
+set_tests_properties(programme_content PROPERTIES FIXTURES_SETUP programme_content)
+yizhan_long_tests(programme_content)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
-  add_test(NAME programme.${name} COMMAND ${play} ${YIZHAN_OPTIMISED} ${script})
-  yizhan_extra_tests(programme.${name})
+  add_test(NAME programme.${name} COMMAND ${play} ${YIZHAN_JOURNEYS} ${renamed} ${script})
+  set_tests_properties(programme.${name} PROPERTIES FIXTURES_REQUIRED programme_content)
+  yizhan_long_tests(programme.${name})
 endforeach()
 # Those that go through ledgers, whose ways the walks do not know.
 foreach(script ${scripts})
@@ -16,8 +20,5 @@ foreach(script ${scripts})
 endforeach()
 add_test(NAME programme_walked
   COMMAND ${play} ${YIZHAN_JOURNEYS} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
-add_test(NAME programme_renamed
-  COMMAND ${play} ${YIZHAN_JOURNEYS} --renamed ${scripts})
-yizhan_long_tests(programme_renamed)
 yizhan_extra_tests(programme_walked)
-yizhan_test_seconds(70 programme_walked programme_renamed)
+yizhan_test_seconds(70 programme_walked)

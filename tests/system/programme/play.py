@@ -1,4 +1,4 @@
-"""Plays scripts of programmes on the demo content: play.py BIN [--renamed] [--print] [--pictures=DIR/VARIANT] [--walk=PROGRAM] SCRIPT…
+"""Plays scripts of programmes on the demo content: play.py BIN [--renamed=DIR] [--print] [--pictures=DIR/VARIANT] [--walk=PROGRAM] SCRIPT…
 
 They are those of kiosk/screens/player.h, and compare no whole screens. Besides:
 
@@ -10,13 +10,16 @@ They are those of kiosk/screens/player.h, and compare no whole screens. Besides:
   each KIND LINE; LINE …   these lines for each such thing that the station lists, with its id for %
 
 With --renamed every id and name of the content is another, at random: no programme may depend on
-what it is called. SEED in the environment repeats a run. --pictures has yizhan-gallery draw what is
+what it is called. A run without scripts prepares that content in DIR, with YIZHAN_TURN as its seed.
+--pictures has yizhan-gallery draw what is
 shown, read or printed, and judges nothing. With --walk that program looks at each screen on the way.
 """
 import json
 import os
+import pickle
 import random
 import re
+import shutil
 import sqlite3
 import string
 import subprocess
@@ -185,15 +188,24 @@ def walk_through(binaries, played, program):
     return problems
 
 
+def prepare_renamed(ctl, folder):
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    content = Content(ctl, folder, os.environ.get("YIZHAN_TURN", "0"))
+    (folder / "content.pickle").write_bytes(pickle.dumps(content))
+
+
 def main(binaries, *arguments):
     options = dict(argument.partition("=")[::2] for argument in arguments)
     problems = ""
-    seed = os.environ.get("SEED", str(random.randrange(10**9))) if "--renamed" in arguments else None
-    if seed is not None:
-        print("SEED=" + seed, flush=True)
+    ctl, renamed = Path(binaries, "yizhanctl"), options.get("--renamed")
+    scripts = [Path(argument) for argument in arguments if not argument.startswith("--")]
+    if renamed and not scripts:
+        prepare_renamed(ctl, Path(renamed))
     with tempfile.TemporaryDirectory() as folder:
-        content = Content(Path(binaries, "yizhanctl"), Path(folder), seed)
-        for script in (Path(argument) for argument in arguments if not argument.startswith("--")):
+        content = (pickle.loads(Path(renamed, "content.pickle").read_bytes()) if renamed else
+                   Content(ctl, Path(folder), None))
+        for script in scripts:
             played = Path(folder, script.name)
             lines = script.read_text(encoding="utf-8").splitlines()
             played.write_text("".join(one + "\n" for line in lines for one in content.lines(line)),
