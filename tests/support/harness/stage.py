@@ -73,12 +73,14 @@ def wait_until(holds, what):
     """Calls holds() until it gives something true, which is returned."""
     end = time.monotonic() + PATIENCE_S
     while True:
+        used = time.thread_time()
         found = holds()
         if found:
             return found
         if time.monotonic() > end:
             raise TimeoutError("waited %g s for %s" % (PATIENCE_S, what))
-        time.sleep(0.02)
+        # A costly question, such as one that opens a database, is asked less often.
+        time.sleep(min(max(0.02, 5 * (time.thread_time() - used)), 0.2))
 
 
 _held = []  # sockets that keep a port's name for this process
