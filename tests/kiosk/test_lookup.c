@@ -262,6 +262,9 @@ static void test_a_request_on_its_way(struct world *world)
     CHECK_INT(world->app.visit.submission.answer.verdict.reason, REASON_UNKNOWN_TICKET);
     CHECK(shows(world, "送到中心后，马上生效") && !shows(world, "已取消"));
     CHECK(!world_tap(world, "#ticket.cancel"));
+    world->asked = "{\"ticket\":null,\"refused\":\"posting_claimed\"}";
+    scan_slip_of(world, TICKET_REQUEST, row.number, 19, &other);
+    CHECK(shows(world, "刚有邻居先认领了") && !shows(world, "还在路上"));
     world->asked = NULL;
     set_link(world, LINK_OFFLINE);
     scan_slip_of(world, TICKET_REQUEST, row.number, 17, &other);

@@ -12,7 +12,7 @@ export async function scan(demo, code, name) {
 // The path of a slip's page, or null if the code has none. The host in the code is left out,
 // because an earlier start or an ssh tunnel may have had another port.
 export function phonePath(code) {
-  const ticket = /(?:^|\/T\/)([0-9A-Z]+\.[0-9A-Z]+)$/.exec(code ?? "");
+  const ticket = /(?:^|\/T\/)((?:EN\/T\/)?[0-9A-Z]+\.[0-9A-Z]+)$/.exec(code ?? "");
   return ticket && "/T/" + ticket[1];
 }
 

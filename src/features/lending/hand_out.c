@@ -69,8 +69,10 @@ static struct supply_facts gather(struct application *a, const struct supply *su
             instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
         while (query_next(query)) {
             facts.taken++;
+            /* Goods that are signed for may be collected days later, and only once. */
             if (is_own && str_equal(query_text(query, 2), article->station) &&
-                day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {
+                (supply->is_signed ||
+                 day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at))) {
                 facts.number = (int32_t)query_int(query, 1);
             }
         }

@@ -39,7 +39,7 @@ struct supply_days supply_period(const struct supply_terms *terms, enum period p
 struct supply_facts {
     int32_t left;   /* in stock */
     int32_t taken;  /* times, by this person in the period */
-    int32_t number; /* of one here today, whose answer they may never have seen; 0: none */
+    int32_t number; /* of one here that may not have been collected yet; 0: none */
 };
 /* ACCEPTED, or REFUSED: CLOSED out of season, QUOTA with `limit`, that number as `rank`, and
  * `until`, when the next period begins, or OUT_OF_STOCK. n: how many are asked for. */

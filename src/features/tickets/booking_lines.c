@@ -93,9 +93,10 @@ static void add_changes(struct ticket_builder *b)
     struct session_plan plan;
     if (catalogue_find_session(catalogue, view->session, &plan) &&
         (plan.is_elsewhere || find_note(view, "relocated") != NULL)) {
-        const char *words = b->shows_programme
-                                ? SAY_WITH(b, MSG_SESSIONS_RELOCATED, text_in(plan.where, b->lang))
-                                : SAY(b, MSG_SESSIONS_ELSEWHERE);
+        /* A typed number is told the new place too, so that nobody goes to the old one. */
+        const char *words = plan.series->is_confidential
+                                ? SAY(b, MSG_SESSIONS_ELSEWHERE)
+                                : SAY_WITH(b, MSG_SESSIONS_RELOCATED, text_in(plan.where, b->lang));
         ticket_add_notice(b, TICKET_WARNING, "pin", words, why);
     }
 }

@@ -11,6 +11,7 @@
 #include "features/jobs/link.h"
 #include "service/public/report_code.h"
 #include "service/public/station_pages.h"
+#include "service/public/ticket.h"
 
 #define LETTERS "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
@@ -25,6 +26,8 @@ static const struct shape {
 } shapes[] = {
     {"/T/", {NUMBER_LEN, TOKEN_TEXT_SIZE - 1}, false},
     {"/t/", {NUMBER_LEN, TOKEN_TEXT_SIZE - 1}, false},
+    {"/T/" PUBLIC_TICKET_ENGLISH, {NUMBER_LEN, TOKEN_TEXT_SIZE - 1}, false},
+    {"/t/en/t/", {NUMBER_LEN, TOKEN_TEXT_SIZE - 1}, false},
     {ALARM_LINK_PATH, {HEX_LEN, HEX_LEN}, false},
     {JOB_LINK_PATH, {HEX_LEN, HEX_LEN}, false},
     {REPORT_PATH, {HEX_LEN, HEX_LEN}, true},

@@ -31,7 +31,7 @@ enum lookup_state {
     LOOKUP_NONE,
     LOOKUP_FOUND,
     LOOKUP_PROVEN_ONLY, /* the slip is genuine; nothing more is known here */
-    LOOKUP_LOST,        /* the hub issued this genuine ticket, and no longer has it */
+    LOOKUP_LOST,        /* the hub refused this genuine ticket, or issued it and no longer has it */
     LOOKUP_UNKNOWN,
     LOOKUP_FORGED,
     LOOKUP_UNVERIFIED, /* the key that signed it is not known here yet */
@@ -61,6 +61,7 @@ struct lookup_ticket {
     char state[LOOKUP_WORD_SIZE]; /* as it is told, after the moves that wait here */
     struct party attendance;      /* with shortened names, if any */
     enum verdict_code printed;    /* by the token: the verdict when the slip was made */
+    enum reason refusal;          /* with LOOKUP_LOST: why the hub refused it, if it did */
     bool is_pending;              /* a move made here is not answered by the hub yet */
     bool is_taken_back;           /* that move cancels or withdraws it */
     bool is_changeable;           /* the hub knows how a booking is changed */

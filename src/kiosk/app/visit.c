@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "core/staff/member.h"
 #include "kiosk/app/alert.h"
+#include "kiosk/app/slip_state.h"
 #include "kiosk/app/speak.h"
 
 enum { RING_STEP_MS = 1000 };
@@ -117,7 +118,8 @@ bool visit_ends_itself(const struct app *app)
 int64_t visit_idle_ms(const struct app *app)
 {
     if (visit_ends_itself(app)) {
-        return IDLE_DONE_S * 1000;
+        bool must_note = app_location(app)->screen == SCREEN_GIVEN && slip_is_missing(app);
+        return (must_note ? 3 : 1) * (int64_t)IDLE_DONE_S * 1000;
     }
     enum call_state call = call_state_of(app);
     /* Who waits for somebody from the desk is not sent away; nothing personal is shown there. */

@@ -6,6 +6,7 @@
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/promise_words.h"
 #include "kiosk/app/promise.h"
+#include "kiosk/app/slip_state.h"
 #include "service/intent/answer_text.h"
 
 const char *canvas_text(const struct canvas *canvas, struct text text)
@@ -255,13 +256,10 @@ struct button print_page_button(const struct canvas *canvas, const char *id, enu
 {
     const struct visit *visit = &canvas->app->visit;
     if (visit->page_job != 0) {
-        label = visit->page_job_state == PRINTER_JOB_CONFIRMED ||
-                        visit->page_job_state == PRINTER_JOB_UNCONFIRMED
-                    ? MSG_PLAN_PRINTED
-                : visit->page_job_state == PRINTER_JOB_FAILED ||
-                        visit->page_job_state == PRINTER_JOB_WAITING
-                    ? MSG_PLAN_NOT_PRINTED
-                    : MSG_PLAN_PRINTING;
+        enum printer_job_state job = slip_expect(canvas->app, visit->page_job_state);
+        label = job == PRINTER_JOB_CONFIRMED || job == PRINTER_JOB_UNCONFIRMED ? MSG_PLAN_PRINTED
+                : job == PRINTER_JOB_FAILED || job == PRINTER_JOB_WAITING ? MSG_PLAN_NOT_PRINTED
+                                                                          : MSG_PLAN_PRINTING;
     }
     return (struct button){
         .tap = {.id = id,

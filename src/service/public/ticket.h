@@ -5,6 +5,10 @@
 #include "core/crypto/ticket.h"
 #include "features/tickets/description.h"
 
+/* The code of an English slip has this after "/T/". A code has no room for a query, and kiosks of
+ * every release read what follows the last "/T/". */
+#define PUBLIC_TICKET_ENGLISH "EN/T/"
+
 enum public_access {
     ACCESS_UNKNOWN,    /* There is no such number. */
     ACCESS_FORGED,     /* The code does not belong to the number. */

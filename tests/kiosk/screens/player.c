@@ -259,6 +259,7 @@ static void set_printer(struct player *player, const char *word)
         enum printer_job_state job;
     } all[] = {{"ok", PRINTER_OK, PRINTER_JOB_CONFIRMED},
                {"out", PRINTER_OUT, PRINTER_JOB_WAITING},
+               {"empty", PRINTER_OUT, PRINTER_JOB_QUEUED},
                {"gone", PRINTER_GONE, PRINTER_JOB_WAITING},
                {"unknown", PRINTER_UNKNOWN, PRINTER_JOB_UNCONFIRMED},
                {"none", PRINTER_NONE, PRINTER_JOB_FAILED}};

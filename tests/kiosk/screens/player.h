@@ -25,7 +25,8 @@
  *   wait N          seconds
  *   at YYYY-MM-DD HH:MM   sets the clock, at the station; the hub takes its census
  *   size W H        of the window
- *   printer WORD    ok, out, gone, unknown, none: what becomes of slips
+ *   printer WORD    ok, out, gone, unknown, none: what becomes of slips; empty: as out, before the
+ *                   printer has reported on the slip
  *   public-url URL  the hub's public address, to which the QR codes on slips lead
  *   microphone N    there is one, and who speaks does so for N seconds
  *   link WORD       offline, online, none; repaired, damaged: the database was or is damaged

@@ -1,5 +1,9 @@
 /* Answers the address of a ticket, and turns its forms into the ops that a kiosk would make. */
+#include <string.h>
+#include <strings.h>
+
 #include "base/str.h"
+#include "base/url.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/stead.h"
 #include "features/requests/photos.h"
@@ -207,6 +211,12 @@ static enum route_next prepare_move(struct ticket_work *work)
 
 static enum route_next read_ticket(struct public_visit *visit)
 {
+    size_t mark_len = strlen(PUBLIC_TICKET_ENGLISH);
+    if (strncasecmp(visit->call->rest, PUBLIC_TICKET_ENGLISH, mark_len) == 0) {
+        const char *code = url_encode(visit->html.arena, visit->call->rest + mark_len, "");
+        visit->html.lang = LANG_EN;
+        return public_redirect(visit, arena_printf(visit->html.arena, "/T/%s", code));
+    }
     struct ticket_work *work = find_ticket(visit);
     enum public_access access = work->ticket.access;
     const char *photo = route_query(visit->call, "photo");

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "kiosk/app/slip_state.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/booking/sessions.h"
@@ -212,7 +213,7 @@ static void body_number(const struct canvas *canvas, struct column *column)
     if (is_unstaffed(canvas->app)) {
         written_put_desk(canvas, column);
     }
-    enum printer_job_state job = submission->job_state;
+    enum printer_job_state job = slip_state(canvas->app);
     enum msg paper = job == PRINTER_JOB_FAILED || job == PRINTER_JOB_WAITING ? MSG_QUEUE_NO_SLIP
                      : job == PRINTER_JOB_UNCONFIRMED ? MSG_PRINT_UNKNOWN_HINT
                                                       : MSG_QUEUE_SLIP;

@@ -1,6 +1,7 @@
 /* What became of a hand-out, on the glass and on paper. Neither names anybody. */
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
+#include "kiosk/app/slip_state.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/lending/lending.h"
 
@@ -59,6 +60,10 @@ static void put_given(const struct canvas *canvas, struct column *column,
                                         .value = TN(canvas, supply_number(&submission->answer.op)),
                                         .type = TYPE_CODE});
     }
+    if (slip_is_missing(canvas->app)) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "print", T(canvas, MSG_QUEUE_NO_SLIP), NULL});
+    }
     supply_put_empty_desk(canvas, column, supply);
     column_banner(column,
                   &(struct banner){TONE_GOOD, "pin", canvas_text(canvas, supply->article.line),
@@ -83,7 +88,7 @@ static void body(const struct canvas *canvas, struct column *column)
                                                  : T(canvas, MSG_SUPPLY_ASK)});
         if (submission->answer.verdict.rank > 0) {
             column_banner(column, &(struct banner){TONE_BLUE, "ticket",
-                                                   TF(canvas, MSG_SUPPLY_TODAY,
+                                                   TF(canvas, MSG_SUPPLY_EARLIER,
                                                       TN(canvas, submission->answer.verdict.rank)),
                                                    canvas_text(canvas, supply->article.line)});
         }
@@ -96,7 +101,7 @@ static void body(const struct canvas *canvas, struct column *column)
                                                                           : MSG_RESULT_FAILED_HINT),
                                        NULL});
     }
-    if (visit_ends_itself(canvas->app)) {
+    if (visit_ends_itself(canvas->app) && !slip_is_missing(canvas->app)) {
         column_banner_if_room(
             column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_PRESENT_CLOSES), NULL});
     }

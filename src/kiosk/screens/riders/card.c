@@ -4,6 +4,7 @@
 
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/app/slip_state.h"
 #include "kiosk/layout/chrome.h"
 #include "service/public/report_code.h"
 #include "service/public/switch.h"
@@ -96,7 +97,7 @@ static bool fill_link_slip(const struct app *app, struct arena *arena, struct sl
 /* What the printer did; the code below does as well, from a picture of it. */
 static struct banner paper_banner(const struct canvas *canvas)
 {
-    switch (canvas->app->visit.submission.job_state) {
+    switch (slip_state(canvas->app)) {
     case PRINTER_JOB_QUEUED:
     case PRINTER_JOB_SENDING:
         return (struct banner){TONE_BLUE, "print", T(canvas, MSG_CARD_PRINTING), NULL};
@@ -116,7 +117,7 @@ static struct banner paper_banner(const struct canvas *canvas)
  * may not have come. */
 static bool hides_code(const struct app *app)
 {
-    enum printer_job_state state = app->visit.submission.job_state;
+    enum printer_job_state state = slip_state(app);
     return is_made(app) && app->visit.submission.intent.card.parts != 0 &&
            (state == PRINTER_JOB_QUEUED || state == PRINTER_JOB_SENDING ||
             state == PRINTER_JOB_CONFIRMED);

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "features/riders/content.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/app/slip_state.h"
 #include "kiosk/layout/chrome.h"
 
 /* 签到: one touch, and what there is for riders today. The page ends the visit by itself. */
@@ -155,7 +156,7 @@ static enum msg line_of(const struct app *app)
     if (submission->state != SUBMISSION_ANSWERED || submission->job == 0) {
         return MSG_PRESENT_CLOSES;
     }
-    switch (submission->job_state) {
+    switch (slip_state(app)) {
     case PRINTER_JOB_QUEUED:
     case PRINTER_JOB_SENDING:
         return MSG_PRINT_PRINTING;

@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "core/staff/bare_number.h"
 #include "kiosk/app/call.h"
+#include "kiosk/app/slip_state.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
@@ -268,7 +269,7 @@ static void put_number(const struct canvas *canvas, struct column *column, enum 
 
 static bool can_reprint(const struct app *app)
 {
-    enum printer_job_state state = app->visit.submission.job_state;
+    enum printer_job_state state = slip_state(app);
     return app->visit.submission.job != 0 && app->printer != PRINTER_NONE &&
            state != PRINTER_JOB_QUEUED && state != PRINTER_JOB_SENDING;
 }
@@ -280,8 +281,8 @@ static struct button reprint_button(const struct canvas *canvas)
     const struct app *app = canvas->app;
     bool is_large = app->style.type_scale == SCALE_LARGE;
     /* Paper is what a visitor can put in; nobody is asked for it when something else is amiss. */
-    bool was_out = app->visit.submission.job_state == PRINTER_JOB_WAITING &&
-                   app->printer == PRINTER_OUT && !is_large;
+    bool was_out =
+        slip_state(app) == PRINTER_JOB_WAITING && app->printer == PRINTER_OUT && !is_large;
     return (struct button){
         .tap = {.id = "print.again", .action = {.kind = ACT_REPRINT}},
         .label = T(canvas, was_out ? MSG_PRINT_RETRY : MSG_PRINT_AGAIN),
@@ -306,7 +307,7 @@ static void put_reprint(const struct canvas *canvas, struct column *column)
 /* It is there or on its way, and what it says is so. */
 static bool has_good_slip(const struct app *app)
 {
-    enum printer_job_state state = app->visit.submission.job_state;
+    enum printer_job_state state = slip_state(app);
     return (state == PRINTER_JOB_QUEUED || state == PRINTER_JOB_SENDING ||
             state == PRINTER_JOB_CONFIRMED) &&
            !slip_is_old(app);
@@ -354,8 +355,7 @@ static void put_paper(struct column *column, const struct slip_card *card)
 static bool offers_card(const struct app *app)
 {
     struct draft_warning warning;
-    bool has_slip =
-        has_good_slip(app) || app->visit.submission.job_state == PRINTER_JOB_UNCONFIRMED;
+    bool has_slip = has_good_slip(app) || slip_state(app) == PRINTER_JOB_UNCONFIRMED;
     return app->visit.offer.parts != 0 && has_slip && !submission_warning(app, &warning) &&
            !submission_is_untold(&app->visit.submission);
 }
@@ -380,9 +380,7 @@ static void put_slip(const struct canvas *canvas, struct column *column)
 
 static bool is_without_slip(const struct app *app)
 {
-    enum printer_job_state state = app->visit.submission.job_state;
-    return app->visit.submission.job != 0 && app->printer != PRINTER_NONE &&
-           (state == PRINTER_JOB_WAITING || state == PRINTER_JOB_FAILED);
+    return slip_is_missing(app) && app->printer != PRINTER_NONE;
 }
 
 static bool has_trouble(const struct canvas *canvas, const struct column *column)
@@ -495,10 +493,8 @@ static void put_unprinted(const struct canvas *canvas, struct column *column)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     const struct verdict *verdict = &submission->answer.verdict;
-    bool is_unprinted =
-        submission->job_state == PRINTER_JOB_WAITING || submission->job_state == PRINTER_JOB_FAILED;
     struct slip_data slip;
-    if (!is_unprinted || !submission_slip(canvas->app, canvas->arena, &slip)) {
+    if (!slip_is_missing(canvas->app) || !submission_slip(canvas->app, canvas->arena, &slip)) {
         return;
     }
     bool has_place = submission->intent.kind == OP_BOOK && verdict->code == VERDICT_ACCEPTED;
@@ -576,8 +572,7 @@ static void buttons_of_staff(const struct canvas *canvas, struct box *rest)
 static void buttons_good(const struct canvas *canvas, struct box *rest)
 {
     const struct app *app = canvas->app;
-    bool is_noted =
-        app->visit.submission.job != 0 && app->visit.submission.job_state != PRINTER_JOB_CONFIRMED;
+    bool is_noted = app->visit.submission.job != 0 && slip_state(app) != PRINTER_JOB_CONFIRMED;
     bool is_large = app->style.type_scale == SCALE_LARGE;
     struct button mains[3];
     size_t n = 0;
@@ -610,8 +605,12 @@ static void view(const struct app *app, struct canvas *canvas)
     }
     const char *what = result_name_subject(canvas);
     const char *line = outcome.line == MSG_COUNT ? what : T(canvas, outcome.line);
+    /* A warning or a number to ring may fill the first page, so the heading says this. */
+    bool asks_to_note =
+        slip_is_missing(app) && has_number_beside(app) && app->style.type_scale == SCALE_LARGE;
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.title = T(canvas, outcome.title),
+                                    .eyebrow = asks_to_note ? T(canvas, MSG_PRINT_NO_SLIP) : NULL,
                                     .line = line,
                                     .icon = outcome.icon,
                                     .icon_kind = HERO_SEAL});
@@ -623,8 +622,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 {
     if (action->kind == ACT_REPRINT) {
         /* A slip that was never sent is not a second one. */
-        bool was_sent = app->visit.submission.job_state == PRINTER_JOB_CONFIRMED ||
-                        app->visit.submission.job_state == PRINTER_JOB_UNCONFIRMED;
+        bool was_sent =
+            slip_state(app) == PRINTER_JOB_CONFIRMED || slip_state(app) == PRINTER_JOB_UNCONFIRMED;
         submission_print(app, was_sent ? SLIP_REPRINT : app->visit.submission.mark, effects);
         return true;
     }

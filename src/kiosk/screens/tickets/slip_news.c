@@ -1,4 +1,5 @@
 #include "kiosk/screens/tickets/slip_news.h"
+#include "kiosk/app/slip_state.h"
 
 static struct slip_news trouble_of(int printer)
 {
@@ -18,7 +19,7 @@ static struct slip_news trouble_of(int printer)
 
 bool slip_is_old(const struct app *app)
 {
-    enum printer_job_state state = app->visit.submission.job_state;
+    enum printer_job_state state = slip_state(app);
     return app->visit.submission.is_slip_old &&
            (state == PRINTER_JOB_CONFIRMED || state == PRINTER_JOB_UNCONFIRMED);
 }
@@ -28,7 +29,7 @@ struct slip_news slip_news_of(const struct app *app)
     if (slip_is_old(app)) {
         return (struct slip_news){MSG_PRINT_OLD, MSG_PRINT_OLD_HINT, TONE_YELLOW};
     }
-    switch (app->visit.submission.job_state) {
+    switch (slip_state(app)) {
     case PRINTER_JOB_QUEUED:
     case PRINTER_JOB_SENDING:
         return (struct slip_news){MSG_PRINT_PRINTING, MSG_PRINT_PRINTING_HINT, TONE_BLUE};

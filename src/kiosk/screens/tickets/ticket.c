@@ -6,6 +6,7 @@
 #include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
+#include "core/store/ticket_refusal.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
@@ -277,6 +278,10 @@ static struct banner trouble_of(const struct canvas *canvas)
         return (struct banner){TONE_YELLOW, "info", T(canvas, MSG_TICKETS_UNVERIFIED),
                                T(canvas, MSG_TICKETS_UNVERIFIED_HINT)};
     case LOOKUP_LOST:
+        if (ticket_of(app)->refusal != REASON_NONE) {
+            return (struct banner){TONE_YELLOW, "info", T(canvas, MSG_RESULT_REFUSED),
+                                   ticket_say_refusal(canvas->lang, ticket_of(app)->refusal)};
+        }
         return (struct banner){TONE_RED, "alert", T(canvas, MSG_PAGE_LOST),
                                T(canvas, ticket_of(app)->kind == TICKET_BOOKING
                                              ? MSG_PAGE_LOST_BOOKING

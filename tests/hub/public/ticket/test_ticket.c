@@ -11,6 +11,7 @@
 #include "lib/image/internal.h"
 #include "lib/sqlite/db.h"
 #include "service/public/switch.h"
+#include "service/public/ticket.h"
 #include "support/check.h"
 
 #define NONCE "nonce=0123456789abcdef0123456789abcdef&"
@@ -559,6 +560,72 @@ static void test_giving_up_dates(struct stage *stage)
     CHECK_STR(world_state(stage->hub, stranger), "booked");
 }
 
+static void test_an_english_slip_opens_an_english_page(struct stage *stage)
+{
+    struct phone *phone = &stage->phone;
+    phone_get(phone, arena_printf(&phone->arena, "/T/EN%s", stage->page));
+    phone_follow(phone);
+    CHECK(phone_shows(phone, "<h1>Waiting for staff") && phone_shows(phone, "value=\"withdraw\""));
+}
+
+static void test_a_confidential_booking_sends_her_to_the_desk(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    fixture_publish_changed(
+        stage->hub, 3, NULL,
+        "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\","
+        "\"confidential\":true,\"where\":\"Law room\"",
+        content);
+    world_settle(&stage->home.world);
+    link_book(&stage->home.world.kiosks[0], small, 1, "hub", 1, ticket);
+    world_settle(&stage->home.world);
+    phone_get(&stage->phone, sign(stage, ticket, TICKET_BOOKING));
+    CHECK(phone_shows(&stage->phone, "到了请问服务台") && !phone_shows(&stage->phone, "Law room"));
+}
+
+static bool tells(const struct ticket_description *told, const char *words)
+{
+    bool is_told = false;
+    for (size_t i = 0; i < told->lines_n; i++) {
+        is_told |= told->lines[i].value != NULL && strstr(told->lines[i].value, words) != NULL;
+    }
+    for (size_t i = 0; i < told->history_n; i++) {
+        is_told |= strstr(told->history[i].note, words) != NULL;
+    }
+    return is_told;
+}
+
+/* The view has everything, so only the description can hold anything back. */
+static void test_what_each_reader_is_told(struct stage *stage)
+{
+    struct ticket_event reply = {TEST_NOW, "reply", "REPLY", "", false};
+    struct ticket_view view = {.is_request = true,
+                               .programme = "legal",
+                               .status.state = REQUEST_TAKEN,
+                               .agreed_at = TEST_NOW + 60,
+                               .agreed_until = TEST_NOW + 120,
+                               .door_word = "PASSWORD",
+                               .events = &reply,
+                               .events_len = 1};
+    struct ticket_reading reading =
+        public_ticket_read(stage->hub, &view, LANG_ZH, TEST_NOW, &stage->phone.arena);
+    struct request_kind kind = *reading.kind;
+    kind.facts.where = (struct text){"PLACE", ""};
+    reading.kind = &kind;
+    for (int i = 0; i < 4 * (READER_SLIP + 1); i++) {
+        kind.is_confidential = i & 1;
+        reading.is_kept = i & 2;
+        reading.audience = (enum ticket_audience)(i / 4);
+        const struct ticket_description *told = ticket_describe(&reading);
+        bool has_slip = reading.audience == READER_SLIP;
+        CHECK_STR(told->state, "已接单");
+        CHECK_INT(tells(told, "今天"), !reading.is_kept);
+        CHECK_INT(tells(told, "PLACE"), reading.audience != READER_NUMBER && !kind.is_confidential);
+        CHECK_INT(tells(told, "PASSWORD"), has_slip);
+        CHECK_INT(tells(told, "REPLY"), has_slip && !(kind.is_confidential && reading.is_kept));
+    }
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
@@ -577,6 +644,9 @@ int main(void)
         test_cancelling_gives_the_place_away,
         test_an_offered_place,
         test_giving_up_dates,
+        test_an_english_slip_opens_an_english_page,
+        test_a_confidential_booking_sends_her_to_the_desk,
+        test_what_each_reader_is_told,
     };
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
