@@ -1,4 +1,6 @@
 /* Decides how much a reader may know, and puts the description together. */
+#include "features/tickets/description.h"
+
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/timetable.h"
