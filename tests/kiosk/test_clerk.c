@@ -207,8 +207,21 @@ static void test_a_new_password_is_shown_offline(void)
         }
         (void)snprintf(answer, sizeof answer, sealed, cases[i][0]);
         clerk.asked = CLERK_ASKED_MATTER;
-        clerk_answered(&clerk, answer);
+        clerk_answered(&clerk, NULL, answer);
         CHECK_STR(clerk.one.door_word, cases[i][2]);
+    }
+}
+
+static void test_any_op_can_be_a_move(void)
+{
+    static struct clerk clerk;
+    for (enum op_kind kind = 1; kind < OP_KIND_COUNT; kind++) {
+        char answer[128];
+        (void)snprintf(answer, sizeof answer, "{\"matter\":{\"moves\":[\"%s\"]}}",
+                       op_kind_word(kind));
+        clerk.asked = CLERK_ASKED_MATTER;
+        clerk_answered(&clerk, NULL, answer);
+        CHECK(clerk.moves[kind] && !clerk.moves[kind - 1]);
     }
 }
 
@@ -226,7 +239,7 @@ static void test_a_referral_is_not_shown_as_a_refusal(void)
         (void)snprintf(text, sizeof text, answer, is_referred,
                        is_referred ? ",\"step\":\"refer\"" : "");
         world->app.visit.staff.clerk.asked = CLERK_ASKED_MATTER;
-        clerk_answered(&world->app.visit.staff.clerk, text);
+        clerk_answered(&world->app.visit.staff.clerk, NULL, text);
         world_wait(world, 200);
         draw_dump(app_frame(&world->app), &tree);
         CHECK_INT(strstr(tree.data, "不归驿站办") != NULL, is_referred);
@@ -240,6 +253,7 @@ static void test_a_referral_is_not_shown_as_a_refusal(void)
 int main(void)
 {
     test_a_new_password_is_shown_offline();
+    test_any_op_can_be_a_move();
     test_a_referral_is_not_shown_as_a_refusal();
     test_who_comes();
     test_copy_is_here();

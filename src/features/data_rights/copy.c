@@ -21,7 +21,7 @@
 #include "features/care/page.h"
 #include "features/jobs/job.h"
 #include "features/matching/content.h"
-#include "features/requests/matter.h"
+#include "features/requests/answers.h"
 #include "features/residents/details.h"
 #include "features/roster/pages.h"
 #include "features/sensors/device.h"
@@ -105,12 +105,7 @@ static void add_member(struct copying *copying, const char *key, json_t *value)
 static void add_answers(struct copying *copying, const json_t *said)
 {
     struct ledger_call *call = copying->call;
-    struct buf text = {0};
-    buf_puts(&text, "{\"_\":0");
-    matter_put_answers(call->store, copying->record->ticket, said, &text);
-    buf_putc(&text, '}');
-    json_t *parsed = json_loadb(text.data, text.len, 0, NULL);
-    const json_t *pairs = json_object_get(parsed, "answers");
+    json_t *pairs = answers_read(call->store, copying->record->ticket, said, call->lang);
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const json_t *pair = json_array_get(pairs, i), *answer = json_array_get(pair, 1);
         add(copying, json_string_value(json_array_get(pair, 0)),
@@ -118,8 +113,7 @@ static void add_answers(struct copying *copying, const json_t *said)
                 ? json_string_value(answer)
                 : LF(call, MSG_COUNTER_SPOKEN, LN(call, row_int(answer, "note_s"))));
     }
-    json_decref(parsed);
-    buf_wipe(&text);
+    json_decref(pairs);
 }
 
 /* Adds the details, and takes them out of the envelope. */

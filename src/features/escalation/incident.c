@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
@@ -143,7 +144,8 @@ enum {
     AT_DUE,
     AT_STATION,
     AT_SPOT,
-    AT_WHAT
+    AT_WHAT,
+    AT_PROMISED
 };
 
 static void describe_request(const struct catalogue *catalogue, const struct request_kind *kind,
@@ -255,19 +257,20 @@ static void follow_job(struct store *store, struct incident *out)
 static bool read_request(struct store *store, struct arena *arena, struct incident *out)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct query *row = db_query(
-        store->db,
-        "SELECT r.kind, r.urgency, CASE WHEN " REQUEST_IS_COUNTED " THEN r.state END,"
-        " r.owner, r.grid, r.filed_at, " REQUEST_NEXT_DUE ", k.station,"
-        " coalesce(s.spot, ''), coalesce(s.what, '') FROM request r JOIN kiosk k ON k.id = r.kiosk"
-        " LEFT JOIN sighting s ON s.op = r.op WHERE r.ticket = ?1",
-        "s", out->ref);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT r.kind, r.urgency, CASE WHEN " REQUEST_IS_COUNTED " THEN r.state END,"
+                 " r.owner, r.grid, r.filed_at, " REQUEST_NEXT_DUE ", k.station,"
+                 " coalesce(s.spot, ''), coalesce(s.what, ''), " PROMISED_URGENCY
+                 " FROM request r JOIN kiosk k ON k.id = r.kiosk"
+                 " LEFT JOIN sighting s ON s.op = r.op WHERE r.ticket = ?1",
+                 "s", out->ref);
     if (!query_next(row)) {
         return false;
     }
     const struct request_kind *kind = retired_find_request(store, query_text(row, AT_KIND), arena);
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, query_text(row, AT_URGENCY)) : NULL;
+        promised_read(kind, query_text(row, AT_URGENCY), query_text(row, AT_PROMISED), arena);
     out->station = arena_strdup(arena, query_text(row, AT_STATION));
     out->owner = arena_strdup(arena, query_text(row, AT_OWNER));
     out->grid = arena_strdup(arena, query_text(row, AT_GRID));

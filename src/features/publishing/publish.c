@@ -12,6 +12,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/edit.h"
 #include "core/store/parts.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/booking/places.h"
 #include "features/publishing/guard.h"
@@ -45,105 +46,98 @@ static bool rows_load(const struct mechanism *const *features, const json_t *obj
     return catalogue_load_objects(features, objects, revision, arena, out) == OK;
 }
 
-/* Returns the body of the last load at or before that revision. Such a body begins with its
- * revision (revision_publish). */
-static json_t *read_revision(struct store *store, int64_t revision)
-{
-    static const char begins[] = "{\"revision\":";
-    json_t *body = NULL;
-    struct query *query = db_scan(store->db,
-                                  "SELECT body FROM op WHERE kiosk = 'hub' AND kind = 'publish'"
-                                  " ORDER BY incarnation DESC, seq DESC",
-                                  "");
-    while (body == NULL && query_next(query)) {
-        const char *text = query_text(query, 0);
-        if (str_starts(text, begins) && strtoll(text + strlen(begins), NULL, 10) <= revision) {
-            body = json_loads(text, 0, NULL);
-        }
-    }
-    query_end(query);
-    return body;
-}
-
 int64_t publication_last_load(struct store *store)
 {
-    json_t *body = read_revision(store, INT64_MAX);
-    int64_t revision = row_int(body, "revision");
-    json_decref(body);
-    return revision;
+    return db_int(store->db, 0,
+                  "SELECT CAST(body ->> 'revision' AS BIGINT) FROM op WHERE kiosk = 'hub'"
+                  " AND kind = 'publish' ORDER BY incarnation DESC, seq DESC LIMIT 1",
+                  "");
 }
 
-/* Reads the urgency's term from a form's list of urgencies; false if the list does not have it. */
-static bool read_listed_term(struct store *store, const json_t *list, const char *urgency,
-                             struct term *out)
+static bool is_form(const char *kind)
 {
-    struct arena arena = {0};
-    struct catalogue catalogue;
-    json_t *rows =
-        json_pack("[[s, s, {s:s, s:s, s:s, s:s, s:s, s:O*}]]", "request", "form", "id", "form",
-                  "name", "-", "line", "-", "icon", "doc", "category", "-", "urgencies", list);
-    const struct urgency *found =
-        json_is_array(list) && rows_load(store->mechanisms, rows, 0, &arena, &catalogue)
-            ? request_find_urgency(&catalogue.requests[0], urgency)
-            : NULL;
-    if (found != NULL) {
-        *out = found->term;
+    return str_equal(kind, content_kind_word(CONTENT_REQUEST)) ||
+           str_equal(kind, content_kind_word(CONTENT_JOT));
+}
+
+/* Returns each form's urgencies after a load, or after edits have begun or ended. */
+static json_t *follow_urgencies(json_t *before, const json_t *change, bool ends)
+{
+    const json_t *objects = json_object_get(change, "objects");
+    json_t *after = objects != NULL ? json_object() : json_copy(before);
+    for (size_t i = 0; i < json_array_size(objects); i++) {
+        const json_t *row = json_array_get(objects, i);
+        json_object_set(after, text_at(row, 1),
+                        json_object_get(json_array_get(row, 2), "urgencies"));
     }
-    json_decref(rows);
-    arena_fini(&arena);
-    return found != NULL;
-}
-
-/* Looks for the urgency in the publications that began or ended after that revision. */
-static bool find_published_term(struct store *store, int64_t revision, const char *request,
-                                const char *urgency, struct term *out)
-{
-    bool is_found = false;
-    struct query *query =
-        db_query(store->db,
-                 "SELECT edits, state = 'in_force' FROM publication"
-                 " WHERE revision > ?1 AND instr(edits, ?2) > 0 ORDER BY revision",
-                 "is", revision, request);
-    while (!is_found && query_next(query)) {
-        json_t *edits = json_loads(query_text(query, 0), 0, NULL);
-        for (size_t i = 0; !is_found && i < json_array_size(edits); i++) {
-            struct edit edit = edit_at(edits, i);
-            const json_t *former = query_int(query, 1) != 0 ? edit.was : edit.now;
-            bool is_whole = edit_is_whole(&edit);
-            is_found =
-                str_equal(edit.thing.id, request) &&
-                (is_whole || str_equal(edit.thing.key, "urgencies")) &&
-                read_listed_term(store, is_whole ? json_object_get(former, "urgencies") : former,
-                                 urgency, out);
+    for (size_t i = 0; i < json_array_size(change); i++) {
+        struct edit edit = edit_at(change, i);
+        const json_t *value = ends ? edit.was : edit.now;
+        if (is_form(edit.thing.kind) &&
+            (edit_is_whole(&edit) || str_equal(edit.thing.key, "urgencies"))) {
+            value = edit_is_whole(&edit) ? json_object_get(value, "urgencies") : value;
+            json_object_set_new(after, edit.thing.id,
+                                value != NULL ? json_deep_copy(value) : json_null());
         }
-        json_decref(edits);
     }
-    query_end(query);
-    return is_found;
+    return after;
 }
 
-bool publish_term(struct store *store, int64_t revision, const char *request, const char *urgency,
-                  struct term *out)
+void publish_recover_promises(struct store *store)
 {
-    if (find_published_term(store, revision, request, urgency, out)) {
-        return true;
+    db_run(store->db, "DELETE FROM due WHERE kind = 'promises'", "");
+    if (db_changes(store->db) == 0) {
+        return;
     }
-    struct arena arena = {0};
-    struct catalogue catalogue;
-    json_t *body = read_revision(store, revision);
-    const json_t *objects = json_object_get(body, "objects");
-    const struct request_kind *kind =
-        json_is_array(objects) &&
-                rows_load(store->mechanisms, objects, revision, &arena, &catalogue)
-            ? catalogue_find_request(&catalogue, request)
-            : NULL;
-    const struct urgency *found = kind ? request_find_urgency(kind, urgency) : NULL;
-    if (found) {
-        *out = found->term;
+    /* A publication that has ended no longer has its first revision, which was its time. */
+    struct query *row = db_scan(
+        store->db,
+        "SELECT CAST(body ->> 'revision' AS BIGINT), judged_at, body, 0 FROM op"
+        " WHERE kiosk = 'hub' AND kind = 'publish' AND code = 'accepted'"
+        " UNION ALL SELECT revision, changed_at, edits, CAST(state <> 'in_force' AS INTEGER)"
+        " FROM publication WHERE revision > 0"
+        " UNION ALL SELECT began, began, edits, 0 FROM (SELECT edits,"
+        "  CASE WHEN starts_at > at THEN starts_at ELSE at END AS began FROM publication"
+        "  WHERE revision > 0 AND state <> 'in_force') AS ended ORDER BY 1, 4",
+        "");
+    json_t *before = json_object(), *urgencies = NULL;
+    const char *form = NULL;
+    while (query_next(row)) {
+        json_t *change = json_loads(query_text(row, 2), 0, NULL);
+        json_t *after = follow_urgencies(before, change, query_int(row, 3) != 0);
+        json_object_foreach(before, form, urgencies)
+        {
+            promised_keep(store, form, urgencies, json_object_get(after, form),
+                          query_int(row, 0) - 1, query_int(row, 1));
+        }
+        json_decref(change);
+        json_decref(before);
+        before = after;
     }
-    arena_fini(&arena);
-    json_decref(body);
-    return found != NULL;
+    json_decref(before);
+}
+
+static void run_recovery(struct store *store, const struct due_row *due, instant now)
+{
+    (void)due;
+    (void)now;
+    publish_recover_promises(store);
+}
+
+/* Call it before a row is replaced by `object`, or with NULL removed. */
+static void keep_promises(struct store *store, const char *kind, const char *id,
+                          const json_t *object, instant now)
+{
+    if (!is_form(kind)) {
+        return;
+    }
+    struct query *row =
+        db_query(store->db, "SELECT body FROM content WHERE kind = ?1 AND id = ?2", "ss", kind, id);
+    json_t *was = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    query_end(row);
+    promised_keep(store, id, json_object_get(was, "urgencies"),
+                  json_object_get(object, "urgencies"), revision_in_force(store), now);
+    json_decref(was);
 }
 
 static void publish_judge(struct application *a)
@@ -206,6 +200,7 @@ static bool write_row(struct db *db, const char *kind, const char *id, const cha
 
 void publish_row(struct application *a, const struct content_row *row, const json_t *object)
 {
+    keep_promises(a->store, row->kind, row->id, row->json != NULL ? object : NULL, a->judged_at);
     (void)tell(a, row->kind, row->id, object, row->json,
                write_row(a->store->db, row->kind, row->id, row->json));
 }
@@ -217,6 +212,7 @@ static bool put_object(struct application *a, const json_t *row)
     const char *id = text_at(row, 1);
     char *json = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
     db_run(db, "INSERT INTO incoming(kind, id) VALUES(?1, ?2)", "ss", kind, id);
+    keep_promises(a->store, kind, id, json_array_get(row, 2), a->judged_at);
     bool moves = tell(a, kind, id, json_array_get(row, 2), json, write_row(db, kind, id, json));
     free(json);
     return moves;
@@ -233,6 +229,7 @@ static bool drop_absent(struct application *a)
                  "");
     while (query_next(query)) {
         json_t *object = json_loads(query_text(query, 2), 0, NULL);
+        keep_promises(a->store, query_text(query, 0), query_text(query, 1), NULL, a->judged_at);
         moves = tell(a, query_text(query, 0), query_text(query, 1), object, NULL, true) || moves;
         json_decref(object);
     }
@@ -396,6 +393,7 @@ static void merge_content(struct store *store, const char *key, const char *text
     if (str_equal(kind, content_kind_word(CONTENT_PLAN))) {
         plan_merge(store, id, text, body);
     } else {
+        keep_promises(store, kind, id, body, store->env->wall(store->env->ctx));
         (void)write_row(store->db, kind, id, body != NULL ? text : NULL);
     }
     note_change(store);
@@ -439,7 +437,9 @@ static const struct derived_row derived[] = {
     {"picture", "hash, bytes"},
     {0},
 };
-const struct mechanism mechanism_publish = {.ops = ops, .rows = rows, .derived = derived};
+static const struct due_kind recovery[] = {{"promises", run_recovery, due_run_by}, {0}};
+const struct mechanism mechanism_publish = {
+    .ops = ops, .rows = rows, .derived = derived, .due = recovery};
 
 static const struct op_row timeline_ops[] = {
     {OP_TIMELINES, BY_HUB, "", timelines_judge, timelines_effect},

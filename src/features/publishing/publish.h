@@ -6,10 +6,9 @@
 #include "core/domain/calendar.h"
 #include "core/store/internal.h"
 
-/* Hub: within what time a request was promised to be settled by that revision; false when it had no
- * such kind or urgency, or there was none so early. Reads that whole revision. */
-bool publish_term(struct store *store, int64_t revision, const char *request, const char *urgency,
-                  struct term *out);
+/* Fills in the former urgencies (core/store/promised.h) from the loads and publications of earlier
+ * releases. It does nothing unless an upgrade has asked for it. */
+void publish_recover_promises(struct store *store);
 
 /* One row comes, changes or, with its json NULL, goes; `object` says whose it is. */
 void publish_row(struct application *a, const struct content_row *row, const struct json_t *object);

@@ -16,7 +16,7 @@
 #include "core/store/typed.h"
 #include "features/lending/content.h"
 #include "features/record_search/terms.h"
-#include "features/requests/matter.h"
+#include "features/requests/answers.h"
 
 /* A request without an envelope is found by its open answers for at least this long. */
 enum { OPEN_WORDS_S = 366 * DAY_S };
@@ -148,21 +148,14 @@ static void put_answers(struct builder *builder, const char *ticket, const json_
             (void)put_label(builder, value);
         }
     }
-    struct buf text = {0};
-    buf_reserve(&text, 4096);
-    buf_puts(&text, "{\"\":0");
-    matter_put_answers(builder->reader->store, ticket, said, &text);
-    buf_putc(&text, '}');
-    json_t *parsed = json_loadb(text.data, text.len, 0, NULL);
-    const json_t *pairs = json_object_get(parsed, "answers");
+    json_t *pairs = answers_read(builder->reader->store, ticket, said, LANG_ZH);
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const char *answer = json_string_value(json_array_get(json_array_get(pairs, i), 1));
         if (answer != NULL) {
             terms_fold_text(answer, &builder->block->text);
         }
     }
-    json_decref(parsed);
-    buf_wipe(&text);
+    json_decref(pairs);
 }
 
 /* The columns of the queries for tickets. */

@@ -6,6 +6,7 @@
 #include "core/domain/request_sql.h"
 #include "core/store/counted_changes.h"
 #include "core/store/internal.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 
 /* Returns the day for which the resident asked, such as that of a show, or 0. */
@@ -43,7 +44,8 @@ static int32_t find_days(struct store *store, const char *ticket)
 {
     struct query *query = db_query(
         store->db,
-        "SELECT r.kind, r.urgency, r.due_at FROM request r WHERE r.ticket = ?1"
+        "SELECT r.kind, r.urgency, r.due_at, " PROMISED_URGENCY
+        " FROM request r WHERE r.ticket = ?1"
         " AND r.due_at <> 0 AND " REQUEST_IS_OPEN " AND coalesce((SELECT e.kind FROM ticket_event e"
         "  WHERE e.ticket = ?1 AND e.kind IN('contacted', 'reopen', 'merge')"
         "  ORDER BY e.turn DESC LIMIT 1), '') <> 'contacted'",
@@ -54,7 +56,7 @@ static int32_t find_days(struct store *store, const char *ticket)
     struct arena arena = {0};
     const struct request_kind *kind = retired_find_request(store, query_text(query, 0), &arena);
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, query_text(query, 1)) : NULL;
+        promised_read(kind, query_text(query, 1), query_text(query, 3), &arena);
     int32_t days = urgency != NULL ? urgency->days_after_contact : 0;
     day_number due = day_of_instant(query_int(query, 2));
     query_end(query);

@@ -24,8 +24,9 @@ void hints_hear_refusal(struct application *a)
     }
 }
 
-const char *hints_say_lost_move(struct store *store, const char *ticket, enum lang lang,
-                                struct arena *arena)
+/* A sentence about the last such move, unless the request was closed since; else NULL. */
+static const char *say_lost_move(struct store *store, const char *ticket, enum lang lang,
+                                 struct arena *arena)
 {
     int64_t op =
         db_int(store->db, 0,
@@ -93,7 +94,7 @@ static void put_chosen_days(struct store *store, const char *ticket, day_number 
 }
 
 void hints_put(struct store *store, const struct member *member, const char *ticket, instant now,
-               struct buf *out)
+               bool is_browser, struct buf *out)
 {
     struct arena arena = {0};
     struct request_standing standing = {0};
@@ -103,11 +104,13 @@ void hints_put(struct store *store, const struct member *member, const char *tic
         return;
     }
     bool may_open = member_may(member->role, RIGHT_OPEN_REQUEST, &rights);
-    request_stands(store, ticket, &standing);
     agreed_read(store, ticket, &agreed);
+    if (agreed.until > now) {
+        request_stands(store, ticket, &standing);
+    }
     buf_puts(out, ",\"hints\":[");
-    put_hint(hints_say_lost_move(store, ticket, LANG_ZH, &arena),
-             hints_say_lost_move(store, ticket, LANG_EN, &arena), out);
+    const char *lost = say_lost_move(store, ticket, LANG_ZH, &arena);
+    put_hint(lost, lost != NULL ? say_lost_move(store, ticket, LANG_EN, &arena) : NULL, out);
     if (agreed.until > now && !rights.is_confidential &&
         agreed_visit_is_on_hold(&standing.status)) {
         put_message(MSG_PASSED_VISIT_ON_HOLD, out);
@@ -115,11 +118,11 @@ void hints_put(struct store *store, const struct member *member, const char *tic
     if (may_open && is_hub(store) && agreed_find_leak(store, ticket) != 0) {
         put_message(MSG_PASSED_WORD_KNOWN, out);
     }
-    if (may_open && has_attachments(store, ticket)) {
+    if (!is_browser && may_open && has_attachments(store, ticket)) {
         put_message(MSG_HINTS_ATTACHMENTS, out);
     }
     buf_putc(out, ']');
-    if (may_open || !rights.is_confidential) {
+    if (!is_browser && (may_open || !rights.is_confidential)) {
         put_chosen_days(store, ticket, day_of_instant(now), out);
     }
     arena_fini(&arena);

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 #include "base/buf.h"
+#include "base/lang.h"
 #include "core/domain/member.h"
 #include "core/store/store.h"
 
@@ -24,6 +25,7 @@ struct matters_left_out {
  *   ticket title{zh en} state urgency grid where where_en owner owner_name filed_at began_at
  *   due_at has_person (somebody can be called) is_own is_of_own_grid
  *   [passed is_referred …]     the rest of its status (core/store/request_status.h)
+ *   [first_due_at]             by which it is on time, if it was put off (core/store/promised.h)
  *   [agreed_at agreed_until]   when somebody comes (features/requests/agreed.h)
  * Before them, at the hub, whom this member is to ring up about how it went: is_to_ring, closed_at,
  * and a state of done. Appends. */
@@ -38,7 +40,8 @@ int64_t matter_count_open(struct store *store, const char *station);
 /* How many of those this member may call. It is -1 at an offline kiosk, which cannot know. */
 int64_t matter_count_bad_ratings(struct store *store, const struct member *member);
 /* The same as matter_put_open of one ticket, settled or not, and
- *   answers [[question answer]…]   as the visitor read them; a spoken one is {"note_s": seconds}
+ *   answers [[question answer]…]   features/requests/answers.h
+ *   promise promise_en             as it was filed (core/store/promised.h)
  *   events [{at kind note}…]
  *   [door_word]                    for those who may settle it
  *   is_to_ring                     as above, 0 or 1
@@ -55,15 +58,13 @@ bool matter_put(struct store *store, const struct member *member, const char *ti
  * sets *has_words if the answer has any. */
 struct hub_keys;
 bool matter_put_opened(struct store *store, const struct hub_keys *keys,
-                       const struct member *member, const char *ticket, struct buf *out,
-                       bool *has_words);
+                       const struct member *member, const char *ticket, enum lang lang,
+                       struct buf *out, bool *has_words);
 /* The member "title" of a list, with a comma before it; kind: the request's. Appends. */
 void matter_put_title(struct store *store, const struct member *member, const char *ticket,
                       const char *kind, struct buf *out);
-/* The member "answers" as above, with a comma before it, of what was filed openly or was sealed:
- * both have `fields` and, but for the first release's, `shown`. Appends. */
-void matter_put_answers(struct store *store, const char *ticket, const struct json_t *said,
-                        struct buf *out);
+/* Appends a member with a comma before it, unless the value is NULL, and releases the value. */
+void matter_put_json(const char *name, struct json_t *value, struct buf *out);
 
 /* Whether the contact key of an envelope is that of a phone number, and not of a rider's card. */
 bool matter_contact_is_phone(const unsigned char *contact, size_t len);

@@ -12,6 +12,7 @@
 #include "core/staff/right.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/publishing/publish.h"
 #include "features/requests/agreed.h"
@@ -40,19 +41,29 @@ static const struct station *station_of(struct application *a, const char *kiosk
     return station != NULL || catalogue->stations_len == 0 ? station : &catalogue->stations[0];
 }
 
-/* By the content in force; a form that was begun with an older one, or filled in while the terminal
- * was without a network, counts by that. */
+/* A form that was filled in with older content counts by that, unless it is a danger today. */
 static bool find_term(struct application *a, const struct catalogue *catalogue, struct term *out)
 {
+    struct arena arena = {0};
     const struct request_kind *kind = catalogue_find_request(catalogue, a->body.request);
-    const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, a->body.urgency) : NULL;
+    const struct urgency *urgency = promised_read(kind, a->body.urgency, "", &arena);
+    if (a->op->revision < catalogue->revision &&
+        (urgency == NULL ? is_hub(a->store) : !urgency->is_danger)) {
+        publish_recover_promises(a->store);
+        struct query *row = db_query(
+            a->store->db,
+            "SELECT body FROM former_urgency WHERE form = ?1 AND id = ?2 AND revision >= ?3"
+            " ORDER BY revision LIMIT 1",
+            "ssi", a->body.request, a->body.urgency, a->op->revision);
+        urgency =
+            promised_read(kind, a->body.urgency, query_next(row) ? query_text(row, 0) : "", &arena);
+        query_end(row);
+    }
     if (urgency != NULL) {
         *out = urgency->term;
-        return true;
     }
-    return is_hub(a->store) && a->op->revision != catalogue->revision &&
-           publish_term(a->store, a->op->revision, a->body.request, a->body.urgency, out);
+    arena_fini(&arena);
+    return urgency != NULL;
 }
 
 /* A form of staff's is for who is signed in; the terminal names them as who helps. One that was
@@ -447,12 +458,12 @@ static void hand_over_effect(struct application *a)
 static bool put_request(struct store *store, const struct hub_keys *keys, const char *ticket,
                         struct buf *out)
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT kind, grid, urgency, owner, filed_at, due_at, closed_at, rating,"
-                 " party_name, party_name_en, party_comes_at, " MERGED_FOLLOWS_JOB
-                 ", " REQUEST_STATUS_COLUMNS " FROM request r WHERE ticket = ?1",
-                 "s", ticket);
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, grid, urgency, owner, filed_at, due_at, closed_at, rating,"
+        " party_name, party_name_en, party_comes_at, " MERGED_FOLLOWS_JOB ", " PROMISED_URGENCY
+        ", " PROMISED_DUE ", " REQUEST_STATUS_COLUMNS " FROM request r WHERE ticket = ?1",
+        "s", ticket);
     struct agreed agreed;
     if (!query_next(query)) {
         return false;
@@ -461,7 +472,7 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     put_text(out, "grid", query_text(query, 1));
     put_text(out, "urgency", query_text(query, 2));
     bool is_discreet = retired_is_discreet(store, true, query_text(query, 0));
-    struct request_status status = request_status_read(store, query, 12);
+    struct request_status status = request_status_read(store, query, 14);
     if (is_discreet) {
         status.passed = PASSED_NO;
         status.has_system = false;
@@ -470,7 +481,14 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
         keys != NULL && apply_find_veto(store, OP_REOPEN, ticket) == REASON_POSTING_CLAIM_OVER;
     request_status_put(&status, out);
     put_int(out, "created_at", query_int(query, 4));
-    put_int(out, "due_at", agreed_due(store, ticket, query_int(query, 5)));
+    instant due_at = agreed_due(store, ticket, query_int(query, 5));
+    put_int(out, "due_at", due_at);
+    if (query_int(query, 13) != due_at) {
+        put_int(out, "first_due_at", query_int(query, 13));
+    }
+    if (!is_discreet && query_text(query, 12)[0] != '\0') {
+        put_text(out, "promised", query_text(query, 12));
+    }
     put_int(out, "closed_at", query_int(query, 6));
     put_int(out, "rating", query_int(query, 7));
     put_text(out, "owner", query_text(query, 3));
@@ -525,6 +543,13 @@ static void merge_request(struct store *store, const char *ticket, const struct 
                row_text(body, "passed"), row_text(body, "party"), row_text(body, "party_en"),
                row_int(body, "party_comes_at"), row_int(body, "is_referred"),
                row_int(body, "follows_job") != 0 ? ticket : "");
+        db_run(
+            store->db,
+            "INSERT INTO request_promise(op, kiosk, due_at) SELECT op, kiosk, CAST(?2 AS BIGINT)"
+            " FROM request WHERE ticket = ?1 ON CONFLICT(op) DO UPDATE SET due_at = excluded.due_at",
+            "si", ticket,
+            row_int(body,
+                    json_object_get(body, "first_due_at") != NULL ? "first_due_at" : "due_at"));
         merge_kind_and_urgency(store, ticket, body);
         agreed_merge(store, ticket, body);
         forget_copy(store, ticket);
@@ -533,6 +558,7 @@ static void merge_request(struct store *store, const char *ticket, const struct 
 
 static void reset_request(struct store *store, int64_t op)
 {
+    db_run(store->db, "DELETE FROM request_promise WHERE op = ?1", "i", op);
     db_run(store->db,
            "UPDATE request SET state = 'provisional', closed_at = NULL, rating = NULL,"
            " agreed_at = 0, agreed_until = 0, door_word = '', passed = '', is_referred = 0,"
@@ -561,6 +587,7 @@ static void forget_requests(struct store *store, instant before)
 {
     db_run(store->db, "DELETE FROM desk_copy WHERE op IN " OLD_OPS, "i", before);
     db_run(store->db, "DELETE FROM request WHERE closed_at < ?1 AND op IN " OLD_OPS, "i", before);
+    db_run(store->db, "DELETE FROM request_promise WHERE op NOT IN (SELECT op FROM request)", "");
     db_run(store->db,
            "DELETE FROM ticket WHERE kind = 'request' AND op IN " OLD_OPS
            " AND op NOT IN (SELECT op FROM request)",

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
+#include "core/store/promised.h"
 
 static int compare_arrivals(const void *a, const void *b)
 {
@@ -18,13 +19,13 @@ static int compare_arrivals(const void *a, const void *b)
 static void add_alike(struct store *store, struct untaken sort, instant since, struct arena *arena,
                       struct buf *found)
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT r.ticket, o.arrived_at FROM kiosk k CROSS JOIN request r"
-                 " INDEXED BY request_listed ON r.kiosk = k.id CROSS JOIN op o ON o.n = r.op"
-                 " WHERE k.station = ?1 AND r.state = 'filed' AND " REQUEST_IS_OPEN
-                 " AND r.kind = ?2 AND r.urgency = ?3 AND o.arrived_at > ?4",
-                 "sssi", sort.station, sort.kind, sort.urgency, since - since % HOUR_S);
+    struct query *query = db_query(
+        store->db,
+        "SELECT r.ticket, o.arrived_at FROM kiosk k CROSS JOIN request r"
+        " INDEXED BY request_listed ON r.kiosk = k.id CROSS JOIN op o ON o.n = r.op"
+        " WHERE k.station = ?1 AND r.state = 'filed' AND " REQUEST_IS_OPEN
+        " AND r.kind = ?2 AND r.urgency = ?3 AND o.arrived_at > ?4 AND " PROMISED_URGENCY " = ?5",
+        "sssis", sort.station, sort.kind, sort.urgency, since - since % HOUR_S, sort.former);
     while (query_next(query)) {
         sort.ticket = arena_strdup(arena, query_text(query, 0));
         sort.arrived_at = query_int(query, 1);
@@ -38,17 +39,19 @@ size_t untaken_list(struct store *store, const char *station, instant since, unt
                     struct arena *arena, struct untaken **out)
 {
     struct buf found = {0};
-    /* The index alone answers this, so that only the rows of wanted requests are read. */
+    /* The index alone answers this, unless a promise has changed. */
     struct query *query =
         db_query(store->db,
-                 "SELECT DISTINCT k.station, r.kind, r.urgency FROM kiosk k CROSS JOIN request r"
+                 "SELECT DISTINCT k.station, r.kind, r.urgency, " PROMISED_URGENCY
+                 " FROM kiosk k CROSS JOIN request r"
                  " INDEXED BY request_listed ON r.kiosk = k.id"
                  " WHERE (?1 = '' OR k.station = ?1) AND r.state = 'filed' AND " REQUEST_IS_AWAITED,
                  "s", station);
     while (query_next(query)) {
         struct untaken sort = {.station = arena_strdup(arena, query_text(query, 0)),
                                .kind = arena_strdup(arena, query_text(query, 1)),
-                               .urgency = arena_strdup(arena, query_text(query, 2))};
+                               .urgency = arena_strdup(arena, query_text(query, 2)),
+                               .former = arena_strdup(arena, query_text(query, 3))};
         if (wants(store, &sort, arena)) {
             add_alike(store, sort, since, arena, &found);
         }

@@ -7,10 +7,11 @@
 
 struct untaken {
     const char *ticket, *station, *kind, *urgency;
+    const char *former; /* core/store/promised.h */
     instant arrived_at;
 };
 
-/* Is asked once for each station, kind and urgency. The other members are not set. */
+/* Is asked once for each station, kind and promise. The other members are not set. */
 typedef bool untaken_filter(struct store *store, const struct untaken *sort, struct arena *arena);
 
 /* Lists those of one station, or of all if it is "", that reached this store after `since`. The

@@ -12,6 +12,7 @@
 #include "core/i18n/text.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
+#include "core/store/promised.h"
 #include "core/store/request_status.h"
 #include "core/store/retired.h"
 #include "features/booking/heard.h"
@@ -282,8 +283,8 @@ static bool read_request(const struct gathering *g, struct asked *r)
 {
     struct query *query =
         db_query(g->store->db,
-                 "SELECT kind, agreed_until, urgency, due_at, agreed_at, " REQUEST_STATUS_COLUMNS
-                 " FROM request r WHERE op = ?1",
+                 "SELECT kind, agreed_until, urgency, due_at, agreed_at, " PROMISED_URGENCY
+                 ", " REQUEST_STATUS_COLUMNS " FROM request r WHERE op = ?1",
                  "i", r->subject.op);
     if (!query_next(query)) {
         return false;
@@ -291,8 +292,8 @@ static bool read_request(const struct gathering *g, struct asked *r)
     const struct request_kind *kind =
         retired_find_request(g->store, query_text(query, 0), g->arena);
     const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, query_text(query, 2)) : NULL;
-    r->status = request_status_read(g->store, query, 5);
+        promised_read(kind, query_text(query, 2), query_text(query, 5), g->arena);
+    r->status = request_status_read(g->store, query, 6);
     r->due_at = query_int(query, 3);
     r->from = query_int(query, 4);
     r->until = query_int(query, 1);

@@ -12,6 +12,7 @@
  * events/one/EVENT[/drop]     one that is noted */
 extern const struct ledger recap_ledger;
 /* volunteers[/at/EVENT][/name]   the list, or adding to it; with an event, who helped
+ * volunteers/from/TICKET         adding the resident who applied with this request
  * volunteers/one/ID/…            hours, name, certificate */
 extern const struct ledger volunteer_ledger;
 
@@ -48,7 +49,11 @@ bool recap_form_show_other(struct ledger_call *call);
 struct volunteer {
     const char *id, *name;
     bool is_student;
+    const char *from; /* the ticket of a new one's application, or NULL */
 };
+/* Hub: whether this request of that kind applies to a team of helpers, and nobody has put its
+ * resident on the list. */
+bool volunteer_is_awaited(struct ledger_call *call, const char *ticket, const char *kind);
 /* One of the call's station whose name is there. */
 bool volunteer_open(struct ledger_call *call, const char *id, struct volunteer *out);
 /* The form that puts somebody on the list or, if `known` has an id, corrects that one. */

@@ -3,7 +3,8 @@
  * of it.
  *
  *   volunteer        {"station", "student": true or false, "by"}, with {"name"} in its envelope;
- *                    with "op", the id of the op that put them on the list, it corrects that
+ *                    with "op", the id of the op that put them on the list, it corrects that;
+ *                    "from" is the ticket with which they applied
  *   volunteer_hours  {"op", "event" (features/teams/recap.h), "minutes": 0 takes them away, "by",
  *                    "alone": 1 changes no other entry}
  *   volunteer_end    {"op", "by"}: the name is erased at once; the hours stay, as nobody's */

@@ -4,8 +4,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/i18n/consent.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
+#include "features/teams/content.h"
 #include "features/teams/measure_sql.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
@@ -62,8 +65,8 @@ static const struct ledger_deed *volunteer_deed(struct ledger_call *call,
                                                 struct volunteer volunteer, const char *then)
 {
     bool is_to_tick = str_equal(call->args[0], "at"); /* being added gives no hours yet */
-    json_t *body = json_pack("{ss sb ss*}", "station", call->station, "student",
-                             volunteer.is_student, "op", volunteer.id);
+    json_t *body = json_pack("{ss sb ss* ss*}", "station", call->station, "student",
+                             volunteer.is_student, "op", volunteer.id, "from", volunteer.from);
     struct ledger_deed *deed =
         ledger_deed(call, OP_VOLUNTEER, body, json_pack("{ss}", "name", volunteer.name), then,
                     LT(call, is_to_tick ? MSG_VOLUNTEER_ADDED_TICK : MSG_RECAP_SAVED));
@@ -250,6 +253,7 @@ void volunteer_put_form(struct ledger_call *call, struct volunteer known, const 
                                                         .label = LT(call, MSG_VOLUNTEER_NAME),
                                                         .hint = LT(call, MSG_VOLUNTEER_NAME_HINT),
                                                         .stored = known.name,
+                                                        .is_default = known.from != NULL,
                                                         .most = VOLUNTEER_NAME_MOST});
     one.is_student =
         str_equal(ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
@@ -266,6 +270,60 @@ void volunteer_put_form(struct ledger_call *call, struct volunteer known, const 
                   volunteer_deed(call, one, then));
 }
 
+static bool came_by(struct ledger_call *call, const char *ticket)
+{
+    return db_int(call->store->db, 0,
+                  "SELECT 1 FROM volunteer v CROSS JOIN op o ON o.n = v.op"
+                  " WHERE v.station = ?1 AND o.body ->> 'from' = ?2 LIMIT 1",
+                  "ss", call->station, ticket) != 0;
+}
+
+bool volunteer_is_awaited(struct ledger_call *call, const char *ticket, const char *kind)
+{
+    for (size_t i = 0; call->keys != NULL && i < catalogue_len(call->catalogue, CONTENT_TEAM);
+         i++) {
+        const struct team *team = &catalogue_teams(call->catalogue)[i];
+        if (!team->does_perform && str_equal(team->join, kind)) {
+            return (teams_are_kept(call) || !ledger_may(call, RIGHT_EDIT, "")) &&
+                   !came_by(call, ticket);
+        }
+    }
+    return false;
+}
+
+/* Only the member who has the request reads its name without giving a reason. */
+static bool show_applicant(struct ledger_call *call, const char *ticket)
+{
+    ledger_title(call, LT(call, MSG_NEXT_STEP_ENTER), NULL);
+    call->page.up = "volunteers";
+    if (came_by(call, ticket)) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_NEXT_STEP_LISTED), NULL);
+        teams_lead(call, OUTLINE_MAIN, "volunteer.matter", MSG_REQUESTS_BACK,
+                   LP(call, LEDGER_TO_MATTER "%s", ticket));
+        return true;
+    }
+    struct query *row =
+        db_query(call->store->db,
+                 "SELECT r.op, r.kind, r.owner FROM request r JOIN kiosk k ON k.id = r.kiosk"
+                 " WHERE r.ticket = ?1 AND k.station = ?2 AND " REQUEST_IS_OPEN,
+                 "ss", ticket, call->station);
+    bool is_awaited = query_next(row) &&
+                      !retired_is_discreet(call->store, true, query_text(row, 1)) &&
+                      volunteer_is_awaited(call, ticket, query_text(row, 1));
+    if (is_awaited) {
+        json_t *person = str_equal(query_text(row, 2), call->member->id)
+                             ? ledger_open(call, query_int(row, 0))
+                             : NULL;
+        const char *path = LP(call, "volunteers/from/%s", ticket);
+        const char *name = arena_strdup(call->arena, row_text(person, "name"));
+        ledger_form(call, MSG_VOLUNTEER_ADD, path);
+        volunteer_put_form(call, (struct volunteer){.name = name, .from = ticket}, path);
+        json_decref(person);
+    }
+    query_end(row);
+    return is_awaited;
+}
+
 static bool show(struct ledger_call *call)
 {
     struct recap event;
@@ -276,6 +334,9 @@ static bool show(struct ledger_call *call)
     }
     if (str_equal(step, "one")) {
         return volunteer_page_show(call);
+    }
+    if (str_equal(step, "from")) {
+        return show_applicant(call, call->args[1]);
     }
     if (str_equal(step, "at")) {
         if (!recap_find(call->store, call->args[1], call->arena, &event) || event.minutes == 0) {

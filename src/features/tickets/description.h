@@ -12,7 +12,7 @@ enum ticket_audience {
     READER_NUMBER, /* the state and the times, because a number can be guessed */
     READER_CARD,   /* the programme's own words and facts, unless they are confidential */
     READER_SLIP,   /* the history, the replies and the password */
-    READER_STAFF,  /* the same in staff's words; the view has only what their rights allow */
+    READER_STAFF,  /* more facts, which staff.h puts among staff's own lines */
 };
 
 struct ticket_reading {

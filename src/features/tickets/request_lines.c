@@ -3,12 +3,13 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/i18n/door.h"
 #include "core/i18n/passed_words.h"
+#include "core/store/promised.h"
 #include "features/tickets/builder.h"
 
 static const struct urgency *find_urgency(const struct ticket_builder *b)
 {
     return b->reading->kind != NULL && (b->shows_programme || b->shows_history)
-               ? request_find_urgency(b->reading->kind, b->view->urgency)
+               ? promised_read(b->reading->kind, b->view->urgency, b->view->promised, b->arena)
                : NULL;
 }
 
@@ -174,6 +175,11 @@ void ticket_build_request(struct ticket_builder *b)
     if (status->passed != PASSED_FINISHED) {
         add_visit(b);
         add_due(b);
+    }
+    if (b->reading->audience == READER_STAFF && view->first_due_at != 0 &&
+        view->first_due_at != view->due_at) {
+        ticket_add_fact(b, LINE_FACT, "clock", MSG_REQUESTS_FIRST_DUE,
+                        ticket_say_time(b, view->first_due_at, 0));
     }
     if (has_times && !request_is_open(status->state)) {
         ticket_add_fact(b, LINE_SUMMARY, "clock", label_closing(status),

@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/pages/ringing.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/life.h"
@@ -191,7 +192,7 @@ static bool is_urgent(struct store *store, const struct untaken *sort, struct ar
     const struct catalogue *catalogue = store_catalogue(store);
     const struct request_kind *kind =
         catalogue != NULL ? retired_find_request(store, sort->kind, arena) : NULL;
-    const struct urgency *urgency = kind != NULL ? request_find_urgency(kind, sort->urgency) : NULL;
+    const struct urgency *urgency = promised_read(kind, sort->urgency, sort->former, arena);
     return urgency != NULL &&
            escalation_is_urgent(catalogue_find_escalation(catalogue, sort->station), urgency);
 }

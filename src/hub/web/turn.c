@@ -158,7 +158,7 @@ json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *
     json_t *question =
         json_pack("{s:s, s:s, s:s, s:s, s:s}", "what", what, "ticket", ticket, "text", find, "lang",
                   turn->lang == LANG_EN ? "en" : "zh", "station", turn->session->station);
-    json_object_set_new(question, "no_hints", json_integer(1)); /* The pages have their own. */
+    json_object_set_new(question, "is_browser", json_integer(1));
     desk_answer(&desk, question, &text);
     json_t *answer = json_loadb(text.data, text.len, 0, NULL);
     json_decref(question);

@@ -163,7 +163,7 @@ bool staff_answered(struct app *app, const struct event *event, struct effects *
         return false;
     }
     bool is_sheet = clerk->asked == CLERK_ASKED_DAY;
-    clerk_answered(clerk, event->text);
+    clerk_answered(clerk, app->setup.catalogue, event->text);
     app->is_stale = true;
     if (is_sheet && clerk->news == CLERK_NO_NEWS) {
         app->visit.staff.has_sheet = true;

@@ -10,7 +10,7 @@
 #include "features/consent/agreement.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/agreed.h"
-#include "features/requests/matter.h"
+#include "features/requests/answers.h"
 #include "lib/db/db.h"
 #include "service/api/values.h"
 #include "service/staff_api/requests/request_timeline.h"
@@ -53,14 +53,11 @@ const char *api_find_withheld(const struct api_call *call, const char *ticket)
 
 json_t *api_answers_json(struct store *store, const char *ticket, const json_t *said)
 {
-    struct buf text = {0};
-    buf_puts(&text, "{\"ticket\":0");
-    matter_put_answers(store, ticket, said, &text);
-    buf_putc(&text, '}');
-    json_t *pairs = json_loads(text.data, 0, NULL), *pair = NULL, *answers = json_array();
-    buf_wipe(&text);
+    /* The API promises the language of filing, which an English reader always gets. */
+    json_t *pairs = answers_read(store, ticket, said, LANG_EN), *pair = NULL;
+    json_t *answers = json_array();
     size_t i = 0;
-    json_array_foreach(json_object_get(pairs, "answers"), i, pair)
+    json_array_foreach(pairs, i, pair)
     {
         json_t *answer = json_array_get(pair, 1);
         json_t *one = json_pack("{sO}", "question", json_array_get(pair, 0));

@@ -5,15 +5,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/building.h"
-#include "core/domain/calendar.h"
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
 #include "core/store/retired.h"
-#include "features/riders/amenity.h"
-#include "features/riders/content.h"
+#include "features/requests/answers.h"
 
 enum { TAIL_LEN = 3 };
 
@@ -42,89 +39,20 @@ static const json_t *find_value(const json_t *part, const char *id)
     return json_object_get(json_object_get(part, "fields"), id);
 }
 
-/* The answer as the visitor read it, or NULL. */
-static const char *find_shown(const json_t *part, const char *id)
-{
-    return json_string_value(
-        json_array_get(json_object_get(json_object_get(part, "shown"), id), 1));
-}
-
 /* ---- answers ---- */
 
-/* The visitor may have read "tomorrow", which is not true for long. */
-static const char *say_day(const struct job_reader *reader, const char *value)
-{
-    struct date date;
-    size_t len = strcspn(value, ".");
-    if (!date_parse(arena_strndup(reader->arena, value, len), &date)) {
-        return "";
-    }
-    const char *day = text_day(reader->arena, reader->lang, instant_of_day(day_of_date(date), 0));
-    enum msg half = str_equal(value + len, ".am") ? MSG_JOB_PAGE_MORNING : MSG_JOB_PAGE_AFTERNOON;
-    return value[len] == '\0' ? day : text_fmt(reader->arena, reader->lang, half, day);
-}
-
-/* Every word comes from the content or the calendar, so nothing typed can get through. */
-static const char *say_one(const struct job_reader *reader, const struct field *field,
-                           const json_t *value)
-{
-    const char *id = json_is_string(value) ? json_string_value(value) : "";
-    if (field->kind == FIELD_NUMBER) {
-        return json_is_integer(value) ? text_number(reader->arena, json_integer_value(value)) : "";
-    }
-    if (field->kind == FIELD_DATE || field->kind == FIELD_HALFDAYS) {
-        return say_day(reader, id);
-    }
-    size_t len = strcspn(id, ".");
-    const struct option *option = field_find_option(field, arena_strndup(reader->arena, id, len));
-    const char *name = option != NULL ? text_in(option->name, reader->lang) : "";
-    for (size_t i = 0; option != NULL && id[len] != '\0' && i < option->details_len; i++) {
-        if (str_equal(option->details[i].id, id + len + 1)) {
-            return text_fmt(reader->arena, reader->lang, MSG_REQUESTS_PAIR, name,
-                            text_in(option->details[i].name, reader->lang));
-        }
-    }
-    return name;
-}
-
-static const char *say_answer(const struct job_reader *reader, const struct field *field,
-                              const json_t *value)
-{
-    size_t n = 0;
-    const char **parts = arena_array(reader->arena, json_array_size(value) + 1, sizeof *parts);
-    for (size_t i = 0; i < json_array_size(value); i++) {
-        parts[n] = say_one(reader, field, json_array_get(value, i));
-        n += parts[n][0] != '\0';
-    }
-    return n > 0 ? text_join(reader->arena, reader->lang, parts, n) : say_one(reader, field, value);
-}
-
-static const char *name_place(const struct job_reader *reader, const json_t *place, bool is_open)
-{
-    const struct catalogue *catalogue = store_catalogue(reader->store);
-    const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
-    const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
-    int64_t building = is_open ? row_int(place, "building") : 0;
-    if (estate != NULL) {
-        return building_address(estate, building, BUILDING_USUAL, reader->lang, reader->arena);
-    }
-    const struct landmark *landmark =
-        road != NULL && is_open ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
-    const char *name = road != NULL ? text_in(road->name, reader->lang) : "";
-    return landmark == NULL
-               ? name
-               : arena_printf(reader->arena, "%s %s", name, text_in(landmark->name, reader->lang));
-}
+#define WORDS(reader)                                                                              \
+    (&(struct answer_reader){store_catalogue((reader)->store), (reader)->lang, (reader)->arena})
 
 static const char *say_place(const struct job_reader *reader, const char *ticket,
                              const json_t *filing, const struct field *field)
 {
     const json_t *place = find_value(filing, field->id);
     if (place != NULL) {
-        return name_place(reader, place, field->class == FIELD_CLASS_OPEN);
+        return answers_name_place(WORDS(reader), place, field->class == FIELD_CLASS_OPEN);
     }
     json_t *personal = open_personal(reader, ticket);
-    const char *name = name_place(reader, find_value(personal, field->id), false);
+    const char *name = answers_name_place(WORDS(reader), find_value(personal, field->id), false);
     json_decref(personal);
     return name;
 }
@@ -142,7 +70,7 @@ static void add_answers(const struct job_reader *reader, const char *ticket, con
         bool is_fixed = field->class == FIELD_CLASS_OPEN && field->kind != FIELD_TEXT &&
                         field->kind != FIELD_PLACE;
         const char *answer =
-            is_fixed ? say_answer(reader, field, find_value(filing, field->id)) : "";
+            is_fixed ? answers_say_fixed(WORDS(reader), field, find_value(filing, field->id)) : "";
         if (answer[0] != '\0') {
             sheet->answers[sheet->answers_len++] =
                 (struct job_answer){text_in(field->label, reader->lang), answer};
@@ -156,15 +84,11 @@ struct job_sheet job_sheet_read(const struct job_reader *reader, const struct jo
     struct store *store = reader->store;
     json_t *filing = load_filing(store, job->ticket);
     const char *form = row_text(filing, "request"), *spot = row_text(filing, "spot");
-    const struct amenity *amenity =
-        str_starts(spot, AMENITY_SPOT)
-            ? catalogue_find_amenity(store_catalogue(store), spot + strlen(AMENITY_SPOT))
-            : NULL;
     struct job_sheet sheet = {
         .kind = text_in(retired_find_title(store, true, job->kind, reader->arena), reader->lang),
         .party = text_in(job->name, reader->lang),
         .tail = job->ticket + strlen(job->ticket) - TAIL_LEN,
-        .place = amenity != NULL ? text_in(amenity->name, reader->lang) : ""};
+        .place = answers_name_amenity(WORDS(reader), spot)};
     if (!retired_is_discreet(store, true, form)) {
         add_answers(reader, job->ticket, filing, retired_find_request(store, form, reader->arena),
                     &sheet);
@@ -193,23 +117,11 @@ static void add_doors(const struct job_reader *reader, const struct request_kind
 {
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
-        const json_t *place = field->kind == FIELD_PLACE ? find_value(part, field->id) : NULL;
-        const char *shown = find_shown(part, field->id);
-        if (place == NULL) {
-            continue;
+        if (field->kind == FIELD_PLACE && find_value(part, field->id) != NULL) {
+            out->doors[out->doors_len++] =
+                (struct job_answer){text_in(field->label, reader->lang),
+                                    answers_say_filed(WORDS(reader), field, part, field->id)};
         }
-        if (shown == NULL) { /* Kiosks of the first release send only the parts. */
-            int64_t unit = row_int(place, "unit");
-            shown =
-                arena_printf(reader->arena, "%s %s%s%s %s", name_place(reader, place, true),
-                             unit > 0 ? text_number(reader->arena, unit) : "", unit > 0 ? "-" : "",
-                             row_text(place, "room"), row_text(place, "words"));
-        } else {
-            shown = building_update_shown(store_catalogue(reader->store), place, shown,
-                                          reader->lang, reader->arena);
-        }
-        out->doors[out->doors_len++] = (struct job_answer){text_in(field->label, reader->lang),
-                                                           arena_strdup(reader->arena, shown)};
     }
 }
 

@@ -9,6 +9,8 @@
 #include "base/str.h"
 #include "core/store/body.h"
 #include "core/store/event_kind.h"
+#include "features/requests/answers.h"
+#include "features/tickets/staff.h"
 #include "service/search/crisis_form.h"
 #include "service/staff_api/copy.h"
 #include "service/staff_api/desk.h"
@@ -70,6 +72,7 @@ void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const
     desk_sign(&clerk->keys, kiosk, &question);
     clerk->asked = what;
     clerk->ask_id = ask_id;
+    clerk->asked_at = now;
     (void)str_copy(clerk->question, sizeof clerk->question, question.data);
     keys_wipe(question.data, question.len);
     buf_fini(&question);
@@ -97,13 +100,14 @@ static void take_matter(const json_t *json, struct clerk_matter *out)
     const json_t *title = json_object_get(json, "title");
     *out = (struct clerk_matter){.began_at = row_int(json, "began_at"),
                                  .due_at = row_int(json, "due_at"),
+                                 .first_due_at = row_int(json, "first_due_at"),
                                  .closed_at = row_int(json, "closed_at"),
                                  .agreed_at = row_int(json, "agreed_at"),
                                  .agreed_until = row_int(json, "agreed_until"),
                                  .is_to_ring = row_int(json, "is_to_ring") != 0,
                                  .has_person = row_int(json, "has_person") != 0,
                                  .is_own = row_int(json, "is_own") != 0,
-                                 .is_public = row_int(json, "is_public") != 0,
+                                 .tells_of_crisis = row_int(json, "tells_of_crisis") != 0,
                                  .is_said = row_int(json, "is_said") != 0,
                                  .status = request_status_parse(json),
                                  .is_of_own_grid = row_int(json, "is_of_own_grid") != 0};
@@ -111,7 +115,6 @@ static void take_matter(const json_t *json, struct clerk_matter *out)
     TAKE(out->zh, row_text(title, "zh"));
     TAKE(out->en, row_text(title, "en"));
     TAKE(out->door_word, row_text(json, "door_word"));
-    TAKE(out->urgency, row_text(json, "urgency"));
     TAKE(out->where, row_text(json, "where"));
     TAKE(out->where_en, row_text(json, "where_en"));
     TAKE(out->owner, row_text(json, "owner"));
@@ -183,29 +186,39 @@ static void take_events(struct clerk *clerk, const json_t *events)
         const json_t *event = json_array_get(events, i);
         struct clerk_event *to = &clerk->events[clerk->events_n++];
         to->at = row_int(event, "at");
+        to->is_by_hub = row_int(event, "is_by_hub") != 0;
         TAKE(to->kind, event_kind_read(event));
         TAKE(to->note, row_text(event, "note"));
         TAKE(to->helper, row_text(event, "helper"));
     }
 }
 
-static void take_hints(struct clerk *clerk, const json_t *answer)
+static void take_sheet(struct clerk *clerk, const json_t *answer, enum lang lang)
 {
-    for (size_t i = 0; i < CLERK_HINTS_MAX; i++) {
-        const json_t *hint = json_array_get(json_object_get(answer, "hints"), i);
-        TAKE(clerk->hints[i].zh, row_text(hint, "zh"));
-        TAKE(clerk->hints[i].en, row_text(hint, "en"));
+    struct arena arena = {0};
+    struct clerk_sheet *to = &clerk->sheets[lang];
+    const struct staff_description *from = ticket_describe_for_staff(&(struct staff_reading){
+        .answer = answer, .is_brief = true, .lang = lang, .now = clerk->asked_at, .arena = &arena});
+    *to = (struct clerk_sheet){.main_move = from->main_move};
+    for (size_t i = 0; i < from->lines_n && i < CLERK_LINES_MAX; i++) {
+        struct clerk_line *line = &to->lines[to->lines_n++];
+        line->role = (int)from->lines[i].role;
+        line->tone = (int)from->lines[i].tone;
+        TAKE(line->icon, from->lines[i].icon);
+        TAKE(line->label, from->lines[i].label);
+        TAKE(line->value, from->lines[i].value != NULL ? from->lines[i].value : "");
     }
-    for (size_t i = 0; i < CLERK_CHOSEN_DAYS_MAX; i++) {
-        clerk->chosen_days[i] =
-            json_integer_value(json_array_get(json_object_get(answer, "chosen_days"), i));
-    }
+    TAKE(to->step, from->step);
+    TAKE(to->step_path, from->step_path);
+    TAKE(to->if_done, from->if_done);
+    memcpy(clerk->moves, from->moves, sizeof clerk->moves);
+    arena_wipe(&arena);
+    arena_fini(&arena);
 }
 
-static void take_one(struct clerk *clerk, const json_t *matter)
+static void take_one(struct clerk *clerk, json_t *answer)
 {
-    size_t i;
-    json_t *move;
+    json_t *matter = json_object_get(answer, "matter");
     char before[TICKET_SIZE];
     str_copy(before, sizeof before, clerk->one.ticket);
     clerk->has_one = json_is_object(matter);
@@ -213,6 +226,7 @@ static void take_one(struct clerk *clerk, const json_t *matter)
     if (clerk->made_word.word[0] != '\0' && str_equal(clerk->made_word.ticket, clerk->one.ticket)) {
         if (row_int(matter, "is_word_sealed") != 0) {
             TAKE(clerk->one.door_word, clerk->made_word.word);
+            json_object_set_new(matter, "door_word", json_string(clerk->made_word.word));
         } else if (clerk->one.door_word[0] != '\0') { /* The hub may have replaced it. */
             TAKE(clerk->made_word.word, clerk->one.door_word);
         }
@@ -221,35 +235,28 @@ static void take_one(struct clerk *clerk, const json_t *matter)
     for (size_t k = 0; k < DELAYS; k++) {
         clerk->delays[k] = json_integer_value(json_array_get(json_object_get(matter, "delays"), k));
     }
-    TAKE(clerk->promise_zh, row_text(matter, "promise"));
-    TAKE(clerk->promise_en, row_text(matter, "promise_en"));
+    for (size_t i = 0; i < CLERK_CHOSEN_DAYS_MAX; i++) {
+        clerk->chosen_days[i] =
+            json_integer_value(json_array_get(json_object_get(answer, "chosen_days"), i));
+    }
     TAKE(clerk->danger_zh, row_text(matter, "danger"));
     TAKE(clerk->danger_en, row_text(matter, "danger_en"));
-    TAKE(clerk->taker, row_text(matter, "taker"));
     clerk->is_need = row_int(matter, "is_need") != 0;
     clerk->answers_n = take_pairs(json_object_get(matter, "answers"), clerk->answers);
     take_events(clerk, json_object_get(matter, "events"));
     clerk->may_open = row_int(matter, "may_open") != 0;
-    clerk->moves = 0;
-    json_array_foreach(json_object_get(matter, "moves"), i, move)
-    {
-        int kind = op_kind_parse(json_string_value(move) != NULL ? json_string_value(move) : "");
-        clerk->moves |= kind >= 0 && kind < 64 ? UINT64_C(1) << kind : 0;
-    }
+    take_sheet(clerk, answer, LANG_ZH);
+    take_sheet(clerk, answer, LANG_EN);
     /* Who has passed it on reads no more whom to call. */
     if (!str_equal(before, clerk->one.ticket) || !clerk->may_open) {
         keys_wipe(&clerk->person, sizeof clerk->person);
     }
 }
 
-/* What the visitor sealed: who it is, and the answers that nobody else reads. Their own words stand
- * in `fields` alone, beside the question in `shown`. */
-static void take_person(struct clerk *clerk, const json_t *person)
+/* What the visitor sealed: who it is, and the answers that nobody else reads. */
+static void take_person(struct clerk *clerk, const json_t *person, const json_t *answers)
 {
     struct clerk_person *to = &clerk->person;
-    const char *id;
-    json_t *pair;
-    json_t *pairs = json_array();
     keys_wipe(to, sizeof *to);
     to->is_open = true;
     TAKE(to->name, row_text(person, "name"));
@@ -260,16 +267,7 @@ static void take_person(struct clerk *clerk, const json_t *person)
     TAKE(to->home, row_text(person, "home"));
     to->tells_of_crisis = crisis_form_find_in_answers(person) != CRISIS_NONE;
     to->has_note = json_object_get(person, "note") != NULL;
-    json_object_foreach(json_object_get(person, "shown"), id, pair)
-    {
-        json_t *question = json_array_get(pair, 0), *answer = json_array_get(pair, 1);
-        answer = answer != NULL ? answer : json_object_get(json_object_get(person, "fields"), id);
-        if (question != NULL && answer != NULL) {
-            json_array_append_new(pairs, json_pack("[O,O]", question, answer));
-        }
-    }
-    to->answers_n = take_pairs(pairs, to->answers);
-    json_decref(pairs);
+    to->answers_n = take_pairs(answers, to->answers);
 }
 
 static void take_guest(const json_t *row, struct clerk_guest *to)
@@ -448,7 +446,7 @@ static json_t *unseal(const struct clerk *clerk, const char *sealed)
     return opened;
 }
 
-static void take_copy(struct clerk *clerk, const json_t *copy)
+static void take_copy(struct clerk *clerk, const struct catalogue *catalogue, const json_t *copy)
 {
     struct arena arena = {0};
     size_t len = 0;
@@ -457,7 +455,10 @@ static void take_copy(struct clerk *clerk, const json_t *copy)
     json_t *person = plain != NULL ? json_loadb(plain, len, 0, NULL) : NULL;
     clerk->news = person != NULL ? CLERK_NO_NEWS : CLERK_UNANSWERED;
     if (person != NULL) {
-        take_person(clerk, person);
+        const struct request_kind *form = catalogue_find_request(catalogue, row_text(copy, "form"));
+        json_t *answers = answers_list(catalogue, form, person, clerk->lang);
+        take_person(clerk, person, answers);
+        json_decref(answers);
     }
     json_decref(person);
     arena_wipe(&arena);
@@ -474,7 +475,7 @@ static void take_noted(const struct clerk *clerk, json_t *list)
     json_decref(noted);
 }
 
-static void take_answer(struct clerk *clerk, json_t *answer)
+static void take_answer(struct clerk *clerk, const struct catalogue *catalogue, json_t *answer)
 {
     switch (clerk->asked) {
     case CLERK_ASKED_LIST:
@@ -483,19 +484,13 @@ static void take_answer(struct clerk *clerk, json_t *answer)
         ledger_clerk_remind(&clerk->ledger, json_object_get(answer, "reminders"));
         break;
     case CLERK_ASKED_MATTER:
-        take_one(clerk, json_object_get(answer, "matter"));
-        take_hints(clerk, answer);
+        take_one(clerk, answer);
         break;
     case CLERK_ASKED_OPEN:
-        take_person(clerk, json_object_get(answer, "person"));
-        /* The hub's wording says when a building has been renamed. */
-        if (clerk->person.answers_n > 0 && json_object_get(answer, "answers") != NULL) {
-            clerk->person.answers_n =
-                take_pairs(json_object_get(answer, "answers"), clerk->person.answers);
-        }
+        take_person(clerk, json_object_get(answer, "person"), json_object_get(answer, "answers"));
         break;
     case CLERK_ASKED_COPY:
-        take_copy(clerk, json_object_get(answer, "copy"));
+        take_copy(clerk, catalogue, json_object_get(answer, "copy"));
         break;
     case CLERK_ASKED_GUESTS:
         take_guests(clerk, answer);
@@ -532,7 +527,7 @@ static void take_answer(struct clerk *clerk, json_t *answer)
     }
 }
 
-void clerk_answered(struct clerk *clerk, const char *text)
+void clerk_answered(struct clerk *clerk, const struct catalogue *catalogue, const char *text)
 {
     json_t *answer = json_loads(text, 0, NULL);
     const char *sealed = json_string_value(json_object_get(answer, "sealed"));
@@ -550,7 +545,7 @@ void clerk_answered(struct clerk *clerk, const char *text)
         clerk->reason = reason >= 0 ? (enum reason)reason : REASON_NONE;
     }
     if (clerk->news == CLERK_NO_NEWS) {
-        take_answer(clerk, answer);
+        take_answer(clerk, catalogue, answer);
     }
     clerk->asked = CLERK_ASKED_NOTHING;
     clerk->ask_id = 0;

@@ -46,16 +46,14 @@ struct clerk_matter {
     char ticket[TICKET_SIZE];
     char zh[96], en[96]; /* what it is about */
     struct request_status status;
-    char urgency[CONTENT_ID_SIZE];
     char where[64], where_en[64];
     char owner[CONTENT_ID_SIZE], owner_name[MEMBER_NAME_SIZE];
-    instant began_at, due_at;        /* its term */
-    instant closed_at;               /* of what is_to_ring */
-    instant agreed_at, agreed_until; /* when somebody comes; 0: not agreed */
-    char door_word[DOOR_WORD_SIZE];  /* … and what they say; "": not for this member */
-    bool has_person, is_own, is_of_own_grid;
+    instant began_at, due_at, first_due_at; /* its term */
+    instant closed_at;                      /* of what is_to_ring */
+    instant agreed_at, agreed_until;        /* when somebody comes; 0: not agreed */
+    char door_word[DOOR_WORD_SIZE];         /* … and what they say; "": not for this member */
+    bool has_person, is_own, is_of_own_grid, tells_of_crisis;
     bool is_said;    /* … in somebody's own words, which are not for the hall to hear */
-    bool is_public;  /* everybody will read the words that it is closed with */
     bool is_to_ring; /* it is done; somebody rings up and asks how it went */
 };
 struct clerk_call {
@@ -109,7 +107,17 @@ struct clerk_session {
 struct clerk_pair {
     char question[96], answer[4 * 200 + 1]; /* the longest text answer */
 };
-enum { CLERK_DANGER_SIZE = 200, CLERK_HINTS_MAX = 4, CLERK_CHOSEN_DAYS_MAX = 16 };
+enum { CLERK_DANGER_SIZE = 200, CLERK_LINES_MAX = 16, CLERK_CHOSEN_DAYS_MAX = 16 };
+/* A copy of a request's description (features/tickets/staff.h) in one language. */
+struct clerk_sheet {
+    struct clerk_line {
+        int role, tone;
+        char icon[16], label[256], value[256];
+    } lines[CLERK_LINES_MAX];
+    size_t lines_n;
+    char step[64], step_path[LEDGER_PATH_SIZE], if_done[256];
+    enum op_kind main_move;
+};
 
 /* The ledger's page of a matter that is_need, with its ticket. */
 #define CLERK_TO_NEED "matching/need/"
@@ -118,6 +126,7 @@ struct clerk_event {
     char kind[OP_KIND_SIZE];
     char note[CLERK_NOTE_SIZE];
     char helper[MEMBER_NAME_SIZE];
+    bool is_by_hub; /* of a withdrawal */
 };
 struct clerk_person {
     bool is_open;
@@ -163,6 +172,7 @@ struct clerk {
     enum lang lang; /* of the last question, and so of what ledgers say */
     enum clerk_asked asked;
     int64_t ask_id;
+    instant asked_at;
     char question[CLERK_QUESTION_SIZE];
     enum clerk_news news; /* what became of the last question */
     enum reason reason;
@@ -220,14 +230,10 @@ struct clerk {
     struct {
         char ticket[TICKET_SIZE], word[DOOR_WORD_SIZE];
     } made_word;
-    char promise_zh[160], promise_en[160]; /* which may be more than the due time */
+    struct clerk_sheet sheets[LANG_COUNT];
     bool awaits_contact;    /* The promise is only a contact, and nobody has made it. */
     instant delays[DELAYS]; /* the dates for postponing it; 0 from a hub of an earlier release */
-    struct {
-        char zh[256], en[256];
-    } hints[CLERK_HINTS_MAX];                   /* features/requests/hints.h; unused ones are "" */
-    int64_t chosen_days[CLERK_CHOSEN_DAYS_MAX]; /* unused ones are 0 */
-    char taker[96];
+    int64_t chosen_days[CLERK_CHOSEN_DAYS_MAX];                      /* unused ones are 0 */
     char danger_zh[CLERK_DANGER_SIZE], danger_en[CLERK_DANGER_SIZE]; /* of its open alarm, or "" */
     bool is_need;                                                    /* a taker may be looked for */
     struct clerk_pair answers[CLERK_PAIRS_MAX];
@@ -235,8 +241,8 @@ struct clerk {
     struct clerk_event events[CLERK_EVENTS_MAX]; /* the newest ones */
     int events_n;
     int64_t events_more;
-    bool may_open;  /* whom to call */
-    uint64_t moves; /* bit i: enum op_kind i is possible now */
+    bool may_open; /* whom to call */
+    bool moves[OP_KIND_COUNT];
     struct clerk_person person;
 };
 
@@ -257,6 +263,6 @@ void clerk_keep_word(struct clerk *clerk, const char *word);
 void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const char *kiosk,
                instant now, const char *ticket, const char *note);
 /* The answer to the last question, "" when there was none. */
-void clerk_answered(struct clerk *clerk, const char *answer);
+void clerk_answered(struct clerk *clerk, const struct catalogue *catalogue, const char *answer);
 
 #endif

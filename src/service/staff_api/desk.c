@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
+#include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
 #include "core/fleet/trouble.h"
 #include "core/pages/ledger.h"
@@ -16,6 +17,7 @@
 #include "core/store/body.h"
 #include "core/store/mechanism.h"
 #include "core/store/query.h"
+#include "core/store/retired.h"
 #include "core/store/submit.h"
 #include "core/store/vault.h"
 #include "features/health/health.h"
@@ -23,14 +25,18 @@
 #include "features/help_calls/rules.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
+#include "features/requests/answers.h"
 #include "features/requests/hints.h"
 #include "features/requests/matter.h"
+#include "features/tickets/description.h"
+#include "lib/db/db.h"
 #include "service/staff_api/copy.h"
 #include "service/staff_api/day.h"
 #include "service/staff_api/guests.h"
 #include "service/staff_api/hand_over.h"
 #include "service/staff_api/held.h"
 #include "service/staff_api/noted.h"
+#include "service/staff_api/requests/next_step.h"
 #include "service/staff_api/sessions.h"
 #include "service/staff_api/there.h"
 
@@ -151,7 +157,7 @@ static void put_refused(struct buf *out, enum reason reason)
 }
 
 /* The person's own words, as they were sealed at the terminal. */
-static bool put_person(const struct desk *desk, const char *ticket, struct buf *out)
+static bool put_person(const struct desk *desk, const char *ticket, enum lang lang, struct buf *out)
 {
     struct arena arena = {0};
     const unsigned char *box = NULL;
@@ -163,7 +169,7 @@ static bool put_person(const struct desk *desk, const char *ticket, struct buf *
         buf_puts(out, "{\"person\":");
         buf_append(out, person, len);
         json_t *said = json_loadb(person, len, 0, NULL);
-        matter_put_answers(desk->store, ticket, said, out);
+        matter_put_json("answers", answers_read(desk->store, ticket, said, lang), out);
         json_decref(said);
         buf_putc(out, '}');
     }
@@ -173,7 +179,7 @@ static bool put_person(const struct desk *desk, const char *ticket, struct buf *
 }
 
 static void open_matter(const struct desk *desk, const char *ticket, const char *note,
-                        struct buf *out)
+                        enum lang lang, struct buf *out)
 {
     struct buf body = {0};
     struct verdict verdict;
@@ -200,7 +206,7 @@ static void open_matter(const struct desk *desk, const char *ticket, const char 
     buf_fini(&body);
     if (status != OK || verdict.code != VERDICT_ACCEPTED) {
         put_refused(out, status != OK ? REASON_AWAITING_HUB : verdict.reason);
-    } else if (!put_person(desk, ticket, out)) {
+    } else if (!put_person(desk, ticket, lang, out)) {
         buf_puts(out, "{\"person\":{},\"answers\":[]}"); /* none was left, or it is erased */
     }
 }
@@ -217,6 +223,11 @@ static void put_copy(const struct desk *desk, const char *ticket, struct buf *ou
     }
     buf_puts(out, "{\"copy\":{\"ticket\":");
     buf_put_json(out, ticket);
+    struct query *row =
+        db_query(store_db(desk->store),
+                 "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1", "s", ticket);
+    put_text(out, "form", query_next(row) ? query_text(row, 0) : "");
+    query_end(row);
     bool is_there = copy_put(desk->store, ticket, desk->member.id, out);
     buf_puts(out, is_there ? "}}" : "},\"refused\":\"awaiting_hub\"}");
 }
@@ -235,17 +246,48 @@ static bool may_see(const struct desk *desk, const char *ticket)
            member_may(desk->member.role, RIGHT_LIST, &matter);
 }
 
+/* The facts of the description that the resident's screens show too. Those of a discreet request
+ * could tell it from its twin. */
+static void put_facts(const struct desk *desk, const char *ticket, struct buf *out)
+{
+    struct arena arena = {0};
+    struct buf json = {0};
+    struct ticket_reading reading = {.catalogue = store_catalogue(desk->store),
+                                     .audience = READER_STAFF,
+                                     .now = desk->now,
+                                     .arena = &arena};
+    if (query_ticket_json(desk->store, ticket, &json, NULL) &&
+        ticket_view_parse(json.data, &arena, &reading.view) == OK) {
+        reading.kind = retired_find_request(desk->store, reading.view.programme, &arena);
+    }
+    for (; reading.lang < LANG_COUNT && ticket_shows_programme(&reading); reading.lang++) {
+        const struct ticket_description *told = ticket_describe(&reading);
+        json_t *facts = json_array();
+        for (size_t i = 0; i < told->lines_n; i++) {
+            if (told->lines[i].role == LINE_FACT) {
+                json_array_append_new(facts, json_pack("{ss ss}", "label", told->lines[i].label,
+                                                       "value", told->lines[i].value));
+            }
+        }
+        matter_put_json(reading.lang == LANG_EN ? "facts_en" : "facts", facts, out);
+    }
+    buf_fini(&json);
+    arena_fini(&arena);
+}
+
 /* The staff web page shows a history of its own, and records that itself. */
-static void put_matter(const struct desk *desk, const char *ticket, bool has_hints,
-                       struct access *access, struct buf *out)
+static void put_matter(const struct desk *desk, const struct ledger_asker *asker,
+                       const char *ticket, bool is_browser, struct access *access, struct buf *out)
 {
     bool has_words = false;
     buf_puts(out, "{\"matter\":");
-    if (!may_see(desk, ticket) ||
-        !matter_put_opened(desk->store, desk->keys, &desk->member, ticket, out, &has_words)) {
+    if (!may_see(desk, ticket) || !matter_put_opened(desk->store, desk->keys, &desk->member, ticket,
+                                                     asker->lang, out, &has_words)) {
         buf_puts(out, "null");
-    } else if (has_hints) {
-        hints_put(desk->store, &desk->member, ticket, desk->now, out);
+    } else {
+        hints_put(desk->store, &desk->member, ticket, desk->now, is_browser, out);
+        put_facts(desk, ticket, out);
+        matter_put_json("step", next_step_find(asker, ticket), out);
     }
     buf_putc(out, '}');
     if (has_words && desk->keys != NULL && desk->access == NULL) {
@@ -312,7 +354,7 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
         buf_puts(out, "{\"matters\":null");
         put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "matter")) {
-        put_matter(desk, ticket, row_int(question, "no_hints") == 0, access, out);
+        put_matter(desk, &asker, ticket, row_int(question, "is_browser") != 0, access, out);
     } else if (str_equal(what, "guests") || str_equal(what, "day") || str_equal(what, "guest")) {
         put_names(desk, question, access, out);
     } else if (str_equal(what, "slip")) {
@@ -336,7 +378,7 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
     } else if (str_equal(what, "copy")) {
         put_copy(desk, ticket, out);
     } else if (str_equal(what, "open")) {
-        open_matter(desk, ticket, row_text(question, "note"), out);
+        open_matter(desk, ticket, row_text(question, "note"), asker.lang, out);
     } else {
         put_refused(out, REASON_UNKNOWN_OP);
     }

@@ -7,7 +7,8 @@
  *   what     with           answer
  *   list                    {"matters":[…],"calls":[…],"reminders":…}
  *                           features/requests/matter.h
- *   matter   ticket         {"matter":{…} or null}; goes sealed
+ *   matter   ticket         {"matter":{…} or null} with hints (features/requests/hints.h), step
+ *                           (requests/next_step.h) and facts [{label value}…]; goes sealed
  *   guests   [text]          who comes today (service/staff_api/guests.h); goes sealed, like
  *                            open, as do
  *   guest    ticket          … one of them, or whoever a request is from

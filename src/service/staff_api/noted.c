@@ -12,7 +12,9 @@
 #include "core/store/body.h"
 #include "core/store/open_envelope.h"
 #include "core/store/query.h"
+#include "core/store/retired.h"
 #include "lib/db/db.h"
+#include "service/search/crisis_form.h"
 
 /* As many as a desk has open, and as much as stands on a line. */
 enum { NOTED_MAX = 300, WORDS_POINTS = 24 };
@@ -60,6 +62,29 @@ static void put_words(const struct desk *desk, const char *ticket, const char *s
     arena_fini(&arena);
 }
 
+/* Marks the latest requests that nobody has taken, if their words tell of a crisis. */
+static void put_crises(const struct desk *desk, size_t start, struct buf *out)
+{
+    struct query *row = db_query(
+        store_db(desk->store),
+        "SELECT r.ticket, r.kind, e.box FROM request r JOIN envelope e ON e.op = r.op"
+        " WHERE e.box IS NOT NULL AND r.op IN (SELECT r.op FROM kiosk k CROSS JOIN request r"
+        " INDEXED BY request_listed ON r.kiosk = k.id WHERE (?1 = '' OR k.station = ?1)"
+        " AND " REQUEST_IS_UNTAKEN " AND " REQUEST_IS_OPEN " ORDER BY r.op DESC LIMIT 30)",
+        "s", desk->member.station);
+    while (query_next(row)) {
+        size_t len = 0;
+        const unsigned char *box = query_blob(row, 2, &len);
+        json_t *person = envelope_open_box(desk->keys, box, len);
+        if (crisis_form_find_in_answers(person) != CRISIS_NONE &&
+            !retired_is_discreet(desk->store, true, query_text(row, 1)) &&
+            may_read(desk, query_text(row, 0), "")) {
+            buf_printf(out, "%s\"!%s\":1", out->len > start ? "," : "", query_text(row, 0));
+        }
+        json_decref(person);
+    }
+}
+
 void noted_put(const struct desk *desk, struct buf *out)
 {
     const struct catalogue *catalogue = store_catalogue(desk->store);
@@ -83,6 +108,9 @@ void noted_put(const struct desk *desk, struct buf *out)
         }
         query_end(query);
     }
+    if (desk->keys != NULL) {
+        put_crises(desk, start, out);
+    }
     buf_putc(out, '}');
 }
 
@@ -101,6 +129,9 @@ void noted_entitle(const json_t *noted, json_t *list)
     json_array_foreach(json_object_get(list, "matters"), i, matter)
     {
         json_t *words = json_object_get(noted, row_text(matter, "ticket"));
+        char mark[TICKET_SIZE + 1] = "!";
+        str_copy(mark + 1, TICKET_SIZE, row_text(matter, "ticket"));
+        json_object_set_new(matter, "tells_of_crisis", json_integer(row_int(noted, mark)));
         if (json_is_string(words)) {
             json_object_set_new(matter, "title", json_pack("{s:O, s:O}", "zh", words, "en", words));
             json_object_set_new(matter, "is_said", json_integer(1));

@@ -8,8 +8,8 @@
 
 struct json_t;
 
-/* Appends {number: words…} of the open ones that the desk's member may open, or noted down. Sealed
- * where it leaves the hub. */
+/* Appends {number: words…} of the open ones that the desk's member may open, or noted down. A key
+ * "!number" marks a request whose words tell of a crisis. Sealed where it leaves the hub. */
 void noted_put(const struct desk *desk, struct buf *out);
 /* Makes it the member "noted" of a list's answer. */
 void noted_join(struct buf *list, const struct buf *noted);

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/jobs/job_sql.h"
 #include "lib/db/db.h"
@@ -17,7 +18,7 @@ enum {
     AT_GRID,
     AT_DUE,
     AT_AGREED,
-    AT_FILED,
+    AT_PROMISED,
     AT_IS_BACK
 };
 
@@ -52,7 +53,7 @@ static void find_tickets(const struct request_reader *reader, struct found found
     struct query *row = db_query(
         store_db(reader->store),
         "SELECT r.ticket, r.kind, r.urgency, k.station, r.state, r.owner, r.grid, " REQUEST_NEXT_DUE
-        " AS due, r.agreed_at, r.filed_at, " JOB_IS_BACK(
+        " AS due, r.agreed_at, " PROMISED_URGENCY ", " JOB_IS_BACK(
             "?4") " FROM kiosk k CROSS JOIN request r INDEXED BY request_listed ON r.kiosk = k.id"
                   " WHERE " REQUEST_HAS_OPEN_STATE " AND " REQUEST_IS_OPEN
                   " AND (?1 = '' OR k.station = ?1) AND (r.owner = ?2"
@@ -61,13 +62,11 @@ static void find_tickets(const struct request_reader *reader, struct found found
     while (query_next(row)) {
         const struct request_kind *kind =
             retired_find_request(reader->store, query_text(row, AT_KIND), reader->arena);
-        const char *urgency_id = query_text(row, AT_URGENCY),
-                   *station = query_text(row, AT_STATION);
         enum request_urgency urgency =
-            request_urgency_is_lost(kind, urgency_id)
-                ? request_urgency_of_promise(catalogue, station,
-                                             query_int(row, AT_DUE) - query_int(row, AT_FILED))
-                : request_urgency_of(catalogue, kind, urgency_id, station);
+            request_urgency_of(catalogue, kind,
+                               promised_read(kind, query_text(row, AT_URGENCY),
+                                             query_text(row, AT_PROMISED), reader->arena),
+                               query_text(row, AT_STATION));
         enum officer_list list =
             choose_list(reader, row, request_kind_is_discreet(catalogue, kind), urgency);
         if (list == OFFICER_LISTS) {

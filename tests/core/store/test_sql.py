@@ -65,7 +65,8 @@ NAMED = re.compile(r'^#define (\w+)((?:[ \t]|\\\n|"(?:[^"\\]|\\.)*")+)$', re.M)
 REQUEST_SQL = Path(__file__).resolve().parents[3] / "src/core/domain/request_sql.h"
 STATUS_SQL = REQUEST_SQL.parents[1] / "store/request_status.h"
 # Headers whose macros use each other, or that lie outside the folders.
-TERMS = (REQUEST_SQL, STATUS_SQL, REQUEST_SQL.parents[2] / "features/lending/loan_item.h",
+TERMS = (REQUEST_SQL, STATUS_SQL, STATUS_SQL.with_name("promised.h"),
+         REQUEST_SQL.parents[2] / "features/lending/loan_item.h",
          REQUEST_SQL.parents[2] / "core/domain/passed.h", REQUEST_SQL.with_name("booking_sql.h"))
 
 
@@ -83,8 +84,9 @@ def with_request_terms(text):
     """Writes out the macros of TERMS, which may use each other and take arguments."""
     terms = without_comments("".join(header.read_text("utf-8") for header in TERMS)).replace("\\\n", "")
     macros = re.findall(r"^#define (\w+)(\(.*?\))? (.*)", terms, re.M)
-    # Those with arguments come first, and each before the ones that it uses.
-    for name, parameters, body in sorted(reversed(macros), key=lambda macro: not macro[1]):
+    # Those with arguments come first, and each before the ones that it uses. The second round is for
+    # those with arguments that another macro uses.
+    for name, parameters, body in sorted(reversed(macros), key=lambda macro: not macro[1]) * 2:
         def write_out(use, names=tuple(re.findall(r"\w+", parameters)), body=body):
             given = dict(zip(names, use[1].split(","))) if names else {}
             return re.sub(rf"{LITERAL.pattern}|\w+", lambda word: given.get(word[0], word[0]), body)

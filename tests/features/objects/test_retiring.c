@@ -9,6 +9,7 @@
 #include "features/objects/office.h"
 #include "features/record_search/find.h"
 #include "features/stats/indicators/subjects.h"
+#include "lib/db/db.h"
 #include "service/staff_api/requests/request_summary.h"
 #include "support/check.h"
 
@@ -220,6 +221,13 @@ static void test_a_late_request_keeps_its_term(struct office *office, bool is_re
                   0);
     }
     (void)office_publish(office, &office->head);
+    /* An upgraded hub has only the publication from which to recover the term. */
+    CHECK_INT(db_int(store_db(world->hub.store), 0,
+                     "SELECT count(*) FROM former_urgency WHERE form = ?1", "s", id),
+              1);
+    db_script(
+        store_db(world->hub.store),
+        "DELETE FROM former_urgency; INSERT INTO due(kind, key, at) VALUES('promises', '', 1)");
     number_make(9, is_retired ? 2 : 3, ticket);
     struct verdict verdict;
     const char *body =

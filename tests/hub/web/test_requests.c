@@ -6,16 +6,22 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ringing.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "core/store/promised.h"
 #include "core/store/query.h"
 #include "features/api_keys/api_key.h"
+#include "features/publishing/publish.h"
+#include "features/requests/answers.h"
 #include "hub/web/browser.h"
 #include "lib/sqlite/db.h"
+#include "service/staff_api/noted.h"
 #include "support/check.h"
 
 #define TERM(id, hours)                                                                            \
@@ -38,6 +44,7 @@ struct stage {
     struct browser greeter, head;
     struct arena arena;
     uint32_t filed;
+    const char *words; /* of the next request, or NULL */
 };
 
 static void begin(struct stage *s)
@@ -73,7 +80,8 @@ static const char *file(struct stage *s, const char *kind, const char *urgency, 
     char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
     struct apply_context context = {.arrived_at = ++s->home.world.clock.wall};
     number_make(1, ++s->filed, ticket);
-    buf_puts(&personal, "{\"phone\":\"13800005678\",\"fields\":{\"words\":\"my kitchen\"}}");
+    buf_printf(&personal, "{\"phone\":\"13800005678\",\"fields\":{\"words\":\"%s\"}}",
+               s->words != NULL ? s->words : "my kitchen");
     CHECK_INT(envelope_seal(s->hub, &s->home.world.hub.env, &contact_cost_least, &personal,
                             "13800005678", &box, &envelope),
               OK);
@@ -182,6 +190,173 @@ static void test_a_request_stays_urgent_without_its_kind(struct stage *s)
     fixture_publish_changed(s->hub, 3, NULL, NULL, REQUEST("meet", "\"name\":\"Meeting\"," FIELDS));
     CHECK_STR(list(s, &s->greeter, ""), "21");
     CHECK(says(&s->greeter, "紧急</span>") && says(&s->greeter, "尽快</span>"));
+}
+
+/* clang-format off */
+#define ROW(kind, id, more) \
+    ",[\"" kind "\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"N\"" more "}]"
+#define SHOPPING(words, hours) ROW("request", "shop", ",\"urgencies\":[{\"id\":\"u\",\"name\":\"U\"," \
+    "\"promise\":\"" words "\",\"within\":{\"unit\":\"hours\",\"n\":" #hours "}}]")
+static const char bilingual[] = REQUEST("repair", "\"name\":\"R\",\"fields\":["
+    "{\"id\":\"what\",\"kind\":\"choices\",\"label\":{\"zh\":\"哪里坏了\",\"en\":\"What?\"},"
+    "\"options\":[{\"id\":\"leak\",\"name\":{\"zh\":\"漏水\",\"en\":\"A leak\"}}]},"
+    "{\"id\":\"door\",\"kind\":\"place\",\"label\":\"住哪\"},"
+    "{\"id\":\"words\",\"kind\":\"text\",\"label\":\"补充\"}]")
+    ROW("estate", "e", ",\"grid\":\"g1\"");
+static const char with_steps[] =
+    REQUEST("wish", "\"name\":\"W\"") REQUEST("join", "\"name\":\"J\"") REQUEST("post", "\"name\":\"P\"")
+    ROW("page", "p", ",\"icon\":\"heart\",\"sections\":[]") ROW("occasion", "o", "")
+    ROW("team", "t", ",\"page\":\"p\",\"join\":\"join\"") ROW("roster", "r", ",\"requests\":[\"post\"]")
+    ROW("wall", "w", ",\"page\":\"p\",\"request\":\"wish\",\"neighbours\":\"support\",\"steps\":["
+        "{\"id\":\"a\",\"name\":\"A\"},{\"id\":\"b\",\"name\":\"B\"}]");
+/* clang-format on */
+
+static struct ticket_view read_view(struct stage *s, struct store *store, const char *ticket)
+{
+    struct buf json = {0};
+    struct ticket_view view = {0};
+    CHECK(query_ticket_json(store, ticket, &json, NULL));
+    CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
+    buf_fini(&json);
+    return view;
+}
+
+static void check_promise(struct stage *s, const char *ticket, const char *words,
+                          const char *urgency, int hours)
+{
+    open_request(s, &s->head, ticket);
+    CHECK(says(&s->head, words) && says(&s->head, arena_printf(&s->arena, "%s</span>", urgency)));
+    struct store *const stores[] = {s->hub, s->home.world.kiosks[0].store};
+    for (size_t i = 0; i < 2; i++) {
+        struct ticket_view view = read_view(s, stores[i], ticket);
+        const struct request_kind *kind =
+            catalogue_find_request(store_catalogue(stores[i]), "shop");
+        CHECK_INT(promised_read(kind, view.urgency, view.promised, &s->arena)->term.n, hours);
+        CHECK_INT(view.due_at - view.waits_since, hours * (instant)HOUR_S);
+    }
+}
+
+static void test_a_promise_outlasts_its_content(struct stage *s)
+{
+    fixture_publish_changed(s->hub, 3, NULL, NULL, SHOPPING("This afternoon", 8));
+    world_settle(&s->home.world);
+    const char *early = file(s, "shop", "u", "g1");
+    fixture_publish_changed(s->hub, 4, NULL, NULL, SHOPPING("At your leisure", 72));
+    const char *offline = file(s, "shop", "u", "g1");
+    const char *later = file(s, "shop", "u", "g1");
+    for (int round = 0; round < 2; round++) {
+        check_promise(s, early, "This afternoon", "尽快", 8);
+        check_promise(s, offline, "This afternoon", "尽快", 8);
+        check_promise(s, later, "At your leisure", "一般", 72);
+        /* The second round has a release's data, which kept no former urgencies. */
+        db_script(
+            store_db(s->hub),
+            "DELETE FROM former_urgency; INSERT INTO due(kind, key, at) VALUES('promises', '', 1)");
+        publish_recover_promises(s->hub);
+    }
+    send(s, &s->head, early, "move=refuse&why=1");
+    resident_does(s, OP_REOPEN, early, "");
+    check_promise(s, early, "At your leisure", "一般", 72);
+}
+
+static void test_on_time_counts_by_the_first_promise(struct stage *s)
+{
+    const char *ticket = file(s, "repair", "now", "g1");
+    instant first = read_view(s, s->hub, ticket).due_at;
+    send(s, &s->head, ticket, "move=take");
+    send(s, &s->head, ticket, "move=done&why=1");
+    CHECK(says(&s->head, ">按时<") && lacks(&s->head, "最初答应"));
+    s->home.world.clock.wall = first + HOUR_S;
+    resident_does(s, OP_REOPEN, ticket, "");
+    send(s, &s->head, ticket, "move=take&turn=again");
+    send(s, &s->head, ticket, "move=done&why=1&turn=again");
+    CHECK(says(&s->head, "晚了 1 小时") && says(&s->head, "最初答应"));
+    world_settle(&s->home.world);
+    CHECK_INT(read_view(s, s->home.world.kiosks[0].store, ticket).first_due_at, first);
+}
+
+static void test_english_answers_are_read_in_chinese(struct stage *s)
+{
+    static const char *const cases[][5] = {
+        {"what", "[\"leak\"]", "\"What?\",\"A leak\"", "哪里坏了", "漏水"},
+        {"what", "[\"leak\",\"lost\"]", "\"What?\",\"A leak, gas\"", "哪里坏了", "A leak, gas"},
+        {"what", "[\"leak\"]", "\"旧问题\",\"旧答案\"", "旧问题", "旧答案"},
+        {"words", "\"leak\"", "\"More?\"", "补充", "leak"},
+        {"door", "{\"estate\":\"e\",\"building\":3,\"unit\":2,\"room\":\"501\"}",
+         "\"Where?\",\"Building 3\"", "住哪", "N 3 号楼 2 单元 501 室"}};
+    const char *ticket = file(s, "repair", "usual", "g1");
+    fixture_publish_changed(s->hub, 3, NULL, NULL, bilingual);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *const *one = cases[i];
+        json_t *part =
+            json_loads(arena_printf(&s->arena, "{\"fields\":{\"%s\":%s},\"shown\":{\"%s\":[%s]}}",
+                                    one[0], one[1], one[0], one[2]),
+                       0, NULL);
+        json_t *zh = answers_read(s->hub, ticket, part, LANG_ZH),
+               *en = answers_read(s->hub, ticket, part, LANG_EN);
+        CHECK_STR(json_string_value(json_array_get(json_array_get(zh, 0), 0)), one[3]);
+        CHECK_STR(json_string_value(json_array_get(json_array_get(zh, 0), 1)), one[4]);
+        CHECK(str_starts(one[2] + 1, json_string_value(json_array_get(json_array_get(en, 0), 0))));
+        json_decref(part);
+        json_decref(zh);
+        json_decref(en);
+    }
+}
+
+static void test_the_kiosks_list_marks_a_crisis(struct stage *s)
+{
+    file(s, "repair", "usual", "g1");
+    s->words = "我不想活了";
+    file(s, "harm", "usual", "g1");
+    const char *mark = arena_printf(&s->arena, "{\"!%s\":1}", file(s, "repair", "usual", "g1"));
+    for (int may_read = 0; may_read < 2; may_read++) {
+        struct buf json = {0};
+        struct desk desk = {.store = s->hub, .keys = &s->home.world.hub.keys};
+        CHECK(member_find(s->hub, may_read ? "wang" : "li", &desk.member));
+        noted_put(&desk, &json);
+        CHECK_STR(json.data, may_read ? mark : "{}");
+        buf_fini(&json);
+    }
+}
+
+static void press_main(struct stage *s, const char *ticket)
+{
+    static const char link[] = "primary\" href=\"/counter";
+    open_request(s, &s->head, ticket);
+    const char *actions = strstr(s->head.html, "line end actions");
+    const char *at = actions != NULL ? strstr(actions, link) : NULL;
+    CHECK(at != NULL);
+    at = at != NULL ? at + strlen(link) : "";
+    look(&s->head, arena_strndup(&s->arena, at, strcspn(at, "\"")));
+}
+
+static void test_the_main_button_is_the_next_step(struct stage *s)
+{
+    fixture_publish_changed(s->hub, 3, NULL, NULL, with_steps);
+    world_settle(&s->home.world);
+    const char *ticket = file(s, "wish", "usual", "g1");
+    send(s, &s->head, ticket, "move=take");
+    look(&s->head, arena_printf(&s->arena, "/matter/%s/done", ticket));
+    CHECK(says(&s->head, "还没上墙"));
+    press_main(s, ticket);
+    submit(&s->head, "value=\"posting.save\"", "part=posting.save&f.words=A+new+lamp");
+    press_main(s, ticket);
+    CHECK(says(&s->head, "A new lamp") && strstr(s->head.address, "/walls/w/") != NULL);
+
+    ticket = file(s, "join", "usual", "g1");
+    send(s, &s->head, ticket, "move=take");
+    press_main(s, ticket);
+    submit(&s->head, "value=\"volunteer.save\"", "part=volunteer.save&f.name=Zhao&f.kind=resident");
+    follow(&s->head);
+    CHECK(says(&s->head, "已经加进名单"));
+    CHECK_INT(world_int(s->hub, "SELECT count(*) FROM volunteer"), 1);
+    press_main(s, ticket);
+    CHECK(strstr(s->head.address, "/done") != NULL && lacks(&s->head, "还没加进名单"));
+
+    ticket = file(s, "post", "usual", "g1");
+    send(s, &s->head, ticket, "move=take");
+    press_main(s, ticket);
+    CHECK(says(&s->head, "roster.save") && says(&s->head, "13800005678"));
 }
 
 static void test_own_words_need_the_right_and_are_recorded(struct stage *s)
@@ -499,6 +674,11 @@ int main(void)
     static void (*const tests[])(struct stage * s) = {
         test_order_tabs_and_filters,
         test_a_request_stays_urgent_without_its_kind,
+        test_a_promise_outlasts_its_content,
+        test_on_time_counts_by_the_first_promise,
+        test_english_answers_are_read_in_chinese,
+        test_the_main_button_is_the_next_step,
+        test_the_kiosks_list_marks_a_crisis,
         test_own_words_need_the_right_and_are_recorded,
         test_a_confidential_request_looks_like_its_companion,
         test_a_request_is_passed_to_another_system,

@@ -11,6 +11,7 @@
 #include "core/pages/page.h"
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/booking/measure_sql.h"
 #include "features/care/measure_sql.h"
@@ -204,14 +205,13 @@ static void read_due(struct reading *reading)
     " AND " REQUEST_IS_COUNTED
 #define HAS_EVENT(which)                                                                           \
     " EXISTS(SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND " which ")"
-/* A request that was put on a wall in time has had its answer, and the wall's figures count it. */
 #define LATE                                                                                       \
     "SELECT " DAY("p.due_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                          \
     " CASE WHEN r.due_at > p.due_at AND" HAS_EVENT("e.kind IN('delay', 'agree')")                  \
     " THEN 16 ELSE 0 END FROM request_promise p CROSS JOIN request r ON r.op = p.op"               \
     " WHERE p.kiosk" KIOSKS WITHIN("p.due_at") " AND p.due_at <> 0 AND r.state <> 'provisional'"   \
     " AND " REQUEST_IS_OPEN_AT("p.due_at") " AND " REQUEST_IS_COUNTED                              \
-    " AND NOT" HAS_EVENT("e.kind = 'posted' AND e.at <= p.due_at")
+    " AND NOT " PROMISED_IS_POSTED
 /* Reopening a request clears its rating, which is mostly a bad one. That rating still counts on the
  * day of the completion that it was about. The turn of an op is its row times 1024. */
 #define RATED_BEFORE_REOPENING                                                                     \

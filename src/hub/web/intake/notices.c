@@ -55,7 +55,7 @@ void intake_put_stranded(struct intake *intake)
 static bool can_be_urgent(const struct intake *intake, const struct request_kind *kind)
 {
     for (size_t i = 0; i < kind->urgencies_len; i++) {
-        if (request_urgency_of(intake->catalogue, kind, kind->urgencies[i].id,
+        if (request_urgency_of(intake->catalogue, kind, &kind->urgencies[i],
                                intake->call.station) == URGENCY_URGENT) {
             return true;
         }

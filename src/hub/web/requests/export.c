@@ -90,21 +90,22 @@ static void add_request(const struct request_reader *reader, const struct hub_ke
     char number[NUMBER_SHOWN_SIZE];
     struct arena *arena = reader->arena;
     number_show(summary->ticket, number);
-    const char *const texts[COLUMNS] = {number,
-                                        summary->what,
-                                        summary->kind,
-                                        summary->where,
-                                        summary->grid,
-                                        request_row_say_urgency(reader->lang, summary->urgency),
-                                        request_say(reader->lang, &summary->status, TOLD_STAFF),
-                                        summary->handler,
-                                        say_time(arena, summary->filed_at),
-                                        say_time(arena, summary->due_at),
-                                        say_time(arena, summary->closed_at),
-                                        request_row_say_kept(arena, reader->lang, summary),
-                                        request_row_say_rating(arena, reader->lang, summary),
-                                        find_result(reader, keys, summary),
-                                        name_station(reader, summary->station)};
+    const char *const texts[COLUMNS] = {
+        number,
+        summary->what,
+        summary->kind,
+        summary->where,
+        summary->grid,
+        request_row_say_urgency(reader->lang, summary->urgency),
+        request_say(reader->lang, &summary->status, TOLD_STAFF),
+        summary->handler,
+        say_time(arena, summary->filed_at),
+        say_time(arena, summary->due_at),
+        say_time(arena, summary->closed_at),
+        request_row_say_kept(arena, reader->lang, summary, reader->now),
+        request_row_say_rating(arena, reader->lang, summary),
+        find_result(reader, keys, summary),
+        name_station(reader, summary->station)};
     add_row(kept, table, texts, PAPER_TEXT);
 }
 

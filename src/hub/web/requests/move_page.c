@@ -199,11 +199,11 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     struct need_reader reader = {html->store, store_catalogue(html->store), view->summary.station,
                                  html->arena};
     struct need need;
-    if ((kind == OP_DONE || kind == OP_REFUSE) &&
+    if (kind == OP_REFUSE &&
         posting_of_source(html->store, view->summary.ticket, html->arena, &posting)) {
-        html_notice(
-            html, "warn",
-            html_say(html, kind == OP_DONE ? MSG_WALL_DESK_IF_DONE : MSG_WALL_DESK_IF_REFUSED));
+        html_notice(html, "warn", html_say(html, MSG_WALL_DESK_IF_REFUSED));
+    } else if (kind == OP_DONE && view->description->if_done[0] != '\0') {
+        html_notice(html, "warn", view->description->if_done);
     } else if (kind == OP_DONE && need_find(&reader, view->summary.ticket, &need) &&
                need_offering(&reader, need.request->id) != NULL) {
         html_notice(html, "", html_say(html, MSG_MATCHING_IF_DONE, text_in(need.what, html->lang)));

@@ -4,15 +4,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/domain/agreed_visit.h"
 #include "core/domain/number.h"
-#include "core/i18n/door.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "features/care/page.h"
 #include "features/emergency/life.h"
 #include "features/emergency/pages.h"
-#include "features/requests/agreed.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -83,8 +80,7 @@ static void put_menu(const struct request_view *view)
 
 static void put_actions(const struct request_view *view)
 {
-    bool is_partys =
-        view->summary.status.passed == PASSED_ON || view->summary.status.passed == PASSED_ACCEPTED;
+    const struct staff_description *all = view->description;
     html_write(view->html, "<div class=\"line end actions\">");
     if (view->summary.status.passed != PASSED_FINISHED) {
         put_move_link(view, OP_TRANSFER, "");
@@ -92,7 +88,13 @@ static void put_actions(const struct request_view *view)
     put_move_link(view, OP_DELAY, "beside");
     put_move_link(view, OP_REDO, "");
     put_menu(view);
-    put_move_link(view, OP_DONE, is_partys ? "" : "primary");
+    put_move_link(view, OP_DONE, all->main_move == OP_DONE ? "primary" : "");
+    if (all->step_path[0] != '\0') {
+        struct arena *arena = view->html->arena;
+        const char *href = arena_printf(arena, "%s?station=%s", ledger_link(arena, all->step_path),
+                                        view->summary.station);
+        html_button(view->html, (struct web_button){all->step, NULL, "primary", .href = href});
+    }
     if (request_view_allows(view, OP_TAKE)) {
         request_view_put_button(view, OP_TAKE, "", "primary",
                                 text_get(view->html->lang, MSG_STAFF_MOVE_TAKE));
@@ -197,32 +199,15 @@ static void put_due(const struct request_view *view)
                               says_more ? request_row_format_due(html, summary) : MARKUP("")));
 }
 
-static void put_agreed(struct html *html, const json_t *details)
+static void put_lines(const struct request_view *view, bool wants_notices)
 {
-    instant at = row_int(details, "agreed_at");
-    const char *word = row_text(details, "door_word");
-    if (at != 0) {
-        put_line(html, MSG_STAFF_AGREED,
-                 arena_printf(html->arena, "%s %s",
-                              text_day_near(html->arena, html->lang, at, html->now),
-                              text_span(html->arena, at, row_int(details, "agreed_until"))));
-    }
-    if (word[0] != '\0') {
-        put_line(html, MSG_STAFF_DOOR_WORD, door_word_in(html->arena, html->lang, word));
-    }
-}
-
-/* Says why the member can do nothing, where that is not plain from the state. */
-static void put_hint(const struct request_view *view)
-{
-    const struct request_summary *summary = &view->summary;
-    bool is_blocked =
-        summary->status.state == REQUEST_PROVISIONAL ||
-        (summary->status.state == REQUEST_FILED && !request_view_allows(view, OP_TAKE));
-    if (is_blocked) {
-        html_notice(
-            view->html, "",
-            html_say_word(view->html, "counter_next", request_state_word(summary->status.state)));
+    for (size_t i = 0; i < view->description->lines_n; i++) {
+        const struct ticket_line *line = &view->description->lines[i];
+        if (wants_notices && line->role == LINE_NOTICE) {
+            html_notice(view->html, line->tone == TICKET_WARNING ? "warn" : "", line->label);
+        } else if (!wants_notices && line->role != LINE_NOTICE) {
+            page_put_fact(view->html, line->label, html_format(view->html, "%s", line->value));
+        }
     }
 }
 
@@ -255,34 +240,17 @@ static void put_facts(const struct request_view *view)
     html_card_begin(
         html, (struct web_card){.id = "about", .classes = "about", .is_live = true, .more = label});
     html_write(html, "<div class=\"body stack\">");
-    put_hint(view);
+    put_lines(view, true);
     put_answers(view);
     html_write(html, "<dl class=\"facts across\">");
     page_put_fact(html, html_say(html, MSG_REQUESTS_HOW_URGENT),
                   request_row_format_urgency(html, summary));
     put_due(view);
-    put_line(html,
-             !request_is_open(summary->status.state) ? MSG_REQUESTS_HANDLER : MSG_COUNTER_OWNER,
-             summary->handler);
+    put_lines(view, false);
     put_line(html, MSG_COUNTER_GRID, summary->grid);
     /* Those who may open a confidential request learn its true kind here. */
     put_line(html, MSG_REQUESTS_KIND, has_other_kind ? title : "");
-    if (view->job == NULL || summary->status.passed == PASSED_NO) { /* Else its card says so. */
-        put_line(html, MSG_MATCHING_TAKER, text_said(html->lang, row_text(details, "taker")));
-    }
-    put_agreed(html, details);
-    put_line(html, MSG_STAFF_PROMISED,
-             row_text(details, html->lang == LANG_EN ? "promise_en" : "promise"));
-    html_write(html, "</dl>");
-    if (row_int(details, "agreed_until") > html->now && !summary->is_discreet &&
-        agreed_visit_is_on_hold(&summary->status)) {
-        html_notice(html, "warn", html_say(html, MSG_PASSED_VISIT_ON_HOLD));
-    }
-    if (row_text(details, "door_word")[0] != '\0' &&
-        agreed_find_leak(html->store, summary->ticket) != 0) {
-        html_notice(html, "warn", html_say(html, MSG_PASSED_WORD_KNOWN));
-    }
-    html_write(html, "</div>");
+    html_write(html, "</dl></div>");
     html_card_end(html);
 }
 
@@ -370,6 +338,12 @@ enum counter_next requests_show_one(struct turn *turn)
     view.details = json_object_get(answer, "matter");
     struct job job;
     view.job = job_find_current(turn->store, ticket, turn->arena, &job) ? &job : NULL;
+    view.description =
+        ticket_describe_for_staff(&(struct staff_reading){.answer = answer,
+                                                          .has_job_card = view.job != NULL,
+                                                          .lang = turn->lang,
+                                                          .now = view.reader.now,
+                                                          .arena = turn->arena});
     view.is_referral = is_referral;
     view.steps_len = request_timeline_read(&view.reader, ticket, &view.steps);
     frame_begin(turn, &html, view.summary.kind, is_move ? "request column" : "request");

@@ -48,23 +48,19 @@ static const char *say_duration(struct arena *arena, enum lang lang, instant sec
                : text_fmt(arena, lang, MSG_REQUESTS_DAYS, text_number(arena, seconds / DAY_S));
 }
 
-static bool was_late(const struct request_summary *summary)
-{
-    return request_is_late(summary->due_at, summary->closed_at);
-}
-
-/* Only work that was done is in time or late. */
+/* As in the reports, any request can be late, but only completed work is on time. */
 const char *request_row_say_kept(struct arena *arena, enum lang lang,
-                                 const struct request_summary *summary)
+                                 const struct request_summary *summary, instant now)
 {
-    if (!request_is_completed(summary->status.state) || summary->is_due_covered ||
-        summary->due_at == 0) {
-        return "";
+    instant due_at = summary->first_due_at;
+    instant end = request_is_open(summary->status.state) ? now : summary->closed_at;
+    if (request_is_late(due_at, end)) {
+        return text_fmt(arena, lang, MSG_REQUESTS_WAS_LATE,
+                        say_duration(arena, lang, end - due_at));
     }
-    return was_late(summary)
-               ? text_fmt(arena, lang, MSG_REQUESTS_WAS_LATE,
-                          say_duration(arena, lang, summary->closed_at - summary->due_at))
-               : text_get(lang, MSG_REQUESTS_IN_TIME);
+    return request_is_completed(summary->status.state) && due_at != 0
+               ? text_get(lang, MSG_REQUESTS_IN_TIME)
+               : "";
 }
 
 const char *request_row_say_rating(struct arena *arena, enum lang lang,
@@ -176,9 +172,10 @@ struct markup request_row_format_due(struct html *html, const struct request_sum
 {
     instant left = summary->due_at - html->now;
     if (!request_is_open(summary->status.state)) {
-        const char *kept = request_row_say_kept(html->arena, html->lang, summary);
-        return was_late(summary) ? html_some(html, "<b class=\"red whole\">%s</b>", kept)
-                                 : html_some(html, "<span class=\"green whole\">%s</span>", kept);
+        const char *kept = request_row_say_kept(html->arena, html->lang, summary, html->now);
+        return request_is_late(summary->first_due_at, summary->closed_at)
+                   ? html_some(html, "<b class=\"red whole\">%s</b>", kept)
+                   : html_some(html, "<span class=\"green whole\">%s</span>", kept);
     }
     if (summary->due_at == 0) {
         return html_format(html, "%s", html_say(html, MSG_COUNTER_NO_DUE));

@@ -1,6 +1,5 @@
 /* The history of a request, the latest step first, under the field for a note or a reply. */
 #include "base/str.h"
-#include "features/requests/hints.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
 
@@ -110,6 +109,9 @@ static struct markup format_sentence(struct html *html, const struct request_ste
     /* No staff member has noted down what a sensor or another system filed. */
     const char *source =
         str_equal(step->kind, "jot") ? text_word(html->lang, "requests_filed_by", step->via) : NULL;
+    if (str_equal(step->kind, "withdraw") && str_equal(step->via, "sensor")) {
+        source = html_say(html, MSG_REQUESTS_WITHDRAWN_BY_HUB);
+    }
     if (source != NULL) {
         return html_format(html, "%s", source);
     }
@@ -211,8 +213,6 @@ void request_put_timeline(const struct request_view *view)
     struct html *html = view->html;
     struct markup order = html_format(html, "<span class=\"small\">%s</span>",
                                       html_say(html, MSG_REQUESTS_LATEST_FIRST));
-    html_notice(html, "warn",
-                hints_say_lost_move(html->store, view->summary.ticket, html->lang, html->arena));
     html_card_begin(html, (struct web_card){html_say(html, MSG_TICKET_HISTORY),
                                             .classes = "history", .beside = order});
     put_form(view);

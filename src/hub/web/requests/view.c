@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "features/requests/matter.h"
+#include "features/requests/answers.h"
 #include "features/requests/notes.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/requests/regroup.h"
@@ -17,13 +17,7 @@ bool request_view_allows(const struct request_view *view, enum op_kind kind)
     if (regroup_is_move((int)kind)) {
         return regroup_is_offered(view);
     }
-    const json_t *moves = json_object_get(view->details, "moves");
-    for (size_t i = 0; i < json_array_size(moves); i++) {
-        if (str_equal(json_string_value(json_array_get(moves, i)), op_kind_word(kind))) {
-            return true;
-        }
-    }
-    return false;
+    return view->description->moves[kind];
 }
 
 /* `turn` says how far the request was, so that a form that is sent twice is one op, and the same
@@ -136,14 +130,8 @@ json_t *request_view_pick_answers(const struct request_view *view, bool wants_pl
     json_t *part =
         json_pack("{s:o, s:o*}", "fields", pick_fields(fields, fields, wants_places), "shown",
                   shown != NULL ? pick_fields(shown, fields, wants_places) : NULL);
-    struct buf text = {0};
-    buf_puts(&text, "{\"ticket\":0");
-    matter_put_answers(view->reader.store, view->summary.ticket, part, &text);
-    buf_putc(&text, '}');
-    json_t *parsed = json_loadb(text.data, text.len, 0, NULL);
-    json_t *answers = json_incref(json_object_get(parsed, "answers"));
-    json_decref(parsed);
+    json_t *answers =
+        answers_read(view->reader.store, view->summary.ticket, part, view->reader.lang);
     json_decref(part);
-    buf_wipe(&text);
     return answers;
 }

@@ -2,6 +2,7 @@
 #ifndef HUB_WEB_REQUESTS_VIEW_H
 #define HUB_WEB_REQUESTS_VIEW_H
 
+#include "features/tickets/staff.h"
 #include "hub/web/counter_private.h"
 #include "service/staff_api/requests/request_timeline.h"
 
@@ -13,6 +14,7 @@ struct request_view {
     struct request_reader reader;
     struct request_summary summary;
     struct right_matter rights;
+    const struct staff_description *description;
     const struct json_t *details; /* features/requests/matter.h */
     struct json_t *person;        /* the decrypted personal part; NULL: it is not shown */
     struct request_step *steps;

@@ -113,23 +113,3 @@ const char *work_coming(const struct canvas *canvas, const struct clerk_matter *
         text_day_near(canvas->arena, canvas->lang, matter->agreed_at, canvas->app->setup.now),
         text_span(canvas->arena, matter->agreed_at, matter->agreed_until));
 }
-
-void work_put_agreed(const struct canvas *canvas, struct column *column)
-{
-    const struct clerk_matter *one = &canvas->app->visit.staff.clerk.one;
-    if (one->agreed_at == 0) {
-        return;
-    }
-    column_figure(column, &(struct readout){.icon = "calendar",
-                                            .label = T(canvas, MSG_STAFF_AGREED),
-                                            .value = work_coming(canvas, one),
-                                            .type = TYPE_TITLE});
-    if (one->door_word[0] != '\0') {
-        column_figure(column, &(struct readout){.icon = "key",
-                                                .label = T(canvas, MSG_STAFF_DOOR_WORD),
-                                                .value = door_word_in(canvas->arena, canvas->lang,
-                                                                      one->door_word),
-                                                .type = TYPE_TITLE,
-                                                .secrecy = SECRECY_VALUE});
-    }
-}

@@ -30,6 +30,10 @@ struct tag work_due_tag(const struct canvas *canvas, const struct clerk_matter *
         return (struct tag){
             .label = T(canvas, MSG_MARK_YELLOW), .icon = "clock", .tone = TONE_YELLOW};
     case MARK_BLUE:
+        if (request_is_late(matter->first_due_at, canvas->app->setup.now)) {
+            return (struct tag){
+                .label = T(canvas, MSG_REQUESTS_PUT_OFF), .icon = "clock", .tone = TONE_BLUE};
+        }
         return (struct tag){.label = T(canvas, MSG_MARK_BLUE), .icon = "check", .tone = TONE_BLUE};
     case MARK_NONE:
         break;
@@ -520,7 +524,11 @@ static void body(const struct canvas *canvas, struct column *column)
                                .title = work_title(canvas, matter),
                                .line = line_of(canvas, matter),
                                .line2 = state_of(canvas, matter),
-                               .tag = work_due_tag(canvas, matter),
+                               .tag = matter->tells_of_crisis
+                                          ? (struct tag){.label = T(canvas, MSG_CRISIS_MARK),
+                                                         .icon = "alert",
+                                                         .tone = TONE_RED}
+                                          : work_due_tag(canvas, matter),
                                .end = ROW_CHEVRON};
         n++;
     }

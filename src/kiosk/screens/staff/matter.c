@@ -14,6 +14,7 @@
 #include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "features/requests/times.h"
+#include "features/tickets/description.h"
 
 /* The words are the whole move. */
 static bool is_done_by_words(enum op_kind kind)
@@ -27,9 +28,9 @@ static bool has_page(enum op_kind kind)
     return ready_is_for(kind) || kind == OP_AGREE;
 }
 
-static bool is_possible(const struct clerk *clerk, enum op_kind kind)
+static const struct clerk_sheet *sheet_of(const struct canvas *canvas)
 {
-    return (clerk->moves & (UINT64_C(1) << kind)) != 0;
+    return &canvas->app->visit.staff.clerk.sheets[canvas->lang];
 }
 
 static const char *move_words(const struct canvas *canvas, enum op_kind kind)
@@ -53,7 +54,7 @@ static const char *why_words(int64_t why)
 /* Who may not is told how to come to it. */
 static void put_closed(const struct canvas *canvas, struct column *column)
 {
-    bool may_take = is_possible(&canvas->app->visit.staff.clerk, OP_TAKE);
+    bool may_take = canvas->app->visit.staff.clerk.moves[OP_TAKE];
     column_section(column, T(canvas, MSG_STAFF_WHO), NULL);
     column_banner(column,
                   &(struct banner){
@@ -104,7 +105,7 @@ static void put_follow_up(const struct canvas *canvas, struct column *column)
     const struct clerk *clerk = &staff->clerk;
     bool is_done = clerk->one.status.state == REQUEST_DONE;
     bool has_rung = clerk->person.is_open && clerk->person.phone[0] != '\0' && !is_done &&
-                    is_possible(clerk, OP_FOLLOW_UP);
+                    clerk->moves[OP_FOLLOW_UP];
     size_t first = clerk->one.is_to_ring ? 0 : ALL - 1, n = 0;
     struct row *rows = arena_array(canvas->arena, ALL, sizeof *rows);
     if (!clerk->one.is_to_ring && !has_rung) {
@@ -160,67 +161,42 @@ static void put_answers(const struct canvas *canvas, struct column *column)
 /* Below the moves, which stay on the first page. */
 static void put_terms(const struct canvas *canvas, struct column *column)
 {
-    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
-    struct fact facts[2];
+    const struct clerk_sheet *sheet = sheet_of(canvas);
+    struct fact facts[CLERK_LINES_MAX];
     size_t n = 0;
-    if (clerk->promise_zh[0] != '\0') {
-        facts[n++] = (struct fact){
-            .label = T(canvas, MSG_STAFF_PROMISED),
-            .value = canvas_text(canvas, (struct text){clerk->promise_zh, clerk->promise_en})};
-    }
-    if (!clerk->one.is_own && clerk->one.owner_name[0] != '\0' && clerk->moves != 0) {
-        facts[n++] =
-            (struct fact){.label = T(canvas, MSG_COUNTER_OWNER), .value = clerk->one.owner_name};
+    for (const struct clerk_line *line = sheet->lines; line < sheet->lines + sheet->lines_n;
+         line++) {
+        if (line->role == LINE_FACT) {
+            facts[n++] = (struct fact){.label = line->label, .value = line->value};
+        }
     }
     if (n > 0) {
         column_facts(column, FACTS_STACKED, facts, n);
     }
 }
 
-static void put_taker(const struct canvas *canvas, struct column *column)
-{
-    const char *taker = canvas->app->visit.staff.clerk.taker;
-    if (taker[0] != '\0') {
-        column_facts(column, FACTS_STACKED,
-                     &(struct fact){.label = T(canvas, MSG_MATCHING_TAKER),
-                                    .value = text_said(canvas->lang, taker)},
-                     1);
-    }
-}
-
-/* Says whose turn it is, if this member can do nothing or an outside party has the work. */
-static void put_turn(const struct canvas *canvas, struct column *column)
-{
-    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
-    const struct clerk_matter *one = &clerk->one;
-    bool is_anothers = !one->is_own && request_is_in_hand(one->status.state);
-    const char *next =
-        text_word(canvas->lang, "counter_next",
-                  one->status.state == REQUEST_FILED ? "filed" : request_told_word(&one->status));
-    if (clerk->moves == 0) {
-        next = is_anothers ? TF(canvas, MSG_COUNTER_ANOTHERS, one->owner_name)
-               : next == NULL || (one->status.is_unrated && !request_is_open(one->status.state))
-                   ? request_say(canvas->lang, &one->status, TOLD_STAFF)
-                   : next;
-        column_banner(column, &(struct banner){TONE_BLUE, "info", next, NULL});
-    } else if (one->status.passed != PASSED_NO) {
-        struct passed_words words =
-            passed_say(canvas->arena, canvas->lang, one->status.passed, "", 0, 0);
-        column_banner(column, &(struct banner){TONE_BLUE, "info", words.title, NULL});
-    }
-}
-
-static void put_hints(const struct canvas *canvas, struct column *column)
+static void put_lines(const struct canvas *canvas, struct column *column)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     if (clerk->person.is_open && clerk->person.tells_of_crisis) {
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "alert", T(canvas, MSG_CRISIS_MARK), NULL});
     }
-    for (int i = 0; i < CLERK_HINTS_MAX && clerk->hints[i].zh[0] != '\0'; i++) {
-        struct text hint = {clerk->hints[i].zh, clerk->hints[i].en};
-        column_banner(column,
-                      &(struct banner){TONE_YELLOW, "info", canvas_text(canvas, hint), NULL});
+    for (size_t i = 0; i < sheet_of(canvas)->lines_n; i++) {
+        const struct clerk_line *line = &sheet_of(canvas)->lines[i];
+        if (line->role == LINE_NOTICE) {
+            column_banner(column,
+                          &(struct banner){line->tone == TICKET_WARNING ? TONE_YELLOW : TONE_BLUE,
+                                           line->icon, line->label, NULL});
+        } else if (line->role == LINE_SUMMARY) {
+            column_facts(column, FACTS_STACKED,
+                         &(struct fact){.label = line->label, .value = line->value}, 1);
+        } else if (line->role != LINE_FACT) {
+            struct readout readout = {
+                .icon = line->icon, .label = line->label, .value = line->value, .type = TYPE_TITLE};
+            readout.secrecy = line->role == LINE_SECRET ? SECRECY_VALUE : SECRECY_NONE;
+            column_figure(column, &readout);
+        }
     }
 }
 
@@ -230,17 +206,15 @@ static void put_others(const struct canvas *canvas, struct column *column)
     static const struct {
         enum op_kind kind;
         const char *icon;
-    } all[] = {{OP_REDO, "redo"},
-               {OP_AGREE, "calendar"},
-               {OP_DELAY, "clock"},
-               {OP_TRANSFER, "swap"},
-               {OP_REFUSE, "close"}};
+    } all[] = {{OP_WORK, "wrench"}, {OP_REDO, "redo"},     {OP_AGREE, "calendar"},
+               {OP_DELAY, "clock"}, {OP_TRANSFER, "swap"}, {OP_REFUSE, "close"}};
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     struct row *rows = arena_array(canvas->arena, sizeof all / sizeof all[0] + 2, sizeof *rows);
     size_t n = 0;
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+    /* A step on another page takes the place of OP_WORK in the bar. */
+    for (size_t i = sheet_of(canvas)->step_path[0] == '\0'; i < sizeof all / sizeof all[0]; i++) {
         /* Where somebody is to ask how it went, it has its button. */
-        if (is_possible(clerk, all[i].kind) && !clerk->one.is_to_ring) {
+        if (clerk->moves[all[i].kind] && !clerk->one.is_to_ring) {
             rows[n++] = (struct row){
                 .tap = {.id = arena_printf(canvas->arena, "move.%s", op_kind_word(all[i].kind)),
                         .action = {ACT_MOVE, all[i].kind, NULL}},
@@ -249,7 +223,7 @@ static void put_others(const struct canvas *canvas, struct column *column)
                 .end = ROW_CHEVRON};
         }
     }
-    if (clerk->is_need && is_possible(clerk, OP_DONE)) {
+    if (clerk->is_need && clerk->moves[OP_DONE]) {
         rows[n++] = (struct row){.tap = {.id = "matter.helper", .action = {.kind = ACT_LEDGER}},
                                  .icon = "puzzle",
                                  .title = T(canvas, MSG_MATCHING_FIND),
@@ -277,6 +251,7 @@ static void put_events(const struct canvas *canvas, struct column *column)
         /* Of what visitors did, in words that are not theirs. */
         const char *word =
             helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
+        word = event->is_by_hub ? T(canvas, MSG_REQUESTS_WITHDRAWN_BY_HUB) : word;
         word = word ? word : text_word(canvas->lang, "counter_event", event->kind);
         word = word ? word : text_word(canvas->lang, "event", event->kind);
         /* The day stands beside the line, the hour in it: both are too long for its side. */
@@ -402,9 +377,9 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column, &(struct banner){TONE_RED, "whistle", canvas_text(canvas, danger),
                                                T(canvas, MSG_DANGER_UNTIL_OVER)});
     }
-    if (one->is_public && !has_page(staff->wants)) {
+    if (staff->wants == OP_DONE && sheet_of(canvas)->if_done[0] != '\0') {
         column_banner(column,
-                      &(struct banner){TONE_BLUE, "eye", T(canvas, MSG_STAFF_IS_PUBLIC), NULL});
+                      &(struct banner){TONE_YELLOW, "info", sheet_of(canvas)->if_done, NULL});
     }
     if (ready_is_for(staff->wants)) {
         put_words(canvas, column);
@@ -414,10 +389,7 @@ static void body(const struct canvas *canvas, struct column *column)
         work_put_times(canvas, column);
         return;
     }
-    put_hints(canvas, column);
-    put_turn(canvas, column);
-    put_taker(canvas, column);
-    work_put_agreed(canvas, column);
+    put_lines(canvas, column);
     work_put_person(canvas, column);
     put_open(canvas, column);
     put_follow_up(canvas, column);
@@ -451,15 +423,23 @@ static size_t buttons_of(const struct canvas *canvas, struct button out[3])
         out[0].tap = missing_lead(out[0].tap, "words");
         return 1;
     }
+    const struct clerk_sheet *sheet = sheet_of(canvas);
+    bool has_step = staff->clerk.has_one && sheet->step_path[0] != '\0';
     for (size_t i = 0; i < sizeof forward / sizeof forward[0] && n < 2; i++) {
-        if (staff->clerk.has_one && is_possible(&staff->clerk, forward[i])) {
+        if (staff->clerk.has_one && staff->clerk.moves[forward[i]] &&
+            !(has_step && forward[i] == OP_WORK)) {
             out[n++] = (struct button){
                 .tap = {.id = arena_printf(canvas->arena, "move.%s", op_kind_word(forward[i])),
                         .action = {ACT_MOVE, forward[i], NULL},
                         .state = staff->is_moving ? TAP_BUSY : TAP_NORMAL},
                 .label = move_words(canvas, forward[i]),
-                .kind = forward[i] == OP_WORK ? BUTTON_OUTLINE : BUTTON_FILLED};
+                .kind = forward[i] == sheet->main_move ? BUTTON_FILLED : BUTTON_OUTLINE};
         }
+    }
+    if (has_step) {
+        out[n++] = (struct button){.tap = {.id = "matter.step", .action = {ACT_LEDGER, 1, NULL}},
+                                   .label = sheet->step,
+                                   .kind = BUTTON_FILLED};
     }
     return n;
 }
@@ -477,7 +457,7 @@ static void begin_move(struct app *app, enum op_kind kind, const char *note,
                        struct effects *effects)
 {
     struct staff_state *staff = &app->visit.staff;
-    if (!is_possible(&staff->clerk, kind)) {
+    if (!staff->clerk.moves[kind]) {
         return;
     }
     staff->has_moved = false;
@@ -531,7 +511,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         char path[LEDGER_PATH_SIZE];
         snprintf(path, sizeof path, CLERK_TO_NEED "%s", staff->clerk.one.ticket);
         keys_wipe(&staff->clerk.person, sizeof staff->clerk.person);
-        staff_turn_to(app, path, effects);
+        staff_turn_to(app, action->arg != 0 ? staff->clerk.sheets[0].step_path : path, effects);
         return true;
     }
     case ACT_MOVE:

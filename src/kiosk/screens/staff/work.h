@@ -24,8 +24,6 @@ void work_put_times(const struct canvas *canvas, struct column *column);
 void work_agree(struct app *app, int time, struct effects *effects);
 /* “明天 9:00–12:00”; for a matter of which it is agreed. */
 const char *work_coming(const struct canvas *canvas, const struct clerk_matter *matter);
-/* … with the word for the door, of the matter that is looked at. */
-void work_put_agreed(const struct canvas *canvas, struct column *column);
 /* What became of the last question or move, and that what is shown may be old. */
 void work_put_news(const struct canvas *canvas, struct column *column);
 

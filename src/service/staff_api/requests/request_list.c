@@ -8,6 +8,7 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/staff/twin.h"
+#include "core/store/promised.h"
 #include "core/store/retired.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/matter.h"
@@ -181,30 +182,33 @@ static struct search begin_search(const struct request_reader *reader,
 /* Finding out how urgent a request is goes through the whole content, and most rows are alike. */
 struct urgency_memo {
     char kind[CONTENT_ID_SIZE], urgency[CONTENT_ID_SIZE], station[KIOSK_ID_SIZE];
-    bool is_urgent, is_lost, is_due_covered;
+    const char *former;
+    bool is_urgent, is_due_covered;
 };
 enum { MEMOS = 64 };
 
 static const struct urgency_memo *recall_urgency(const struct search *search,
                                                  struct urgency_memo memos[MEMOS], const char *kind,
-                                                 const char *urgency, const char *station)
+                                                 const char *urgency, const char *station,
+                                                 const char *former)
 {
-    size_t hash = (unsigned char)urgency[0];
+    size_t hash = (unsigned char)urgency[0] + strlen(former);
     for (const char *at = kind; *at != '\0'; at++) {
         hash = hash * 31 + (unsigned char)*at;
     }
     struct urgency_memo *memo = &memos[hash % MEMOS];
-    if (!str_equal(memo->kind, kind) || !str_equal(memo->urgency, urgency) ||
-        !str_equal(memo->station, station)) {
+    if (memo->former == NULL || !str_equal(memo->former, former) || !str_equal(memo->kind, kind) ||
+        !str_equal(memo->urgency, urgency) || !str_equal(memo->station, station)) {
         (void)str_copy(memo->kind, sizeof memo->kind, kind);
         (void)str_copy(memo->urgency, sizeof memo->urgency, urgency);
         (void)str_copy(memo->station, sizeof memo->station, station);
         const struct request_kind *of =
             retired_find_request(search->reader->store, kind, search->reader->arena);
         memo->is_due_covered = twin_covers_due(search->reader->store, search->reader->member, kind);
-        memo->is_lost = request_urgency_is_lost(of, urgency);
+        memo->former = arena_strdup(search->reader->arena, former);
+        const struct urgency *promised = promised_read(of, urgency, former, search->reader->arena);
         memo->is_urgent =
-            request_urgency_of(search->catalogue, of, urgency, station) == URGENCY_URGENT;
+            request_urgency_of(search->catalogue, of, promised, station) == URGENCY_URGENT;
     }
     return memo;
 }
@@ -230,13 +234,15 @@ static struct entries find_open(const struct search *search)
     struct query *query = db_query(
         search->db,
         "SELECT r.op, r.kind, r.urgency, k.station, " REQUEST_NEXT_DUE ", " REQUEST_IS_UNTAKEN
-        ", r.owner, r.filed_at, CASE WHEN " HAS_JOB " THEN " BACK_AT_ENDS " ELSE 0 END"
+        ", r.owner, r.filed_at, CASE WHEN " HAS_JOB " THEN " BACK_AT_ENDS
+        " ELSE 0 END, " PROMISED_URGENCY
         " FROM request r INDEXED BY request_listed LEFT JOIN kiosk k ON k.id = r.kiosk"
         " WHERE" OF_STATION " AND " REQUEST_HAS_OPEN_STATE " AND " REQUEST_IS_OPEN FILTERED,
         FILTER_TYPES "i", FILTER_VALUES(search), reader->now - reader->now % MINUTE_S);
     while (query_next(query)) {
-        const struct urgency_memo *memo = recall_urgency(
-            search, memos, query_text(query, 1), query_text(query, 2), query_text(query, 3));
+        const struct urgency_memo *memo =
+            recall_urgency(search, memos, query_text(query, 1), query_text(query, 2),
+                           query_text(query, 3), query_text(query, 9));
         int64_t op = query_int(query, 0);
         instant due_at = query_int(query, 4);
         if (memo->is_due_covered) {
@@ -246,13 +252,8 @@ static struct entries find_open(const struct search *search)
                         (str_equal(query_text(query, 6), reader->member->id) ? TAB(MINE) : 0) |
                         (is_back(search, op, query_int(query, 8)) ? TAB(BACK) : 0) |
                         (request_is_late(due_at, reader->now) ? TAB(OVERDUE) : 0);
-        bool is_urgent =
-            memo->is_lost
-                ? request_urgency_of_promise(search->catalogue, memo->station,
-                                             due_at - query_int(query, 7)) == URGENCY_URGENT
-                : memo->is_urgent;
         add_entry(reader->arena, &found,
-                  (struct entry){op, !is_urgent, due_at, tabs, query_int(query, 7)});
+                  (struct entry){op, !memo->is_urgent, due_at, tabs, query_int(query, 7)});
     }
     return found;
 }

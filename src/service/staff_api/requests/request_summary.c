@@ -6,7 +6,6 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/agreed_visit.h"
 #include "core/domain/request_sql.h"
@@ -15,11 +14,11 @@
 #include "core/staff/twin.h"
 #include "core/store/body.h"
 #include "core/store/open_envelope.h"
+#include "core/store/promised.h"
 #include "core/store/request_status.h"
 #include "core/store/retired.h"
 #include "features/escalation/content.h"
-#include "features/riders/amenity.h"
-#include "features/riders/content.h"
+#include "features/requests/answers.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
 
@@ -46,35 +45,16 @@ static bool ends_within_day(const struct term *term)
 }
 
 enum request_urgency request_urgency_of(const struct catalogue *catalogue,
-                                        const struct request_kind *kind, const char *urgency,
-                                        const char *station)
+                                        const struct request_kind *kind,
+                                        const struct urgency *urgency, const char *station)
 {
-    const struct urgency *found =
-        request_kind_is_discreet(catalogue, kind) ? NULL : request_find_urgency(kind, urgency);
-    if (found == NULL) {
+    if (urgency == NULL || (kind != NULL && request_is_discreet(catalogue, kind))) {
         return URGENCY_USUAL;
     }
-    if (escalation_is_urgent(catalogue_find_escalation(catalogue, station), found)) {
+    if (escalation_is_urgent(catalogue_find_escalation(catalogue, station), urgency)) {
         return URGENCY_URGENT;
     }
-    return ends_within_day(&found->term) ? URGENCY_SOON : URGENCY_USUAL;
-}
-
-bool request_urgency_is_lost(const struct request_kind *kind, const char *urgency)
-{
-    return kind == NULL || request_find_urgency(kind, urgency) == NULL;
-}
-
-enum request_urgency request_urgency_of_promise(const struct catalogue *catalogue,
-                                                const char *station, int64_t promised_s)
-{
-    if (promised_s <= 0 || promised_s >= DAY_S) {
-        return URGENCY_USUAL;
-    }
-    struct urgency promise = {.term = {.unit = TERM_MINUTES, .n = (int32_t)(promised_s / 60)}};
-    return escalation_is_urgent(catalogue_find_escalation(catalogue, station), &promise)
-               ? URGENCY_URGENT
-               : URGENCY_SOON;
+    return ends_within_day(&urgency->term) ? URGENCY_SOON : URGENCY_USUAL;
 }
 
 json_t *request_reader_open(const struct request_reader *reader, const char *ticket, int64_t op)
@@ -100,6 +80,7 @@ struct answers {
     const struct request_reader *reader;
     const char *ticket;
     int64_t op;
+    struct answer_reader words;
     json_t *open, *personal;
     bool may_decrypt;
 };
@@ -118,14 +99,6 @@ static const json_t *find_answer(struct answers *answers, const struct field *fi
     const json_t *value = json_object_get(json_object_get(answers->open, "fields"), field->id);
     return value != NULL || field->class != FIELD_CLASS_PERSONAL ? value
                                                                  : find_personal(answers, field);
-}
-
-/* The answer as the visitor read it, which outlasts a change of the content. */
-static const char *find_shown(const struct answers *answers, const struct field *field)
-{
-    const json_t *pair = json_object_get(json_object_get(answers->open, "shown"), field->id);
-    const char *text = json_string_value(json_array_get(pair, 1));
-    return text != NULL ? arena_strdup(answers->reader->arena, text) : "";
 }
 
 static const char *cut_first_words(struct arena *arena, const char *text)
@@ -150,7 +123,8 @@ static struct text name_choice(const struct answers *answers, const struct field
     const struct option *option =
         field_find_option(field, arena_strndup(answers->reader->arena, id, strcspn(id, ".")));
     bool is_whole = option != NULL && strchr(id, '.') == NULL && json_array_size(value) <= 1;
-    const char *shown = is_whole ? "" : find_shown(answers, field);
+    const char *shown =
+        is_whole ? "" : answers_say_filed(&answers->words, field, answers->open, field->id);
     struct text name = option != NULL ? option->name : (struct text){shown, ""};
     return (struct text){shown[0] != '\0' ? shown : name.zh, text_in(name, LANG_EN)};
 }
@@ -201,42 +175,20 @@ static const char *say_what(struct answers *answers, const struct request_kind *
     return cut_first_words(arena, chosen);
 }
 
-/* Down to the building or the landmark. The door is told only on the request's page. */
-static const char *name_place(const struct request_reader *reader,
-                              const struct catalogue *catalogue, const json_t *place)
+static const char *say_where(struct answers *answers, const struct request_kind *kind)
 {
-    const struct estate *estate = catalogue_recall_estate(catalogue, row_text(place, "estate"));
-    const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
-    int64_t building = row_int(place, "building");
-    if (estate != NULL) {
-        return building_address(estate, building, BUILDING_USUAL, reader->lang, reader->arena);
-    }
-    const struct landmark *landmark =
-        road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
-    if (landmark != NULL) {
-        return arena_printf(reader->arena, "%s %s", text_in(road->name, reader->lang),
-                            text_in(landmark->name, reader->lang));
-    }
-    return road != NULL ? text_in(road->name, reader->lang) : "";
-}
-
-static const char *say_where(struct answers *answers, const struct catalogue *catalogue,
-                             const struct request_kind *kind)
-{
-    const char *spot = row_text(answers->open, "spot");
-    const struct amenity *amenity =
-        str_starts(spot, AMENITY_SPOT)
-            ? catalogue_find_amenity(catalogue, spot + strlen(AMENITY_SPOT))
-            : NULL;
-    if (amenity != NULL) {
-        return text_in(amenity->name, answers->reader->lang);
+    const char *amenity = answers_name_amenity(&answers->words, row_text(answers->open, "spot"));
+    if (amenity[0] != '\0') {
+        return amenity;
     }
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         const json_t *place = field->kind == FIELD_PLACE ? find_answer(answers, field) : NULL;
         if (place != NULL) {
-            const char *name = name_place(answers->reader, catalogue, place);
-            return name[0] != '\0' ? name : find_shown(answers, field);
+            const char *name = answers_name_place(&answers->words, place, true);
+            return name[0] != '\0'
+                       ? name
+                       : answers_say_filed(&answers->words, field, answers->open, field->id);
         }
         /* A public place that was typed is encrypted, like any typed text. */
         if (field->kind == FIELD_PLACE && field->class == FIELD_CLASS_OPEN) {
@@ -275,6 +227,8 @@ enum {
     AT_FIRST_KIND,
     AT_PARTY,
     AT_PARTY_EN,
+    AT_PROMISED,
+    AT_FIRST_DUE,
     AT_STATUS
 };
 
@@ -283,6 +237,7 @@ static void describe(const struct request_reader *reader, const struct request_k
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
     struct answers answers = {.reader = reader,
+                              .words = {catalogue, reader->lang, reader->arena},
                               .ticket = out->ticket,
                               .op = query_int(row, AT_OP),
                               .open = json_loads(query_text(row, AT_BODY), 0, NULL)};
@@ -301,7 +256,7 @@ static void describe(const struct request_reader *reader, const struct request_k
         out->what =
             arena_printf(reader->arena, "%s · %s", out->what, text_in(urgency->name, reader->lang));
     }
-    out->where = say_where(&answers, catalogue, form);
+    out->where = say_where(&answers, form);
     if (!agreed_visit_is_on_hold(&out->status)) {
         out->agreed_at = query_int(row, AT_AGREED);
         out->agreed_until = query_int(row, AT_AGREED_UNTIL);
@@ -379,7 +334,8 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         "  WHERE p.ticket = r.ticket AND p.step = 0 AND kept.box IS NOT NULL AND"
         "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket)),"
         " EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
-        ", " REQUEST_FIRST_KIND ", r.party_name, r.party_name_en, " REQUEST_STATUS_COLUMNS
+        ", " REQUEST_FIRST_KIND ", r.party_name, r.party_name_en, " PROMISED_URGENCY
+        ", " PROMISED_DUE ", " REQUEST_STATUS_COLUMNS
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"
         " WHERE r.ticket = ?1",
@@ -396,11 +352,12 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     if (out->is_due_covered) {
         out->due_at = twin_cover_due(reader->store, reader->member, out->op, out->due_at);
     }
-    const char *urgency = query_text(row, AT_URGENCY);
-    out->urgency =
-        request_urgency_is_lost(kind, urgency)
-            ? request_urgency_of_promise(catalogue, out->station, out->due_at - out->filed_at)
-            : request_urgency_of(catalogue, kind, urgency, out->station);
+    out->first_due_at = out->is_due_covered || out->status.state == REQUEST_PROVISIONAL
+                            ? 0
+                            : query_int(row, AT_FIRST_DUE);
+    const struct urgency *urgency = promised_read(kind, query_text(row, AT_URGENCY),
+                                                  query_text(row, AT_PROMISED), reader->arena);
+    out->urgency = request_urgency_of(catalogue, kind, urgency, out->station);
     out->may_take =
         out->status.state == REQUEST_FILED && member_may(reader->member->role, RIGHT_TAKE, &rights);
     out->is_discreet = request_kind_is_discreet(catalogue, kind);

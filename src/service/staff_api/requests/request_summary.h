@@ -45,6 +45,7 @@ struct request_summary {
     instant filed_at, closed_at;
     instant began_at, due_at; /* of its present time limit; due_at 0: none was promised yet */
     instant agreed_at, agreed_until; /* the visit at the resident's home; 0: none was agreed */
+    instant first_due_at;            /* by which it is on time or late; 0: it is neither */
     int64_t events; /* how many its history has, which tells a repeated move from a new one */
     int rating;     /* 0: none */
     bool is_own, is_reopened, is_discreet, may_take;
@@ -63,13 +64,8 @@ void request_summary_rehearse(const struct request_reader *reader, const char *c
 /* `kind` may be NULL, for one that the content has lost; such a request counts as discreet. */
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind);
 enum request_urgency request_urgency_of(const struct catalogue *catalogue,
-                                        const struct request_kind *kind, const char *urgency,
-                                        const char *station);
-/* If the content has lost a request's kind or urgency, the time that was promised for the request
- * tells how urgent it is. */
-bool request_urgency_is_lost(const struct request_kind *kind, const char *urgency);
-enum request_urgency request_urgency_of_promise(const struct catalogue *catalogue,
-                                                const char *station, int64_t promised_s);
+                                        const struct request_kind *kind,
+                                        const struct urgency *urgency, const char *station);
 /* Decrypts the envelope of an op about this ticket, and adds the ticket to reader->shown. The
  * caller has checked the right, and releases the result. NULL: there is none, or it was erased. */
 struct json_t *request_reader_open(const struct request_reader *reader, const char *ticket,

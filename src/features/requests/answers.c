@@ -1,0 +1,193 @@
+#include "features/requests/answers.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/building.h"
+#include "core/domain/request_sql.h"
+#include "core/store/internal.h"
+#include "core/store/retired.h"
+#include "features/riders/amenity.h"
+#include "features/riders/content.h"
+
+#define SAY(reader, ...) text_fmt((reader)->arena, (reader)->lang, __VA_ARGS__)
+
+/* The value is a number, DATE, DATE.am, DATE.pm, OPTION or OPTION.DETAIL. */
+static const char *say_one(const struct answer_reader *reader, const struct field *field,
+                           const json_t *value, bool *is_whole)
+{
+    struct date date;
+    const char *id = json_is_string(value) ? json_string_value(value) : "";
+    const char *rest = id + strcspn(id, ".");
+    id = arena_strndup(reader->arena, id, (size_t)(rest - id));
+    if (field->kind == FIELD_NUMBER && json_is_integer(value)) {
+        return text_number(reader->arena, json_integer_value(value));
+    }
+    if ((field->kind == FIELD_DATE || field->kind == FIELD_HALFDAYS) && date_parse(id, &date)) {
+        const char *day =
+            text_day(reader->arena, reader->lang, instant_of_day(day_of_date(date), 0));
+        enum msg half = str_equal(rest, ".am") ? MSG_JOB_PAGE_MORNING : MSG_JOB_PAGE_AFTERNOON;
+        return rest[0] == '\0' ? day : SAY(reader, half, day);
+    }
+    const struct option *option = field_find_option(field, id);
+    const char *name = option != NULL ? text_in(option->name, reader->lang) : "";
+    for (size_t i = 0; option != NULL && rest[0] != '\0' && i < option->details_len; i++) {
+        if (str_equal(option->details[i].id, rest + 1)) {
+            return SAY(reader, MSG_REQUESTS_PAIR, name,
+                       text_in(option->details[i].name, reader->lang));
+        }
+    }
+    *is_whole = *is_whole && option != NULL && rest[0] == '\0';
+    return name;
+}
+
+static const char *say_all(const struct answer_reader *reader, const struct field *field,
+                           const json_t *value, bool *is_whole)
+{
+    size_t n = 0;
+    const char **parts =
+        (const char **)arena_array(reader->arena, json_array_size(value) + 1, sizeof *parts);
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        parts[n] = say_one(reader, field, json_array_get(value, i), is_whole);
+        n += parts[n][0] != '\0';
+    }
+    return n > 0 ? text_join(reader->arena, reader->lang, parts, n)
+                 : say_one(reader, field, value, is_whole);
+}
+
+const char *answers_say_fixed(const struct answer_reader *reader, const struct field *field,
+                              const json_t *value)
+{
+    return say_all(reader, field, value, &(bool){true});
+}
+
+static const char *append(const struct answer_reader *reader, const char *text, const char *more)
+{
+    return more == NULL || more[0] == '\0' ? text
+                                           : arena_printf(reader->arena, "%s %s", text, more);
+}
+
+const char *answers_name_place(const struct answer_reader *reader, const json_t *place,
+                               bool is_exact)
+{
+    const struct estate *estate =
+        catalogue_recall_estate(reader->catalogue, row_text(place, "estate"));
+    const struct road *road = catalogue_find_road(reader->catalogue, row_text(place, "road"));
+    if (estate != NULL) {
+        return building_address(estate, is_exact ? row_int(place, "building") : 0, BUILDING_USUAL,
+                                reader->lang, reader->arena);
+    }
+    const struct landmark *landmark =
+        road != NULL && is_exact ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
+    return append(reader, road != NULL ? text_in(road->name, reader->lang) : "",
+                  landmark != NULL ? text_in(landmark->name, reader->lang) : "");
+}
+
+const char *answers_name_amenity(const struct answer_reader *reader, const char *spot)
+{
+    const struct amenity *amenity =
+        reader->catalogue != NULL && str_starts(spot, AMENITY_SPOT)
+            ? catalogue_find_amenity(reader->catalogue, spot + strlen(AMENITY_SPOT))
+            : NULL;
+    return amenity != NULL ? text_in(amenity->name, reader->lang) : "";
+}
+
+static const char *say_door(const struct answer_reader *reader, const json_t *place, bool *is_whole)
+{
+    const char *text = answers_name_place(reader, place, true), *room = row_text(place, "room");
+    int64_t unit = row_int(place, "unit"), spoken_s = row_int(place, "note_s");
+    *is_whole = text[0] != '\0' && row_text(place, "point")[0] == '\0' &&
+                (row_text(place, "landmark")[0] == '\0' ||
+                 !str_equal(text, answers_name_place(reader, place, false)));
+    const char *const parts[] = {
+        text_word(reader->lang, "side", row_text(place, "side")),
+        unit > 0 ? SAY(reader, MSG_PLACE_UNIT_NAME, text_number(reader->arena, unit)) : "",
+        room[0] != '\0' ? SAY(reader, MSG_PLACE_ROOM_NAME, room) : "", row_text(place, "words"),
+        spoken_s > 0 ? SAY(reader, MSG_NOTE_KEPT, text_number(reader->arena, spoken_s)) : ""};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        text = append(reader, text, parts[i]);
+    }
+    return text + strspn(text, " ");
+}
+
+/* A request does not say in which language it was filed, but a Chinese question has a Chinese
+ * character, whose first byte in UTF-8 is one of these. */
+static bool needs_words(enum lang lang, const struct field *field, const json_t *pair)
+{
+    const char *question = json_string_value(json_array_get(pair, 0));
+    return field != NULL &&
+           (question == NULL || (lang == LANG_ZH && !str_equal(question, field->label.zh) &&
+                                 strpbrk(question, "\xE4\xE5\xE6\xE7\xE8\xE9") == NULL));
+}
+
+const char *answers_say_filed(const struct answer_reader *reader, const struct field *field,
+                              const json_t *part, const char *id)
+{
+    const json_t *value = json_object_get(json_object_get(part, "fields"), id);
+    const json_t *pair = json_object_get(json_object_get(part, "shown"), id);
+    const char *shown = json_string_value(json_array_get(pair, 1));
+    if (needs_words(reader->lang, field, pair) && field->kind != FIELD_TEXT) {
+        bool is_whole = true;
+        const char *words = field->kind == FIELD_PLACE ? say_door(reader, value, &is_whole)
+                                                       : say_all(reader, field, value, &is_whole);
+        if (is_whole || (shown == NULL && field->kind == FIELD_PLACE)) {
+            return words;
+        }
+    }
+    return shown == NULL
+               ? ""
+               : building_update_shown(reader->catalogue, value, arena_strdup(reader->arena, shown),
+                                       reader->lang, reader->arena);
+}
+
+/* Typed and spoken answers have no other words, and neither has one whose question is lost. */
+static json_t *copy_value(json_t *value, struct arena *arena)
+{
+    if (value == NULL || json_is_string(value) || json_object_get(value, "note_s") != NULL) {
+        return json_incref(value);
+    }
+    size_t len = json_dumpb(value, NULL, 0, JSON_COMPACT | JSON_ENCODE_ANY);
+    char *text = arena_alloc(arena, len + 1);
+    return json_stringn(text, json_dumpb(value, text, len, JSON_COMPACT | JSON_ENCODE_ANY));
+}
+
+json_t *answers_list(const struct catalogue *catalogue, const struct request_kind *form,
+                     const json_t *part, enum lang lang)
+{
+    struct arena arena = {0};
+    json_t *shown = json_object_get(part, "shown"), *fields = json_object_get(part, "fields");
+    json_t *all = shown != NULL ? shown : fields, *list = json_array();
+    struct answer_reader reader = {catalogue, LANG_ZH, &arena};
+    for (void *at = json_object_iter(all); at != NULL; at = json_object_iter_next(all, at)) {
+        const char *id = json_object_iter_key(at);
+        const json_t *pair = json_object_get(shown, id);
+        const struct field *field = form != NULL ? request_find_field(form, id) : NULL;
+        field = needs_words(lang, field, pair) ? field : NULL;
+        const char *question = field != NULL  ? field->label.zh
+                               : pair != NULL ? json_string_value(json_array_get(pair, 0))
+                                              : id;
+        const char *words = answers_say_filed(&reader, field, part, id);
+        json_t *answer = words[0] != '\0' || json_is_string(json_array_get(pair, 1))
+                             ? json_string(words)
+                             : copy_value(json_object_get(fields, id), &arena);
+        json_array_append_new(list, json_pack("[so]", question, answer));
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return list;
+}
+
+json_t *answers_read(struct store *store, const char *ticket, const json_t *part, enum lang lang)
+{
+    struct arena arena = {0};
+    struct query *row = db_query(
+        store->db, "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1", "s", ticket);
+    const struct request_kind *form =
+        query_next(row) ? retired_find_request(store, query_text(row, 0), &arena) : NULL;
+    query_end(row);
+    json_t *list = answers_list(store_catalogue_locked(store), form, part, lang);
+    arena_fini(&arena);
+    return list;
+}

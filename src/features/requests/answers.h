@@ -1,0 +1,38 @@
+/* Words the answers of a filed request. Its open part and its personal part both have the values in
+ * `fields`. Except for the first release's, they also have `shown`: what the visitor read. */
+#ifndef FEATURES_REQUESTS_ANSWERS_H
+#define FEATURES_REQUESTS_ANSWERS_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/store/store.h"
+
+struct json_t;
+
+struct answer_reader {
+    const struct catalogue *catalogue;
+    enum lang lang;
+    struct arena *arena; /* It may receive personal words. */
+};
+
+/* An option, a number, a day or a list of them. Every word comes from the content or the calendar,
+ * so nothing typed can get through. An option that the content has lost is left out. */
+const char *answers_say_fixed(const struct answer_reader *reader, const struct field *field,
+                              const struct json_t *value);
+/* The estate or road of a place, and with `is_exact` its building or landmark; or "". */
+const char *answers_name_place(const struct answer_reader *reader, const struct json_t *place,
+                               bool is_exact);
+/* The name of the amenity at a request's spot, or "". */
+const char *answers_name_amenity(const struct answer_reader *reader, const char *spot);
+/* The whole answer as the visitor read it, or else "". A Chinese reader gets an English one in
+ * Chinese, as far as the content still has its words. `field` may be NULL. */
+const char *answers_say_filed(const struct answer_reader *reader, const struct field *field,
+                              const struct json_t *part, const char *id);
+
+/* Both return [[question, answer]…], which the caller releases. A spoken answer is
+ * {"note_s": seconds}. `form` may be NULL. */
+struct json_t *answers_list(const struct catalogue *catalogue, const struct request_kind *form,
+                            const struct json_t *part, enum lang lang);
+struct json_t *answers_read(struct store *store, const char *ticket, const struct json_t *part,
+                            enum lang lang);
+
+#endif
