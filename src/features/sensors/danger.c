@@ -54,25 +54,12 @@ void sensor_judge_load(struct application *a, const struct catalogue *next)
     }
 }
 
-static bool find_device(struct store *store, const char *alarm, struct sensor_device *out)
-{
-    char id[SENSOR_ID_SIZE];
-    struct query *query =
-        db_query(store->db, "SELECT device FROM sensor_alarm WHERE alarm = ?1", "s", alarm);
-    if (!query_next(query)) {
-        return false;
-    }
-    bool fits = str_copy(id, sizeof id, query_text(query, 0));
-    query_end(query);
-    return fits && sensor_device_find(store, id, out);
-}
-
 bool sensor_alarm_find_door(const struct ledger_asker *asker, const char *alarm,
                             struct arena *arena, struct sensor_door *out)
 {
     struct sensor_device device;
     struct person person;
-    if (!find_device(asker->store, alarm, &device)) {
+    if (!sensor_device_find_by_alarm(asker->store, alarm, &device)) {
         return false;
     }
     struct ledger_call call = {.store = asker->store,

@@ -148,6 +148,48 @@ size_t sensor_device_list_of(struct store *store, const char *person, struct are
     return n;
 }
 
+bool sensor_device_follow_transfer(struct store *store, struct sensor_device *device)
+{
+    enum { TRANSFERS_MAX = 8 };
+    struct person person;
+    int n = 0;
+    for (; device->has_moved_away && n < TRANSFERS_MAX; n++) {
+        struct query *query = db_query(
+            store->db, "SELECT new_person FROM care_move WHERE person = ?1 AND state = 'accepted'",
+            "s", device->person);
+        bool is_found = query_next(query) && people_find(store, query_text(query, 0), &person);
+        query_end(query);
+        if (!is_found) {
+            break;
+        }
+        if (n == 0) {
+            COPY(device->other_estate, device->estate);
+            device->other_building = device->building;
+        }
+        COPY(device->person, person.id);
+        COPY(device->station, person.station);
+        COPY(device->estate, person.estate);
+        device->building = person.building;
+        device->entry = person.op;
+        device->has_new_address = false;
+    }
+    return n > 0;
+}
+
+bool sensor_device_find_by_alarm(struct store *store, const char *alarm, struct sensor_device *out)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT s.device, s.event, a.station FROM sensor_alarm s"
+                                   " JOIN alarm a ON a.id = s.alarm WHERE s.alarm = ?1",
+                                   "s", alarm);
+    bool is_found = query_next(query) && sensor_device_find(store, query_text(query, 0), out) &&
+                    (!str_starts(query_text(query, 1), SENSOR_EVENT_MOVED) ||
+                     (sensor_device_follow_transfer(store, out) &&
+                      str_equal(out->station, query_text(query, 2))));
+    query_end(query);
+    return is_found;
+}
+
 bool sensor_device_is_in_doubt(const struct sensor_device *device)
 {
     return device->detached_at == 0 && (device->has_new_address || device->has_moved_away);

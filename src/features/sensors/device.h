@@ -30,6 +30,12 @@ struct sensor_device {
 bool sensor_device_find(struct store *store, const char *id, struct sensor_device *out);
 bool sensor_device_find_attached(struct store *store, const char *source, const char *code,
                                  struct sensor_device *out);
+/* Makes it the device as it would be at the home to which its resident was last transferred. False:
+ * there was no transfer. An alarm rings there too, with SENSOR_EVENT_MOVED before its event. */
+bool sensor_device_follow_transfer(struct store *store, struct sensor_device *device);
+#define SENSOR_EVENT_MOVED "moved:"
+/* Finds the device at the home that this alarm is for. */
+bool sensor_device_find_by_alarm(struct store *store, const char *alarm, struct sensor_device *out);
 /* Finds the attached device that caused this request. */
 bool sensor_device_find_by_task(struct store *store, const char *ticket, struct sensor_device *out);
 /* Whether the member's role and grids allow the device's page. The caller checks the station. */

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/content/catalogue/presence.h"
 #include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "features/care/file.h"
@@ -150,6 +151,20 @@ static bool put_stray_alarms(struct ledger_call *call)
 
 /* ---- an alarm's page ---- */
 
+static const char *say_other_station(struct ledger_call *call, const struct sensor_device *device)
+{
+    const struct estate *estate = catalogue_find_estate(call->catalogue, device->other_estate);
+    const struct station *other =
+        estate != NULL ? catalogue_find_station(call->catalogue, estate->station) : NULL;
+    if (other == NULL || str_equal(other->id, device->station)) {
+        return NULL;
+    }
+    const char *phone = presence_find(call->catalogue, other, call->now).phone.number;
+    return LP(call, "%s %s",
+              LF(call, MSG_SENSOR_HOME_OTHER_STATION, text_in(other->name, call->lang)),
+              phone[0] != '\0' ? LF(call, MSG_ESCALATION_PHONE, phone) : "");
+}
+
 /* Everybody who may answer an open alarm sees the door. The hub records that they did. */
 static void put_door(struct ledger_call *call, const struct sensor_device *device, bool is_open)
 {
@@ -162,7 +177,8 @@ static void put_door(struct ledger_call *call, const struct sensor_device *devic
         ledger_fact(call, LT(call, MSG_SENSOR_PLACE), sensor_device_address(call, device));
     }
     if (is_open && sensor_device_is_in_doubt(device)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_HOME_CHECK_BOTH), NULL);
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_HOME_CHECK_BOTH),
+                    say_other_station(call, device));
     }
 }
 
@@ -201,24 +217,22 @@ void sensor_describe_alarm(struct ledger_call *call, const char *alarm)
 {
     struct sensor_device device;
     struct alarm state;
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT device, at, source, code FROM sensor_alarm WHERE alarm = ?1", "s", alarm);
+    struct query *query = db_query(
+        call->store->db, "SELECT at, source, code FROM sensor_alarm WHERE alarm = ?1", "s", alarm);
     if (!query_next(query)) {
         return;
     }
-    const char *id = LP(call, "%s", query_text(query, 0));
-    const char *source = LP(call, "%s", query_text(query, 2));
-    const char *code = LP(call, "%s", query_text(query, 3));
-    instant at = query_int(query, 1);
+    const char *source = LP(call, "%s", query_text(query, 1));
+    const char *code = LP(call, "%s", query_text(query, 2));
+    instant at = query_int(query, 0);
     query_end(query);
     if (!alarm_find(call->store, alarm, &state)) {
         return;
     }
     ledger_fact(call, LT(call, MSG_SENSOR_REPORTED), describe_time(call, at));
-    if (sensor_device_find(call->store, id, &device)) {
+    if (sensor_device_find_by_alarm(call->store, alarm, &device)) {
         put_door(call, &device, state.closed_at == 0);
-    } else {
+    } else if (code[0] != '\0') {
         put_stray(call, &state, source, code);
     }
 }

@@ -229,6 +229,16 @@ static void raise_alarm(struct report *report, const struct sensor_event *event)
             text_fmt(arena, LANG_ZH, MSG_SENSOR_LATE_REPORT, text_in(event->name, LANG_ZH)),
             report->now);
     }
+    /* The other home gets an alarm of its own, so that taking or closing one does not silence both.
+     */
+    const struct sensor_device own = report->device;
+    const char *moved = arena_printf(arena, SENSOR_EVENT_MOVED "%s", event->id);
+    if (sensor_device_follow_transfer(report->store, &report->device) &&
+        find_repeat(report, moved) == SENSOR_NEW_ALARM) {
+        submit(report, OP_WHISTLE, moved,
+               make_alarm(report, event, say_place(report, LANG_ZH), say_place(report, LANG_EN)));
+    }
+    report->device = own;
 }
 
 /* ---- devices without a type ---- */
