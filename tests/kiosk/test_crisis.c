@@ -120,6 +120,13 @@ static void test_an_urgent_form_does_not_wait_for_the_desk(const struct app *app
                                .urgency = &(struct urgency){.is_danger = true}};
     CHECK_STR(crisis_form_say_reading(catalogue, form, app->setup.now, LANG_ZH, &arena),
               text_get(LANG_ZH, MSG_CRISIS_READ_URGENT));
+    form.urgency = &(struct urgency){.term = {.unit = TERM_HOURS, .n = 6}};
+    for (int hour = 11; hour < 24; hour += 12) {
+        instant at = instant_of_day(day_of_instant(app->setup.now), hour * HOUR_S);
+        CHECK_INT(strcmp(crisis_form_say_reading(catalogue, form, at, LANG_ZH, &arena),
+                         text_get(LANG_ZH, MSG_CRISIS_READ_URGENT)) == 0,
+                  hour == 23);
+    }
     arena_fini(&arena);
 }
 

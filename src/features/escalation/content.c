@@ -90,6 +90,14 @@ bool escalation_is_morning_late(const struct escalation *escalation, instant at,
     return morning > at && due_at >= evening && due_at < morning + HOUR_S;
 }
 
+bool escalation_is_due_early(const struct escalation *escalation, const struct urgency *urgency,
+                             instant at, instant due_at)
+{
+    return escalation->urgent_minutes > 0 &&
+           (urgency->term.unit == TERM_MINUTES || urgency->term.unit == TERM_HOURS) &&
+           escalation_is_morning_late(escalation, at, due_at);
+}
+
 bool escalation_is_open(const struct escalation *escalation, instant at)
 {
     int32_t length = (escalation->open_until_s - escalation->open_from_s + DAY_S) % DAY_S;

@@ -51,6 +51,9 @@ bool escalation_is_open(const struct escalation *escalation, instant at);
 /* Whether `at` is in the quiet hours, and staff who are told after them would have too little time
  * for what is due then. It is not so if the time was up before those hours began. */
 bool escalation_is_morning_late(const struct escalation *escalation, instant at, instant due_at);
+/* Whether a request that is filed at that time rings because the night would use up its limit. */
+bool escalation_is_due_early(const struct escalation *escalation, const struct urgency *urgency,
+                             instant at, instant due_at);
 /* Whether requests with this urgency climb the ladder. */
 bool escalation_is_urgent(const struct escalation *escalation, const struct urgency *urgency);
 

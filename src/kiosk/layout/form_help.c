@@ -2,12 +2,8 @@
 
 #include "base/hash.h"
 #include "core/content/catalogue/discreet.h"
+#include "service/intent/alike.h"
 #include "service/search/crisis_form.h"
-
-static const char *find_typed(const struct draft_answer *answer)
-{
-    return answer->text[0] != '\0' ? answer->text : answer->place.words;
-}
 
 /* The result of a confidential request must look like that of its twin. */
 static bool stays_on_result(const struct app *app)
@@ -29,15 +25,13 @@ void form_help_follow(struct app *app)
     size_t n = visit->draft.kind == DRAFT_REQUEST && !is_result ? DRAFT_ANSWERS_MAX : 0;
     uint64_t hash = n > 0 ? HASH_BEGIN : 0;
     for (size_t i = 0; i < n; i++) {
-        hash = hash_text(hash, find_typed(&visit->draft.answers[i]));
+        hash = hash_text(hash_text(hash, visit->draft.answers[i].text),
+                         visit->draft.answers[i].place.words);
     }
     if (hash == visit->draft_checked) {
         return;
     }
-    enum crisis crisis = CRISIS_NONE;
-    for (size_t i = 0; i < n && crisis == CRISIS_NONE; i++) {
-        crisis = crisis_form_find(find_typed(&visit->draft.answers[i]));
-    }
+    enum crisis crisis = n > 0 ? draft_find_crisis(&visit->draft) : CRISIS_NONE;
     app->is_stale = app->is_stale || crisis != visit->draft_crisis;
     visit->draft_crisis = crisis;
     visit->draft_checked = hash;

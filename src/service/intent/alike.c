@@ -1,6 +1,7 @@
 #include "service/intent/alike.h"
 
 #include "base/str.h"
+#include "service/search/crisis_form.h"
 
 bool sighting_needs_words(const struct request_kind *kind, const struct option *what)
 {
@@ -41,6 +42,16 @@ bool sighting_asks_of_danger(const struct request_kind *kind, size_t field)
     return false;
 }
 
+enum crisis draft_find_crisis(const struct draft *draft)
+{
+    enum crisis crisis = CRISIS_NONE;
+    for (size_t i = 0; i < DRAFT_ANSWERS_MAX && crisis == CRISIS_NONE; i++) {
+        const struct draft_answer *answer = &draft->answers[i];
+        crisis = crisis_form_find(answer->text[0] != '\0' ? answer->text : answer->place.words);
+    }
+    return crisis;
+}
+
 /* An open report of the same thing is only sure to have the urgency that goes with that thing. */
 bool sighting_tells_of_danger(const struct draft *draft, const struct request_kind *kind)
 {
@@ -54,6 +65,6 @@ bool sighting_tells_of_danger(const struct draft *draft, const struct request_ki
             return true;
         }
     }
-    return draft_urgency(draft, kind)->is_danger ||
+    return draft_urgency(draft, kind)->is_danger || draft_find_crisis(draft) != CRISIS_NONE ||
            draft_urgency(draft, kind) < request_pick_urgency(kind, &seen.what, 1);
 }

@@ -4,6 +4,7 @@
 #define SERVICE_INTENT_ALIKE_H
 
 #include "service/intent/draft.h"
+#include "service/search/crisis.h"
 
 enum { ALIKE_MAX = 3 }; /* So many are offered for joining. */
 
@@ -18,8 +19,10 @@ bool sighting_is_alike(const struct catalogue *catalogue, const struct request_k
  * has a warning or an urgency. Joining sends no answers, so it is asked before joining is offered.
  */
 bool sighting_asks_of_danger(const struct request_kind *kind, size_t field);
-/* Whether an answer to such a question has a warning, or is more urgent than what was seen. The
- * report must then be sent as a request of its own. */
+/* Checks what the visitor has typed so far. */
+enum crisis draft_find_crisis(const struct draft *draft);
+/* Whether typed words tell of a crisis, or an answer to such a question has a warning, or is more
+ * urgent than what was seen. The report must then be sent as a request of its own. */
 bool sighting_tells_of_danger(const struct draft *draft, const struct request_kind *kind);
 
 #endif

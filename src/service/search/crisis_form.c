@@ -79,8 +79,11 @@ const char *crisis_form_say_reading(const struct catalogue *catalogue, struct cr
                            : form.kind != NULL  ? form.kind->urgencies_len
                                                 : 0;
     for (size_t i = 0; i < n; i++) {
-        urgent += escalation_is_urgent(settings, form.urgency != NULL ? form.urgency
-                                                                      : &form.kind->urgencies[i]);
+        const struct urgency *one = form.urgency != NULL ? form.urgency : &form.kind->urgencies[i];
+        instant due_at =
+            now + one->term.n * (instant)(one->term.unit == TERM_HOURS ? HOUR_S : MINUTE_S);
+        urgent += escalation_is_urgent(settings, one) ||
+                  escalation_is_due_early(settings, one, now, due_at);
     }
     const char *usual = say_usual_reading(catalogue, form.station, now, lang, arena);
     return urgent == 0   ? usual

@@ -14,6 +14,12 @@ class CrisisTest(ReportTest):
         self.while_typing()
         self.post({**ANSWERS, "f.a.words": "有个坑", "f.a.place.words": "我不想活了", "f.consent": "1"})
         self.assertEqual(Tab(self.staff, "/counter/requests").text().count("可能有急难"), 3)
+        self.words_are_not_lost_by_joining()
+
+    def words_are_not_lost_by_joining(self):
+        self.post({**HOLE, "join": "own"})
+        sent = self.post({**HOLE, "f.a.place.words": "我不想活了", "join": self.filed()[-1]})
+        self.assertIn("tel:12356", self.follow(sent).text)
 
     def without_a_script(self):
         self.assertRegex(self.post(ANSWERS).text, '(?s)"tel:12356".*留言')
