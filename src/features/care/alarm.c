@@ -44,30 +44,29 @@ void care_alarm_note(struct application *a)
     }
 }
 
-/* The file that the alarm is about, while the alarm is open. */
-static bool find_subject(struct ledger_call *call, const char *alarm, struct care_file *out)
+bool care_alarm_find_file(struct store *store, const char *alarm, struct care_file *out)
 {
     struct op_id id;
-    const char *person = "";
-    if (call->keys == NULL || !hex_decode(alarm, id.bytes, sizeof id.bytes)) {
+    if (!hex_decode(alarm, id.bytes, sizeof id.bytes)) {
         return false;
     }
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT coalesce(o.body ->> 'resident', '') FROM op o JOIN alarm a ON a.id = ?2"
-                 " WHERE o.id = ?1 AND o.kind = 'whistle' AND a.closed_at = 0",
-                 "bs", id.bytes, sizeof id.bytes, alarm);
-    while (query_next(query)) {
-        person = arena_strdup(call->arena, query_text(query, 0));
-    }
-    return person[0] != '\0' && care_find_open_file(call->store, person, out) &&
-           care_find_whistle(call, out->person.id) != NULL;
+    struct query *query = db_query(
+        store->db,
+        "SELECT coalesce(o.body ->> 'resident', ''), a.station FROM op o"
+        " JOIN alarm a ON a.id = ?2 WHERE o.id = ?1 AND o.kind = 'whistle' AND a.closed_at = 0",
+        "bs", id.bytes, sizeof id.bytes, alarm);
+    bool is_found = query_next(query) && query_text(query, 0)[0] != '\0' &&
+                    care_find_open_file(store, query_text(query, 0), out) &&
+                    str_equal(out->person.station, query_text(query, 1));
+    query_end(query);
+    return is_found;
 }
 
 void care_alarm_describe(struct ledger_call *call, const char *alarm)
 {
     struct care_file file;
-    if (!find_subject(call, alarm, &file) || !care_works_at(call->member, file.person.station)) {
+    if (call->keys == NULL || !care_alarm_find_file(call->store, alarm, &file) ||
+        !care_works_at(call->member, file.person.station)) {
         return;
     }
     struct care_case one = care_case_of(call, &file);

@@ -14,5 +14,7 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
 /* Adds the alarm to the history of the resident's file. */
 void care_alarm_note(struct application *a);
 void care_alarm_describe(struct ledger_call *call, const char *alarm);
+/* Hub: finds the file that an open whistle is about. */
+bool care_alarm_find_file(struct store *store, const char *alarm, struct care_file *out);
 
 #endif

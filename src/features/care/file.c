@@ -164,7 +164,9 @@ static enum reason why_not_end(struct application *a, const struct care_file *fi
             ends_watch = kind->way == CARE_BY_CALL || kind->way == CARE_BY_CURTAIN;
         }
     }
-    return standing.alert != CARE_CALM && ends_watch ? REASON_CARE_ALERT_OPEN : REASON_NONE;
+    bool ends_case = a->kind == OP_CARE_CLOSE ? care_is_pressing(&standing)
+                                              : standing.alert != CARE_CALM && ends_watch;
+    return ends_case ? REASON_CARE_ALERT_OPEN : REASON_NONE;
 }
 
 static enum reason why_not(struct application *a, const struct care_file *file)

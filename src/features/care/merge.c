@@ -11,7 +11,7 @@ static bool has_alert(struct application *a, const char *person)
     if (care_file_find(a->store, person, &file)) {
         care_stand(a->store, &file, a->judged_at, &standing);
     }
-    return standing.alert != CARE_CALM;
+    return care_is_pressing(&standing);
 }
 
 /* A visit in the other file could end an alert that nobody has looked into. */

@@ -181,7 +181,7 @@ static enum reason check_arrival(struct application *a, const char *from)
     }
     /* The alert would end with the old file, although nobody has looked into it. */
     care_stand(a->store, &old, a->judged_at, &standing);
-    return standing.alert != CARE_CALM ? REASON_CARE_ALERT_OPEN : REASON_NONE;
+    return care_is_pressing(&standing) ? REASON_CARE_ALERT_OPEN : REASON_NONE;
 }
 
 /* The later assessment holds, and the resident is carried if either file says so. An envelope

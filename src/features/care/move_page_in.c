@@ -139,7 +139,7 @@ bool care_move_show_in(struct ledger_call *call)
         return true;
     }
     const struct person_details *details = &arrival.details;
-    bool has_alert = arrival.standing.alert != CARE_CALM;
+    bool has_alert = care_is_pressing(&arrival.standing);
     call->page.up = "moves";
     ledger_note(call, has_alert ? OUTLINE_WRONG : OUTLINE_INFO,
                 LF(call, has_alert ? MSG_MOVE_ALERT : MSG_MOVE_ACCEPT_LINE, arrival.origin), NULL);

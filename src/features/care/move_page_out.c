@@ -195,7 +195,7 @@ bool care_move_put_choice(struct ledger_call *call, const struct care_case *one)
     }
     offer_new_address(call, one);
     offer_transfer(call, one);
-    if (one->standing.alert != CARE_CALM) {
+    if (care_is_pressing(&one->standing)) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_MOVE_ENDS_ALERT), NULL);
     }
     (void)care_note_follow_up(call, one);

@@ -86,6 +86,8 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
                       bool with_notes);
 /* The day and result of the entry with this id; "" if it is erased. */
 const char *care_say_entry(struct ledger_call *call, const struct care_case *one, const char *id);
+/* The member's recent results in files that she cannot open, so that she can undo a mistake. */
+void care_put_own_results(struct ledger_call *call, struct care_cases cases);
 bool care_page_undo(struct ledger_call *call, const struct care_case *one);
 
 /* ---- page_case.c: a resident who was not reached ---- */

@@ -51,7 +51,7 @@ bool care_page_new(struct ledger_call *call, const struct care_case *one)
 
 bool care_page_close(struct ledger_call *call, const struct care_case *one)
 {
-    if (one->standing.alert != CARE_CALM) {
+    if (care_is_pressing(&one->standing)) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_REASON_CARE_ALERT_OPEN), NULL);
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "care.alert_first",

@@ -157,6 +157,35 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
     }
 }
 
+void care_put_own_results(struct ledger_call *call, struct care_cases cases)
+{
+    struct entry entry;
+    int n = 0;
+    struct query *row =
+        db_query(call->store->db,
+                 "SELECT e.person, e.id FROM care_file f JOIN care_entry e ON e.person = f.person"
+                 " WHERE f.station = ?1 AND e.result IN('seen', 'phoned', 'away', 'hospital')"
+                 " AND e.day >= ?3 AND e.member = ?2 AND e.undone = '' ORDER BY e.turn DESC",
+                 "ssi", call->station, call->member->id, (int64_t)day_of_instant(call->now) - 1);
+    while (query_next(row)) {
+        for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+            if (one->may || !str_equal(one->file.person.id, query_text(row, 0)) ||
+                !find_entry(call, one, query_text(row, 1), &entry)) {
+                continue;
+            }
+            if (n++ == 0) {
+                ledger_heading(call, LT(call, MSG_CARE_OWN_RESULTS));
+            }
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .label = people_number_words(
+                                                       &one->file.person, call->lang, call->arena),
+                                                   .line = entry.label,
+                                                   .is_personal = true});
+            put_undo(call, one, &entry, n);
+        }
+    }
+}
+
 /* care/undo/PERSON/ENTRY */
 bool care_page_undo(struct ledger_call *call, const struct care_case *one)
 {

@@ -18,33 +18,40 @@ bool care_family_is_wanted(const struct ledger_call *call, const struct care_cas
     return may_enter(call, one) && one->details->contact_phone[0] == '\0';
 }
 
-static struct ledger_deed *ask(struct ledger_call *call, const struct care_case *one,
-                               bool is_optional)
+struct ledger_deed *care_family_add_field(struct ledger_call *call, const struct care_case *one,
+                                          struct ledger_field field)
 {
     const struct person *person = &one->file.person;
     struct person_details details = *one->details;
     char phone[PHONE_SIZE];
-    ledger_form(call, MSG_FAMILY_PHONE_ADD, care_path(call, "family", one));
-    const char *typed = ledger_field(
-        call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
-                                    .name = "contact_phone",
-                                    .label = LT(call, MSG_FAMILY_PHONE_LABEL),
-                                    .hint = is_optional ? LT(call, MSG_FAMILY_PHONE_HINT) : NULL,
-                                    .stored = details.contact_phone,
-                                    .most = PHONE_SIZE - 1,
-                                    .width = 2,
-                                    .is_optional = is_optional});
+    field.kind = LEDGER_FIELD_PHONE;
+    field.stored = details.contact_phone;
+    field.most = PHONE_SIZE - 1;
+    field.width = 2;
+    const char *typed = ledger_field(call, field);
     if (typed[0] == '\0') {
         return NULL;
     }
     if (!phone_dial(typed, phone)) {
-        ledger_field_error(call, "contact_phone", LT(call, MSG_PEOPLE_BAD_PHONE));
+        ledger_field_error(call, field.name, LT(call, MSG_PEOPLE_BAD_PHONE));
         return NULL;
     }
     details.contact_phone = phone;
     const struct estate estate = {.id = person->estate, .station = person->station};
     return pick_save(call, resident_body(&estate, person->building, person->household, person),
                      &details, call->page.up, LT(call, MSG_PEOPLE_SAVED));
+}
+
+static struct ledger_deed *ask(struct ledger_call *call, const struct care_case *one,
+                               bool is_optional)
+{
+    ledger_form(call, MSG_FAMILY_PHONE_ADD, care_path(call, "family", one));
+    return care_family_add_field(
+        call, one,
+        (struct ledger_field){.name = "contact_phone",
+                              .label = LT(call, MSG_FAMILY_PHONE_LABEL),
+                              .hint = is_optional ? LT(call, MSG_FAMILY_PHONE_HINT) : NULL,
+                              .is_optional = is_optional});
 }
 
 struct ledger_deed *care_family_ask(struct ledger_call *call, const struct care_case *one)

@@ -2,12 +2,16 @@
 #ifndef FEATURES_CARE_PAGE_FAMILY_H
 #define FEATURES_CARE_PAGE_FAMILY_H
 
+#include "core/pages/form.h"
 #include "features/care/page.h"
 
 /* Whether it is missing, and the member may enter it. */
 bool care_family_is_wanted(const struct ledger_call *call, const struct care_case *one);
 /* Begins a form with the optional field. Returns what saves the number, or NULL without one. */
 struct ledger_deed *care_family_ask(struct ledger_call *call, const struct care_case *one);
+/* The same in a form that has begun. The caller names and labels the field. */
+struct ledger_deed *care_family_add_field(struct ledger_call *call, const struct care_case *one,
+                                          struct ledger_field field);
 /* Adds a button that leads to care_page_family, if the number is wanted. */
 void care_family_offer(struct ledger_call *call, const struct care_case *one);
 bool care_page_family(struct ledger_call *call, const struct care_case *one);

@@ -480,5 +480,6 @@ bool care_page_alerts(struct ledger_call *call)
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_MAY_BE_OLD), NULL);
     }
     care_put_other_stations(call);
+    care_put_own_results(call, cases);
     return true;
 }

@@ -7,54 +7,6 @@
 
 enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2, UNKEPT_VISIT_DAYS = 7 };
 
-#define CARE_RESULT_WORD(name, word) word,
-static const char *const words[] = {CARE_RESULT_LIST(CARE_RESULT_WORD)};
-#undef CARE_RESULT_WORD
-
-const char *care_result_word(enum care_result result)
-{
-    return words[result];
-}
-
-int care_result_parse(const char *word)
-{
-    for (int i = 0; i < CARE_RESULT_COUNT; i++) {
-        if (str_equal(words[i], word)) {
-            return i;
-        }
-    }
-    return -1;
-}
-
-bool care_result_fits(enum care_result result, enum care_way way)
-{
-    bool is_at_door = way == CARE_BY_VISIT || way == CARE_BY_PATROL;
-    switch (result) {
-    case CARE_OPEN:
-    case CARE_SHUT:
-    case CARE_UNSEEN:
-        return way == CARE_BY_CURTAIN;
-    case CARE_UNANSWERED:
-        return way == CARE_BY_CALL;
-    case CARE_PHONED:
-    case CARE_AWAY:
-    case CARE_HOSPITAL:
-    case CARE_HOME:
-        return way != CARE_BY_CURTAIN;
-    case CARE_REACHED:
-    case CARE_UNREACHED:
-        return false; /* Only the op `reach` enters them. */
-    default:
-        return is_at_door;
-    }
-}
-
-bool care_result_tells_register(int result)
-{
-    return result == CARE_SEEN || result == CARE_HOME || result == CARE_HOSPITAL ||
-           result == CARE_MOVED;
-}
-
 day_number care_find_last_contact(struct store *store, const char *person)
 {
     return (day_number)db_int(store->db, 0,
@@ -274,7 +226,6 @@ static void count_entry(struct tally *tally, const struct entry *entry)
         if (entry->day != tally->knock.day || !does_knock_count(tally)) {
             tally->knock = *entry;
         }
-        tally->taken_at = 0;
         tally->is_knock_in_alert = tally->shut >= SHUT_LOOKS || tally->has_no_reply;
         tally->spent |= 1U << entry->way;
         count_failure(tally, entry);
@@ -414,6 +365,11 @@ static void read_entries(struct store *store, const struct person *person, insta
         result = result == CARE_REACHED ? CARE_PHONED : result;
         if (result == CARE_GOING) {
             str_copy(tally->taker, sizeof tally->taker, query_text(query, 6));
+        }
+        struct member staff; /* A building head's knock is not the result of a taking. */
+        if (result == CARE_NO_ANSWER && tally->taken_at != 0 &&
+            member_find(store, query_text(query, 6), &staff)) {
+            tally->taken_at = 0;
         }
         bool is_later =
             query_int(query, 3) >= person->state_at && day >= day_of_instant(person->state_at);
@@ -617,11 +573,11 @@ static bool would_lose(struct store *store, const struct care_file *file,
 {
     struct care_standing before, after;
     care_stand(store, file, now, &before);
-    if (before.alert == CARE_CALM) {
+    if (!care_is_pressing(&before)) {
         return false;
     }
     stand_under(store, file, next, now, &after);
-    return next == NULL || after.alert == CARE_CALM ||
+    return next == NULL || (before.alert != CARE_CALM && after.alert == CARE_CALM) ||
            (before.knocked_at != 0 && after.knocked_at == 0);
 }
 

@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "features/care/entry.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/care_link.h"
 #include "features/emergency/pages.h"
 
 enum { REF_SIZE = 40, ROW_KEY_SIZE = KIOSK_ID_SIZE + OP_KIND_SIZE + REF_SIZE };
@@ -82,7 +83,8 @@ static void keep(struct store *store, const struct saying *one)
 static bool take_saying(struct application *a, struct saying *out)
 {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789-";
-    *out = (struct saying){.said.at = alarm_time_of(a, a->judged_at)};
+    instant said_at = str_equal(a->op->kiosk, "hub") ? row_int(a->body.json, "said_at") : 0;
+    *out = (struct saying){.said.at = alarm_time_of(a, said_at != 0 ? said_at : a->judged_at)};
     const char *word = out->said.word;
     bool is_whole = str_copy(out->station, sizeof out->station, a->body.station) &&
                     str_copy(out->topic, sizeof out->topic, op_kind_word(a->kind)) &&
@@ -223,5 +225,10 @@ static const struct derived_row derived[] = {
     {"response_word", "station, topic, ref, word, at, member"},
     {0},
 };
-const struct mechanism mechanism_response = {
-    .ops = ops, .rows = rows, .derived = derived, .ledger = &response_ledger};
+static const struct due_kind due[] = {{CARE_LINK_DUE, care_link_share_taking, due_run_by}, {0}};
+const struct mechanism mechanism_response = {.ops = ops,
+                                             .rows = rows,
+                                             .derived = derived,
+                                             .due = due,
+                                             .heard = care_link_hear,
+                                             .ledger = &response_ledger};

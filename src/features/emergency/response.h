@@ -7,7 +7,8 @@
  *   inspect   a reserve's id       good, short
  *
  * Bodies: by station ref word. With `case`: 1, a `reach` is also an entry in the care file. The
- * body says so because a kiosk decides this op alone. */
+ * body says so because a kiosk decides this op alone. When the hub repeats one (care_link.h),
+ * `said_at` gives its time. */
 #ifndef FEATURES_EMERGENCY_RESPONSE_H
 #define FEATURES_EMERGENCY_RESPONSE_H
 
@@ -16,6 +17,9 @@
 #include "features/emergency/content.h"
 
 struct application;
+
+/* Who was reached just before the switch went on, or before it was set right, need not be again. */
+enum { RESPONSE_REACHED_BEFORE_S = 6 * HOUR_S };
 
 struct response_word {
     char word[CONTENT_ID_SIZE], member[CONTENT_ID_SIZE];

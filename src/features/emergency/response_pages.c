@@ -16,9 +16,6 @@
 #include "features/residents/people.h"
 #include "lib/db/rehearsal.h"
 
-/* Who was reached just before the switch went on, or before it was set right, need not be again. */
-enum { REACHED_BEFORE_S = 6 * HOUR_S };
-
 static const char *words(struct ledger_call *call, struct text text)
 {
     return text_in(text, call->lang);
@@ -85,7 +82,7 @@ static struct ward ward_of(struct ledger_call *call, const struct person *person
     if (!ward.is_sought && str_equal(ward.said.word, "unreached")) {
         find_later_contact(call, &ward);
     }
-    if (ward.said.at < (on.word[0] != '\0' ? on.at : call->now) - REACHED_BEFORE_S) {
+    if (ward.said.at < (on.word[0] != '\0' ? on.at : call->now) - RESPONSE_REACHED_BEFORE_S) {
         ward.said = (struct response_word){.at = 0};
     }
     if (standing.rings_at != 0 && !str_equal(ward.said.word, "unreached")) {
@@ -437,8 +434,9 @@ static bool show_switch(struct ledger_call *call, const struct response *respons
                      : warn_of_unreached(call) ? MSG_CARE_RESPONSE_OFF_ANYWAY
                                                : MSG_RESPONSE_SWITCH_OFF;
     if (on != NULL && !is_on) {
-        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_RESPONSE_REPLACES, words(call, on->name)),
-                    LF(call, MSG_RESPONSE_REPLACES_HINT, LN(call, REACHED_BEFORE_S / HOUR_S)));
+        ledger_note(
+            call, OUTLINE_CAUTION, LF(call, MSG_RESPONSE_REPLACES, words(call, on->name)),
+            LF(call, MSG_RESPONSE_REPLACES_HINT, LN(call, RESPONSE_REACHED_BEFORE_S / HOUR_S)));
     }
     for (size_t i = 0; i < response->steps_len; i++) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,

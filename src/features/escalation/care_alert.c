@@ -89,24 +89,28 @@ bool care_alert_verify(struct store *store, const char *station, instant now)
                       now);
 }
 
-bool care_alert_covers_report(struct store *store, const char *ticket, instant now)
+bool care_alert_covers_report(struct store *store, const char *ticket, bool has_rung, instant now)
 {
     struct care_file file;
     struct care_standing standing;
     struct query *query = db_query(
         store->db,
-        "SELECT w.person FROM request r JOIN warden_report w ON w.op = r.op"
+        "SELECT w.person, " CARE_NEWS_AT " - r.filed_at"
+        " FROM request r JOIN warden_report w ON w.op = r.op"
         " JOIN care_entry e ON e.person = w.person WHERE r.ticket = ?1 AND w.is_door = 1"
-        " AND e.undone = '' AND " CARE_NEWS_AT " >= r.filed_at"
-        " AND e.result IN('seen', 'phoned', 'reached', 'away', 'hospital', 'going') LIMIT 1",
-        "s", ticket);
+        " AND e.undone = '' AND (" CARE_NEWS_AT " >= r.filed_at OR e.result = 'going' AND ?2 <> 0)"
+        " AND e.result IN('seen', 'phoned', 'reached', 'away', 'hospital', 'going')"
+        " ORDER BY 2 DESC LIMIT 1",
+        "si", ticket, (int64_t)has_rung);
     bool has_entry = query_next(query) && care_file_find(store, query_text(query, 0), &file);
+    bool is_newer = has_entry && query_int(query, 1) >= 0;
     query_end(query);
     if (!has_entry) {
         return false;
     }
     care_stand(store, &file, now, &standing);
-    return standing.taken_until != 0 || (standing.alert == CARE_CALM && standing.failed_on == 0);
+    return standing.taken_until != 0 ||
+           (is_newer && standing.alert == CARE_CALM && standing.failed_on == 0);
 }
 
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,

@@ -22,8 +22,9 @@ bool care_alert_scan(struct store *store, const char *station, instant now);
 /* Drops the station's alerts that have ended. Returns whether one has begun to ring again. */
 bool care_alert_verify(struct store *store, const char *station, instant now);
 /* Whether the request is a building head's report of an unanswered door, and somebody has since
- * reached the resident or is on the way. The request then stays open, but rings nobody. */
-bool care_alert_covers_report(struct store *store, const char *ticket, instant now);
+ * reached the resident or is on the way. The request then stays open, but rings nobody.
+ * A taking from before the report counts only when the report has rung once. */
+bool care_alert_covers_report(struct store *store, const char *ticket, bool has_rung, instant now);
 /* The members who are paired with the residents whose alert is not taken, in the arena. */
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
                                 const char ***out);

@@ -452,7 +452,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     }
     instant next_at = 0;
     if (incident.state == INCIDENT_WAITING && str_equal(topic, REACH_REQUEST) &&
-        !incident.is_job_back && care_alert_covers_report(store, ref, now)) {
+        !incident.is_job_back &&
+        care_alert_covers_report(store, ref, is_known && now >= ladder.next_at, now)) {
         notification_withdraw(store, topic, ref); /* A change of the case wakes it again. */
     } else if (incident.state == INCIDENT_WAITING) {
         next_at = climb(&context, &incident, &ladder);

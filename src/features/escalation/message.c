@@ -164,11 +164,17 @@ static bool is_late(const struct incident *incident, const struct message_round 
 static const char *say_when(const struct message_context *context, const struct incident *incident,
                             const struct message_round *round)
 {
-    /* No time is told of a confidential request. Care alerts wait since their ladder began. */
+    /* No time is told of a confidential request. */
     if (incident->is_confidential || (incident->raised_at == 0 && round->round == 0)) {
         return "";
     }
     instant at = incident->raised_at != 0 ? incident->raised_at : round->began_at;
+    if (incident->untaken > 0) { /* The care ladder may have begun again since. */
+        at = db_int(store_db(context->store), at,
+                    "SELECT at FROM care_alert WHERE station = ?1 AND taker = '' AND at < ?2"
+                    " ORDER BY at LIMIT 1",
+                    "si", incident->station, at);
+    }
     const char *time = say_time(context, at);
     int64_t minutes = (context->now - at) / MINUTE_S;
     if (is_late(incident, round)) {

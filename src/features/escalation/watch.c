@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "features/care/content.h"
 #include "features/care/day_off.h"
+#include "features/emergency/care_link.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/incident.h"
 #include "features/escalation/ladder.h"
@@ -183,6 +184,7 @@ void watch_run(struct store *store, const struct due_row *due, instant now)
     if (now - watched_at < HUB_AWAY_S) {
         watch_kiosks(&window);
     }
+    care_link_adopt_checks(store, now);
     ladder_adopt(store, now);
     instant kept_from = now - NOTIFICATION_KEPT_DAYS * (instant)DAY_S;
     ladder_forget(store, kept_from);

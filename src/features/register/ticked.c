@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
-#include "features/care/file.h"
+#include "features/care/page_family.h"
 #include "features/register/pages.h"
 #include "features/register/parts.h"
 #include "features/residents/details.h"
@@ -110,6 +110,18 @@ static void join(struct ledger_call *call, struct ledger_deed *first, enum op_ki
     ledger_deed_join(first, ledger_deed(call, kind, body, NULL, NULL, ""));
 }
 
+static void join_family(struct ledger_call *call, struct ledger_deed *first,
+                        const struct care_case *one)
+{
+    if (care_family_is_wanted(call, one)) {
+        struct ledger_field field = {
+            .name = LP(call, "family_%d", (int)one->file.person.number),
+            .label = care_join(call, one->details->name, LT(call, MSG_FAMILY_PHONE_LABEL)),
+            .is_optional = true};
+        ledger_deed_join(first, care_family_add_field(call, one, field));
+    }
+}
+
 bool register_show_files(struct ledger_call *call)
 {
     const struct care_plan *plan = catalogue_find_care(call->catalogue, call->station);
@@ -128,6 +140,9 @@ bool register_show_files(struct ledger_call *call)
         struct ledger_deed *deed = ledger_deed(
             call, OP_CARE_OPEN, json_pack("{ss}", "person", id), NULL, REGISTER_LIST "/filed",
             LF(call, MSG_FILES_OPENED, LN(call, (int64_t)ticked.n)));
+        join_family(call, deed,
+                    &(struct care_case){.file.person = *ticked.all[i].person,
+                                        .details = ticked.all[i].details});
         for (size_t k = 0; k < plan->kinds_len; k++) {
             if (ledger_value_has(kinds, plan->kinds[k].id)) {
                 join(call, deed, OP_CARE_BEGIN,

@@ -4,6 +4,8 @@
 
 #include "core/staff/envelope.h"
 #include "features/escalation/care_scene.h"
+#include "features/sensors/danger.h"
+#include "features/sensors/receive.h"
 #include "features/sensors/source.h"
 
 #define TEXT(...) arena_printf(&play->scene.arena, __VA_ARGS__)
@@ -47,7 +49,8 @@ static void begin(struct play *play)
                       "['request','jot',{'id':'jot','station':'demo','name':'J','for_staff':true,"
                       "'urgencies':[{'id':'now','name':'N','within':{'unit':'minutes','n':30}}]}],"
                       "['sensor','s',{'id':'s','station':'','name':'S','life_hours':36,"
-                      "'events':[{'id':'d','name':'Door','field':'door','means':'life'}]}]");
+                      "'events':[{'id':'d','name':'Door','field':'door','means':'life'},"
+                      "{'id':'f','name':'Smoke','field':'smoke','means':'alarm'}]}]");
     CHECK_INT(sensor_source_add(
                   scene->hub, &(struct sensor_source){.name = "aep", .format = SENSOR_AEP}, secret),
               OK);
@@ -108,7 +111,7 @@ static void compare(struct play *play, enum state state)
             says(today, "\"care.alerts\"") == is_alert,
             says(today, text_get(LANG_EN, MSG_CARE_ALERTS_LINE)) == (is_alert && state == RINGING),
             says(today, "care.failed") == follows,
-            says(list, scene->person) == (is_alert || follows),
+            says(list, TEXT("care/enter/%s", scene->person)) == (is_alert || follows),
             says(list, "a result is due") == (is_alert && state == TAKEN),
             says(page, "a result is due") == (is_alert && state == TAKEN),
             says(page, "case.take") == is_alert,
@@ -278,14 +281,13 @@ static bool does_report_ring(struct play *play, int minutes)
     return strstr(stage_take_routes(&play->scene.stage), "request.escalated") != NULL;
 }
 
-static void test_a_door_report_rings_only_while_nobody_acts(struct play *play)
+static void report_door(struct play *play)
 {
     struct scene *scene = &play->scene;
     struct buf personal = {0};
     struct envelope envelope;
     struct verdict verdict;
     unsigned char *box = NULL;
-    open_case(play, NO_REPLY);
     knock_as_warden(play);
     buf_puts(&personal, "{}");
     CHECK_INT(envelope_seal(scene->hub, &scene->stage.world.hub.env, NULL, &personal, "", &box,
@@ -301,6 +303,12 @@ static void test_a_door_report_rings_only_while_nobody_acts(struct play *play)
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     free(box);
     buf_fini(&personal);
+}
+
+static void test_a_door_report_rings_only_while_nobody_acts(struct play *play)
+{
+    open_case(play, NO_REPLY);
+    report_door(play);
     CHECK(does_report_ring(play, 4));
     take(play, STEWARD);
     CHECK(!does_report_ring(play, 25));
@@ -329,6 +337,159 @@ static void test_many_doors_leave_texts_for_the_rest_of_the_day(struct play *pla
     }
 }
 
+static void test_a_taking_outlasts_a_building_heads_knock(struct play *play)
+{
+    open_case(play, NO_REPLY);
+    take(play, STEWARD);
+    stage_pass(&play->scene.stage, MINUTE_S);
+    report_door(play);
+    expect_event(play, 0, "request.raised");
+    expect_event(play, 28, "");
+    CHECK(stand(&play->scene).taken_until != 0);
+    expect_event(play, 1, "care.escalated");
+    CHECK(stage_has_said(&play->scene.stage, "已经等了 31 分钟"));
+}
+
+static void test_a_greeter_undoes_her_result(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    const struct clerk *greeter = &play->staff[GREETER];
+    open_case(play, NO_REPLY);
+    press_as(play, GREETER, "result.seen");
+    expect_event(play, 0, "care.closed");
+    struct ledger_page list = open_path(scene, &greeter->member, "care/alerts");
+    CHECK(!says(list, MARKER));
+    press(scene, greeter, list, "undo.1");
+    expect_event(play, 0, "care.raised");
+}
+
+static void test_a_whistle_and_its_case_are_taken_together(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    const struct clerk *head = &play->staff[MANAGER];
+    for (int by_alarm = 0; by_alarm < 2; by_alarm++) {
+        add_elder(scene, "ring");
+        press_as(play, STEWARD, "result.no_answer");
+        press_as(play, STEWARD, "care.raise");
+        enter(scene, "call", "unanswered");
+        expect_event(play, 1, "care.raised");
+        struct ledger_page page = open_as(play, MANAGER, "care/enter");
+        press(scene, head, by_alarm ? follow(scene, &head->member, page, "care.raise") : page,
+              by_alarm ? "alarm.take" : "case.take");
+        expect_event(play, 0, "care.paused");
+        press_as(play, MANAGER, "result.seen");
+        CHECK_INT(world_int(scene->hub,
+                            "SELECT count(*) FROM alarm WHERE taken_by = 'head' AND closed_at = 0"),
+                  by_alarm + 1);
+    }
+}
+
+static enum reason accept_transfer(struct play *play)
+{
+    struct verdict verdict;
+    CHECK_INT(people_enter(
+                  play->scene.hub, "far", OP_RESIDENT,
+                  json_pack("{ss ss si ss ss s{}}", "station", "next", "estate", "far", "building",
+                            1, "arrives", play->scene.person, "steward", "far", "cares"),
+                  json_pack("{ss ss ss}", "name", MARKER, "room", "9Z9", "phone", "13900001111"),
+                  NULL, &verdict),
+              OK);
+    return verdict.reason;
+}
+
+static void ask_for_transfer(struct scene *scene)
+{
+    submit(scene, OP_CARE_MOVE,
+           json_pack("{ss ss ss ss}", "person", scene->person, "to", "next", "estate", "far",
+                     "consent", "self"),
+           NULL);
+}
+
+static void test_a_file_stays_until_she_is_reached(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    struct verdict verdict;
+    add_elder(scene, "week");
+    press_as(play, STEWARD, "ward.unreached");
+    CHECK(says(open_as(play, STEWARD, "care/close"), "care.alert_first"));
+    CHECK_INT(people_enter(scene->hub, "liu", OP_CARE_CLOSE,
+                           json_pack("{ss}", "person", scene->person), NULL, NULL, &verdict),
+              OK);
+    CHECK_INT(verdict.reason, REASON_CARE_ALERT_OPEN);
+    ask_for_transfer(scene);
+    CHECK_INT(accept_transfer(play), REASON_CARE_ALERT_OPEN);
+    press_as(play, STEWARD, "ward.reached");
+    CHECK_INT(accept_transfer(play), REASON_NONE);
+}
+
+/* An earlier release's op has no `case`, and a restored hub may lack the file. */
+static void test_a_check_without_an_entry_opens_the_case(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    enum { RELEASED, BEFORE_FILE, SEEN_SINCE, WAYS };
+    for (int way = 0; way < WAYS; way++) {
+        const char *person = add_elder(scene, "week");
+        instant rings_at = now(scene) + CARE_UNREACHED_MINUTES * (instant)MINUTE_S;
+        if (way == BEFORE_FILE) {
+            submit(scene, OP_CARE_CLOSE, json_pack("{ss}", "person", person), NULL);
+        }
+        submit(scene, OP_REACH,
+               json_pack("{ss ss ss si}", "station", "demo", "ref", person, "word", "unreached",
+                         "case", way == BEFORE_FILE),
+               NULL);
+        scene->stage.world.clock.wall++;
+        if (way == BEFORE_FILE) {
+            submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", person), NULL);
+        } else if (way == SEEN_SINCE) {
+            enter(scene, "visit", "seen");
+        }
+        expect_event(play, 15, "");
+        CHECK_INT(stand(scene).rings_at, way == SEEN_SINCE ? 0 : rings_at);
+    }
+    expect_event(play, CARE_UNREACHED_MINUTES - 45, "care.raised");
+    CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM care_entry WHERE result = 'unreached'"),
+              WAYS);
+}
+
+static void test_a_sensor_rings_at_both_stations_after_a_transfer(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    add_elder(scene, "week");
+    submit(scene, OP_SENSOR_ATTACH,
+           json_pack("{ss ss ss ss ss}", "person", scene->person, "station", "demo", "source",
+                     "aep", "code", "d", "type", "s"),
+           NULL);
+    ask_for_transfer(scene);
+    CHECK_INT(accept_transfer(play), REASON_NONE);
+    stage_add_channel(&scene->stage, "there", MESSAGING_WEBHOOK, "next");
+    for (int i = 0; i < 2; i++) {
+        struct sensor_push push;
+        const char *body =
+            TEXT("{\"deviceId\":\"d\",\"timestamp\":%lld000,\"payload\":{\"smoke\":1}}",
+                 (long long)now(scene));
+        CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &scene->arena, &push) == NULL);
+        CHECK_INT(store_begin(scene->hub), OK);
+        CHECK(sensor_receive(scene->hub, "aep", &push, now(scene)));
+        CHECK_INT(store_commit(scene->hub), OK);
+        stage_pass(&scene->stage, 5);
+    }
+    expect_event(play, 0, "there alarm.raised");
+    CHECK(!stage_has_said(&scene->stage, "9Z9"));
+    CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM alarm"), 2);
+    struct query *alarms = db_query(store_db(scene->hub), "SELECT id, station FROM alarm", "");
+    while (query_next(alarms)) {
+        bool is_new = str_equal(query_text(alarms, 1), "next");
+        struct ledger_asker asker = ask_as(scene, &play->staff[is_new ? STRANGER : MANAGER].member);
+        struct ledger_page page =
+            open_path(scene, asker.member, TEXT("alarm/one/%s", query_text(alarms, 0)));
+        struct sensor_door door = {"", "", ""};
+        CHECK(says(page, "The other home belongs to") && page.has_opened);
+        CHECK_INT(says(page, "9Z9"), is_new);
+        CHECK(sensor_alarm_find_door(&asker, query_text(alarms, 0), &scene->arena, &door));
+        CHECK_STR(door.phone, is_new ? "13900001111" : "13900005678");
+    }
+}
+
 int main(int argc, char **argv)
 {
     struct play play = {.day = 0};
@@ -343,17 +504,22 @@ int main(int argc, char **argv)
         }
         stop(&play.scene);
     }
-    begin(&play);
-    test_the_ladder_pauses_only_when_all_are_taken(&play);
-    stop(&play.scene);
-    begin(&play);
-    test_a_check_counts_offline_and_when_it_arrives_late(&play);
-    stop(&play.scene);
-    begin(&play);
-    test_a_door_report_rings_only_while_nobody_acts(&play);
-    stop(&play.scene);
-    begin(&play);
-    test_many_doors_leave_texts_for_the_rest_of_the_day(&play);
-    stop(&play.scene);
+    static void (*const tests[])(struct play * play) = {
+        test_the_ladder_pauses_only_when_all_are_taken,
+        test_a_check_counts_offline_and_when_it_arrives_late,
+        test_a_door_report_rings_only_while_nobody_acts,
+        test_many_doors_leave_texts_for_the_rest_of_the_day,
+        test_a_taking_outlasts_a_building_heads_knock,
+        test_a_greeter_undoes_her_result,
+        test_a_whistle_and_its_case_are_taken_together,
+        test_a_file_stays_until_she_is_reached,
+        test_a_check_without_an_entry_opens_the_case,
+        test_a_sensor_rings_at_both_stations_after_a_transfer,
+    };
+    for (size_t i = 0; i < LEN(tests); i++) {
+        begin(&play);
+        tests[i](&play);
+        stop(&play.scene);
+    }
     return check_done();
 }

@@ -136,10 +136,14 @@ class Register(Station):
                  for _ in range(2)]
         self.assertIn("有 1 位不在其中", text(forms[0]))
         self.assertNotIn("赵大勇", text(forms[0]))
-        wrong = fill(self.officer, forms[0], "people.open_files", {"f.to": "zhao"})
-        self.assertEqual((errors(wrong), self.count("care_file")), (["to"], 0))
+        wrong = fill(self.officer, forms[0], "people.open_files",
+                     {"f.to": "zhao", "f.family_6": "12"})
+        self.assertEqual((errors(wrong), self.count("care_file")), (["to", "family_6"], 0))
+        self.assertNotIn("family_5", text(forms[0]))
         done = fill(self.officer, forms[0], "people.open_files",
-                    {"f.to": "zhang", "f.kinds.weekly-visit": "1", "f.kinds.daily-call": "1"})
+                    {"f.to": "zhang", "f.kinds.weekly-visit": "1", "f.kinds.daily-call": "1",
+                     "f.family_6": "13700000066"})
+        self.assertRegex(text(self.officer.get("/counter/resident/" + self.li2)), "137 ?0000 ?0066")
         self.assertIn("给 2 位居民建好了档案", text(done))
         self.assertEqual(names(done), ["王秀蓝", "李长顺"])
         # A page from before must not take the files over.

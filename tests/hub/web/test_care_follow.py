@@ -96,6 +96,9 @@ class CareFollowTest(PageTest):
         client = self.log_in(self.liu)
         Tab(client, "/counter").submit('value="going"', result="going")
         self.assertIn("liu在路上", Page(client, "/counter").text())
+        page = self.enter(self.log_in(gao), 2, "seen")
+        self.take_pictures(gao, own=LEDGER + "care/alerts")
+        self.assertIn("应急时没联系上", page.press("undo.1").text())
         self.enter(client, 2, "seen")
         self.assertIn("已联系上", Page(client, LEDGER + "response/who").text().split("宋金花")[1][:80])
 

@@ -1,0 +1,51 @@
+#include "features/care/result.h"
+
+#include "base/str.h"
+
+#define CARE_RESULT_WORD(name, word) word,
+static const char *const words[] = {CARE_RESULT_LIST(CARE_RESULT_WORD)};
+#undef CARE_RESULT_WORD
+
+const char *care_result_word(enum care_result result)
+{
+    return words[result];
+}
+
+int care_result_parse(const char *word)
+{
+    for (int i = 0; i < CARE_RESULT_COUNT; i++) {
+        if (str_equal(words[i], word)) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+bool care_result_fits(enum care_result result, enum care_way way)
+{
+    bool is_at_door = way == CARE_BY_VISIT || way == CARE_BY_PATROL;
+    switch (result) {
+    case CARE_OPEN:
+    case CARE_SHUT:
+    case CARE_UNSEEN:
+        return way == CARE_BY_CURTAIN;
+    case CARE_UNANSWERED:
+        return way == CARE_BY_CALL;
+    case CARE_PHONED:
+    case CARE_AWAY:
+    case CARE_HOSPITAL:
+    case CARE_HOME:
+        return way != CARE_BY_CURTAIN;
+    case CARE_REACHED:
+    case CARE_UNREACHED:
+        return false; /* Only the op `reach` enters them. */
+    default:
+        return is_at_door;
+    }
+}
+
+bool care_result_tells_register(int result)
+{
+    return result == CARE_SEEN || result == CARE_HOME || result == CARE_HOSPITAL ||
+           result == CARE_MOVED;
+}

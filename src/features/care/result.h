@@ -1,0 +1,36 @@
+/* The results that an entry of a care file can have. */
+#ifndef FEATURES_CARE_RESULT_H
+#define FEATURES_CARE_RESULT_H
+
+#include "features/care/content.h"
+
+#define CARE_RESULT_LIST(X)                                                                        \
+    X(SEEN, "seen")             /* 见到了 */                                                    \
+    X(NO_ANSWER, "no_answer")   /* 没开门: the visit stays due */                               \
+    X(PHONED, "phoned")         /* 电话; in a visit's place it counts for half its rhythm */     \
+    X(UNANSWERED, "unanswered") /* 没人接 */                                                    \
+    X(LATER, "later")           /* 改天: it counts once between two contacts */                  \
+    X(AWAY, "away")             /* known to be elsewhere: all rests */                             \
+    X(HOSPITAL, "hospital")     /* 住院: for longer */                                           \
+    X(MOVED, "moved")           /* 搬走: so says the register then */                            \
+    X(OPEN, "open")             /* 拉开 */                                                       \
+    X(SHUT, "shut")             /* 未拉开 */                                                    \
+    X(UNSEEN, "unseen")         /* 没去看 */                                                    \
+    X(HOME, "home")             /* 出院回家了: somebody has said so, which is no contact */   \
+    X(REACHED, "reached")       /* in an emergency response; it counts like `phoned` */            \
+    X(UNREACHED, "unreached")   /* in an emergency response */                                     \
+    X(GOING, "going")           /* 我去: the member takes the case */
+#define CARE_RESULT_ENUM(name, word) CARE_##name,
+enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
+#undef CARE_RESULT_ENUM
+
+const char *care_result_word(enum care_result result);
+/* -1 when word is none of them. */
+int care_result_parse(const char *word);
+/* Whether that can come of going about it in this way. */
+bool care_result_fits(enum care_result result, enum care_way way);
+/* Whether it sets the resident's state in the register; and the same results as a list in SQL. */
+bool care_result_tells_register(int result);
+#define CARE_REGISTER_RESULTS "('seen', 'home', 'hospital', 'moved')"
+
+#endif

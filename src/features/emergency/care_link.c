@@ -1,0 +1,104 @@
+#include "features/emergency/care_link.h"
+
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/care/alarm.h"
+#include "features/care/entry.h"
+#include "features/emergency/alarm.h"
+#include "features/emergency/response.h"
+
+static void submit(struct store *store, enum op_kind kind, const char *key, json_t *body,
+                   instant now)
+{
+    char *text = json_dumps(body, JSON_COMPACT);
+    due_submit(store, kind, key, now, text, now);
+    free(text);
+    json_decref(body);
+}
+
+/* A taking that arrives late must not begin a new pause, and the hub's own is not passed back. */
+void care_link_hear(struct application *a)
+{
+    char id[ALARM_ID_SIZE];
+    instant now = a->context->arrived_at;
+    bool is_going = a->kind == OP_CARE_ENTER &&
+                    care_result_parse(row_text(a->body.json, "result")) == CARE_GOING;
+    if ((!is_going && a->kind != OP_ALARM_TAKE) || a->judged_at < now - MINUTE_S ||
+        json_object_get(a->body.json, "alarm") != NULL) {
+        return;
+    }
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    struct query *alarms = db_query(
+        a->store->db,
+        "SELECT id FROM alarm WHERE closed_at = 0 AND kind = 'care' AND (id = ?1 OR id IN"
+        " (SELECT ref FROM care_event WHERE person = ?2 AND kind = 'whistle')) ORDER BY id",
+        "ss", id, row_text(a->body.json, "person"));
+    while (query_next(alarms)) {
+        due_set(a->store, CARE_LINK_DUE, query_text(alarms, 0), now);
+    }
+}
+
+void care_link_share_taking(struct store *store, const struct due_row *due, instant now)
+{
+    struct alarm alarm;
+    struct care_file file;
+    struct care_standing standing;
+    struct member taker;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    if (now > due->at + MINUTE_S || !care_alarm_find_file(store, due->key, &file) ||
+        !alarm_find(store, due->key, &alarm)) {
+        return;
+    }
+    care_stand(store, &file, now, &standing);
+    bool is_taken = alarm.taken_at != 0 && !alarm.is_by_link;
+    if (!is_taken && standing.taken_until != 0) {
+        submit(store, OP_ALARM_TAKE, alarm.id,
+               json_pack("{ss ss ss sI}", "alarm", alarm.id, "op", alarm.id, "by", standing.taker,
+                         "after", (json_int_t)alarm.dropped_at),
+               now);
+    } else if (is_taken && standing.alert != CARE_CALM && standing.taken_until == 0 &&
+               member_find(store, alarm.taken_by, &taker) && taker.is_active &&
+               care_works_at(&taker, file.person.station)) {
+        submit(store, OP_CARE_ENTER, alarm.id,
+               json_pack("{ss ss ss ss si ss}", "person", file.person.id, "by", taker.id, "way",
+                         "visit", "result", "going", "day", (int)day_of_instant(now), "alarm",
+                         alarm.id),
+               now);
+    }
+}
+
+void care_link_adopt_checks(struct store *store, instant now)
+{
+    struct care_file file;
+    json_t *bodies = json_array();
+    struct query *row =
+        db_query(store->db,
+                 "SELECT w.ref, w.station, w.member, w.at FROM response_word w"
+                 " LEFT JOIN response_word r ON r.station = w.station AND r.topic = 'respond'"
+                 " WHERE w.topic = 'reach' AND w.word = 'unreached' AND w.at <= ?1"
+                 " AND (w.at > ?2 OR r.word <> '' AND w.at >= r.at - ?3) ORDER BY w.station, w.ref",
+                 "iii", now, now - DAY_S, (int64_t)RESPONSE_REACHED_BEFORE_S);
+    while (query_next(row)) {
+        if (care_find_open_file(store, query_text(row, 0), &file) &&
+            str_equal(file.person.station, query_text(row, 1)) &&
+            db_int(
+                store->db, 0,
+                "SELECT 1 FROM care_entry WHERE person = ?1 AND result = 'unreached' AND at >= ?2 LIMIT 1",
+                "si", file.person.id, query_int(row, 3)) == 0) {
+            json_array_append_new(
+                bodies, json_pack("{ss ss ss ss si sI}", "ref", query_text(row, 0), "station",
+                                  query_text(row, 1), "by", query_text(row, 2), "word", "unreached",
+                                  "case", 1, "said_at", (json_int_t)query_int(row, 3)));
+        }
+    }
+    for (size_t i = 0; i < json_array_size(bodies); i++) {
+        json_t *body = json_array_get(bodies, i);
+        submit(store, OP_REACH, row_text(body, "ref"), json_incref(body), now);
+    }
+    json_decref(bodies);
+}
