@@ -19,7 +19,7 @@ target_compile_options(sim_machine PRIVATE -O2)
 target_link_libraries(sim_machine PRIVATE flags PUBLIC core)
 
 add_library(sim_world STATIC EXCLUDE_FROM_ALL
-  checker_timetables.c parties.c scans.c second_thoughts.c timetables.c
+  cases.c checker_timetables.c parties.c scans.c second_thoughts.c timetables.c
   actors.c actors_community.c actors_staff.c actors_things.c actors_told.c calls.c checker.c
   checker_agree.c checker_community.c checker_things.c departures.c coeditors.c editors.c history.c hub_node.c
   kiosk_node.c messages.c model.c phones.c programme.c riders.c run.c sensors.c sightings.c

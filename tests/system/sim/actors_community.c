@@ -8,6 +8,7 @@
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
+#include "cases.h"
 #include "community.h"
 #include "hub_node.h"
 #include "messages.h"
@@ -251,6 +252,39 @@ static void act_on_files(struct scene *scene)
     }
 }
 
+/* The ways of opening a case that need the files of cases.h. */
+static void act_on_cases(struct scene scene)
+{
+    static const struct colleague warden = {.member = {.id = CASES_WARDEN}};
+    struct rng rng = rng_fork(scene.rng, 1);
+    char members[MEMBERS_SIZE];
+    int64_t dice = rng_range(&rng, 0, 99);
+    bool is_look = dice < 30, is_knock = dice >= 30 && dice < 50;
+    scene.rng = &rng;
+    scene.kiosk = is_knock ? NULL : scene.kiosk;
+    scene.by = is_knock ? &warden : scene.by;
+    if (pick(&scene, is_look ? "SELECT person, '' FROM care_rhythm WHERE kind = 'blue'"
+                             : "SELECT person, '' FROM care_file WHERE closed_at = 0") == 0) {
+        return;
+    }
+    if (is_look || is_knock) {
+        bool is_well = rng_chance(&rng, 150);
+        snprintf(members, sizeof members,
+                 "\"person\":\"%s\",\"way\":\"%s\",\"result\":\"%s\",\"day\":%d", scene.found[0],
+                 is_look ? "curtain" : "visit",
+                 is_look ? (is_well ? "open" : "shut") : (is_well ? "seen" : "no_answer"),
+                 day_of_instant(WORLD_START_S + scene.world->now_ms / 1000));
+        work(&scene, (struct saying){.kind = OP_CARE_ENTER, .members = members});
+    } else if (dice < 60) {
+        snprintf(members, sizeof members,
+                 "\"station\":\"demo\",\"resident\":\"%s\",\"kind\":\"care\",\"minutes\":30",
+                 scene.found[0]);
+        work(&scene, (struct saying){.kind = OP_WHISTLE, .members = members});
+    } else if (dice < 80) {
+        act_on_alarms(&scene);
+    }
+}
+
 void community_act(struct world *world)
 {
     static void (*const subjects[])(struct scene * scene) = {act_on_alarms, act_on_wishes,
@@ -265,6 +299,13 @@ void community_act(struct world *world)
     if (is_there(&scene)) {
         subjects[subject](&scene);
         hub_stands(world);
+    }
+    if (cases_are_played(world) && !world->is_calm) {
+        act_on_cases(scene);
+        if (world->hub.is_up && hub_stands(world)) {
+            cases_look(world, false);
+            hub_stands(world);
+        }
     }
     if (subjects[subject] == act_on_alarms) {
         sensors_act(world);

@@ -10,6 +10,7 @@
 #include "features/help_calls/call.h"
 #include "lib/sqlite/db.h"
 
+#include "cases.h"
 #include "departures.h"
 #include "duplicates.h"
 #include "editors.h"
@@ -66,6 +67,8 @@ static void staff_submit_with(struct world *world, struct told told, const char 
     json_t *members = json_loads(body, 0, NULL);
     const char *ticket = json_string_value(json_object_get(members, "ticket"));
     str_copy(told.ticket, sizeof told.ticket, ticket != NULL ? ticket : "");
+    const char *by = json_string_value(json_object_get(members, "by"));
+    context.member = by != NULL && str_equal(by, CASES_WARDEN) ? CASES_WARDEN : NULL;
     json_decref(members);
     size_t position = model_add_told(&world->model, &told);
     enum status status = store_submit(hub->ctl, told.kind, body, envelope, &context, &op, &verdict);

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "lib/sqlite/db.h"
 
+#include "cases.h"
 #include "checker.h"
 #include "community.h"
 #include "trace.h"
@@ -213,7 +214,10 @@ void community_check(struct world *world, int64_t tally[TALLY_COUNT])
     check_claims(world, db);
     check_visits(world, db);
     check_stewards(world, db);
+    if (cases_are_played(world)) {
+        cases_look(world, true);
+    }
     for (size_t i = 0; i < TALLY_COUNT; i++) {
-        tally[i] = db_int(db, 0, counts[i], "");
+        tally[i] += db_int(db, 0, counts[i], "");
     }
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "actors.h"
+#include "cases.h"
 #include "checker.h"
 #include "community.h"
 #include "hub_node.h"
@@ -111,6 +112,9 @@ static void begin(struct world *world)
                               .event_answer = EVENT_ANSWER};
     hub_init(world, tokens, world->kiosks_len);
     hub_boot(world);
+    if (cases_are_played(world)) {
+        cases_begin(world);
+    }
     messages_begin(world);
     for (int i = 0; i < world->kiosks_len; i++) {
         kiosk_init(world, i, &tokens[i]);

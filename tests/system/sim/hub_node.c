@@ -10,6 +10,7 @@
 #include "features/notifications/notification.h"
 #include "service/registry/features.h"
 
+#include "cases.h"
 #include "messages.h"
 #include "programme.h"
 #include "trace.h"
@@ -32,13 +33,13 @@ static enum status open_store(struct world *world, struct store **out)
     return store_open(&options, out, why, sizeof why);
 }
 
-static void publish(struct hub_node *hub, int64_t revision)
+static void publish(struct hub_node *hub, bool has_cases)
 {
     struct buf body = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = hub->env.env.wall(hub->env.env.ctx),
                                     .by_staff = true};
-    programme_publish_body(revision, &body);
+    programme_publish_body(1, has_cases, &body);
     enum status status =
         store_submit(hub->store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict);
     assert(status == OK && verdict.code == VERDICT_ACCEPTED);
@@ -101,7 +102,7 @@ void hub_init(struct world *world, struct enrol_token *tokens, int tokens_len)
     hub_keys_make(&hub->env.env, &hub->keys);
     enum status status = open_store(world, &hub->store);
     assert(status == OK);
-    publish(hub, 1);
+    publish(hub, cases_are_played(world));
     hire(world, &rng);
     for (int i = 0; i < tokens_len; i++) {
         /* The last one stands at another station. */

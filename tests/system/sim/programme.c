@@ -93,17 +93,35 @@ static void put_request(struct buf *out, const char *id)
     buf_fini(&rest);
 }
 
+static void put_care(struct buf *out, bool has_cases)
+{
+    struct buf rest = {0};
+    buf_puts(
+        &rest,
+        "\"station\":\"demo\",\"erase_days\":10,\"kinds\":["
+        "{\"id\":\"ring\",\"name\":\"C\",\"way\":\"call\",\"every_days\":1,\"until\":\"10:00\"}");
+    if (has_cases) {
+        buf_puts(&rest,
+                 ",{\"id\":\"early\",\"way\":\"call\",\"every_days\":1,\"until\":\"08:10\"}"
+                 ",{\"id\":\"blue\",\"way\":\"curtain\",\"every_days\":1,\"until\":\"10:00\"}");
+        put_row(
+            out, "sensor", "door",
+            "\"life_hours\":2,"
+            "\"events\":[{\"id\":\"d\",\"name\":\"Door\",\"field\":\"door\",\"means\":\"life\"}]");
+    }
+    buf_putc(&rest, ']');
+    put_row(out, "care", "care", rest.data);
+    buf_fini(&rest);
+}
+
 /* For community.h. A claim lapses soon enough to be seen. */
-static void put_community(struct buf *out)
+static void put_community(struct buf *out, bool has_cases)
 {
     put_row(out, "emergency", "alarms", "\"station\":\"demo\",\"neighbours\":[\"west\"]");
     put_row(
         out, "sensor", "smoke",
         "\"events\":[{\"id\":\"smoke\",\"name\":\"Smoke\",\"field\":\"smoke\",\"means\":\"alarm\"}]");
-    put_row(
-        out, "care", "care",
-        "\"station\":\"demo\",\"erase_days\":10,\"kinds\":["
-        "{\"id\":\"ring\",\"name\":\"C\",\"way\":\"call\",\"every_days\":1,\"until\":\"10:00\"}]");
+    put_care(out, has_cases);
     put_row(out, "estate", "mill",
             "\"station\":\"demo\",\"grid\":\"north\",\"buildings\":[{\"first\":1,\"last\":1}]");
     put_row(out, "request", "claim",
@@ -114,7 +132,7 @@ static void put_community(struct buf *out)
         "\"steps\":[{\"id\":\"posted\"},{\"id\":\"claimed\"},{\"id\":\"delivered\"}]");
 }
 
-void programme_publish_body(int64_t revision, struct buf *out)
+void programme_publish_body(int64_t revision, bool has_cases, struct buf *out)
 {
     buf_printf(out, "{\"revision\":%lld,\"retires\":1,\"objects\":[", (long long)revision);
     struct buf name = {0};
@@ -146,7 +164,7 @@ void programme_publish_body(int64_t revision, struct buf *out)
     put_request(out, "hazard");
     put_request(out, "shopping");
     put_request(out, "question");
-    put_community(out);
+    put_community(out, has_cases);
     put_row(out, "partner", "plumber", "\"name\":\"Plumber\"");
     if (revision % TWIST_COUNT != TWIST_LESS) {
         put_row(out, "partner", "roofer", "\"name\":\"Roofer\"");

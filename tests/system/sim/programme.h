@@ -14,7 +14,7 @@
 
 /* A body for OP_PUBLISH: revision n. Later ones differ in a text, and some move sessions or call
  * them off. */
-void programme_publish_body(int64_t revision, struct buf *out);
+void programme_publish_body(int64_t revision, bool has_cases, struct buf *out);
 
 struct session_pick {
     char id[CONTENT_ID_SIZE];

@@ -132,7 +132,7 @@ void riders_check(struct world *world, struct db *db)
     /* Whoever was counted stays so when nobody can tell any more who it was. */
     expect_none(world, db,
                 "SELECT counted, told FROM (SELECT (SELECT count(*) FROM report_presence"
-                " WHERE kind NOT IN('visit', 'call')) AS counted,"
+                " WHERE kind NOT IN('visit', 'call', 'curtain')) AS counted,"
                 " (SELECT count(*) FROM op WHERE kind = 'present' AND code = 'accepted') AS told)"
                 " WHERE counted <> told",
                 "check-ins are miscounted");

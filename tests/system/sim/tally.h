@@ -5,7 +5,7 @@
 #define EDIT_OF(key) "kind = 'edit' AND code = 'accepted' AND body LIKE '%\"key\":\"" key "\"%'"
 #define STEP(name) "kind = 'change' AND body ->> 'step' = '" name "'"
 
-/* X(NAME, in words, which of the hub's ops) */
+/* X(NAME, in words, which of the hub's ops). cases.c counts the rows that name none. */
 #define TALLY_LIST(X)                                                                              \
     X(ALARMS, "alarms", "kind IN('sos', 'whistle') AND code = 'accepted'")                         \
     X(ALARMS_LATE, "of them without a line",                                                       \
@@ -40,6 +40,13 @@
     X(STRIKES, "texts struck", "kind = 'strike' AND code = 'accepted'")                            \
     X(PHOTOS_REMOVED, "photos removed", "kind = 'photo_remove' AND code = 'accepted'")             \
     X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
+    X(CURTAINS, "histories with a shut curtain", "0")                                              \
+    X(UNCALLED, "with an unmade daily call", "0")                                                  \
+    X(SILENCES, "with a silent sensor", "0")                                                       \
+    X(WARDEN_KNOCKS, "doors that a building head found shut",                                      \
+      "n IN (SELECT op FROM care_entry WHERE member = 'warden' AND result = 'no_answer')")         \
+    X(CARE_WHISTLES, "whistles for a resident",                                                    \
+      "turn IN (SELECT turn FROM care_event WHERE kind = 'whistle')")                              \
     X(RESIDENTS_MERGED, "residents merged", "n IN (SELECT op FROM resident_merged)")               \
     X(RELOCATIONS, "new places told",                                                              \
       "kind = 'change' AND turn IN (SELECT turn FROM ticket_event WHERE kind = 'relocated')")      \

@@ -2,6 +2,7 @@
 
 #include <sqlite3.h>
 
+#include "cases.h"
 #include "hub_node.h"
 #include "kiosk_node.h"
 #include "programme.h"
@@ -149,7 +150,7 @@ static void publish_again(struct world *world)
     }
     struct apply_context context = {.arrived_at = hub->env.env.wall(hub->env.env.ctx),
                                     .by_staff = true};
-    programme_publish_body(2 + world->now_ms / 1000, &body);
+    programme_publish_body(2 + world->now_ms / 1000, cases_are_played(world), &body);
     if (store_submit(hub->ctl, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict) == OK) {
         hub->has_changed = true;
         hub_step_at(world, world->now_ms + 1000);

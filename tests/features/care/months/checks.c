@@ -245,7 +245,7 @@ static void hear_station(struct run *run, int station, struct needs needs)
                                    "SELECT way, topic, text, member, ref FROM notification"
                                    " WHERE created_at > ?1 AND station = ?2"
                                    " AND state IN('sent', 'queued')"
-                                   " AND topic <> 'chain'"
+                                   " AND topic NOT IN('chain', 'alarm', 'alarm_end')"
                                    /* The reminder of a day off's calls has its own test. */
                                    " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
                                    "is", run->heard_until, station_ids[station]);

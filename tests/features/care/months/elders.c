@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "features/care/months/run.h"
 #include "features/sensors/receive.h"
+#include "lib/db/db.h"
 #include "support/check.h"
 
 static const char *const results[] = {"seen", "no_answer", "phoned",  "unanswered", "later",
@@ -115,14 +116,53 @@ static day_number pick_day(struct run *run, const struct elder *elder)
     return today - is_late;
 }
 
+static int assign_warden(struct run *run, const struct elder *elder)
+{
+    int station = station_of_grid(elder->grid);
+    run_act(run, station, OP_WARDEN_ASSIGN, NULL,
+            TEXT(run, "'member':'warden%d',%s,'people':['%s']", station,
+                 say_address(run, elder->grid, elder->building), elder->id));
+    return STAFF_MAX + station;
+}
+
+static void blow_whistle(struct run *run, const struct elder *elder)
+{
+    run_act(run, find_actor(elder), OP_WHISTLE, NULL,
+            TEXT(run, "'station':'%s','resident':'%s','kind':'care','minutes':30",
+                 station_ids[station_of_grid(elder->grid)], elder->id));
+    CHECK(str_copy(run->whistle, sizeof run->whistle, run->op));
+    run->met[MET_WHISTLE]++;
+}
+
+/* Whatever has become of the case, the alarm has called staff and is still open. */
+static void end_whistle(struct run *run)
+{
+    if (db_int(store_db(hub_of(run)), 0,
+               "SELECT 1 FROM notification WHERE topic = 'alarm' AND ref = ?1 LIMIT 1", "s",
+               run->whistle) == 0) {
+        run_fail(run, NULL, "a whistle has called nobody");
+    }
+    run_act(run, CHIEF, OP_ALARM_CLOSE, NULL,
+            TEXT(run, "'op':'%s','result':'settled'", run->whistle));
+    run->whistle[0] = '\0';
+}
+
 static void enter(struct run *run, struct elder *elder, enum fact_kind kind)
 {
     struct fact fact = {.kind = kind, .day = pick_day(run, elder)};
     fact.back_on = kind == AWAY && pick(run, 2) == 0 ? fact.day + 1 + pick(run, 12) : 0;
-    run_act(run, find_actor(elder), OP_CARE_ENTER, elder, say_entry(run, fact));
+    struct rng rng = rng_fork(&run->rng, 1);
+    bool is_warden = (kind == SEEN || kind == NO_ANSWER) &&
+                     fact.day == day_of_instant(now_of(run)) && rng_chance(&rng, 250);
+    run_act(run, is_warden ? assign_warden(run, elder) : find_actor(elder), OP_CARE_ENTER, elder,
+            say_entry(run, fact));
     note(run, elder, fact);
     run->met[MET_ENTRY]++;
     if (kind == NO_ANSWER) {
+        if (run->whistle[0] == '\0' && rng_chance(&rng, 100)) {
+            blow_whistle(run, elder);
+        }
+        run->met[MET_WARDEN] += is_warden;
         run->met[MET_KNOCK] += run->watched != station_of_grid(elder->grid);
         run->met[MET_KNOCK_IN_ABSENCE] += !model_expect(elder, now_of(run)).has_failed;
     }
@@ -210,6 +250,9 @@ static void check_in_response(struct run *run, struct elder *elder)
 void elders_visit(struct run *run)
 {
     static const enum fact_kind looks[] = {OPEN, OPEN, OPEN, OPEN, SHUT, UNSEEN};
+    if (run->whistle[0] != '\0') {
+        end_whistle(run);
+    }
     for (struct elder *elder = run->elders; elder < run->elders + run->elders_len; elder++) {
         if (elder->is_gone) {
             continue;

@@ -101,6 +101,10 @@ static void start(struct run *run)
     for (int grid = 0; grid < GRIDS; grid++) {
         staff_hire(run, (struct post){OFFICER, station_of_grid(grid), 1U << grid});
     }
+    for (int i = 0; i < STATIONS; i++) {
+        hire_alone(&run->stage.world, TEXT(run, "warden%d", i), MEMBER_WARDEN, station_ids[i],
+                   &run->clerks[STAFF_MAX + i]);
+    }
     for (int i = 0; i < 3 * GRIDS; i++) {
         elders_add(run, i % GRIDS);
     }

@@ -20,6 +20,8 @@ enum { CHIEF = STATIONS, FIXED_STAFF, STAFF_MAX = 12, ELDERS_MAX = 48 };
     X(FAILED, "failed visits on a manager's list")                                                 \
     X(ALERT, "alerts on a manager's list")                                                         \
     X(CHECK, "checks in an emergency response")                                                    \
+    X(WARDEN, "doors that a building head found shut")                                             \
+    X(WHISTLE, "whistles for a resident")                                                          \
     X(TAKEN, "alerts taken")                                                                       \
     X(UNKEPT, "unchecked curtains on a manager's list")                                            \
     X(SENSOR, "sensor signs during a stay in hospital")                                            \
@@ -57,11 +59,12 @@ struct run {
     int64_t seed, *met;
     bool is_verbose;
     int watched; /* Only this station has watches, so nothing about the other one may ring. */
-    struct clerk clerks[STAFF_MAX];
+    struct clerk clerks[STAFF_MAX + STATIONS]; /* The last are the stations' building heads. */
     struct post posts[STAFF_MAX];
     struct elder elders[ELDERS_MAX];
     int staff_len, elders_len;
-    char op[ID_SIZE]; /* the last one */
+    char op[ID_SIZE];      /* the last one */
+    char whistle[ID_SIZE]; /* the open alarm, or "" */
     instant heard_until;
     day_number told_on[STATIONS], told_of_transfer_on[STATIONS];
 };
