@@ -57,6 +57,9 @@ bool sighting_tells_of_danger(const struct draft *draft, const struct request_ki
 {
     struct draft_sighting seen;
     struct draft_warning warning;
+    if (draft_find_crisis(draft) != CRISIS_NONE) {
+        return true;
+    }
     if (!draft_sighting(draft, kind, &seen)) {
         return false;
     }
@@ -65,6 +68,6 @@ bool sighting_tells_of_danger(const struct draft *draft, const struct request_ki
             return true;
         }
     }
-    return draft_urgency(draft, kind)->is_danger || draft_find_crisis(draft) != CRISIS_NONE ||
+    return draft_urgency(draft, kind)->is_danger ||
            draft_urgency(draft, kind) < request_pick_urgency(kind, &seen.what, 1);
 }

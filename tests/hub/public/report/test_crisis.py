@@ -18,7 +18,8 @@ class CrisisTest(ReportTest):
 
     def words_are_not_lost_by_joining(self):
         self.post({**HOLE, "join": "own"})
-        sent = self.post({**HOLE, "f.a.place.words": "我不想活了", "join": self.filed()[-1]})
+        sent = self.post({**HOLE, "f.a.place.words": "我不想活了", "f.consent": "1",
+                          "join": self.filed()[-1]})
         self.assertIn("tel:12356", self.follow(sent).text)
 
     def without_a_script(self):
