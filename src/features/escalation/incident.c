@@ -218,10 +218,9 @@ static void judge_urgency(struct store *store, const struct urgency *urgency, in
     /* If the content has lost the urgency, the time that was promised decides. */
     struct urgency promised = {
         .term = {.unit = TERM_MINUTES, .n = (int32_t)((due_at - filed_at) / MINUTE_S)}};
-    bool runs_at_night = urgency != NULL && settings->urgent_minutes > 0 &&
-                         (urgency->term.unit == TERM_MINUTES || urgency->term.unit == TERM_HOURS);
-    out->is_urgent = escalation_is_urgent(settings, urgency != NULL ? urgency : &promised) ||
-                     (runs_at_night && escalation_is_morning_late(settings, filed_at, due_at));
+    out->is_urgent =
+        escalation_is_urgent(settings, urgency != NULL ? urgency : &promised) ||
+        (urgency != NULL && escalation_is_due_early(settings, urgency, filed_at, due_at));
     out->can_wait = out->is_urgent && !out->is_confidential && urgency != NULL &&
                     !urgency->is_danger && is_leisurely(urgency) &&
                     !escalation_is_morning_late(settings, now, due_at);
