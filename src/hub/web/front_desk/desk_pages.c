@@ -39,17 +39,14 @@ enum counter_next counter_show_slip(struct turn *turn)
     }
     json_t *guest = counter_ask_desk(turn, "guest", ticket, "");
     json_t *slip = counter_ask_desk(turn, "slip", ticket, "");
-    json_t *matter = counter_ask_desk(turn, "matter", ticket, "");
     json_t *held = counter_ask_desk(turn, "held", ticket, "");
     struct slip_answers answers = {.guest = json_object_get(guest, "guest"),
                                    .slip = json_object_get(slip, "slip"),
-                                   .matter = json_object_get(matter, "matter"),
                                    .held = json_object_get(held, "held")};
     frame_begin(turn, &html, NULL, "front column at-slip");
     page_slip(&html, turn->session, &turn->member, &answers, ticket);
     json_decref(guest);
     json_decref(slip);
-    json_decref(matter);
     json_decref(held);
     return frame_end(turn, &html);
 }

@@ -41,9 +41,9 @@ void page_calls(struct html *html, const struct json_t *calls, const char *chose
 const char *guest_say_name(struct html *html, const struct json_t *guest);
 /* `may_correct` adds the buttons that take back a child who was said to be there. */
 void guest_put_end(struct html *html, const struct json_t *guest, bool may_correct);
-/* A slip anew, with its code; matter: NULL for a booking. */
+/* A slip anew, with its code. */
 struct slip_answers {
-    const struct json_t *guest, *slip, *matter, *held;
+    const struct json_t *guest, *slip, *held;
 };
 void page_slip(struct html *html, const struct session *session, const struct member *member,
                const struct slip_answers *answers, const char *ticket);

@@ -33,58 +33,39 @@ static void begin(struct html *html, const struct session *session, const char *
 
 /* ---- the slip ---- */
 
-static void put_line(struct html *html, enum msg label, const char *text)
-{
-    page_put_fact(html, html_say(html, label), html_format(html, "%s", text));
-}
-
 static const char *say_in_full(struct html *html, instant at)
 {
     return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, at),
                         text_clock(html->arena, at));
 }
 
-static void put_when(struct html *html, const json_t *guest, const json_t *matter)
+static void put_lines(struct html *html, const struct ticket_view *view)
 {
-    instant starts_at = row_int(guest, "starts_at"), due_at = row_int(matter, "due_at");
-    if (row_int(guest, "is_request") == 0) {
-        /* A slip is read on other days, too: no “tomorrow” stands on it. */
-        put_line(html, MSG_FIELD_WHEN,
-                 arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, starts_at),
-                              text_span(html->arena, starts_at, row_int(guest, "ends_at"))));
-        if (row_int(guest, "turn_at") != 0) {
-            put_line(html, MSG_BOOKED_TURN, text_clock(html->arena, row_int(guest, "turn_at")));
+    struct ticket_reading reading =
+        public_ticket_read(html->store, view, html->lang, html->now, html->arena);
+    const struct ticket_description *told = ticket_describe(&reading);
+    for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
+        if (line->role == LINE_TIME || line->role == LINE_FACT || line->role == LINE_SUMMARY) {
+            page_put_fact(html, line->label, html_format(html, "%s", line->value));
         }
-        put_line(html, MSG_PAGE_SEATS,
-                 html_say(html, MSG_PAGE_SEATS_N,
-                          row_int(guest, row_int(guest, "guests") > 0 ? "guests" : "seats")));
-    } else if (due_at != 0) {
-        put_line(html, MSG_PAGE_DUE, html_say(html, MSG_DAY_BEFORE, say_in_full(html, due_at)));
     }
 }
 
 /* Whoever has no place yet, or has to answer before it is theirs, does not come in vain. */
-static void put_standing(struct html *html, const char *ticket, const char *qr)
+static void put_standing(struct html *html, const struct ticket_view *view, const char *qr)
 {
-    struct ticket_view view = {.state = ""};
-    struct buf json = {0};
-    if (!query_ticket_json(html->store, ticket, &json, NULL) ||
-        ticket_view_parse(json.data, html->arena, &view) != OK || view.is_request) {
-        view = (struct ticket_view){.state = ""};
-    }
-    buf_fini(&json);
     const char *words = NULL;
-    if (view.rank > 0) {
-        words = html_say(html, MSG_SLIP_WAITING, view.rank);
-    } else if (booking_status_of(view.state) == BOOKING_STATUS_PROVISIONAL) {
+    if (view->rank > 0) {
+        words = html_say(html, MSG_SLIP_WAITING, view->rank);
+    } else if (booking_status_of(view->state) == BOOKING_STATUS_PROVISIONAL) {
         words = html_say(html,
                          ticket_qr_has_page(qr) ? MSG_SLIP_PROVISIONAL : MSG_SLIP_PROVISIONAL_HERE);
-    } else if (view.is_offered) {
+    } else if (view->is_offered) {
         words = booking_say(html->lang, BOOKING_STATUS_OFFERED);
     }
-    struct markup until = view.is_offered && view.answer_by != 0
+    struct markup until = view->is_offered && view->answer_by != 0
                               ? html_format(html, "<br>%s %s", html_say(html, MSG_OFFER_UNTIL),
-                                            say_in_full(html, view.answer_by))
+                                            say_in_full(html, view->answer_by))
                               : MARKUP("");
     html_write(html, "%s", html_some(html, "<p class=\"standing\">%s%s</p>\n", words, until));
 }
@@ -116,8 +97,7 @@ static void put_answers(struct html *html, const char *ticket)
 }
 
 /* What comes out of the printer, and nothing else of the page does. */
-static void put_slip(struct html *html, const json_t *guest, const json_t *matter,
-                     const json_t *slip)
+static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
 {
     char shown[NUMBER_SHOWN_SIZE], qr[QR_TEXT_MAX + 1];
     const char *ticket = row_text(slip, "ticket");
@@ -130,7 +110,7 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
         html_write(html, "<p>%s</p>\n", found.station->name);
     }
     html_write(html, "<h2>%s</h2>\n", matter_title(guest, html->lang));
-    put_standing(html, ticket, qr);
+    put_standing(html, &found.view, qr);
     size_t mark = html_mark(html);
     put_answers(html, ticket);
     const char *warning = told_put_facts(html, &found.view);
@@ -139,18 +119,14 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
     }
     struct markup facts = html_cut(html, mark);
     html_write(html, "%s<dl>", html_some(html, "<p class=\"standing\">%s</p>", warning));
-    struct ticket_reading reading =
-        public_ticket_read(html->store, &found.view, html->lang, html->now, html->arena);
-    if (!found.view.is_request || ticket_describe(&reading)->is_timed) {
-        put_when(html, guest, matter);
-    }
-    put_line(html, MSG_PAGE_NUMBER, shown);
+    put_lines(html, &found.view);
+    page_put_fact(html, html_say(html, MSG_PAGE_NUMBER), html_format(html, "%s", shown));
     bool is_request = row_int(guest, "is_request") != 0;
     enum msg use = is_request ? MSG_SLIP_FOOTER : MSG_SLIP_FOOTER_BOOKING;
     if (public_switch_reaches_tickets(html->store)) {
         use = is_request ? MSG_BY_PHONE_FOOTER : MSG_BY_PHONE_FOOTER_BOOKING;
     }
-    use = is_request && read_status(html, guest).is_unrated ? MSG_WORDING_FOOTER : use;
+    use = found.view.status.is_unrated ? MSG_WORDING_FOOTER : use;
     html_write(html, "</dl>\n%s<p>%s</p><dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
                markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)),
                short_code_say(html->arena, html->lang, ticket), facts, html_say(html, use));
@@ -241,7 +217,7 @@ void page_slip(struct html *html, const struct session *session, const struct me
           text_get(html->lang, is_request ? MSG_STAFF_PRINT_AGAIN : MSG_SESSIONS_BOOKING_TITLE),
           text_get(html->lang, MSG_COUNTER_SLIP_HINT));
     html_write(html, "<div class=\"cols\">");
-    put_slip(html, guest, answers->matter, slip);
+    put_slip(html, guest, slip);
     /* Without a script the browser's own menu prints it. */
     struct web_button print = {html_say(html, MSG_COUNTER_SLIP_PRINT), .classes = "primary print",
                                .more = ATTRIBUTES(" type=\"button\" hidden")};
