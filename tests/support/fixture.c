@@ -157,7 +157,7 @@ struct store *fixture_open(const char *folder, const char *name, enum store_role
 #define PLACES "\"opens_days\":14,\"party_max\":4,\"waiting_max\":6,\"no_show_minutes\":15"
 
 static void publish(struct store *hub, int64_t revision, int capacity_large, const char *large,
-                    const char *small, const char *rows)
+                    const char *small, const char *rows, bool retires)
 {
     char body[4096];
     struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
@@ -177,22 +177,27 @@ static void publish(struct store *hub, int64_t revision, int capacity_large, con
              "\"capacity\":2,%s," PLACES "," CONTACT "}],"
              "[\"request\",\"hazard\",{\"id\":\"hazard\",\"station\":\"demo\",\"name\":\"H\","
              "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\","
-             "\"n\":2}}],\"fields\":[]," CONTACT "}]%s]}",
+             "\"n\":2}}],\"fields\":[]," CONTACT "}]%s]%s}",
              (long long)revision, capacity_large, large != NULL ? large : EVERY_DAY,
-             small != NULL ? small : EVERY_DAY, rows);
+             small != NULL ? small : EVERY_DAY, rows, retires ? ",\"retires\":1" : "");
     assert(store_submit(hub, OP_PUBLISH, body, NULL, &context, NULL, &verdict) == OK);
     assert(verdict.code == VERDICT_ACCEPTED);
 }
 
 void fixture_publish(struct store *hub, int64_t revision, int capacity_large)
 {
-    publish(hub, revision, capacity_large, NULL, NULL, "");
+    publish(hub, revision, capacity_large, NULL, NULL, "", false);
 }
 
 void fixture_publish_changed(struct store *hub, int64_t revision, const char *large,
                              const char *small, const char *rows)
 {
-    publish(hub, revision, 12, large, small, rows);
+    publish(hub, revision, 12, large, small, rows, false);
+}
+
+void fixture_publish_retiring(struct store *hub, int64_t revision, const char *rows)
+{
+    publish(hub, revision, 12, NULL, NULL, rows, true);
 }
 
 /* What formats 2 to 9 added, and the later columns of their tables. */

@@ -44,5 +44,7 @@ void fixture_publish(struct store *hub, int64_t revision, int capacity_large);
  * others, each with a comma before it. */
 void fixture_publish_changed(struct store *hub, int64_t revision, const char *large,
                              const char *small, const char *rows);
+/* The hub keeps the rows that are left out as retired, as it does after `yizhanctl load`. */
+void fixture_publish_retiring(struct store *hub, int64_t revision, const char *rows);
 
 #endif

@@ -120,7 +120,7 @@ static void test_a_draft_for_several_stations(struct office *office)
     json_array_append_new(office_studio(chief)->to, json_string("hill"));
     CHECK(is_affected(office, chief, "“山下的课”: 1 "));
     (void)office_publish(office, chief);
-    CHECK_INT(count_to_tell(office, "hill"), others);
+    CHECK_INT(count_to_tell(office, "hill"), others + 1); /* She may have read that it was off. */
 }
 
 /* It shows today's slots on every date, and its op names no end. */

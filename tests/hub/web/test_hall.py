@@ -110,7 +110,7 @@ class HallTest(PageTest):
         browser.wait_for(".tell button")
         self.check_page(browser, "tell")
         head.ask("/counter/session", {"session": session, "move": "session_on"})
-        browser.wait("!document.querySelector('.tell')")
+        browser.wait("document.querySelector('#live').textContent.includes('照常举行')")
 
     def a_child_is_added(self, browser):
         ticket, session = self.hub.rows("SELECT ticket, session FROM booking")[0].values()

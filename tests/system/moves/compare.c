@@ -2,7 +2,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "core/i18n/passed_words.h"
+#include "core/spreadsheet/spreadsheet.h"
+#include "features/data_rights/copy.h"
+#include "lib/db/db.h"
 #include "service/api/request.h"
 #include "service/public/ticket.h"
 #include "support/check.h"
@@ -10,20 +14,113 @@
 
 #define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
 
-static void expect(struct walk *walk, int slip, const char *surface, const char *got,
-                   const char *expected)
+void walk_expect(struct walk *walk, int slip, const char *surface, const char *got,
+                 const char *expected)
 {
     if (!str_equal(got, expected)) {
         walk_fail(walk, slip, surface, FORMAT("it says “%s” and not “%s”", got, expected));
     }
 }
 
-/* The text of the first element whose tag contains `mark`. */
-static const char *find_text(struct walk *walk, const char *html, const char *mark)
+void walk_expect_int(struct walk *walk, int slip, const char *surface, int64_t got,
+                     int64_t expected)
+{
+    walk_expect(walk, slip, surface, FORMAT("%lld", (long long)got),
+                FORMAT("%lld", (long long)expected));
+}
+
+void walk_expect_in(struct walk *walk, int slip, const char *surface, const char *html,
+                    const char *text)
+{
+    if (strstr(html, text) == NULL) {
+        walk_fail(walk, slip, surface, FORMAT("it lacks “%s”", text));
+    }
+}
+
+const char *walk_find_element(struct walk *walk, const char *html, const char *name,
+                              const char *text)
+{
+    const char *start = FORMAT("<%s", name), *stop = FORMAT("</%s>", name), *end = NULL;
+    for (const char *at = strstr(html, "<main");
+         at != NULL && (at = strstr(at, start)) != NULL && (end = strstr(at, stop)) != NULL;
+         at = end) {
+        const char *element = FORMAT("%.*s", (int)(end - at), at);
+        if (strstr(element, text) != NULL) {
+            return element;
+        }
+    }
+    return "";
+}
+
+const char *walk_select(struct walk *walk, int slip, const char *sql)
+{
+    struct query *row = db_query(store_db(walk->hub), sql, "s", walk->tickets[slip]);
+    const char *value = query_next(row) ? FORMAT("%s", query_text(row, 0)) : "";
+    query_end(row);
+    return value;
+}
+
+const char *walk_read_copy(struct walk *walk, int slip, const char *kind)
+{
+    struct ledger_call call = {.store = walk->hub,
+                               .keys = walk->phone.host.keys,
+                               .member = &walk->manager,
+                               .now = walk->home.world.clock.wall,
+                               .arena = &walk->phone.arena,
+                               .catalogue = store_catalogue(walk->hub),
+                               .station = "demo"};
+    struct rights_record record = {.op = db_int(store_db(walk->hub), 0,
+                                                "SELECT op FROM ticket WHERE number = ?1", "s",
+                                                walk->tickets[slip]),
+                                   .id = "",
+                                   .kind = kind,
+                                   .ticket = walk->tickets[slip],
+                                   .title = ""};
+    struct rights_line *lines = NULL;
+    size_t n = rights_copy_record(&call, &record, &lines);
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(lines[i].label, text_get(LANG_ZH, MSG_RIGHTS_STATE))) {
+            return lines[i].text;
+        }
+    }
+    return "";
+}
+
+const char *walk_find_text(struct walk *walk, const char *html, const char *mark)
 {
     const char *at = strstr(html, mark);
     at = at != NULL ? strchr(at, '>') : NULL;
     return at != NULL ? FORMAT("%.*s", (int)strcspn(at + 1, "<"), at + 1) : "";
+}
+
+static const struct ticket_description *describe(struct walk *walk, int slip, struct store *store)
+{
+    struct ticket_view view = walk_read_slip(walk, store, slip);
+    struct ticket_reading *reading = arena_alloc(&walk->phone.arena, sizeof *reading);
+    *reading =
+        public_ticket_read(store, &view, LANG_ZH, walk->home.world.clock.wall, &walk->phone.arena);
+
+    return ticket_describe(reading);
+}
+
+static const char *list_times(struct walk *walk, const struct ticket_description *description)
+{
+    const char *all = description->state;
+    for (const struct ticket_line *line = description->lines;
+         line < description->lines + description->lines_n; line++) {
+        all = line->role == LINE_TIME ? FORMAT("%s, %s %s", all, line->label, line->value) : all;
+    }
+    return all;
+}
+
+static void compare_descriptions(struct walk *walk, int slip)
+{
+    walk_expect(walk, slip, "the phone",
+                walk_find_text(walk, walk_read(walk, ON_PHONE, slip), "<h1"),
+                describe(walk, slip, walk->hub)->state);
+    walk_expect(walk, slip, "the offline kiosk",
+                list_times(walk, describe(walk, slip, walk->home.world.kiosks[0].store)),
+                list_times(walk, describe(walk, slip, walk->hub)));
 }
 
 static void compare_residents(struct walk *walk, int slip)
@@ -32,13 +129,12 @@ static void compare_residents(struct walk *walk, int slip)
     struct ticket_view online = walk_read_slip(walk, walk->hub, slip);
     struct ticket_view offline = walk_read_slip(walk, walk->home.world.kiosks[0].store, slip);
     const char *html = walk_read(walk, ON_PHONE, slip);
-    struct ticket_reading reading = public_ticket_read(
-        walk->hub, &online, LANG_ZH, walk->home.world.clock.wall, &walk->phone.arena);
-    expect(walk, slip, "the phone", find_text(walk, html, "<h1"), ticket_describe(&reading)->state);
-    expect(walk, slip, "the offline slip", request_told_word(&offline.status),
-           request_told_word(&online.status));
-    expect(walk, slip, "the offline slip's party", offline.party, online.party);
-    expect(walk, slip, "the offline slip's kind", offline.programme, online.programme);
+
+    walk_expect(walk, slip, "the offline slip", request_told_word(&offline.status),
+                request_told_word(&online.status));
+    walk_expect(walk, slip, "the offline slip's party", offline.party, online.party);
+    walk_expect(walk, slip, "the offline slip's kind", offline.programme, online.programme);
+
     if (offline.due_at != online.due_at || offline.agreed_at != online.agreed_at ||
         offline.party_comes_at != online.party_comes_at || offline.rating != online.rating ||
         offline.events_len != online.events_len) {
@@ -55,15 +151,15 @@ static void compare_residents(struct walk *walk, int slip)
 
 static void compare_staff(struct walk *walk, int slip)
 {
-    const char *on_web = find_text(walk, walk_read(walk, ON_WEB, slip), "class=\"tag state");
+    const char *on_web = walk_find_text(walk, walk_read(walk, ON_WEB, slip), "class=\"tag state");
     struct store *const stores[] = {walk->hub, walk->home.world.kiosks[0].store};
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     for (size_t i = 0; i < 2; i++) {
         json_t *matter = walk_read_matter(walk, stores[i], slip);
         struct request_status status = request_status_parse(matter);
-        expect(walk, slip, i == 0 ? "the staff's kiosk" : "the staff's offline kiosk",
-               request_say(LANG_ZH, &status, TOLD_STAFF), on_web);
-        expect(walk, slip, "the staff's state", request_state_word(status.state), view.state);
+        walk_expect(walk, slip, i == 0 ? "the staff's kiosk" : "the staff's offline kiosk",
+                    request_say(LANG_ZH, &status, TOLD_STAFF), on_web);
+        walk_expect(walk, slip, "the staff's state", request_state_word(status.state), view.state);
         json_decref(matter);
     }
 }
@@ -74,16 +170,81 @@ static void compare_api(struct walk *walk, int slip)
         .store = walk->hub, .arena = &walk->phone.arena, .now = walk->home.world.clock.wall};
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     json_t *request = api_request_json(&call, walk->tickets[slip]);
-    expect(walk, slip, "the API's state", row_text(request, "state"), view.state);
-    expect(walk, slip, "the API's job", row_text(request, "passed_on"),
-           passed_word(view.status.passed));
-    expect(walk, slip, "the API's party", row_text(json_object_get(request, "party"), "zh"),
-           view.party);
+    walk_expect(walk, slip, "the API's state", row_text(request, "state"), view.state);
+    walk_expect(walk, slip, "the API's job", row_text(request, "passed_on"),
+                passed_word(view.status.passed));
+    walk_expect(walk, slip, "the API's party", row_text(json_object_get(request, "party"), "zh"),
+                view.party);
     if (json_is_true(json_object_get(request, "referred")) != view.status.is_referred ||
         row_int(request, "rating") != view.rating) {
         walk_fail(walk, slip, "the API", "its referral or rating differs");
     }
     json_decref(request);
+}
+
+/* ---- exports ---- */
+
+static struct sheet read_export(struct walk *walk)
+{
+    struct workbook book = {0};
+    look(&walk->browser, "/requests.xlsx?view=all&date=today");
+    if (walk->browser.location[0] != '\0') {
+        follow(&walk->browser);
+    }
+    CHECK_INT(spreadsheet_read(&walk->phone.env, walk->browser.html, walk->browser.body_len,
+                               &walk->phone.arena, &book),
+              SPREADSHEET_READ);
+    return book.n > 0 ? book.sheets[0] : (struct sheet){0};
+}
+
+static const char *find_cell(const struct sheet *sheet, const char *ticket, enum msg head)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    size_t row = sheet->rows, column = sheet->columns;
+    number_show(ticket, number);
+    for (size_t i = 0; i < sheet->rows * sheet->columns; i++) {
+        const char *text = sheet_cell(sheet, i / sheet->columns, i % sheet->columns).text;
+        row = str_equal(text, number) ? i / sheet->columns : row;
+        column = str_equal(text, text_get(LANG_ZH, head)) ? i % sheet->columns : column;
+    }
+    return sheet_cell(sheet, row, column).text;
+}
+
+static void compare_exports(struct walk *walk, int slip, const struct sheet *sheet)
+{
+    const char *ticket = walk->tickets[slip];
+    struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
+    walk_expect(
+        walk, slip, "report_request",
+        walk_select(
+            walk, slip,
+            "SELECT state || coalesce(passed_on, '') FROM report_request WHERE ticket = ?1"),
+        FORMAT("%s%s", view.state, passed_word(view.status.passed)));
+    walk_expect(walk, slip, "the resident's copy", walk_read_copy(walk, slip, "request"),
+                request_say(LANG_ZH, &view.status, TOLD_RESIDENT));
+    if (walk_select(walk, slip, "SELECT merged_into FROM request WHERE ticket = ?1")[0] != '\0') {
+        return; /* A duplicate is no work of its own. */
+    }
+    char due[MINUTE_TEXT_SIZE] = "";
+    if (view.due_at != 0) {
+        minute_write(view.due_at, due);
+    }
+    walk_expect(walk, slip, "the workbook's state", find_cell(sheet, ticket, MSG_REQUESTS_STATE),
+                request_say(LANG_ZH, &view.status, TOLD_STAFF));
+    walk_expect(walk, slip, "the workbook's due time", find_cell(sheet, ticket, MSG_REQUESTS_DUE),
+                due);
+    /* The urgency follows from the time that was promised, whatever the content says later. */
+    walk_expect(walk, slip, "the workbook's urgency",
+                find_cell(sheet, ticket, MSG_REQUESTS_HOW_URGENT), walk->table->urgency);
+    if (request_is_completed(view.status.state)) {
+        const char *kept = find_cell(sheet, ticket, MSG_REQUESTS_KEPT);
+        const char *counted = walk_select(
+            walk, slip,
+            "SELECT CASE WHEN r.closed_at <= p.due_at THEN '按时' ELSE '晚了' END"
+            " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1");
+        walk_expect_in(walk, slip, "the workbook, unlike the reports", kept, counted);
+        walk_expect_in(walk, slip, "the staff web page", walk_read(walk, ON_WEB, slip), kept);
+    }
 }
 
 /* The name of a button follows `mark`. */
@@ -107,10 +268,18 @@ static void check_all_walked(struct walk *walk, int slip, enum walk_surface surf
 
 void walk_compare(struct walk *walk)
 {
+    bool has_requests = walk->table->subject == OF_REQUESTS;
+    struct sheet sheet = has_requests ? read_export(walk) : (struct sheet){0};
     for (int slip = 0; slip < walk->slips; slip++) {
-        compare_residents(walk, slip);
-        compare_staff(walk, slip);
-        compare_api(walk, slip);
+        if (walk->table->subject != OF_OTHERS) {
+            compare_descriptions(walk, slip);
+        }
+        if (has_requests) {
+            compare_residents(walk, slip);
+            compare_staff(walk, slip);
+            compare_api(walk, slip);
+            compare_exports(walk, slip, &sheet);
+        }
         for (enum walk_surface on = ON_PHONE; walk->table->unwalked != NULL && on < ON_KIOSK;
              on++) {
             check_all_walked(walk, slip, on, "name=\"move\" value=\"");

@@ -15,14 +15,29 @@
 
 enum { SHOWN = 200, REDIRECTED = 303 };
 
-static const char *make_token(struct walk *walk, int slip)
+static const char *find_lead(struct walk *walk, int slip)
 {
-    struct ticket said = {
-        .kind = TICKET_REQUEST, .issued_at = TEST_NOW, .verdict = VERDICT_ACCEPTED};
+    return walk_select(walk, slip, "SELECT lead FROM ticket WHERE number = ?1");
+}
+
+const char *walk_make_token(struct walk *walk, int slip)
+{
+    struct ticket said = {.kind =
+                              walk->table->subject == OF_BOOKINGS ? TICKET_BOOKING : TICKET_REQUEST,
+                          .issued_at = TEST_NOW,
+                          .verdict = VERDICT_ACCEPTED};
     char *token = arena_alloc(&walk->phone.arena, TOKEN_TEXT_SIZE);
-    str_copy(said.number, sizeof said.number, walk->tickets[slip]);
+    str_copy(said.number, sizeof said.number, find_lead(walk, slip));
     ticket_sign(&said, &walk->home.world.kiosks[0].keys, token);
     return token;
+}
+
+const char *walk_look(struct walk *walk, const char *path)
+{
+    look(&walk->browser, path);
+
+    walk_expect_int(walk, 0, path, walk->browser.status, SHOWN);
+    return arena_strdup(&walk->phone.arena, walk->browser.html);
 }
 
 static const char *open_page(struct walk *walk, enum walk_surface surface, int slip,
@@ -30,15 +45,15 @@ static const char *open_page(struct walk *walk, enum walk_surface surface, int s
 {
     struct phone *phone = &walk->phone;
     const char *ticket = walk->tickets[slip];
+    bool is_booking = walk->table->subject == OF_BOOKINGS;
     struct job job;
     phone->client++; /* One address would reach its limit. */
     if (surface == ON_WEB) {
-        look(&walk->browser, FORMAT("/matter/%s%s", ticket, suffix));
-        CHECK_INT(walk->browser.status, SHOWN);
-        return arena_strdup(&phone->arena, walk->browser.html);
+        return walk_look(walk, FORMAT("/%s/%s%s", is_booking ? "slip" : "matter", ticket, suffix));
     }
     if (surface == ON_PHONE) {
-        phone_get(phone, FORMAT("/T/%s.%s", ticket, make_token(walk, slip)));
+        phone_get(phone, FORMAT("/T/%s.%s%s", find_lead(walk, slip), walk_make_token(walk, slip),
+                                is_booking ? FORMAT("?date=%s", ticket) : ""));
         CHECK_INT(phone->status, SHOWN);
     } else if (job_find_current(walk->hub, ticket, &phone->arena, &job)) {
         phone_get(phone, FORMAT("%s%s", job_link_make_path(phone->host.keys, job.id, &phone->arena),
@@ -191,13 +206,7 @@ static const char *read_told_word(struct walk *walk, struct store *store, int sl
 static void send_from_kiosk(struct walk *walk, struct intent *intent, int slip)
 {
     struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
-    struct op_maker maker = {.store = kiosk->store,
-                             .env = &kiosk->env,
-                             .keys = &kiosk->keys,
-                             .cost = &contact_cost_least};
-    struct intent_answer answer;
-    intent_submit(&maker, intent, &answer);
-    CHECK_INT(answer.status, OK);
+    struct intent_answer answer = walk_submit(walk, intent);
     if (answer.verdict.code != VERDICT_PROVISIONAL) {
         walk_fail(walk, slip, "the kiosk refused an offered move",
                   reason_word(answer.verdict.reason));
@@ -240,7 +249,7 @@ static bool press_as_resident(struct walk *walk, const struct walk_move *move, i
     intent->kind = move->kind;
     intent->move.rating = rating[0] != '\0' ? rating[0] - '0' : 0;
     str_copy(intent->move.ticket, sizeof intent->move.ticket, walk->tickets[slip]);
-    str_copy(intent->move.token, sizeof intent->move.token, make_token(walk, slip));
+    str_copy(intent->move.token, sizeof intent->move.token, walk_make_token(walk, slip));
     send_from_kiosk(walk, intent, slip);
     return true;
 }
@@ -258,10 +267,12 @@ static int count_in(const char *html, const char *text)
 
 static void check_accepted(struct walk *walk, int slip, int64_t last_op)
 {
+    /* The hub tries a promotion after every change, and refuses it if no place is free. */
     int ops = 0;
     struct query *row = db_query(
         store_db(walk->hub),
-        "SELECT kind, code FROM op WHERE n > ?1 AND kind NOT IN('open', 'access')", "i", last_op);
+        "SELECT kind, code FROM op WHERE n > ?1 AND kind NOT IN('open', 'read', 'promote')", "i",
+        last_op);
     for (; query_next(row); ops++) {
         if (!str_equal(query_text(row, 1), "accepted")) {
             walk_fail(walk, slip, "the hub refused an offered move", query_text(row, 0));
@@ -289,11 +300,14 @@ bool walk_press(struct walk *walk, const struct walk_move *move, int slip)
         return false;
     }
     pass(&walk->home, 1000);
+    world_hub_time(&walk->home.world);
     world_settle(&walk->home.world);
     memset(walk->pages, 0, sizeof walk->pages);
     walk->presses[move - walk->table->moves]++;
     walk->steps++;
-    check_accepted(walk, slip, last_op);
+    if (move->press != walk_wait) {
+        check_accepted(walk, slip, last_op);
+    }
     if (kept != NULL && count_in(walk_read(walk, move->reader, slip), kept) <= shown) {
         walk_fail(walk, slip, "the entry was not kept", move->name);
     }

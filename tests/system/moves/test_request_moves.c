@@ -11,9 +11,24 @@
     ",[\"partner\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"The " id "\"}]"
 #define POOR .kept = "<b>不好</b>", .reader = ON_WEB
 
-static const char content[] = PARTNER("estate") PARTNER(
+static const char content[] = PARTNER(
     "plumber") ",[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"Leak\","
                "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}]";
+
+enum { SLOWER = 1, RETIRED = 2, NO_PARTNER = 4 };
+
+static const char *vary(struct walk *walk)
+{
+    bool is_slower = (walk->changes & SLOWER) != 0;
+    const char *kind = arena_printf(
+        &walk->phone.arena,
+        ",[\"request\",\"fault\",{\"id\":\"fault\",\"station\":\"demo\",\"name\":\"Fault\","
+        "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"},"
+        "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"%s\",\"within\":{\"unit\":\"hours\",\"n\":%d}}]}]",
+        is_slower ? "Unhurried" : "U", is_slower ? 200 : 2);
+    return arena_printf(&walk->phone.arena, "%s%s", walk->changes & RETIRED ? "" : kind,
+                        walk->changes & NO_PARTNER ? "" : PARTNER("estate"));
+}
 
 /* Staff give the request to another system, which then makes the ops that the API would. */
 static bool press_for_system(struct walk *walk, const struct walk_move *move, int slip)
@@ -83,6 +98,11 @@ static const struct walk_move moves[] = {
 
     {"to_system", ON_WEB, OP_TRANSFER, .press = press_for_system},
     {"system_take", ON_WEB, OP_TAKE, .press = press_for_system},
+
+    {"slower", .press = walk_change_content, .value = SLOWER},
+    {"retire", .press = walk_change_content, .value = RETIRED},
+    {"drop_partner", .press = walk_change_content, .value = NO_PARTNER},
+    {"wait", .press = walk_wait, .value = 150},
     {0},
 };
 
@@ -103,8 +123,8 @@ static const char *const starts[] = {
 
 static void begin(struct walk *walk)
 {
-    walk_file(walk, "hazard", "");
-    walk_file(walk, "hazard", "");
+    walk_file(walk, "fault", "");
+    walk_file(walk, "fault", "");
 }
 
 /* The words are worked out from the job and the op, which the pages do not read for them. Only the
@@ -200,7 +220,8 @@ static void compare(struct walk *walk, int slip)
 int main(int argc, char **argv)
 {
     /* Photos and consents do not move a request, and have tests of their own. */
-    static const struct walk_table table = {content, moves,  starts, " visitor_photo consent ",
-                                            begin,   compare};
+    static const struct walk_table table = {
+        content, moves,     starts,       " visitor_photo consent ", begin,
+        compare, .days = 1, .vary = vary, .urgency = "紧急"};
     return walk_main(&table, argc, argv);
 }

@@ -111,6 +111,7 @@ static void compare(struct walk *walk, int slip)
 
 int main(int argc, char **argv)
 {
-    static const struct walk_table table = {content, moves, starts, NULL, begin, compare};
+    static const struct walk_table table = {content, moves,   starts,    NULL,
+                                            begin,   compare, .days = 1, .urgency = "一般"};
     return walk_main(&table, argc, argv);
 }

@@ -7,45 +7,98 @@
 #include "core/staff/member.h"
 #include "service/public/switch.h"
 #include "support/check.h"
+#include "support/sampling.h"
 
 void walk_fail(struct walk *walk, int slip, const char *what, const char *detail)
 {
     check_fail("%s: %s, on slip %d after \"%s\"", what, detail, slip, walk->history);
 }
 
-void walk_file(struct walk *walk, const char *kind, const char *posting)
+struct intent *walk_make_intent(struct walk *walk, enum op_kind kind, int person)
+{
+    struct intent *intent = arena_array(&walk->phone.arena, 1, sizeof *intent);
+    intent->kind = kind;
+    if (person >= 0) {
+        str_copy(intent->person.phone, sizeof intent->person.phone,
+                 arena_printf(&walk->phone.arena, "1380000567%d", person));
+        str_copy(intent->person.json, sizeof intent->person.json,
+                 arena_printf(&walk->phone.arena, "{\"name\":\"张\",\"phone\":\"%s\"}",
+                              intent->person.phone));
+        intent->person.erase_days = 30;
+    }
+    return intent;
+}
+
+struct intent_answer walk_submit(struct walk *walk, const struct intent *intent)
 {
     struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
     struct op_maker maker = {.store = kiosk->store,
                              .env = &kiosk->env,
                              .keys = &kiosk->keys,
                              .cost = &contact_cost_least};
-    struct intent *intent = arena_array(&walk->phone.arena, 1, sizeof *intent);
     struct intent_answer answer;
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    return answer;
+}
+
+void walk_file(struct walk *walk, const char *kind, const char *posting)
+{
+    struct intent *intent = walk_make_intent(walk, OP_FILE, walk->slips);
     assert(walk->slips < WALK_SLIPS_MAX);
-    intent->kind = OP_FILE;
     str_copy(intent->file.request, sizeof intent->file.request, kind);
     str_copy(intent->file.urgency, sizeof intent->file.urgency, "urgent");
     str_copy(intent->file.posting, sizeof intent->file.posting, posting);
-    str_copy(intent->person.phone, sizeof intent->person.phone,
-             arena_printf(&walk->phone.arena, "1380000567%d", walk->slips));
-    str_copy(intent->person.json, sizeof intent->person.json,
-             arena_printf(&walk->phone.arena, "{\"name\":\"张\",\"phone\":\"%s\"}",
-                          intent->person.phone));
-    intent->person.erase_days = 30;
-    intent_submit(&maker, intent, &answer);
-    CHECK_INT(answer.status, OK);
+    struct intent_answer answer = walk_submit(walk, intent);
     str_copy(walk->tickets[walk->slips++], TICKET_SIZE, answer.ticket);
     world_settle(&walk->home.world);
 }
 
+static void publish(struct walk *walk, int changes)
+{
+    const struct walk_table *table = walk->table;
+    walk->changes = changes;
+    fixture_publish_retiring(walk->hub, ++walk->revision,
+                             arena_printf(&walk->phone.arena, "%s%s", table->content,
+                                          table->vary != NULL ? table->vary(walk) : ""));
+    world_settle(&walk->home.world);
+}
+
+bool walk_change_content(struct walk *walk, const struct walk_move *move, int slip)
+{
+    if (slip == 0) {
+        publish(walk, walk->changes ^ move->value);
+    }
+    return slip == 0;
+}
+
+static void pass_time(struct walk *walk, instant seconds)
+{
+    pass(&walk->home, seconds * 1000);
+    world_hub_time(&walk->home.world);
+    world_settle(&walk->home.world);
+    close_browser(&walk->browser);
+    walk->browser = (struct browser){.home = &walk->home};
+    sign_in(&walk->browser, walk->badge, pin);
+}
+
+bool walk_wait(struct walk *walk, const struct walk_move *move, int slip)
+{
+    if (slip == 0) {
+        pass_time(walk, (instant)move->value * MINUTE_S);
+    }
+    return slip == 0;
+}
+
 static void open_world(struct walk *walk)
 {
-    char badge[BADGE_CODE_SIZE];
+    char *badge = walk->badge;
     struct test_hub *hub = &walk->home.world.hub;
     start(&walk->home);
     walk->hub = hub->store;
-    fixture_publish_changed(walk->hub, 2, NULL, NULL, walk->table->content);
+    walk->revision = 1;
+    phone_open(&walk->phone, walk->hub, &hub->env, &hub->keys);
+    publish(walk, 0);
     hire(&walk->home, "zhao", MEMBER_OFFICER, badge);
     hire(&walk->home, "wang", MEMBER_HEAD, badge);
     CHECK(member_find(walk->hub, "wang", &walk->manager));
@@ -55,7 +108,6 @@ static void open_world(struct walk *walk)
     world_settle(&walk->home.world);
     walk->browser = (struct browser){.home = &walk->home};
     sign_in(&walk->browser, badge, pin);
-    phone_open(&walk->phone, walk->hub, &hub->env, &hub->keys);
 }
 
 /* Stopping checks that a replay of the ops gives the same tables. */
@@ -90,6 +142,13 @@ static void begin(struct walk *walk, const char *history)
     memset(walk->pages, 0, sizeof walk->pages);
     walk->history = "";
     walk->slips = 0;
+    if (walk->table->days > 0) {
+        pass_time(walk, (instant)walk->table->days * DAY_S -
+                            (walk->home.world.clock.wall - TEST_NOW) % DAY_S);
+    }
+    if (walk->changes != 0) {
+        publish(walk, 0);
+    }
     walk->table->begin(walk);
     for (const char *at = history; *at != '\0'; at += strspn(at, " ")) {
         size_t len = strcspn(at, ": ");
@@ -155,13 +214,38 @@ static int take_rarest_step(struct walk *walk)
     return -1;
 }
 
+/* Returns -1 if it finds no step that is offered. */
+static int take_random_step(struct walk *walk, uint64_t *seed)
+{
+    enum { TRIES = 500 };
+    for (int i = 0; i < TRIES; i++) {
+        *seed = *seed * UINT64_C(6364136223846793005) + 1;
+        int step = (int)(*seed >> 33) % (count_moves(walk) * WALK_SLIPS_MAX);
+        if (take_step(walk, step)) {
+            return step;
+        }
+    }
+    return -1;
+}
+
+static void walk_pairs_of_turn(struct walk *walk)
+{
+    uint64_t seed = sampling_turn() + 1;
+    for (const char *const *from = walk->table->starts; *from != NULL; from++) {
+        begin(walk, *from);
+        int first = take_random_step(walk, &seed), second = take_random_step(walk, &seed);
+        if (first >= 0 && second >= 0) {
+            repeat_pair(walk, first, second);
+        }
+    }
+}
+
 static void walk_sample(struct walk *walk)
 {
-    enum { PAIRS_LEAST = 2 };
     open_world(walk);
     for (const char *const *from = walk->table->starts; *from != NULL; from++) {
         bool was_new = true;
-        for (int i = 0; i < PAIRS_LEAST || was_new; i++) {
+        for (int i = 0; was_new; i++) {
             begin(walk, *from);
             if (i == 0) {
                 walk_compare(walk);
@@ -175,28 +259,24 @@ static void walk_sample(struct walk *walk)
             }
         }
     }
-    close_world(walk);
     for (int i = 0; i < count_moves(walk); i++) {
         if (walk->presses[i] == 0) {
             check_fail("the sample never pressed %s", walk->table->moves[i].name);
         }
     }
+    walk_pairs_of_turn(walk);
+    close_world(walk);
 }
 
 static void walk_randomly(struct walk *walk, uint64_t seed)
 {
-    enum { HISTORIES = 4, LENGTH = 10, TRIES = 2000 };
-    uint64_t steps = (uint64_t)count_moves(walk) * WALK_SLIPS_MAX;
+    enum { HISTORIES = 4, LENGTH = 10 };
     for (const char *const *from = walk->table->starts; *from != NULL; from++) {
         open_world(walk);
         for (int i = 0; i < HISTORIES; i++) {
             begin(walk, *from);
-            for (int taken = 0, tries = 0; taken < LENGTH && tries < TRIES; tries++) {
-                seed = seed * UINT64_C(6364136223846793005) + 1;
-                if (take_step(walk, (int)((seed >> 33) % steps))) {
-                    walk_compare(walk);
-                    taken++;
-                }
+            for (int taken = 0; taken < LENGTH && take_random_step(walk, &seed) >= 0; taken++) {
+                walk_compare(walk);
             }
         }
         close_world(walk);
@@ -225,7 +305,9 @@ int walk_main(const struct walk_table *table, int argc, char **argv)
         open_world(walk);
         begin(walk, argv[1]);
         walk_compare(walk);
-        printf("%s\n%s\n", walk_read(walk, ON_PHONE, 0), walk_read(walk, ON_WEB, 0));
+        if (table->subject != OF_OTHERS) {
+            printf("%s\n%s\n", walk_read(walk, ON_PHONE, 0), walk_read(walk, ON_WEB, 0));
+        }
         close_world(walk);
     }
     printf("%lld pairs, %lld moves\n", (long long)walk->pairs, (long long)walk->steps);

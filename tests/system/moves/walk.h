@@ -1,4 +1,4 @@
-/* Walks pairs of moves on requests, with a hub and a kiosk in one process. From each start it makes
+/* Walks pairs of moves on tickets, with a hub and a kiosk in one process. From each start it makes
  * the moves A, B, A, B, as far as they are offered. A move that is offered must be accepted, the
  * text that was entered must be kept, and afterwards all surfaces must tell the same state. */
 #ifndef SYSTEM_MOVES_WALK_H
@@ -13,7 +13,7 @@ enum { WALK_SLIPS_MAX = 4, WALK_MOVES_MAX = 100 };
 
 enum walk_surface {
     ON_PHONE,       /* the resident's page of the slip */
-    ON_WEB,         /* the manager's page of the request */
+    ON_WEB,         /* the manager's page of the request or booking */
     ON_JOB_PAGE,    /* the outside party's link */
     ON_KIOSK,       /* the resident, while the kiosk is offline */
     ON_STAFF_KIOSK, /* the manager, while the kiosk is offline */
@@ -35,6 +35,7 @@ struct walk_move {
     /* If set, it makes the move instead. It returns false, and changes nothing, if the move is not
      * offered. The hub must accept all the ops that it makes. */
     bool (*press)(struct walk *walk, const struct walk_move *move, int slip);
+    int value; /* for `press` */
 };
 
 struct walk_table {
@@ -47,6 +48,12 @@ struct walk_table {
     const char *unwalked;
     void (*begin)(struct walk *walk);             /* files new slips */
     void (*compare)(struct walk *walk, int slip); /* may be NULL */
+    /* Only requests get the comparisons of compare.c. Queue numbers and loans have no page. */
+    enum { OF_REQUESTS, OF_BOOKINGS, OF_OTHERS } subject;
+    int days; /* that pass before each `begin`, so that the lists lose the earlier slips */
+    /* If set, it returns further rows of content, which depend on walk->changes. */
+    const char *(*vary)(struct walk *walk);
+    const char *urgency; /* of its requests, as staff read it */
 };
 
 struct walk {
@@ -56,7 +63,9 @@ struct walk {
     struct browser browser; /* The manager "wang" is signed in. "zhao" is a grid officer. */
     struct member manager;
     struct member_keys manager_keys;
-    struct phone phone; /* Its arena lasts until the next `begin`. */
+    char badge[BADGE_CODE_SIZE];
+    int revision, changes; /* Each bit is a change of the content that is in force. */
+    struct phone phone;    /* Its arena lasts until the next `begin`. */
     char tickets[WALK_SLIPS_MAX][TICKET_SIZE];
     int slips;
     const char *pages[WALK_SLIPS_MAX][ON_KIOSK]; /* as read since the last move */
@@ -64,13 +73,22 @@ struct walk {
     int64_t presses[WALK_MOVES_MAX], steps, pairs;
 };
 
-/* Without arguments it walks a sample that has every start and every move. "all" walks all pairs,
+/* Without arguments it walks a sample that has every start and every move, and a few
+ * pairs that YIZHAN_TURN chooses. "all" walks all pairs,
  * "all N" those of one start. A number is the seed of longer, random histories. Any other argument
  * is a history to repeat. Returns the exit status. */
 int walk_main(const struct walk_table *table, int argc, char **argv);
 
 /* Files a request at the kiosk as the next slip. Its urgency is "urgent". `posting` may be "". */
 void walk_file(struct walk *walk, const char *kind, const char *posting);
+/* A move that makes the change of content `value`, or takes it back. */
+bool walk_change_content(struct walk *walk, const struct walk_move *move, int slip);
+/* A move that lets `value` minutes pass. */
+bool walk_wait(struct walk *walk, const struct walk_move *move, int slip);
+/* An intent in the arena. `person` chooses a phone number, and -1 leaves none. */
+struct intent *walk_make_intent(struct walk *walk, enum op_kind kind, int person);
+/* Makes the op at the kiosk, and does not send it yet. */
+struct intent_answer walk_submit(struct walk *walk, const struct intent *intent);
 /* Counts a failure, and prints it with the history. */
 void walk_fail(struct walk *walk, int slip, const char *what, const char *detail);
 
@@ -78,6 +96,9 @@ void walk_fail(struct walk *walk, int slip, const char *what, const char *detail
 
 /* The HTML of one of the first three surfaces. It is "" for a request that has no current job. */
 const char *walk_read(struct walk *walk, enum walk_surface surface, int slip);
+const char *walk_make_token(struct walk *walk, int slip);
+/* The HTML of any staff page. */
+const char *walk_look(struct walk *walk, const char *path);
 /* The slip and the staff's screen, as a kiosk gets them from this store. */
 struct ticket_view walk_read_slip(struct walk *walk, struct store *store, int slip);
 struct json_t *walk_read_matter(struct walk *walk, struct store *store, int slip);
@@ -87,5 +108,20 @@ bool walk_press(struct walk *walk, const struct walk_move *move, int slip);
 /* ---- compare.c ---- */
 
 void walk_compare(struct walk *walk);
+void walk_expect(struct walk *walk, int slip, const char *surface, const char *got,
+                 const char *expected);
+void walk_expect_int(struct walk *walk, int slip, const char *surface, int64_t got,
+                     int64_t expected);
+void walk_expect_in(struct walk *walk, int slip, const char *surface, const char *html,
+                    const char *text);
+/* The text of the first element whose tag contains `mark`. */
+const char *walk_find_text(struct walk *walk, const char *html, const char *mark);
+/* The first element, such as "li", that contains `text`; or "". */
+const char *walk_find_element(struct walk *walk, const char *html, const char *name,
+                              const char *text);
+/* The first value that the hub selects for the slip's ticket ?1; or "". */
+const char *walk_select(struct walk *walk, int slip, const char *sql);
+/* The ticket's state in the copy that a resident gets of her data. */
+const char *walk_read_copy(struct walk *walk, int slip, const char *kind);
 
 #endif
