@@ -214,14 +214,6 @@ int booking_state_parse(const char *word)
     return -1;
 }
 
-const char *booking_told_word(const char *state, instant ends_at, instant now)
-{
-    int known = booking_state_parse(state);
-    bool is_open =
-        known == BOOKING_BOOKED || known == BOOKING_WAITING || known == BOOKING_PROVISIONAL;
-    return is_open && ends_at <= now ? "over" : state;
-}
-
 /* Whether the ticket may be acted upon at all; code ACCEPTED means that it may. */
 static struct verdict judge_holder(const struct booking_move_facts *facts, instant judged_at)
 {

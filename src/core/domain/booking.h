@@ -109,9 +109,6 @@ enum booking_state {
 };
 const char *booking_state_word(enum booking_state state);
 int booking_state_parse(const char *word);
-/* The word by which people are told how a booking stands: its state's own, but "over" when its
- * session has ended and nobody said whether they came. */
-const char *booking_told_word(const char *state, instant ends_at, instant now);
 
 /* Cancel: what is booked, waiting or provisional, until the session ends. Check in: what is booked,
  * from 60 minutes before it starts until it ends; of a provisional booking it is recorded and
@@ -138,10 +135,6 @@ instant booking_until(instant answer_by, instant starts_at);
  * them; that is no absence. */
 struct verdict booking_judge_accept(const struct booking_move_facts *facts, instant judged_at);
 struct verdict booking_judge_lapse(const struct booking_move_facts *facts, instant judged_at);
-/* The facts of somebody in a list of guests, by the word for their state; has_room: they were
- * marked as absent or are waiting, and there is room for them. */
-struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
-                                              instant ends_at);
 /* A slip that is scanned in its time checks in, also that of who came to cancel: until it begins
  * they still may. */
 /* Children who are signed in are in staff's care, and only signed out. */

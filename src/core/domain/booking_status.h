@@ -41,6 +41,10 @@ bool booking_is_given_up(enum booking_status status);
 bool booking_is_cancelled(enum booking_status status);
 /* The state that the rules see. It is REFUSED for OVER and UNKNOWN, which allow no move. */
 enum booking_state booking_find_stored(enum booking_status status);
+/* The facts for a move, given the word of a status. `has_room`: there is a place for a visitor who
+ * was marked as absent or is waiting. */
+struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
+                                              instant ends_at);
 /* The verdict that a new slip or code of the booking carries. */
 enum verdict_code booking_slip_verdict(enum booking_status status);
 

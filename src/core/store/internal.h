@@ -171,11 +171,6 @@ enum status backup_write(struct db *db, const char *target, char *why, size_t wh
     " UNION ALL SELECT op FROM ticket WHERE lead <> number"                                        \
     " AND lead = (SELECT lead FROM ticket WHERE number = ?1 LIMIT 1))"
 
-/* Whether the booking b was cancelled because its session does not take place. */
-#define BOOKING_IS_CALLED_OFF                                                                      \
-    "b.state = 'cancelled' AND 'called_off' = (SELECT e.kind FROM ticket_event e"                  \
-    " WHERE e.ticket = b.ticket ORDER BY e.turn DESC LIMIT 1)"
-
 /* store.c and chain_heads.c */
 bool is_hub(const struct store *store);
 /* Does what store_open leaves out with STORE_OLDER_STAYS. */

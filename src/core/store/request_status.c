@@ -8,7 +8,7 @@
 
 struct request_status request_status_read(struct store *store, struct query *row, int first)
 {
-    enum { STATE, PASSED, OWNER, KIND, IS_REFERRED, RATING, IS_WORK, SIGHTINGS };
+    enum { STATE, PASSED, OWNER, KIND, IS_REFERRED, RATING, IS_WORK, SIGHTINGS, CLAIMS };
     struct arena arena = {0};
     const struct request_kind *kind =
         retired_find_request(store, query_text(row, first + KIND), &arena);
@@ -19,6 +19,7 @@ struct request_status request_status_read(struct store *store, struct query *row
                                     .is_following = query_int(row, first + IS_WORK) == 0,
                                     .is_unrated =
                                         wording_of(store_catalogue_locked(store), kind)->is_unrated,
+                                    .is_claim_over = query_int(row, first + CLAIMS) != 0,
                                     .is_joined = query_int(row, first + SIGHTINGS) > 1};
     arena_fini(&arena);
     if (request_is_open(status.state) && status.passed != PASSED_FINISHED &&

@@ -5,7 +5,6 @@
 
 #include <stdbool.h>
 
-#include "core/domain/booking_sql.h"
 #include "core/store/store.h"
 
 struct application;

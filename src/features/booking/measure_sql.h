@@ -5,9 +5,9 @@
 #include "core/store/measure_sql.h"
 #include "features/booking/party.h"
 
-#define BOOKINGS(people, states)                                                                   \
+#define BOOKINGS(people, condition)                                                                \
     "SELECT " DAY("starts_at") ", sum(" people "), '', ?1, '', ''" NOWHERE                         \
-                               " FROM booking WHERE programme = ?1" WITHIN(                        \
-                                   "starts_at") " AND state IN(" states ") GROUP BY starts_at"
+                               " FROM booking b WHERE programme = ?1" WITHIN(                      \
+                                   "starts_at") " AND " condition " GROUP BY starts_at"
 
 #endif

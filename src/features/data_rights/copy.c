@@ -6,7 +6,9 @@
 
 #include "base/base64.h"
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/staff/access.h"
 #include "core/staff/member.h"
@@ -20,6 +22,7 @@
 #include "features/care/move.h"
 #include "features/care/page.h"
 #include "features/jobs/job.h"
+#include "features/lending/loan_item.h"
 #include "features/matching/content.h"
 #include "features/requests/answers.h"
 #include "features/residents/details.h"
@@ -270,13 +273,14 @@ static void add_ticket(struct copying *copying)
     char shown[NUMBER_SHOWN_SIZE];
     number_show(record->ticket, shown);
     add(copying, LT(call, MSG_RIGHTS_TICKET), shown);
-    struct query *query = db_query(
-        store_db(call->store),
-        "SELECT '', '', o.body FROM request r JOIN op o ON o.n = r.op"
-        " WHERE r.op = ?1 UNION ALL SELECT 'booking_state', state, '' FROM booking"
-        " WHERE op = ?1 UNION ALL SELECT 'resident_loan', CASE WHEN is_lost <> 0 THEN 'lost'"
-        " WHEN returned_at IS NULL THEN 'out' ELSE 'back' END, '' FROM loan WHERE op = ?1",
-        "i", record->op);
+    struct query *query =
+        db_query(store_db(call->store),
+                 "SELECT '', '', o.body, 0 FROM request r JOIN op o ON o.n = r.op"
+                 " WHERE r.op = ?1 UNION ALL SELECT 'booking', " BOOKING_SHOWN_WORD
+                 ", '', ends_at FROM booking b"
+                 " WHERE op = ?1 UNION ALL SELECT 'resident_loan', " LOAN_SHOWN_WORD
+                 ", '', 0 FROM loan l WHERE op = ?1",
+                 "i", record->op);
     while (query_next(query)) {
         json_t *body = json_loads(query_text(query, 2), 0, NULL);
         struct request_standing standing = {0};
@@ -284,6 +288,9 @@ static void add_ticket(struct copying *copying)
         add(copying, LT(call, MSG_RIGHTS_STATE),
             query_text(query, 0)[0] == '\0'
                 ? request_say(call->lang, &standing.status, TOLD_RESIDENT)
+            : str_equal(query_text(query, 0), "booking")
+                ? booking_say(call->lang, booking_status_at(query_text(query, 1), false,
+                                                            query_int(query, 3), call->now))
                 : say_word(copying, query_text(query, 0), query_text(query, 1)));
         add_answers(copying, body);
         add_consents(copying, body);
@@ -450,7 +457,7 @@ static void add_sensors(struct copying *copying)
     struct sensor_device device;
     struct query *query =
         db_query(store_db(call->store),
-                 "SELECT id, 0 FROM sensor_device WHERE person = ?1 UNION ALL SELECT d.id, s.at"
+                 "SELECT id, 0 FROM sensor_device WHERE person = ?1 UNION SELECT d.id, s.at"
                  " FROM sensor_alarm s JOIN sensor_device d ON d.id = s.device WHERE d.person = ?1"
                  " ORDER BY 1, 2",
                  "s", copying->record->id);

@@ -477,7 +477,7 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
         status.passed = PASSED_NO;
         status.has_system = false;
     }
-    status.is_claim_over =
+    status.is_claim_over |=
         keys != NULL && apply_find_veto(store, OP_REOPEN, ticket) == REASON_POSTING_CLAIM_OVER;
     request_status_put(&status, out);
     put_int(out, "created_at", query_int(query, 4));

@@ -8,6 +8,8 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/agreed_visit.h"
+#include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/store/early_move.h"
@@ -373,7 +375,7 @@ struct booked {
     struct subject subject;
     instant created_at, starts_at, ends_at;
     instant comes_at; /* the start, or the resident's own turn */
-    bool has_place, is_waiting, is_called_off, is_offered, has_come;
+    bool has_place, is_called_off, is_offered, has_come;
     instant changed_at; /* 0 if nothing changed, or if the resident has acted on it since */
     bool is_held;       /* the last change took a cancellation back */
     bool is_relocated;  /* … or gave it another place */
@@ -500,31 +502,30 @@ static void gather_booking(struct gathering *g, struct subject subject)
 {
     struct query *query = db_query(
         g->store->db,
-        "SELECT b.programme, b.created_at, b.starts_at, b.ends_at, b.turn_s, b.state = 'booked',"
-        " b.state IN('waiting', 'provisional'), " BOOKING_IS_CALLED_OFF " OR " BOOKING_IS_CUT_SHORT
-        ", b.is_offered, b.state = 'cancelled', coalesce(p.place, ''), b.state = 'checked_in'"
-        " FROM booking b"
+        "SELECT b.programme, b.created_at, b.starts_at, b.ends_at, b.turn_s, " BOOKING_SHOWN_WORD
+        ", " BOOKING_IS_CUT_SHORT ", coalesce(p.place, '') FROM booking b"
         " LEFT JOIN session_place p ON p.session = b.session WHERE b.op = ?1",
         "i", subject.op);
     if (!query_next(query)) {
         return;
     }
     const struct series *series = retired_find_bookable(g->store, query_text(query, 0), g->arena);
+    enum booking_status status = booking_status_of(query_text(query, 5));
     struct booked b = {.subject = subject,
                        .created_at = query_int(query, 1),
                        .starts_at = query_int(query, 2),
                        .ends_at = query_int(query, 3),
-                       .has_place = query_int(query, 5) != 0,
-                       .is_waiting = query_int(query, 6) != 0,
-                       .is_called_off = query_int(query, 7) != 0,
-                       .is_offered = query_int(query, 8) != 0,
-                       .has_come = query_int(query, 11) != 0,
-                       .where = shorten(g->arena, query_text(query, 10))};
+                       .has_place = booking_is_open(status) && booking_has_place(status),
+                       .is_called_off =
+                           status == BOOKING_STATUS_CALLED_OFF || query_int(query, 6) != 0,
+                       .is_offered = status == BOOKING_STATUS_OFFERED,
+                       .has_come = status == BOOKING_STATUS_CHECKED_IN,
+                       .where = shorten(g->arena, query_text(query, 7))};
     b.comes_at = b.starts_at + (query_int(query, 4) > 0 ? query_int(query, 4) : 0);
-    bool is_cancelled = query_int(query, 9) != 0;
     query_end(query);
-    instant lapsed_at = is_cancelled ? last_event_at(g, subject.ticket, "lapse") : 0;
-    if (!b.has_place && !b.is_waiting && !b.has_come && !b.is_called_off && lapsed_at == 0) {
+    instant lapsed_at =
+        status == BOOKING_STATUS_LAPSED ? last_event_at(g, subject.ticket, "lapse") : 0;
+    if (!booking_is_current(status) && !booking_is_taken_away(status)) {
         return;
     }
     if (series != NULL) {

@@ -1,5 +1,6 @@
 /* The moves that a ticket's holder is offered, and their words. */
 #include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "features/tickets/description.h"
 
 static struct ticket_move describe_for_booking(const struct ticket_reading *reading,

@@ -14,6 +14,7 @@
 #include "base/buf.h"
 #include "base/lang.h"
 #include "core/crypto/card.h"
+#include "core/domain/booking_status.h"
 #include "core/fleet/enrol_code.h"
 #include "core/store/query.h"
 #include "features/booking/queue.h"
@@ -274,7 +275,7 @@ struct rider {
         char programme[CONTENT_ID_SIZE];
         struct lookup_title title;
         instant at;
-        bool is_waiting;
+        enum booking_status status;
     } bookings[CARD_BOOKINGS_MAX];
     struct card_repeat {
         char programme[CONTENT_ID_SIZE];

@@ -171,8 +171,8 @@ static void take_errands(struct rider *rider, const json_t *answer)
     for (size_t i = 0; i < json_array_size(bookings) && i < CARD_BOOKINGS_MAX; i++) {
         const json_t *row = json_array_get(bookings, i);
         struct card_booking *booking = &rider->bookings[rider->bookings_n++];
-        *booking = (struct card_booking){
-            .at = row_int(row, "at"), .is_waiting = str_equal(row_text(row, "state"), "waiting")};
+        *booking = (struct card_booking){.at = row_int(row, "at"),
+                                         .status = booking_status_of(row_text(row, "state"))};
         (void)str_copy(booking->programme, sizeof booking->programme, row_text(row, "programme"));
         lookup_take_title(json_object_get(row, "title"), &booking->title);
     }

@@ -157,7 +157,7 @@ static void put_bookings(struct store *store, const struct asker *asker, instant
     int n = 0;
     struct query *query =
         db_query(store_db(store),
-                 "SELECT b.op, b.programme, b.state,"
+                 "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
                  " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END" OF_NUMBER
                  " JOIN booking b ON b.op = e.op WHERE " BOOKING_IS_OPEN " AND b.ends_at > ?2"
                  " ORDER BY b.starts_at, b.op",

@@ -1,5 +1,6 @@
 #include "core/domain/booking.h"
 
+#include "core/domain/booking_status.h"
 #include "support/check.h"
 
 enum { OPENS = 1000, NOW = 5000, CLOSES = 9000, STARTS = 10000, ENDS = 20000 };
@@ -463,14 +464,22 @@ static void test_told(void)
         instant ends_at;
         const char *word;
     } told[] = {
-        {"booked", STARTS + 1, "booked"},     {"booked", STARTS, "over"},
-        {"waiting", STARTS + 1, "waiting"},   {"waiting", STARTS, "over"},
-        {"provisional", STARTS, "over"},      {"cancelled", STARTS, "cancelled"},
-        {"checked_in", STARTS, "checked_in"}, {"missed", STARTS, "missed"},
-        {"newer", STARTS, "newer"},
+        {"booked", STARTS + 1, "booked"},
+        {"booked", STARTS, "over"},
+        {"waiting", STARTS + 1, "waiting"},
+        {"waiting", STARTS, "over"},
+        {"provisional", STARTS, "over"},
+        {"cancelled", STARTS, "cancelled"},
+        {"checked_in", STARTS, "checked_in"},
+        {"missed", STARTS, "missed"},
+        {"newer", STARTS, ""},
+        {"offered", STARTS, "over"},
+        {"called_off", STARTS, "called_off"},
     };
     for (size_t i = 0; i < sizeof told / sizeof told[0]; i++) {
-        CHECK_STR(booking_told_word(told[i].state, told[i].ends_at, STARTS), told[i].word);
+        CHECK_STR(
+            booking_status_word(booking_status_at(told[i].state, false, told[i].ends_at, STARTS)),
+            told[i].word);
     }
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/services.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/request_sql.h"
 #include "core/pages/page.h"
 #include "core/store/internal.h"
@@ -442,10 +443,10 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_ORDERED] = OF_REQUESTS(ORDERED " UNION ALL " WITH_SYSTEMS),
         [MEASURE_VISITS] = {read_plain, CARED("seen"), IN_BUILDINGS, "care/file/", true},
         [MEASURE_CALLS] = {read_plain, CARED("phoned"), IN_BUILDINGS, "care/file/", true},
-        [MEASURE_BOOKED] = {read_bookings, BOOKINGS("seats", "'booked', 'checked_in', 'missed'"),
-                            IN_GRIDS, NULL, false},
-        [MEASURE_ARRIVED] = {read_bookings, BOOKINGS(PARTY_CAME_SQL, "'checked_in'"), IN_GRIDS,
-                             NULL, false},
+        [MEASURE_BOOKED] = {read_bookings, BOOKINGS("seats", BOOKING_IS_COUNTED), IN_GRIDS, NULL,
+                            false},
+        [MEASURE_ARRIVED] = {read_bookings, BOOKINGS(PARTY_CAME_SQL, "b.state = 'checked_in'"),
+                             IN_GRIDS, NULL, false},
         [MEASURE_EVENTS] = {read_held, EVENTS("1"), IN_GRIDS, "events/one/", false},
         [MEASURE_ATTENDANCE] = {read_held, EVENTS("came"), IN_GRIDS, "events/one/", false},
         [MEASURE_VOLUNTEER_HOURS] = {read_events, HOURS, IN_GRIDS, NULL, false},

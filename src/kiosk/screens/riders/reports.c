@@ -46,9 +46,8 @@ static struct row booking_row(const struct canvas *canvas, const struct card_boo
         .icon = series != NULL ? series->icon : "ticket",
         .title = programme_words(canvas, title),
         .line = text_moment(canvas->arena, canvas->lang, booking->at, setup->now),
-        .tag = {.label = booking_say(canvas->lang, booking->is_waiting ? BOOKING_STATUS_WAITING
-                                                                       : BOOKING_STATUS_BOOKED),
-                .tone = booking->is_waiting ? TONE_YELLOW : TONE_GOOD}};
+        .tag = {.label = booking_say(canvas->lang, booking->status),
+                .tone = booking->status == BOOKING_STATUS_BOOKED ? TONE_GOOD : TONE_YELLOW}};
 }
 
 size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max)
