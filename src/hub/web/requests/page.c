@@ -58,6 +58,9 @@ static void put_menu(const struct request_view *view)
         request_view_put_button(view, OP_WORK, "", NULL, html_say(html, MSG_STAFF_MOVE_WORK));
         html_write(html, "</li>");
     }
+    if (view->description->step_path[0] != '\0') {
+        put_move_link(view, OP_DONE, NULL);
+    }
     put_move_link(view, OP_AGREE, NULL);
     put_move_link(view, OP_DELAY, NULL);
     if (row_int(view->details, "is_need") != 0 && request_view_allows(view, OP_DONE)) {
@@ -88,8 +91,9 @@ static void put_actions(const struct request_view *view)
     put_move_link(view, OP_DELAY, "beside");
     put_move_link(view, OP_REDO, "");
     put_menu(view);
-    put_move_link(view, OP_DONE, all->main_move == OP_DONE ? "primary" : "");
-    if (all->step_path[0] != '\0') {
+    if (all->step_path[0] == '\0') {
+        put_move_link(view, OP_DONE, all->main_move == OP_DONE ? "primary" : "");
+    } else {
         struct arena *arena = view->html->arena;
         const char *href = arena_printf(arena, "%s?station=%s", ledger_link(arena, all->step_path),
                                         view->summary.station);
