@@ -118,3 +118,37 @@ const char *opening_say_week(struct arena *arena, enum lang lang, const struct o
     }
     return say_sentence(arena, lang, week, OPENING_OPEN, MSG_HOURS_SAY_BOTH);
 }
+
+static const char *say_hours(struct arena *arena, enum lang lang, const struct opening_day *day,
+                             enum opening_kind kind)
+{
+    return day->n > 0 ? say_spans(arena, lang, day)
+                      : text_get(lang, kind == OPENING_OPEN ? MSG_HOURS_SHUT : MSG_HOURS_NOBODY);
+}
+
+const char *opening_say_change(struct arena *arena, enum lang lang, const struct opening_week *was,
+                               const struct opening_week *now)
+{
+    const char *text = "";
+    for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
+        unsigned said = 0;
+        for (int row = 0; row < OPENING_ROWS; row++) {
+            const struct opening_day *from = &was->days[row][kind], *to = &now->days[row][kind];
+            if (opening_day_equal(from, to) || (said >> row & 1U) != 0) {
+                continue;
+            }
+            unsigned mask = find_alike(was, kind, row) & find_alike(now, kind, row);
+            const char *days =
+                row == OPENING_HOLIDAYS ? opening_say_row(lang, row) : say_days(arena, lang, mask);
+            const char *label =
+                text_fmt(arena, lang,
+                         kind == OPENING_OPEN ? MSG_HOURS_SAY_OPEN : MSG_HOURS_SAY_STAFFED, days);
+            text =
+                join(arena, lang, MSG_HOURS_JOIN_KINDS, text,
+                     text_fmt(arena, lang, MSG_EDIT_SET, label, say_hours(arena, lang, from, kind),
+                              say_hours(arena, lang, to, kind)));
+            said |= mask;
+        }
+    }
+    return text;
+}

@@ -15,5 +15,8 @@ const char *opening_say_fully(struct arena *arena, enum lang lang, const struct 
                               enum opening_kind kind);
 /* Both kinds of hours in one line. */
 const char *opening_say_week(struct arena *arena, enum lang lang, const struct opening_week *week);
+/* Names only the days whose hours differ, or returns "". */
+const char *opening_say_change(struct arena *arena, enum lang lang, const struct opening_week *was,
+                               const struct opening_week *now);
 
 #endif

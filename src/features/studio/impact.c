@@ -13,6 +13,7 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/content.h"
+#include "features/publishing/leftover.h"
 
 struct survey {
     const struct studio *studio;
@@ -93,6 +94,71 @@ static void note_stations(struct survey *survey, const struct impact *impact)
     if (names != NULL) {
         add_note(survey, SAY(survey, MSG_SHARED_OTHERS_CHANGE, names),
                  text_get(survey->lang, MSG_SHARED_OTHERS_CHANGE_LINE));
+    }
+}
+
+bool impact_goes_to(const struct studio *studio, const char *station)
+{
+    return !str_equal(station, studio->station) &&
+           (json_place(studio->to, ALL_STATIONS) >= 0 || json_place(studio->to, station) >= 0);
+}
+
+struct edit_outcome impact_try_at(const struct studio *studio, const char *station, json_t *before)
+{
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        if (edit_is_whole(&edit) && edit.was == NULL && json_word(edit.now, "station")[0] == '\0') {
+            (void)edit_apply(before, &edit);
+        }
+    }
+    json_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
+    struct edit_outcome outcome = outcome_work_out(
+        (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_PREVAIL, false},
+        before, theirs);
+    json_decref(theirs);
+    return outcome;
+}
+
+/* Returns the names of the chosen stations that cannot use all of the draft. The caller owns them.
+ */
+static json_t *list_missed(const struct survey *survey, const struct impact *impact)
+{
+    const struct studio *studio = survey->studio;
+    const char *id;
+    json_t *name, *missed = json_array();
+    json_object_foreach(studio->stations, id, name)
+    {
+        if (!studio->is_at_kiosk && impact_goes_to(studio, id)) {
+            json_t *before = publication_read_content(survey->store, id);
+            struct edit_outcome outcome = impact_try_at(studio, id, before);
+            if (leftovers_count(outcome.leftover) > 0 ||
+                json_array_size(outcome.accepted) + impact->stations_len == 0) {
+                json_array_append(missed, name);
+            }
+            outcome_fini(&outcome);
+            json_decref(before);
+        }
+    }
+    return missed;
+}
+
+/* A kiosk has only its own station's content, so it can only give the rule. */
+static void note_missed(struct survey *survey, const json_t *missed)
+{
+    const struct studio *studio = survey->studio;
+    const char *names = NULL, *rule = text_get(survey->lang, MSG_STUDIO_WHERE_LINE);
+    bool is_unsure = false;
+    for (size_t i = 0; i < json_array_size(missed); i++) {
+        names = join(survey, names, json_text(json_array_get(missed, i), survey->lang));
+    }
+    for (size_t i = 0; studio->is_at_kiosk && i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        is_unsure = is_unsure || thing_kind(&edit.thing) != CONTENT_NOTICE;
+    }
+    if (names != NULL) {
+        add_note(survey, SAY(survey, MSG_STUDIO_WHERE_MISSED, names), rule);
+    } else if (is_unsure && json_array_size(studio->to) > 0) {
+        add_note(survey, text_get(survey->lang, MSG_STUDIO_WHERE_UNSURE), rule);
     }
 }
 
@@ -442,9 +508,12 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         return impact;
     }
     list_stations(&survey, impact);
+    json_t *missed = list_missed(&survey, impact);
+    impact->misses_stations = json_array_size(missed) > 0;
     for (survey.lang = 0; survey.lang < LANG_COUNT; survey.lang++) {
         survey.tail = &impact->notes[survey.lang];
         note_stations(&survey, impact);
+        note_missed(&survey, missed);
         if ((kinds & rules) != 0 && studio->problems[survey.lang].errors == 0) {
             note_rules(&survey);
         }
@@ -457,5 +526,6 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
             note_buildings(&survey);
         }
     }
+    json_decref(missed);
     return impact;
 }

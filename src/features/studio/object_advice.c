@@ -36,26 +36,39 @@ static const json_t *find_earlier(const json_t *earlier, const json_t *list, siz
 
 /* ---- English that was left behind ---- */
 
-static void check_english(struct advisor *advisor, const char *path, const json_t *was,
-                          const json_t *now)
+static bool has_same(const json_t *a, const json_t *b, enum lang lang)
 {
-    struct arena *arena = advisor->wording->arena;
-    const char *english = json_word(now, "en"), *key;
-    json_t *member;
-    if (english[0] != '\0' && str_equal(english, json_word(was, "en")) &&
-        !str_equal(json_word(now, "zh"), json_word(was, "zh"))) {
-        warn(advisor, path,
-             text_fmt(arena, advisor->wording->lang, MSG_OBJECTS_OLD_ENGLISH, english));
+    return str_equal(json_text_only(a, lang), json_text_only(b, lang));
+}
+
+json_t *objects_drop_old_english(const json_t *published, const json_t *was, const json_t *now)
+{
+    /* Search words have both languages too, but neither is a translation of the other. */
+    if (json_word(now, "zh")[0] != '\0' && json_object_get(now, "id") == NULL) {
+        bool is_written_ahead =
+            has_same(published, was, LANG_ZH) && !has_same(published, was, LANG_EN);
+        return has_same(was, now, LANG_EN) && !has_same(was, now, LANG_ZH) && !is_written_ahead
+                   ? json_string(json_word(now, "zh"))
+                   : json_deep_copy(now);
     }
+    const char *key;
+    json_t *member, *result = json_copy((json_t *)now);
     for (size_t i = 0; i < json_array_size(now); i++) {
-        check_english(advisor, arena_printf(arena, "%s.%zu", path, i), find_earlier(was, now, i),
-                      json_array_get(now, i));
+        json_array_set_new(result, i,
+                           objects_drop_old_english(find_earlier(published, now, i),
+                                                    find_earlier(was, now, i),
+                                                    json_array_get(now, i)));
     }
     json_object_foreach((json_t *)now, key, member)
     {
-        check_english(advisor, arena_printf(arena, "%s%s%s", path, path[0] != '\0' ? "." : "", key),
-                      json_object_get(was, key), member);
+        const json_t *old = json_object_get(was, key);
+        if (old != NULL && old != member && !str_equal(key, "found_by")) {
+            json_object_set_new(
+                result, key,
+                objects_drop_old_english(json_object_get(published, key), old, member));
+        }
     }
+    return result;
 }
 
 /* ---- a promise that is not the time limit ---- */
@@ -126,6 +139,9 @@ static bool leads_to(const json_t *value, const json_t *object, const char *list
 {
     const char *ref = json_word(value, "ref"), *key;
     json_t *member;
+    if (json_is_true(json_object_get(value, "hidden"))) {
+        return false;
+    }
     if (str_equal(ref, json_word(object, "id")) ||
         (list != NULL && str_equal(json_word(value, "target"), list) &&
          (ref[0] == '\0' || str_equal(ref, json_word(object, "category"))))) {
@@ -149,9 +165,12 @@ static void check_way(struct advisor *advisor, const json_t *after, const struct
 {
     const json_t *object = copy_holder(after, thing);
     const char *list = offer_list_target(advisor->wording->features, thing->kind);
-    /* A queue that is held during an activity is offered on that activity's page. */
-    if ((list != NULL || thing_kind(thing) == CONTENT_PAGE) &&
-        json_object_get(object, "during") == NULL && !leads_to(after, object, list)) {
+    enum content_kind kind = thing_kind(thing);
+    /* Home screens list the coming activities, an activity's page offers the queue that is held
+     * during it, and the list of services has the forms too. */
+    bool is_listed = kind == CONTENT_SERIES || json_object_get(object, "during") != NULL ||
+                     (kind == CONTENT_REQUEST && leads_to(after, object, "services"));
+    if ((list != NULL || kind == CONTENT_PAGE) && !is_listed && !leads_to(after, object, list)) {
         warn(advisor, OBJECT_PATH_HOMES, text_get(advisor->wording->lang, MSG_OBJECTS_NO_WAY));
     }
 }
@@ -167,6 +186,5 @@ size_t objects_advise(const struct wording *wording, const json_t *after, const 
     check_promises(&advisor, json_object_get(earlier, "urgencies"),
                    json_object_get(object, "urgencies"));
     check_when(&advisor, earlier, object);
-    check_english(&advisor, "", earlier, object);
     return advisor.n;
 }

@@ -206,6 +206,21 @@ static bool apply(struct attempt *attempt)
     return !is_new || attempt->errors == 0;
 }
 
+/* This comes after follow_changes, which can translate a new price or time. */
+static void drop_old_english(struct attempt *attempt)
+{
+    const struct studio *studio = attempt->studio;
+    json_t *after = objects_drop_old_english(studio->base, studio->copy, attempt->after);
+    json_decref(attempt->after);
+    attempt->after = after;
+    if (copy_holder(studio->copy, &attempt->thing) == NULL) {
+        json_t *object = objects_drop_old_english(NULL, attempt->change->seen,
+                                                  copy_holder(after, &attempt->thing));
+        (void)copy_set(after, &attempt->thing, object);
+        json_decref(object);
+    }
+}
+
 /* ---- checks beside those of files ---- */
 
 /* Refuses an object that is less private than `before`, which may be NULL. */
@@ -427,6 +442,7 @@ struct object_result objects_try(const struct studio *studio, const struct objec
         follow_changes(
             studio->copy, attempt.after,
             studio->member.role == MEMBER_HEAD ? FOLLOW_EVERYWHERE : FOLLOW_OUTSIDE_FORMS, arena);
+        drop_old_english(&attempt);
         check_privacy(&attempt);
         find_emoji(&attempt, copy_holder(attempt.after, &attempt.thing), "");
         run_checker(&attempt);

@@ -129,7 +129,7 @@ static void add_once(const char **parts, size_t *n, size_t most, const char *wor
     }
 }
 
-static const char *whom_of(struct maker *maker, const struct edit *edit)
+static const char *whom_of(struct maker *maker, const struct edit *edit, bool affects_bookings)
 {
     const struct studio *studio = maker->studio;
     const json_t *object = copy_object(studio->copy, edit->thing.kind, edit->thing.id);
@@ -149,10 +149,8 @@ static const char *whom_of(struct maker *maker, const struct edit *edit)
     case CONTENT_GIFT:
         return T(maker, MSG_VISITOR_RIDER);
     default:
-        /* Only the hub can know that nobody has booked. */
-        return T(maker, edit_may_cancel(edit) && (studio->is_at_kiosk || studio->promises.n > 0)
-                            ? MSG_STUDIO_WHOM_BOOKED
-                            : MSG_STUDIO_WHOM_ALL);
+        return T(maker, edit_may_cancel(edit) && affects_bookings ? MSG_STUDIO_WHOM_BOOKED
+                                                                  : MSG_STUDIO_WHOM_ALL);
     }
 }
 
@@ -160,17 +158,21 @@ static void put_whom(struct maker *maker)
 {
     enum { MOST = 8 };
     const char *parts[MOST];
+    /* Only the hub can know that no booking is affected. */
+    bool affects_bookings = maker->studio->is_at_kiosk ||
+                            affected_bookings(maker->studio, maker->lang, maker->arena).n > 0;
     bool is_for_all = false;
     size_t n = 0;
     for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
         struct edit edit = edit_at(maker->studio->edits, i);
-        is_for_all = is_for_all || whom_of(maker, &edit) == T(maker, MSG_STUDIO_WHOM_ALL);
+        is_for_all =
+            is_for_all || whom_of(maker, &edit, affects_bookings) == T(maker, MSG_STUDIO_WHOM_ALL);
     }
     for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
         struct edit edit = edit_at(maker->studio->edits, i);
         add_once(parts, &n, MOST,
                  is_for_all && edit_is_face(&edit) ? T(maker, MSG_STUDIO_WHOM_ALL)
-                                                   : whom_of(maker, &edit));
+                                                   : whom_of(maker, &edit, affects_bookings));
     }
     maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                            .icon = "users",
@@ -200,8 +202,9 @@ static const char *words_of_where(struct maker *maker)
             names[++n] = words_of_station(maker, studio->impact->stations[i]);
         }
     }
-    return is_to_all(studio) ? T(maker, MSG_STUDIO_ALL_STATIONS)
-                             : text_join(maker->arena, maker->lang, names, n + 1);
+    const char *where = is_to_all(studio) ? T(maker, MSG_STUDIO_ALL_STATIONS)
+                                          : text_join(maker->arena, maker->lang, names, n + 1);
+    return studio->impact->misses_stations ? TF(maker, MSG_STUDIO_WHERE_PARTLY, where) : where;
 }
 
 static void choose_station(struct doing *doing, const struct studio_deed *deed)
@@ -307,13 +310,16 @@ static void put_plan(struct maker *maker)
     bool is_later = studio->first > studio_today(studio);
     maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
     put_whom(maker);
-    maker_put(maker,
-              (struct outline_part){.kind = OUTLINE_ROW,
-                                    .id = "where",
-                                    .icon = "pin",
-                                    .label = T(maker, MSG_STUDIO_WHERE),
-                                    .line = words_of_where(maker),
-                                    .go = studio->member.station[0] == '\0' ? "where" : NULL});
+    /* A kiosk that has not heard from its hub does not know how many stations there are. */
+    if (!studio->is_alone && json_object_size(studio->stations) != 1) {
+        maker_put(maker,
+                  (struct outline_part){.kind = OUTLINE_ROW,
+                                        .id = "where",
+                                        .icon = "pin",
+                                        .label = T(maker, MSG_STUDIO_WHERE),
+                                        .line = words_of_where(maker),
+                                        .go = studio->member.station[0] == '\0' ? "where" : NULL});
+    }
     if (timetable_is_edited(studio)) {
         return; /* The dates were asked for at the top. */
     }

@@ -437,15 +437,11 @@ static void add_edits_at(const struct studio *studio, struct store *store, const
                          json_t *edits)
 {
     json_t *before = publication_read_content(store, station);
-    json_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
-    struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_PREVAIL, false},
-        before, theirs);
+    struct edit_outcome outcome = impact_try_at(studio, station, before);
     json_t *done = edits_between(studio->features, before, outcome.copy);
     json_array_extend(edits, done);
     json_decref(done);
     outcome_fini(&outcome);
-    json_decref(theirs);
     json_decref(before);
 }
 
@@ -456,8 +452,7 @@ static json_t *list_edits_everywhere(const struct studio *studio, struct store *
     const char *id = NULL;
     json_object_foreach(studio->stations, id, name)
     {
-        if (!str_equal(id, studio->station) &&
-            (json_place(studio->to, ALL_STATIONS) >= 0 || json_place(studio->to, id) >= 0)) {
+        if (impact_goes_to(studio, id)) {
             add_edits_at(studio, store, id, edits);
         }
     }

@@ -2,11 +2,12 @@
 #include "core/content/catalogue/timetable.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue_read.h"
 #include "features/studio/pages.h"
 
 /* ---- from which date ---- */
 
-/* A list of single days has its dates in itself. */
+/* Whether the edit changes days or hours. A list of single days has its dates in itself. */
 static bool needs_date(const struct edit *edit)
 {
     enum content_kind kind = thing_kind(&edit->thing);
@@ -14,9 +15,14 @@ static bool needs_date(const struct edit *edit)
     if (kind != CONTENT_SERIES && kind != CONTENT_ROOM) {
         return false;
     }
-    return edit_is_whole(edit) ? edit->now == NULL
-                               : timetable_is_key(key) && !str_equal(key, "repeat.also") &&
-                                     !str_equal(key, "repeat.except");
+    if (str_starts(key, "repeat.")) {
+        return !str_equal(key, "repeat.also") && !str_equal(key, "repeat.except");
+    }
+    static const char *const hours[] = {"starts", "ends", "overnight", "slot_minutes",
+                                        "turn_minutes"};
+    return edit_is_whole(edit)
+               ? edit->now == NULL
+               : words_find((struct words){hours, sizeof hours / sizeof hours[0]}, key) >= 0;
 }
 
 bool timetable_is_edited(const struct studio *studio)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
 /* On to what is missing, or back. */
@@ -45,12 +46,9 @@ static const char *find_mention(const struct doing *doing, const char *words)
 static const char *advice_of(const struct doing *doing, const json_t *value)
 {
     const struct studio_input *before = &doing->page->input;
-    const char *english = json_text_only(value, LANG_EN), *was = before->text[LANG_ZH];
+    const char *was = before->text[LANG_ZH];
     if (str_equal(json_text_only(value, LANG_ZH), was)) {
         return NULL;
-    }
-    if (english[0] != '\0' && str_equal(english, before->text[LANG_EN])) {
-        return T(doing, MSG_STUDIO_OLD_ENGLISH);
     }
     const char *mention =
         before->kind == STUDIO_PHONE && was[0] != '\0' ? find_mention(doing, was) : NULL;
@@ -64,7 +62,13 @@ static const char *advice_of(const struct doing *doing, const json_t *value)
 static void write_text(struct doing *doing, const json_t *value)
 {
     const char *advice = advice_of(doing, value);
-    set(doing, value);
+    json_t *published = copy_get(doing->studio->base, &doing->place.thing);
+    json_t *was = copy_get(doing->studio->copy, &doing->place.thing);
+    json_t *now = objects_drop_old_english(published, was, value);
+    set(doing, now);
+    json_decref(now);
+    json_decref(was);
+    json_decref(published);
     if (advice != NULL && doing->studio->news == NULL) {
         studio_say(doing->studio, OUTLINE_INFO, advice);
     }

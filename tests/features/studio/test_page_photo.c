@@ -84,6 +84,7 @@ static void put_page(struct scene *scene, const struct uploaded_picture *picture
 static void publish(struct scene *scene, const struct uploaded_picture *picture)
 {
     put_page(scene, picture);
+    CHECK(!editor_reads(&scene->editor, "已经删掉"));
     editor_do(&scene->editor, "publish");
     CHECK_INT(scene->editor.verdict.code, VERDICT_ACCEPTED);
 }

@@ -388,6 +388,22 @@ static void test_other_stations(void)
     end(&scene);
 }
 
+static void test_the_review_names_stations_that_miss_a_change(void)
+{
+    struct scene scene;
+    struct editor *li = begin(&scene, ""), web;
+    station_add_hill(&scene.world);
+    editor_open(&web, &scene.world, li->clerk, AT_HUB);
+    editor_do(&web, "tile.report rename =随手报 review where all");
+    CHECK(editor_reads(&web, "所有驿站") && !editor_reads(&web, "用不上"));
+    editor_do(&web, "@new/season =暑假 day.* day.* @review");
+    CHECK(editor_reads(&web, "在山坡驿站用不上"));
+    editor_do(&web, "publish");
+    CHECK(editor_reads(&web, "在那里用不上"));
+    editor_close(&web);
+    end(&scene);
+}
+
 #define OF_DEMO "\"station\":\"demo\",\"edits\":"
 #define GREETING                                                                                   \
     "[{\"kind\":\"menu\",\"id\":\"resident\",\"key\":\"greeting\",\"now\":{\"zh\":\"好\"}}]"
@@ -477,6 +493,7 @@ int main(void)
     test_advice();
     test_season();
     test_other_stations();
+    test_the_review_names_stations_that_miss_a_change();
     test_who_may();
     test_files_say_the_same();
     return check_done();

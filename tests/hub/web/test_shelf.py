@@ -45,7 +45,8 @@ class ShelfTest(PageTest):
                                       text=True, check=False).stdout.split()) for name in sheets]
 
     def create_wheelchair(self, browser):
-        browser.go("/settings")
+        browser.go("/content")
+        browser.click("#create summary")
         browser.follow("a[href='/counter/content/lendable/new']")
         for field, text in (("name", "电动轮椅"), ("line", "在前台取"), ("count", "3")):
             browser.click("[name='f.%s']" % field)

@@ -109,7 +109,7 @@ class StudioTest(PageTest):
         menu = self.content("menu")["resident"]
         self.assertEqual([tile["id"] for tile in menu["items"][2:6]],
                          ["about", "report", "request", "policy"])
-        self.assertEqual([(at, tile["name"]["zh"]) for at, tile in enumerate(menu["items"])
+        self.assertEqual([(at, tile["name"]) for at, tile in enumerate(menu["items"])
                           if "from" in tile], [(6, "借房间")])
         new, = (one for name, one in self.content("notice").items() if name not in before[1])
         self.assertEqual(new["body"], {"zh": MEANT, "en": ENGLISH})

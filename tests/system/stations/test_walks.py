@@ -29,7 +29,7 @@ PLAIN_HOURS = re.compile(r"(?<!时间 )(?<!白天 )(?<!\d)\d+ (?:小时|分钟)�
 GENERAL_PAGES = re.compile(
     r"lang=|/counter/(guide|setup|hours|content/subject|content/\w+/new)|\.(xlsx|pdf|csv)")
 # Lists of choices, a field's sample answer, and the forms of other stations.
-NOT_IN_FORCE = re.compile(r'<select.*?</select>|比如“.*?”|(本站不收|本站另有一份).*?</li>', re.DOTALL)
+NOT_IN_FORCE = re.compile(r'<select.*?</select>|比如“.*?”|本站不收.*?</li>', re.DOTALL)
 TEXT_PAGE_BYTES = 400  # A page without controls must have this much to read.
 # A tile's screen must have one of these controls. Its tabs and its navigation do not count.
 OFFERS = ("item.", "session.", "amenity.", "ask.", "tickets.")

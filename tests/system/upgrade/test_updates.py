@@ -63,7 +63,7 @@ class UpdatesTest(KeptTest):
 
         after = read_content(self.hub)
         repair = after["request/home-repair"]
-        self.assertEqual(repair["cost"]["zh"], OWN_COST)
+        self.assertEqual(repair["cost"], OWN_COST)
         self.assertTrue(repair["urgencies"][-1]["as_chosen"])
         self.assertIn("铰头发", after["subject/haircut"]["zh"])
         self.assertLessEqual(set(before), set(after))

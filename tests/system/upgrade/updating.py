@@ -35,11 +35,8 @@ class Manager:
         return made.pop()
 
     def edit_form(self, form, typed):
-        """The editor first warns that the English has not changed."""
         page = self.client.get(f"/counter/content/request/edit/{form}?station={self.station}")
-        for _ in range(2):
-            page = submit(self.client, page, 'id="editor"', {**typed, "do": "publish"})
-        self.publish(page)
+        self.publish(submit(self.client, page, 'id="editor"', {**typed, "do": "publish"}))
 
     def take(self, page, typed=()):
         """She approves the promises, and answers each new question."""

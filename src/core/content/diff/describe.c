@@ -220,6 +220,10 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
     if (slot.rule->type == VALUE_OBJECT && was != NULL && now != NULL) {
         return say_members(wording, slot.rule->shape, was, now);
     }
+    /* An uploaded picture is deleted when it is replaced, and its name tells nothing. */
+    if (slot.rule->type == VALUE_REF && slot.rule->refs == KIND(PHOTO)) {
+        return SAY(wording, now != NULL ? MSG_EDIT_NEW_PICTURE : MSG_EDIT_NO_PICTURE, label);
+    }
     struct wording in = *wording;
     if (json_is_object(was) || json_is_object(now)) {
         /* Quote a text in a language in which it has changed. */
@@ -258,10 +262,19 @@ const char *describe_week(const struct wording *wording, const json_t *json)
 static const char *say_week_change(const struct wording *wording, const char *label,
                                    const json_t *was, const json_t *now)
 {
-    const char *from = describe_week(wording, was), *to = describe_week(wording, now);
-    return was == NULL   ? SAY(wording, MSG_EDIT_SET_NEW, label, to)
-           : now == NULL ? SAY(wording, MSG_EDIT_TAKEN, label, from)
-                         : SAY(wording, MSG_EDIT_SET, label, from, to);
+    struct opening_week from, to;
+    if (!week_read_json(was, &from) || !week_read_json(now, &to)) {
+        return SAY(wording, now != NULL ? MSG_EDIT_SET_NEW : MSG_EDIT_TAKEN, label,
+                   describe_week(wording, now != NULL ? now : was));
+    }
+    const char *words = opening_say_change(wording->arena, wording->lang, &from, &to);
+    if (from.has_shifted_as_monday != to.has_shifted_as_monday) {
+        words = join(
+            wording, words,
+            SAY(wording, MSG_EDIT_SET_NEW, text_get(wording->lang, MSG_KEY_WEEK_SHIFTED_AS_MONDAY),
+                text_get(wording->lang, to.has_shifted_as_monday ? MSG_EDIT_YES : MSG_EDIT_NO)));
+    }
+    return words[0] != '\0' ? words : SAY(wording, MSG_EDIT_OTHERWISE, label);
 }
 
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,

@@ -7,8 +7,8 @@
 
 static const struct key_form forms[] = {
     {"series",
-     "#what name line | where whom bring cost | category icon #when repeat | starts ends when? "
-     "#how_many capacity party_max waiting_max room | by_phone kiosk_places",
+     "#what name line? | where capacity | whom? bring? cost? | category? icon? room? "
+     "#when repeat | starts ends when?",
      "category=$first icon=calendar cost=@free capacity=20 repeat.every=week repeat.from=$today "
      "repeat.skip_holidays=1",
      .locked = "confidential=1", .category = "activities", .has_tile = true},
@@ -17,7 +17,7 @@ static const struct key_form forms[] = {
      "#how_many capacity waiting_max opens_days",
      "icon=room cost=@free capacity=1 repeat.every=day starts=09:00 ends=17:00 slot_minutes=60",
      .locked = "confidential=1", .has_tile = true},
-    {"repeat", .front = "every | weekdays dates day nth weekday | from until skip_holidays"},
+    {"repeat", .front = "every | weekdays dates day nth weekday | from? until?"},
     {"queue", "#about name line | icon #when during | repeat | starts ends",
      "icon=queue repeat.every=working-day starts=08:30 ends=17:00", .automatic = "letter",
      .has_tile = true},

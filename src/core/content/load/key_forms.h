@@ -10,7 +10,7 @@
 struct key_form {
     const char *shape;
     /* The keys that are always in view. "|" begins a row, and "#NAME" begins a group with the
-     * heading editor_group.NAME. "KEY?" is folded away as long as it is empty. */
+     * heading editor_group.NAME. "KEY?" is folded away unless the object already has it. */
     const char *front;
     /* KEY=VALUE for a new object or entry. "@NAME" is the message editor_default.NAME, "$today" is
      * the date, "$first" is the first choice, and each "+" adds an entry to a list. */

@@ -351,7 +351,11 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
 {
     struct content_key key = content_key_of(level.shape, rule->key);
     enum control control = sheet_control(rule);
-    bool is_automatic = key_list_has(key_form_of(level.shape).automatic, rule->key);
+    const char *usual = control == CONTROL_TEXT
+                            ? key_words(LANG_ZH, "editor_usual", level.shape->word, rule->key)
+                            : NULL;
+    bool is_automatic =
+        usual != NULL || key_list_has(key_form_of(level.shape).automatic, rule->key);
     struct box box = {sheet,
                       html,
                       level,
@@ -389,7 +393,9 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
                (sheet->kind == CONTENT_TEXT && rule->type == VALUE_ID)) {
         put_choice(&box);
     } else {
-        put_typed(&box, html_attribute(html, "type", rule->type == VALUE_PHONE ? "tel" : NULL));
+        put_typed(&box, usual != NULL ? html_attribute(html, "placeholder", usual)
+                                      : html_attribute(html, "type",
+                                                       rule->type == VALUE_PHONE ? "tel" : NULL));
     }
     sheet_put_problems(sheet, html, box.path, true);
     if (box.hint != NULL && !box.is_wrong) {

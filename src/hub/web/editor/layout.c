@@ -9,19 +9,23 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
 static void put_rest(struct sheet *sheet, struct html *html, struct level level);
 static void put_english(struct sheet *sheet, struct html *html, struct level level);
 
-/* Whether the key is named in the shape's `front`. */
+static bool is_foldable(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    return key_list_has(key_form_of(level.shape).front,
+                        arena_printf(sheet->arena, "%s?", rule->key));
+}
+
+/* Whether the key has its place in the shape's `front`. */
 static bool is_listed(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
-    const char *front = key_form_of(level.shape).front;
-    return key_list_has(front, rule->key) ||
-           (key_list_has(front, arena_printf(sheet->arena, "%s?", rule->key)) &&
-            sheet_value(sheet, level, rule->key)[0] != '\0');
+    return key_list_has(key_form_of(level.shape).front, rule->key) ||
+           (json_object_get(level.seen, rule->key) != NULL && is_foldable(sheet, level, rule));
 }
 
 static bool is_front(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     return is_listed(sheet, level, rule) ||
-           (rule->presence == REQUIRED &&
+           (rule->presence == REQUIRED && !is_foldable(sheet, level, rule) &&
             !key_list_has(key_form_of(level.shape).automatic, rule->key));
 }
 
@@ -265,9 +269,20 @@ void sheet_put_front(struct sheet *sheet, struct html *html)
     html_write(html, "</div>\n");
 }
 
+void sheet_fold_homes(struct sheet *sheet, struct html *html, unsigned has)
+{
+    struct fold fold = begin_fold(sheet, html, MSG_EDITOR_OWN_TILE);
+    sheet_put_homes(sheet, html, has);
+    end_fold(sheet, html, fold);
+}
+
 void sheet_put_folded(struct sheet *sheet, struct html *html)
 {
-    struct fold fold = begin_fold(sheet, html, MSG_EDITOR_MORE);
+    struct fold fold =
+        begin_fold(sheet, html,
+                   sheet->kind == CONTENT_SERIES && json_object_size(sheet->seen) == 0
+                       ? MSG_EDITOR_MORE_OF_CLASS
+                       : MSG_EDITOR_MORE);
     put_rest(sheet, html, sheet_top(sheet));
     end_fold(sheet, html, fold);
     fold = begin_fold(sheet, html, MSG_EDITOR_ENGLISH);

@@ -200,11 +200,13 @@ static const char *name_warning(const struct sheet *sheet, size_t place)
 static void put_reach(const struct editor_place *place, struct sheet *sheet, struct html *html)
 {
     if (key_form_of(sheet->shape).has_tile && !is_for_staff(sheet)) {
-        sheet_put_homes(sheet, html, sheet->is_new ? 0 : place->entry.homes);
+        /* Home screens list an activity even without a tile. */
+        (sheet->kind == CONTENT_SERIES ? sheet_fold_homes : sheet_put_homes)(
+            sheet, html, sheet->is_new ? 0 : place->entry.homes);
     }
     if (sheet->is_new && place->turn->member.station[0] == '\0' &&
-        find_section(place)->scope == SCOPE_ANY && place->kind != CONTENT_TEXT &&
-        place->kind != CONTENT_NOTICE) {
+        store_catalogue(html->store)->stations_len > 1 && find_section(place)->scope == SCOPE_ANY &&
+        place->kind != CONTENT_TEXT && place->kind != CONTENT_NOTICE) {
         html_write(html, "<div class=\"body\">");
         sheet_put_tick(sheet, html, SHARED, false, text_get(html->lang, MSG_EDITOR_SHARE));
         html_write(html, "</div>\n");
@@ -427,6 +429,10 @@ enum counter_next editor_show_form(const struct editor_place *place)
     if (place->page != EDITOR_NEW && !place->is_found && !is_typed) {
         counter_refuse(turn, NOT_FOUND, MSG_EDITOR_NO_SUCH);
         return COUNTER_ANSWERS;
+    }
+    const char *own = editor_find_replacement(place, place->id);
+    if (own != NULL && !is_typed) {
+        return turn_go(turn, place_link(place, place->page, own));
     }
     if (has_tab(place) && (tab == NULL || !str_equal(tab, turn->tab))) {
         return turn_go(turn, draft.link);

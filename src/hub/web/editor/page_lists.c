@@ -85,6 +85,14 @@ static struct markup make_add(const struct editor_place *place, struct html *htm
                                                                    : MARKUP("");
 }
 
+const char *editor_find_replacement(const struct editor_place *place, const char *id)
+{
+    const json_t *content = objects_content(place->sitting->studio);
+    return place->kind == CONTENT_REQUEST && shared_find(content, id) != NULL
+               ? shared_find_own(content, place->sitting->station, id)
+               : NULL;
+}
+
 /* ---- all kinds ---- */
 
 static void put_kind(const struct editor_place *place, struct html *html)
@@ -97,13 +105,12 @@ static void put_kind(const struct editor_place *place, struct html *html)
     const char *about = text_word(html->lang, "editor_about", content_kind_word(place->kind));
     html_write(
         html,
-        "<li class=\"card\">%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s%s</span>%s</li>\n",
+        "<li class=\"card\">%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s</span>%s</li>\n",
         markup_icon(html, editor_find_icon(place->kind, NULL)),
         is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
                                    : place_address(place, EDITOR_LIST, ""),
-        place_kind_title(place),
-        is_only ? MARKUP("") : html_format(html, " <span class=\"tag\">%d</span>", n),
-        html_some(html, "<small>%s</small>", about), make_add(place, html, false));
+        place_kind_title(place), html_some(html, "<small>%s</small>", about),
+        make_add(place, html, false));
 }
 
 static void put_shelf(struct editor_place place, struct html *html, enum editable_shelf shelf)
@@ -123,8 +130,12 @@ static void put_shelf(struct editor_place place, struct html *html, enum editabl
     }
     struct markup cards = html_cut(html, mark);
     if (!markup_is_empty(cards)) {
-        html_write(html, "<h2 class=\"shelf-title\">%s</h2><ul class=\"content-kinds\">\n%s</ul>\n",
-                   html_say_word(html, "editor_shelf", words[shelf]), cards);
+        html_write(html,
+                   "<details class=\"fold content-shelf\"%a><summary><h2>%s</h2>%s</summary>"
+                   "<ul class=\"content-kinds\">\n%s</ul></details>\n",
+                   html_flag(shelf == SHELF_STATION, "open"),
+                   html_say_word(html, "editor_shelf", words[shelf]),
+                   markup_icon_as(html, "down", "i caret"), cards);
     }
 }
 
@@ -220,10 +231,9 @@ static enum msg name_sharing(const struct editor_place *place, const struct obje
 {
     const json_t *content = objects_content(place->sitting->studio);
     const char *station = place->sitting->station;
-    return place->kind != CONTENT_REQUEST || !entry->is_shared    ? MSG_EDITOR_IS_SHARED
-           : shared_find_own(content, station, entry->id) != NULL ? MSG_SHARED_IS_REPLACED
-           : shared_is_declined(content, station, entry->id)      ? MSG_SHARED_IS_DECLINED
-                                                                  : MSG_EDITOR_IS_SHARED;
+    return place->kind == CONTENT_REQUEST && shared_is_declined(content, station, entry->id)
+               ? MSG_SHARED_IS_DECLINED
+               : MSG_EDITOR_IS_SHARED;
 }
 
 static void put_row(const struct editor_place *place, struct html *html,
@@ -237,6 +247,9 @@ static void put_row(const struct editor_place *place, struct html *html,
         html_say(html, MSG_EDITOR_COPY), .classes = "little",
         .href = place_address(place, EDITOR_COPY, entry->id),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", entry->name)};
+    enum msg sharing = name_sharing(place, entry);
+    bool tells_sharing =
+        sharing != MSG_EDITOR_IS_SHARED || store_catalogue(html->store)->stations_len > 1;
     /* Next year's dates have nothing in common with this year's. */
     bool may_copy = objects_may_create(place->sitting->studio, place->kind) &&
                     !editable_has_chosen_id(place->kind);
@@ -245,7 +258,7 @@ static void put_row(const struct editor_place *place, struct html *html,
                name, make_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW),
                make_tag(html, entry->state == OBJECT_CHANGED, "yellow", MSG_EDITOR_IS_CHANGED),
                make_tag(html, entry->homes != 0, "green", MSG_EDITOR_IS_ON_HOME),
-               make_tag(html, entry->is_shared, "blue", name_sharing(place, entry)),
+               make_tag(html, entry->is_shared && tells_sharing, "blue", sharing),
                html_some(html, "<small>%s</small>", summary),
                may_copy ? markup_button(html, copy) : MARKUP(""));
 }
@@ -276,7 +289,8 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
     /* Objects with unpublished changes come first. */
     for (size_t i = 0; i < 2 * n; i++) {
         const struct object_entry *entry = &all[i < n ? i : i - n];
-        if ((entry->state == OBJECT_PUBLISHED) == (i < n)) {
+        if ((entry->state == OBJECT_PUBLISHED) == (i < n) ||
+            editor_find_replacement(place, entry->id) != NULL) {
             continue;
         }
         json_t *object = objects_get(studio, place->kind, entry->id);

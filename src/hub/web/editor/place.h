@@ -44,6 +44,8 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
 void editor_put_stations(const struct editor_place *place, struct html *html, const char *path);
 /* Returns the object's own icon, or else that of its kind. */
 const char *editor_find_icon(enum content_kind kind, const json_t *object);
+/* Returns the id of the station's own form that replaces this shared one, or NULL. */
+const char *editor_find_replacement(const struct editor_place *place, const char *id);
 const char *editor_summarise(const struct html *html, const json_t *object);
 enum counter_next editor_show_list(const struct editor_place *place);
 enum counter_next editor_show_form(const struct editor_place *place);

@@ -41,7 +41,10 @@ static json_t *read_text(const struct sheet *sheet, const json_t *values, struct
     if (en[0] == '\0' && json_object_get(level.seen, rule->key) == NULL) {
         en = find_english(sheet, level, rule->key, zh);
     }
-    return zh[0] != '\0' || en[0] != '\0' ? json_make_text(zh, en) : NULL;
+    /* Clearing the Chinese clears the English that came with it. */
+    bool has_new_english =
+        en[0] != '\0' && !str_equal(en, json_word(json_object_get(level.seen, rule->key), "en"));
+    return zh[0] != '\0' || has_new_english ? json_make_text(zh, en) : NULL;
 }
 
 /* A date without a year is read as in a file: an end follows its beginning, and the dates of a

@@ -177,6 +177,7 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
                        const struct rule *rule);
 /* The fields that are always in view, and those that are folded away. */
 void sheet_put_front(struct sheet *sheet, struct html *html);
+void sheet_fold_homes(struct sheet *sheet, struct html *html, unsigned has);
 void sheet_put_folded(struct sheet *sheet, struct html *html);
 
 /* ---- homes.c: the home screens that are to get a tile ---- */

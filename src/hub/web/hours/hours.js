@@ -43,7 +43,7 @@
   copy.addEventListener("click", () => {
     for (const kind of ["open", "staffed"]) {
       const [monday, ...others] = box.querySelectorAll(`td input[name$=".${kind}"]`);
-      for (const input of others) input.value = monday.value;
+      for (const input of others.slice(0, 4)) input.value = monday.value;
       monday.dispatchEvent(new Event("input", {bubbles: true}));
     }
   });

@@ -10,6 +10,12 @@ static void put_health(const struct turn *turn, struct html *html)
 {
     if (setup_is_needed(turn->store)) {
         struct health health = findings_judge(turn, html, HEALTH_OF_HUB | HEALTH_OF_CHANNELS);
+        /* A hub without a station has nothing to back up yet. */
+        for (size_t i = 0; i < health.n; i++) {
+            if (health.findings[i].check == HEALTH_BACKUP) {
+                health.findings[i].level = HEALTH_GOOD;
+            }
+        }
         findings_put_card(turn, html, &health, false);
     }
 }

@@ -115,6 +115,15 @@ static enum counter_next go_on(struct turn *turn, struct sitting *sitting, const
 
 /* ---- pages ---- */
 
+/* Returns "" if the member has several stations to choose from. */
+static const char *find_only_station(const struct turn *turn)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    return turn->member.station[0] == '\0' && catalogue != NULL && catalogue->stations_len == 1
+               ? arena_strdup(turn->arena, catalogue->stations[0].id)
+               : turn->member.station;
+}
+
 static void show_stations(struct turn *turn)
 {
     struct html html;
@@ -149,7 +158,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
         .outline = studio_outline(&page),
         .path = page.path,
         .station = sitting->station,
-        .names_station = turn->member.station[0] == '\0',
+        .names_station = find_only_station(turn)[0] == '\0',
         .turn = turn_of(sitting, turn->arena),
         .draft = page.input.kind != STUDIO_NO_INPUT || draft.fields[0] != '\0' ? &draft : NULL,
         .is_outdated = sitting->is_outdated};
@@ -194,12 +203,11 @@ enum counter_next editing_show(struct turn *turn)
 {
     const char *at = turn->request->path + strlen(COUNTER_STUDIO);
     struct address address = address_of(at + (at[0] == '/'), turn->arena);
-    if (address.station[0] == '\0' && turn->member.station[0] == '\0' &&
-        publication_may(turn->store, &turn->member, "")) {
+    address.station = address.station[0] != '\0' ? address.station : find_only_station(turn);
+    if (address.station[0] == '\0' && publication_may(turn->store, &turn->member, "")) {
         show_stations(turn);
         return COUNTER_ANSWERS;
     }
-    address.station = address.station[0] != '\0' ? address.station : turn->member.station;
     struct sitting *sitting = enter(turn, address);
     if (sitting == NULL) {
         return COUNTER_ANSWERS;

@@ -8,6 +8,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "base/utf8.h"
 
 enum { SHOWN = '#' };
 
@@ -187,10 +188,30 @@ static void take_event(struct app *app, const struct event *event)
     }
 }
 
+/* Puts half-typed words into the draft, as far as they fit. Half a number would be a wrong one. */
+static void keep_typed(struct editing *editing)
+{
+    const struct studio_input typed = {.text = {editing->text[LANG_ZH], editing->text[LANG_EN]}};
+    if ((editing->input != STUDIO_LINE && editing->input != STUDIO_LINES) ||
+        typed.text[LANG_ZH][0] == '\0' || studio_stamp(&typed) == editing->stamp ||
+        studio_is_stale(editing->studio, editing->path, editing->stamp, LANG_ZH)) {
+        return;
+    }
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        while (utf8_count(editing->text[lang]) > (size_t)editing->most[lang]) {
+            utf8_drop_last(editing->text[lang]);
+        }
+    }
+    (void)studio_write(editing->studio, editing->path, typed.text, LANG_ZH);
+}
+
 void editing_follow(struct app *app, const struct event *event, struct effects *effects)
 {
-    if (!clerk_is_in(&app->visit.staff.clerk)) {
+    if (app->editing != NULL && app->editing->is_left) {
         editing_close(app);
+    } else if (app->editing != NULL && !clerk_is_in(&app->visit.staff.clerk)) {
+        keep_typed(app->editing);
+        app->editing->is_left = true;
     }
     take_event(app, event);
     struct editing *editing = app->editing;

@@ -22,6 +22,7 @@ struct editing {
     enum lang lang;    /* as before a preview, in which both are tried */
     enum type_scale type_scale;
     struct buf draft; /* given to the disk last */
+    bool is_left;     /* Its member has signed out. It stays until the next event, for `draft`. */
     int64_t sent_id;  /* of the intent that it sent last */
 };
 

@@ -41,3 +41,9 @@ yizhan_long_tests(test_editor_defaults)
 yizhan_extra_tests(counter_timetable)
 
 yizhan_sample(counter_editor a_point_is_marked_on_the_plan)
+
+add_test(NAME counter_few_steps
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_few_steps.py)
+set_tests_properties(counter_few_steps PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(counter_few_steps)
+yizhan_extra_tests(counter_few_steps)

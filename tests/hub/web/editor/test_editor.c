@@ -170,14 +170,14 @@ static void test_errors_are_beside_their_fields(void)
     go(&head, "/content/series/new");
     send_form(&head,
               "do=save|f.name=<b>\"课\"</b>|f.starts=三点多|f.ends=16:30|f.closes_minutes=-4");
-    CHECK(says(&head, "id=\"error-starts\"") && says(&head, "id=\"error-line\""));
+    CHECK(says(&head, "id=\"error-starts\"") && strstr(head.html, "id=\"error-line\"") == NULL);
     CHECK(says(&head, "id=\"error-repeat.weekdays\"") &&
           says(&head, "id=\"error-closes_minutes\""));
     CHECK(says(&head, "<details class=\"fold\" open>"));
     CHECK(strstr(head.html, "<b>\"课") == NULL && strstr(head.html, "id=\"error-ends\"") == NULL);
     CHECK_STR(field(&head, "f.name"), "<b>\"课\"</b>");
     CHECK_STR(field(&head, "f.starts"), "三点多");
-    CHECK(says(&head, "还缺“一句话介绍”") && says(&head, "“多久一次: 每周”还要写“星期几”"));
+    CHECK(says(&head, "“多久一次: 每周”还要写“星期几”"));
 
     /* Pasted text is cleaned, and a double click makes one activity. */
     send_times(&head,
@@ -372,7 +372,7 @@ static void test_a_warning_stops_the_saving_once(void)
         {"series", CLASS "|f.name=旧会|f.repeat.every=date|f.repeat.dates=2025-03-01",
          "都已经过去"},
         {"page", "f.name=须知|f.sections.0.heading=带什么|f.sections.0.body=\uf0b7 身份证",
-         "靠搜索"},
+         "不容易找到"},
         {"request",
          "f.name=代办|f.line=跑腿|f.fields.0.label=什么事？|f.fields.0.kind=text|f.urgencies.0.within.n=7",
          "和下面的时限不一样"},
@@ -394,10 +394,27 @@ static void test_a_warning_stops_the_saving_once(void)
     /* The default cost has its English, which the editor has never seen. */
     go(&head, link_to("series", "edit", "夜校"));
     send_form(&head, "do=publish|f.cost=每人 20 元");
-    CHECK(says(&head, text_fmt(&arena, LANG_ZH, MSG_OBJECTS_OLD_ENGLISH, "Free")));
-    send_form(&head, "do=publish|f.cost.en=");
+    CHECK(says(&head, "什么时候生效") && strstr(head.html, "新的时间安排") == NULL);
     publish(&head);
     check_key("series", "夜校", "cost", "\"每人 20 元\"");
+}
+
+static void test_only_outdated_english_goes(void)
+{
+    const char *link = link_to("series", "edit", "夜校");
+    go(&head, link);
+    send_form(&head, "do=publish|f.bring=笔|f.bring.en=A pen|f.whom=老人|f.whom.en=Elders"
+                     "|f.found_by=上课|f.found_by.en=lesson");
+    publish(&head);
+    go(&head, link);
+    send_form(&head, "do=save|f.bring.en=Paper");
+    go(&head, link);
+    send_form(&head, "do=publish|f.bring=纸|f.whom=|f.found_by=上课 补习");
+    publish(&head);
+    go(&head, link);
+    CHECK_STR(field(&head, "f.bring.en"), "Paper");
+    CHECK_STR(field(&head, "f.whom.en"), "");
+    CHECK_STR(field(&head, "f.found_by.en"), "lesson");
 }
 
 static void test_twins_need_the_same_time_limit(void)
@@ -582,6 +599,7 @@ int main(void)
     test_a_copy_stays_private();
     test_a_tile_gets_its_place();
     test_a_warning_stops_the_saving_once();
+    test_only_outdated_english_goes();
     test_twins_need_the_same_time_limit();
     test_an_activity_takes_place_in_its_room();
     test_later_changes_are_not_lost_silently();

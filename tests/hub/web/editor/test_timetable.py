@@ -78,7 +78,6 @@ class TimetableTest(Station):
         browser.click("[name='f.cost']")
         browser.type("，纸墨 5 元")
         browser.follow(".head [value=publish]")
-        browser.follow(".head [value=publish]")  # It has warned that the English is unchanged.
         self.assertIn("1个预约是按原来的约的", browser.text())
         self.touch("last")
         self.touch("day.2027-01-22")
