@@ -1,4 +1,5 @@
 #include "support/fixture.h"
+#include "core/store/internal.h"
 #include "service/registry/features.h"
 
 #include <assert.h>
@@ -160,7 +161,8 @@ static void publish(struct store *hub, int64_t revision, int capacity_large, con
                     const char *small, const char *rows, bool retires)
 {
     char body[4096];
-    struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
+    struct apply_context context = {
+        .arrived_at = retires ? hub->env->wall(hub->env->ctx) : TEST_NOW, .by_staff = true};
     struct verdict verdict;
     snprintf(body, sizeof body,
              "{\"revision\":%lld,\"objects\":["

@@ -88,15 +88,29 @@ bool held_has_later_dates(const struct agenda *agenda)
     return agenda->n >= HELD_DATES_MAX && agenda->items[agenda->n - 1].mark != SESSION_NOT_YET;
 }
 
-static void put_dates(const struct held *held, const struct agenda_source *source, struct buf *out)
+static bool has_date(const struct slip_date *dates, size_t n, instant starts_at)
+{
+    bool has = false;
+    for (size_t i = 0; i < n; i++) {
+        has |= dates[i].starts_at == starts_at &&
+               booking_is_current(booking_status_of(dates[i].state));
+    }
+    return has;
+}
+
+/* The other dates of the same slip are left out, because nobody can book a session twice. */
+static void put_dates(const char *ticket, const struct held *held,
+                      const struct agenda_source *source, struct buf *out)
 {
     struct arena arena = {0};
+    struct slip_date own[BOOKING_DATES_MAX];
+    size_t own_n = query_dates(source->store, ticket, own);
     struct agenda agenda = agenda_next(source, held->programme, HELD_DATES_MAX, &arena);
     const char *separator = "";
     for (size_t i = 0; i < agenda.n; i++) {
         const struct session_info *info = &agenda.items[i];
         bool is_free = held_judge(held, info, held->seats, source->now).code == VERDICT_ACCEPTED;
-        if (!held_lists(held, info, is_free)) {
+        if (!held_lists(held, info, is_free) || has_date(own, own_n, info->starts_at)) {
             continue;
         }
         buf_puts(out, separator);
@@ -211,7 +225,7 @@ static void put_held(const struct desk *desk, const struct ticket_view *view, st
     }
     buf_puts(out, "],\"dates\":[");
     if (has_dates) {
-        put_dates(&held, &source, out);
+        put_dates(view->ticket, &held, &source, out);
     } else if (is_room) {
         put_shifts(view, &source, out);
     }

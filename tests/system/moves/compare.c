@@ -113,11 +113,23 @@ static const char *list_times(struct walk *walk, const struct ticket_description
     return all;
 }
 
+/* A kiosk does not keep a retired form. Offline it treats its requests as confidential, and so
+ * tells nothing of an outside party. */
+static bool hides_party(struct walk *walk, int slip)
+{
+    struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
+    return view.is_request && (view.status.passed != PASSED_NO || view.party[0] != '\0') &&
+           catalogue_find_request(store_catalogue(walk->hub), view.programme) == NULL;
+}
+
 static void compare_descriptions(struct walk *walk, int slip)
 {
     walk_expect(walk, slip, "the phone",
                 walk_find_text(walk, walk_read(walk, ON_PHONE, slip), "<h1"),
                 describe(walk, slip, walk->hub)->state);
+    if (hides_party(walk, slip)) {
+        return;
+    }
     walk_expect(walk, slip, "the offline kiosk",
                 list_times(walk, describe(walk, slip, walk->home.world.kiosks[0].store)),
                 list_times(walk, describe(walk, slip, walk->hub)));
@@ -130,6 +142,11 @@ static void compare_residents(struct walk *walk, int slip)
     struct ticket_view offline = walk_read_slip(walk, walk->home.world.kiosks[0].store, slip);
     const char *html = walk_read(walk, ON_PHONE, slip);
 
+    if (hides_party(walk, slip)) {
+        walk_expect(walk, slip, "the offline slip", FORMAT("%s%s", offline.state, offline.party),
+                    online.state);
+        return;
+    }
     walk_expect(walk, slip, "the offline slip", request_told_word(&offline.status),
                 request_told_word(&online.status));
     walk_expect(walk, slip, "the offline slip's party", offline.party, online.party);
@@ -233,9 +250,14 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
                 request_say(LANG_ZH, &view.status, TOLD_STAFF));
     walk_expect(walk, slip, "the workbook's due time", find_cell(sheet, ticket, MSG_REQUESTS_DUE),
                 due);
-    /* The urgency follows from the time that was promised, whatever the content says later. */
-    walk_expect(walk, slip, "the workbook's urgency",
-                find_cell(sheet, ticket, MSG_REQUESTS_HOW_URGENT), walk->table->urgency);
+    /* The urgency stays whatever the content says later, but a reopening makes a new promise. */
+    if (walk_select(
+            walk, slip,
+            "SELECT kind FROM ticket_event WHERE ticket = ?1 AND kind IN('reopen', 'reclassify')")
+            [0] == '\0') {
+        walk_expect(walk, slip, "the workbook's urgency",
+                    find_cell(sheet, ticket, MSG_REQUESTS_HOW_URGENT), walk->table->urgency);
+    }
     if (request_is_completed(view.status.state)) {
         const char *kept = find_cell(sheet, ticket, MSG_REQUESTS_KEPT);
         const char *counted = walk_select(

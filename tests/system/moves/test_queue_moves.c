@@ -68,16 +68,22 @@ static bool call(struct walk *walk, const struct walk_move *move, int slip)
     return true;
 }
 
+/* The hub refuses to remove a queue, or to change its letter, while somebody waits. */
+static bool change_empty_queue(struct walk *walk, const struct walk_move *move, int slip)
+{
+    return hall.called == walk->slips && walk_change_content(walk, move, slip);
+}
+
 static const struct walk_move moves[] = {
     {"take", ON_KIOSK, OP_QUEUE, .press = take},
-    {"letter", .press = walk_change_content, .value = OTHER_LETTER},
+    {"letter", .press = change_empty_queue, .value = OTHER_LETTER},
     {"close", .press = walk_change_content, .value = CLOSED},
     {"call", ON_WEB, .press = call},
     {"kiosk_call", ON_STAFF_KIOSK, .press = call},
-    {"remove", .press = walk_change_content, .value = REMOVED},
+    {"remove", .press = change_empty_queue, .value = REMOVED},
     {0},
 };
-static const char *const starts[] = {"", "take call", NULL};
+static const char *const starts[] = {"", "call", "take call", NULL};
 
 static void begin(struct walk *walk)
 {
