@@ -247,6 +247,18 @@ static void test_ended_activity(struct world *world)
     }
 }
 
+static void test_two_classes_with_one_name(struct world *world)
+{
+    CHECK(world_end(world));
+    world_publish_changed(world, "kiosk-config", "series", "police-hour", "{\"name\":\"戏曲角\"}");
+    for (int i = 0; i < 2; i++) {
+        app_go(&world->app, SCREEN_SEARCH, "");
+        finder_set(&world->app, "戏曲角");
+        CHECK(
+            world_tap(world, i == 0 ? "#found.series.police-hour" : "#found.series.opera-corner"));
+    }
+}
+
 /* The sentence comes before the offer to send the words, and that before anything related. */
 static void test_not_here(struct world *world)
 {
@@ -310,6 +322,7 @@ int main(void)
     test_own_controls(&world);
     test_nothing_is_listed_twice(&world, LANG_ZH);
     test_nothing_is_listed_twice(&world, LANG_EN);
+    test_two_classes_with_one_name(&world);
     test_ended_activity(&world);
     world_close(&world);
     return check_done();

@@ -317,7 +317,8 @@ static bool is_offered(const struct look *look)
                              .target = look->kind == CONTENT_SERIES  ? MENU_SERIES
                                        : look->kind == CONTENT_QUEUE ? MENU_QUEUE
                                                                      : MENU_SUPPLIES};
-    CHECK_INT(ended_is_target(look->catalogue, &tile, look->now), !is_found(look));
+    CHECK_INT(ended_find_offer(look->catalogue, "demo", &tile, look->now) == TILE_ENDED,
+              !is_found(look));
     return is_found(look);
 }
 

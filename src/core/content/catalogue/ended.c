@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/part.h"
+#include "core/content/catalogue/services.h"
 #include "core/content/catalogue/timetable.h"
 
 /* Returns 0 if it goes on for ever. */
@@ -17,22 +18,25 @@ static day_number find_last_day(const struct recurrence *recurrence)
 }
 
 /* A session may run over midnight, have been moved beyond the last day, or be in a planned
- * timetable. */
+ * timetable. An activity that takes place stays on offer until the end of its last day. */
 static bool has_series_ended(const struct catalogue *catalogue, const struct series *series,
                              instant now)
 {
     enum { AHEAD_DAYS = 366 };
     day_number last = find_last_day(&series->bookable.recurrence), today = day_of_instant(now);
-    if (last == 0 || today <= last) {
+    if (last == 0 || last > today + AHEAD_DAYS) {
         return false;
     }
     struct session_walk walk = timetable_walk(catalogue, series, today - 1, today + AHEAD_DAYS);
+    instant since = today <= last ? instant_of_day(today, 0) : now;
+    bool is_cancelled = false;
     while (timetable_next(&walk)) {
-        if (walk.plan.ends_at > now) {
+        if (walk.plan.ends_at > since && !walk.plan.is_withdrawn) {
             return false;
         }
+        is_cancelled = walk.plan.is_withdrawn;
     }
-    return true;
+    return today > last || is_cancelled;
 }
 
 static bool has_queue_ended(const struct catalogue *catalogue, const struct queue *queue,
@@ -42,6 +46,15 @@ static bool has_queue_ended(const struct catalogue *catalogue, const struct queu
     day_number last = find_last_day(&queue->recurrence);
     return series != NULL ? has_series_ended(catalogue, series, now)
                           : last != 0 && day_of_instant(now) > last;
+}
+
+bool ended_is_advertised(const struct catalogue *catalogue, const struct notice *notice,
+                         instant now)
+{
+    const struct series *series =
+        notice->series != NULL ? catalogue_find_series(catalogue, notice->series) : NULL;
+    return series != NULL && notice->kind == NOTICE_NEWS && notice->sessions_len == 0 &&
+           has_series_ended(catalogue, series, now);
 }
 
 bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, const char *id,
@@ -57,7 +70,8 @@ bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, 
     }
     for (size_t i = 0; kind == CONTENT_NOTICE && i < catalogue->notices_len; i++) {
         if (str_equal(catalogue->notices[i].id, id)) {
-            return day_of_instant(now) > catalogue->notices[i].until;
+            return day_of_instant(now) > catalogue->notices[i].until ||
+                   ended_is_advertised(catalogue, &catalogue->notices[i], now);
         }
     }
     for (const struct mechanism *const *one = catalogue->features; *one != NULL; one++) {
@@ -69,11 +83,21 @@ bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, 
     return false;
 }
 
-bool ended_is_target(const struct catalogue *catalogue, const struct menu_item *tile, instant now)
+enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *station,
+                                 const struct menu_item *tile, instant now)
 {
+    const struct service *service =
+        tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : NULL;
+    /* A kiosk gets the plan after the menu that leads to it (core/store/parts.h). */
+    if ((service != NULL && !services_is_offered(catalogue, service, station)) ||
+        (tile->target == MENU_PLAN && catalogue_find_plan(catalogue, station) == NULL)) {
+        return TILE_NOT_OFFERED;
+    }
     enum content_kind kind = tile->target == MENU_SERIES     ? CONTENT_SERIES
                              : tile->target == MENU_QUEUE    ? CONTENT_QUEUE
                              : tile->target == MENU_SUPPLIES ? CONTENT_SUPPLY
                                                              : CONTENT_KIND_COUNT;
-    return kind != CONTENT_KIND_COUNT && ended_is_object(catalogue, kind, tile->ref, now);
+    return kind != CONTENT_KIND_COUNT && ended_is_object(catalogue, kind, tile->ref, now)
+               ? TILE_ENDED
+               : TILE_ON_OFFER;
 }

@@ -1,5 +1,6 @@
-/* Content whose last date has passed. It stays in force, because records refer to it and staff may
- * give it new dates, but no tile and no search leads visitors to it. */
+/* Content whose last date has passed, or whose remaining dates are all cancelled. It stays in
+ * force, because records refer to it and staff may give it new dates, but no tile, poster or search
+ * leads visitors to it. */
 #ifndef CORE_CONTENT_CATALOGUE_ENDED_H
 #define CORE_CONTENT_CATALOGUE_ENDED_H
 
@@ -8,7 +9,13 @@
 /* False for an unknown object, and for a kind that has no last date. */
 bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, const char *id,
                      instant now);
-/* Whether the tile leads to one object, and that has ended. */
-bool ended_is_target(const struct catalogue *catalogue, const struct menu_item *tile, instant now);
+/* Whether the notice only advertises an activity, and that has ended. */
+bool ended_is_advertised(const struct catalogue *catalogue, const struct notice *notice,
+                         instant now);
+
+enum tile_offer { TILE_ON_OFFER, TILE_ENDED, TILE_NOT_OFFERED };
+/* Whether the station offers what the tile leads to. The tile itself may still be hidden. */
+enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *station,
+                                 const struct menu_item *tile, instant now);
 
 #endif

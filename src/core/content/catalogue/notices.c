@@ -1,5 +1,7 @@
 #include "core/content/catalogue/notices.h"
 
+#include "core/content/catalogue/ended.h"
+
 enum { RANKS = 4 };
 
 static int rank_of(const struct notice *notice, day_number today)
@@ -17,7 +19,9 @@ const struct notice *notices_find_shown(const struct catalogue *catalogue, const
         for (size_t i = 0; i < catalogue->notices_len; i++) {
             const struct notice *notice = &catalogue->notices[i];
             if (rank_of(notice, today) == rank && catalogue_is_for(notice->station, station) &&
-                notice->from <= today && today <= notice->until && position-- == 0) {
+                notice->from <= today && today <= notice->until &&
+                !ended_is_advertised(catalogue, notice, instant_of_day(today, 0)) &&
+                position-- == 0) {
                 return notice;
             }
         }

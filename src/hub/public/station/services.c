@@ -5,6 +5,7 @@
 #include "base/url.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/namesakes.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/search_items.h"
@@ -68,7 +69,13 @@ static const char *first_line(const struct station_visit *page, const char *text
 
 static const char *say_line(const struct station_visit *page, const struct search_item *item)
 {
-    const char *line = first_line(page, item->line);
+    const struct html *html = &page->visit.html;
+    instant start =
+        item->kind == CONTENT_SERIES
+            ? namesakes_find_start(page->catalogue, page->visit.station->id, item->id, html->now)
+            : 0;
+    const char *line = start != 0 ? text_moment(html->arena, html->lang, start, html->now)
+                                  : first_line(page, item->line);
     return item->kind == CONTENT_REQUEST
                ? promise_words_fit(page->visit.station, line, page->visit.html.now,
                                    page->visit.html.arena)
@@ -131,10 +138,18 @@ static bool is_current(const struct station_visit *page, const struct search_ite
     }
 }
 
-static bool is_listed(const char *const *titles, size_t n, const char *title)
+struct listed_hit {
+    const struct search_hit *hit;
+    const char *title;
+};
+
+static bool is_listed(const struct catalogue *catalogue, const struct listed_hit *all, size_t n,
+                      struct listed_hit one)
 {
     for (size_t i = 0; i < n; i++) {
-        if (str_equal(titles[i], title)) {
+        if (str_equal(all[i].title, one.title) &&
+            !namesakes_differ(catalogue, one.hit->kind, one.hit->id, all[i].hit->kind,
+                              all[i].hit->id)) {
             return true;
         }
     }
@@ -186,7 +201,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     struct html *html = &page->visit.html;
     struct search_question question = {page->catalogue, page->visit.station->id, html->lang, typed};
     struct search *search = NULL;
-    const char *titles[HITS_MAX] = {0};
+    struct listed_hit shown[HITS_MAX] = {0};
     size_t hits_n = 0, items_n = 0, listed = 0;
     search_create(&search);
     const struct search_hit *hits = search_ask(search, &question, html->arena, &hits_n);
@@ -205,11 +220,11 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
             hits[i].function != FUNCTION_NONE
                 ? make_function_row(page, hits[i].function)
                 : make_item_row(page, find_item(items, items_n, (int)hits[i].kind, hits[i].id));
+        shown[listed] = (struct listed_hit){&hits[i], row.title};
         if (row.path == NULL || (is_crisis && hits[i].is_only_related) ||
-            is_listed(titles, listed, row.title)) {
+            is_listed(page->catalogue, shown, listed, shown[listed])) {
             continue;
         }
-        titles[listed] = row.title;
         if (listed == 0 && hits[i].is_only_related) {
             put_nothing(page, MSG_SEARCH_NONE);
         }

@@ -1,4 +1,5 @@
 /* The list of the idle screen's posters, below the form of the station's look. */
+#include "core/content/catalogue/ended.h"
 #include "core/content/diff/copy.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/place.h"
@@ -6,13 +7,15 @@
 #include "hub/web/pictures/pictures.h"
 
 static struct markup make_state(struct html *html, const struct object_entry *entry,
-                                day_number from, day_number until)
+                                day_number from)
 {
     day_number today = day_of_instant(html->now);
+    bool is_over =
+        ended_is_object(store_catalogue(html->store), CONTENT_NOTICE, entry->id, html->now);
     enum msg state = entry->state == OBJECT_NEW       ? MSG_EDITOR_IS_NEW
                      : entry->state == OBJECT_CHANGED ? MSG_EDITOR_IS_CHANGED
                      : today < from                   ? MSG_STATION_LOOK_WAITS
-                     : today > until                  ? MSG_STATION_LOOK_OVER
+                     : is_over                        ? MSG_STATION_LOOK_OVER
                                                       : MSG_STATION_LOOK_SHOWN;
     return html_format(html, "<span class=\"%s\">%s</span>",
                        entry->state != OBJECT_PUBLISHED  ? "tag yellow"
@@ -42,7 +45,7 @@ static void put_poster(const struct editor_place *place, struct html *html,
                "<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a> %s"
                "<small>%s – %s</small></span>%s</li>\n",
                json_word(photo, "picture"), place_address(place, EDITOR_EDIT, entry->id), title,
-               make_state(html, entry, from, until),
+               make_state(html, entry, from),
                text_date_year(html->arena, html->lang, instant_of_day(from, 0)),
                text_date_year(html->arena, html->lang, instant_of_day(until, 0)),
                markup_button(html, retire));

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/namesakes.h"
 #include "features/lending/content.h"
 #include "features/riders/content.h"
 #include "features/teams/content.h"
@@ -239,7 +240,13 @@ static struct row item_row(const struct canvas *canvas, const struct search_hit 
             hit->kind == CONTENT_REQUEST
                 ? catalogue_find_request(canvas->app->setup.catalogue, hit->id)
                 : NULL;
-        row.line = promise_text_line(canvas, kind, canvas_text(canvas, looks.line));
+        const struct app *app = canvas->app;
+        instant start = hit->kind == CONTENT_SERIES
+                            ? namesakes_find_start(app->setup.catalogue, app->setup.station,
+                                                   hit->id, app->setup.now)
+                            : 0;
+        row.line = start != 0 ? text_moment(canvas->arena, canvas->lang, start, app->setup.now)
+                              : promise_text_line(canvas, kind, canvas_text(canvas, looks.line));
     }
     return row;
 }

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/namesakes.h"
 #include "core/content/catalogue/services.h"
 #include "kiosk/screens/browse/found.h"
 
@@ -75,13 +76,13 @@ static bool is_repeated(const struct app *app, const struct search_hit *hit)
 
 /* Two results are the same to a visitor if they have one name, or if one is a service and the other
  * its own form, page or dates. */
-static bool is_listed(const struct app *app, const struct search_hit *hit, const char *name,
-                      const char *const *listed_names)
+static bool is_listed(const struct app *app, const struct search_hit *hit, const char *name)
 {
     const struct finder *finder = &app->visit.finder;
     for (size_t i = 0; i < finder->n; i++) {
         const struct search_hit *other = &finder->hits[i];
-        if ((name[0] != '\0' && str_equal(name, listed_names[i])) ||
+        if ((name[0] != '\0' && str_equal(name, found_name(app, other)) &&
+             !namesakes_differ(app->setup.catalogue, hit->kind, hit->id, other->kind, other->id)) ||
             (str_equal(hit->id, other->id) &&
              (leads_to(app, hit, other) || leads_to(app, other, hit)))) {
             return true;
@@ -116,7 +117,6 @@ static void ask(struct app *app)
 {
     struct finder *finder = &app->visit.finder;
     struct arena arena = {0};
-    const char *listed_names[FINDER_HITS_MAX] = {0}; /* in any order */
     size_t n;
     const struct search_hit *hits =
         search_ask(app->setup.search,
@@ -127,7 +127,7 @@ static void ask(struct app *app)
         struct search_hit hit = hits[i];
         const char *name = found_name(app, &hit);
         if (!found_is_offered(app, &hit) || is_covered(app, &hit, hits, n) ||
-            is_listed(app, &hit, name, listed_names)) {
+            is_listed(app, &hit, name)) {
             continue;
         }
         if (finder->n == FINDER_HITS_MAX) {
@@ -136,7 +136,6 @@ static void ask(struct app *app)
         }
         hit.score *= is_closed(app, &arena, &hit) ? closed_share : 1;
         hit.score *= is_repeated(app, &hit) ? repeated_share : 1;
-        listed_names[finder->n] = name;
         insert(finder, hit);
     }
     finder->state = finder->n > 0 && !hits[0].is_only_related ? FINDER_FOUND : FINDER_NOTHING;

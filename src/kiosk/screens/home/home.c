@@ -1,5 +1,4 @@
 #include "core/content/catalogue/ended.h"
-#include "core/content/catalogue/services.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/chrome.h"
@@ -88,18 +87,11 @@ struct tiles {
     size_t n;
 };
 
-/* The plan comes after the menu that leads to it (core/store/parts.h). */
 static bool is_there(const struct app *app, const struct menu_item *item)
 {
-    const struct service *service = item->target == MENU_SERVICE
-                                        ? catalogue_find_service(app->setup.catalogue, item->ref)
-                                        : NULL;
     return menu_item_is_shown(item, app->setup.now) &&
-           (service == NULL ||
-            services_is_offered(app->setup.catalogue, service, app->setup.station)) &&
-           !ended_is_target(app->setup.catalogue, item, app->setup.now) &&
-           (item->target != MENU_PLAN ||
-            catalogue_find_plan(app->setup.catalogue, app->setup.station) != NULL);
+           ended_find_offer(app->setup.catalogue, app->setup.station, item, app->setup.now) ==
+               TILE_ON_OFFER;
 }
 
 static struct tiles tiles_of(const struct app *app, const struct menu *menu, enum menu_size size)
