@@ -28,7 +28,7 @@ requests:
     contact: {phone: required, name: surname}
 
   - id: errand-shop
-    category: errand
+    category: home
     icon: bag
     name: {zh: 代买, en: Shopping}
     line: {zh: 15 点前说，当天 17 点前送到, en: "Order by 15:00, delivered by 17:00"}

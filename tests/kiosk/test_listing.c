@@ -70,6 +70,7 @@ static void test_namesakes_share_a_filter(void)
     CHECK(shows(world, "item.mediation") && !shows(world, "item.mediation.2"));
     CHECK(!shows(world, "kind.talks") && !shows(world, "item.haircut"));
     CHECK(world_tap(world, "#nav.home") && world_tap(world, "#menu.request"));
+    CHECK(shows(world, "item.errand-shop") && shows(world, "item.home-repair"));
     CHECK(world_tap(world, "#kind.talks") && !shows(world, "kind.law"));
     CHECK(shows(world, "item.law-advice") && shows(world, "item.appointment"));
 

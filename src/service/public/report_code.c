@@ -9,6 +9,7 @@
 #include "core/crypto/ticket.h"
 #include "features/riders/card.h"
 #include "lib/db/db.h"
+#include "service/public/station_pages.h"
 
 enum { PART_LEN = POSTER_ID_SIZE - 1 };
 
@@ -92,13 +93,27 @@ static enum report_code_state check_card(struct store *store, instant now,
                                                                 : REPORT_CODE_ENDED;
 }
 
+static enum report_code_state check_station(struct store *store, const char *id,
+                                            struct report_origin *out)
+{
+    const struct catalogue *catalogue = store_catalogue(store);
+    const struct station *station =
+        catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
+    if (station == NULL || !station_page_is_offered(station, STATION_PAGE_SERVICES)) {
+        return REPORT_CODE_UNKNOWN;
+    }
+    (void)str_copy(out->station, sizeof out->station, id);
+    (void)str_copy(out->code.id, sizeof out->code.id, id);
+    return REPORT_CODE_IN_FORCE;
+}
+
 enum report_code_state report_code_check(struct store *store, const struct hub_keys *keys,
                                          const char *text, instant now, struct report_origin *out)
 {
     struct poster poster;
     *out = (struct report_origin){0};
     if (!report_code_parse(text, &out->code)) {
-        return REPORT_CODE_UNKNOWN;
+        return check_station(store, text, out);
     }
     out->is_card = out->code.mac[0] == '\0';
     if (out->is_card) {

@@ -1,9 +1,10 @@
-/* The codes that open the report pages on a phone. Both follow PUBLIC/R/, in capitals, so that the
- * QR code can use its compact alphanumeric mode.
+/* The codes that open the report pages on a phone. They follow PUBLIC/R/. Printed ones are in
+ * capitals, so that the QR code can use its compact alphanumeric mode.
  *
  *   POSTER.MAC  a poster's id, and 128 bits that only the hub can compute
  *   CARD        the id of a rider's card, which is a hash of the card's own code. A forwarded link
- *               therefore cannot be used as the card at a kiosk. */
+ *               therefore cannot be used as the card at a kiosk.
+ *   STATION     the id of a station that shows its services on phones, as its own page links it */
 #ifndef SERVICE_PUBLIC_REPORT_CODE_H
 #define SERVICE_PUBLIC_REPORT_CODE_H
 

@@ -255,8 +255,7 @@ static void put_consent(struct intake *intake)
     intake_end_group(intake, PHONE_FORM_CONSENT);
 }
 
-/* A visitor who need not say who they are gets a short form, with the contact folded away. It
- * opens if a follow-up question was answered and so needs their consent. */
+/* A visitor who need not say who they are gets a short form, with the contact folded away. */
 static bool may_fold(const struct phone_form *form, const struct contact_policy *policy)
 {
     bool may = form->kind != NULL && policy->phone == PHONE_OPTIONAL && policy->name != NAME_FULL;
@@ -269,6 +268,23 @@ static bool may_fold(const struct phone_form *form, const struct contact_policy 
            phone_form_value(form, PHONE_FORM_CONSENT)[0] == '\0' &&
            phone_in_find_error(&form->intake.call, PHONE_IN_PHONE) == NULL &&
            phone_in_find_error(&form->intake.call, PHONE_FORM_CONSENT) == NULL;
+}
+
+/* The consent stands outside the fold, because an answer can need it too. form.js hides it until
+ * one of the fields that are named here is filled in, or the fold is opened. */
+static void end_contact_fold(struct intake *intake)
+{
+    const struct request_kind *kind = intake->call.kind;
+    const char *names = PHONE_IN_PHONE " " PHONE_IN_NAME;
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        bool is_personal = field->class == FIELD_CLASS_PERSONAL;
+        if (is_personal || field->kind == FIELD_PLACE) {
+            names = arena_printf(intake->call.arena, "%s %s", names,
+                                 phone_in_name(&intake->call, field, is_personal ? "" : "words"));
+        }
+    }
+    html_write(&intake->html, "</details>\n<div class=\"stack\" data-consent-for=\"%s\">", names);
 }
 
 void phone_form_put_contact(struct phone_form *form)
@@ -288,10 +304,13 @@ void phone_form_put_contact(struct phone_form *form)
     if (policy->name != NAME_NONE) {
         intake_put_name(intake, policy);
     }
+    if (is_folded) {
+        end_contact_fold(intake);
+    }
     if (can_be_personal(form, policy)) {
         put_consent(intake);
         intake_put_readers(intake);
     }
-    html_write(html, "%s", is_folded ? MARKUP("</details>\n") : MARKUP(""));
+    html_write(html, "%s", is_folded ? MARKUP("</div>\n") : MARKUP(""));
     return_page(form);
 }

@@ -24,6 +24,16 @@ for (const form of document.querySelectorAll("form.ask")) {
   followConditions(form);
 }
 
+/* A form that can be sent anonymously asks for consent as soon as it has something personal. */
+for (const consent of document.querySelectorAll("[data-consent-for]")) {
+  const form = consent.closest("form"), fold = form.querySelector("details.contact");
+  const isPersonal = name => consent.dataset.consentFor.split(" ").some(one => (name + ".").startsWith(one + "."));
+  const follow = () => consent.hidden = !fold.open && ![...new FormData(form)].some(([name, value]) => value && isPersonal(name));
+  form.addEventListener("input", follow);
+  fold.addEventListener("toggle", follow);
+  follow();
+}
+
 /* Reload gives a form a new nonce, and so does Back if the browser has dropped its copy of the page.
    The entry in the browser's history keeps the first one, so sending the same answers again leads
    to the same ticket. Reports have a draft. */

@@ -1,8 +1,10 @@
 /* The station's first page, and its notices. */
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/notices.h"
+#include "features/requests/jot.h"
 #include "features/wall/content.h"
 #include "hub/public/station/station.h"
+#include "service/public/report_code.h"
 
 enum { FINE = 200, NOTICES_AT_HOME = 2 };
 
@@ -90,6 +92,21 @@ static void put_walls(struct station_visit *page)
     }
 }
 
+static void put_report_row(struct station_visit *page)
+{
+    const struct html *html = &page->visit.html;
+    const char *station = page->visit.station->id;
+    char kiosk[KIOSK_ID_SIZE];
+    if (station_offers(page, STATION_PAGE_SERVICES) &&
+        poster_offers_any(page->catalogue, station) &&
+        jot_find_kiosk(html->store, station, kiosk)) {
+        station_put_row(page,
+                        (struct station_row){arena_printf(html->arena, REPORT_PATH "%s", station),
+                                             "camera", SAY(page, MSG_REPORT_TITLE),
+                                             SAY(page, MSG_STATION_PAGE_REPORT_LINE)});
+    }
+}
+
 enum route_next station_show_home(struct station_visit *page)
 {
     static const struct {
@@ -117,6 +134,7 @@ enum route_next station_show_home(struct station_visit *page)
                                 rows[i].icon, SAY(page, rows[i].title), SAY(page, rows[i].line)});
         }
     }
+    put_report_row(page);
     if (station_has_mine(page)) {
         station_put_mine_row(page);
     }

@@ -44,6 +44,11 @@ class CrisisTest(ReportTest):
         browser = self.open_browser()
         browser.open(self.url + self.path + "/road")
         browser.wait_for("form.scripted")
+        for place in ("东门", ""):
+            browser.run("""var place = document.querySelector("[name='f.a.place.words']");
+                place.value = %r; place.dispatchEvent(new Event("input", {bubbles: true}))""" % place)
+            self.assertEqual(browser.value("document.querySelector('.consent').checkVisibility()"),
+                             place != "")
         browser.click("[value=other]")
         browser.click(WORDS)
         browser.type("烧炭取暖，头疼想吐")
@@ -51,7 +56,6 @@ class CrisisTest(ReportTest):
         self.assertIn("快开窗", browser.text())
         self.assertTrue(browser.value("document.activeElement.matches(%r)" % WORDS))
         self.check_with_axe(browser, "crisis")
-        browser.click(".contact summary")
         browser.click("[name='f.consent']")
         browser.click("[value=yes]")
         browser.follow(".dock button")

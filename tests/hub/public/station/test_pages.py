@@ -165,6 +165,20 @@ class PagesTest(StationTest):
             self.assertEqual(self.ask("/S/demo/services/" + end).location,
                              "../../../S/demo/services")
 
+    def test_lent_places_count_and_problems_need_no_poster(self):
+        self.begin(capacity=30)
+        self.stage.start_kiosk(content=str(self.content))
+        wait_until(lambda: self.hub.rows("SELECT 1 FROM pool WHERE session = ? AND granted = 6",
+                                         TOMORROW.split("/")[-1]), "the kiosk's places")
+        self.assert_says(self.ask(TOMORROW), "还有 30 位")
+        self.assert_says(self.ask("/S/demo"), '/R/demo"')
+        self.assert_says(self.ask("/R/demo"), '/R/demo/road"')
+        self.assert_ticket(self.book("/R/demo/road", **HOLE))
+        with open(self.content / "demo/station.yaml", "a", encoding="utf-8") as file:
+            file.write("  not_on_phone: [services]\n")
+        self.hub.ctl("load", str(self.content))
+        self.assertEqual(self.ask("/R/demo/road").status, 404)
+
     def test_booking(self):
         self.begin(capacity=5, kiosk_places=2)
         page = self.ask(TOMORROW)
