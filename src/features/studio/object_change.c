@@ -357,8 +357,8 @@ static void place_tiles(struct attempt *attempt)
     for (enum visitor visitor = 0; visitor < VISITOR_COUNT; visitor++) {
         if ((change->homes >> visitor & 1U) != 0) {
             add_problem(attempt, CONTENT_ERROR, OBJECT_PATH_HOMES,
-                        objects_add_tile(&attempt->wording, attempt->after, &attempt->thing,
-                                         visitor, change->places[visitor]));
+                        objects_add_tile(attempt->studio, &attempt->wording, attempt->after,
+                                         &attempt->thing, visitor, change->places[visitor]));
         }
     }
     if (attempt->errors == 0 && !json_equal(without, attempt->after)) {

@@ -1,4 +1,6 @@
 /* The tiles that lead to an object. */
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/diff/offer.h"
 #include "core/content/load/menu_limits.h"
@@ -45,13 +47,60 @@ unsigned objects_find_homes(const struct studio *studio, const struct object_men
     return homes;
 }
 
-bool tiles_are_full(const json_t *menu)
+const struct catalogue *tiles_find_catalogue_in_force(const struct studio *studio)
+{
+    return studio->is_at_kiosk ? NULL : store_catalogue(studio->back->world.store);
+}
+
+enum tile_offer tiles_find_offer(const struct studio *studio, const struct menu_item *item)
+{
+    bool is_unchanged =
+        item->target == MENU_SERIES && json_equal(copy_object(studio->base, "series", item->ref),
+                                                  copy_object(studio->copy, "series", item->ref));
+    const struct catalogue *in_force = is_unchanged ? tiles_find_catalogue_in_force(studio) : NULL;
+    return ended_find_offer(in_force != NULL ? in_force : &studio->catalogue, studio->station, item,
+                            studio->now);
+}
+
+/* Returns the id of a tile of the usual size whose target has ended, or NULL. */
+static const char *find_ended(const struct studio *studio, const json_t *menu)
+{
+    const struct catalogue *catalogue = &studio->catalogue;
+    bool is_season = json_object_get(menu, "until") != NULL;
+    const struct menu *all = is_season ? catalogue->seasons : catalogue->menus;
+    for (size_t m = 0; m < (is_season ? catalogue->seasons_len : catalogue->menus_len); m++) {
+        for (size_t i = 0; str_equal(all[m].id, json_word(menu, "id")) && i < all[m].items_len;
+             i++) {
+            const struct menu_item *item = &all[m].items[i];
+            if (item->size == MENU_SIZE_NORMAL && tiles_find_offer(studio, item) == TILE_ENDED) {
+                return strchr(item->id, '.') + 1;
+            }
+        }
+    }
+    return NULL;
+}
+
+static size_t count_normal(const json_t *menu)
 {
     size_t large = 0;
     json_t *ids = tiles_standing(menu, &large);
     size_t normal = json_array_size(ids) - large;
     json_decref(ids);
-    return normal >= MENU_NORMAL_MAX;
+    return normal;
+}
+
+bool tiles_are_full(const struct studio *studio, const json_t *menu)
+{
+    return count_normal(menu) >= MENU_NORMAL_MAX && find_ended(studio, menu) == NULL;
+}
+
+void tiles_make_room(const struct studio *studio, json_t *after, const struct thing *menu)
+{
+    const json_t *object = copy_object(after, menu->kind, menu->id);
+    const char *ended = count_normal(object) > MENU_NORMAL_MAX ? find_ended(studio, object) : NULL;
+    if (ended != NULL) {
+        (void)copy_set(after, &(struct thing){menu->kind, menu->id, ended, ""}, NULL);
+    }
 }
 
 bool objects_find_home(const struct studio *studio, enum visitor visitor, enum lang lang,
@@ -68,7 +117,7 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
         tiles[i] = (struct object_tile){
             id, arena_strdup(arena, json_text(json_object_get(tile, "name"), lang))};
     }
-    *out = (struct object_home){tiles, json_array_size(ids), tiles_are_full(menu)};
+    *out = (struct object_home){tiles, json_array_size(ids), tiles_are_full(studio, menu)};
     json_decref(ids);
     return menu != NULL;
 }
@@ -86,14 +135,14 @@ static void replace_tile(json_t *after, const struct thing *tile, const char *ol
     json_decref(size);
 }
 
-static const char *refuse_place(const struct wording *wording, const json_t *menu,
-                                struct object_place place)
+static const char *refuse_place(const struct studio *studio, const struct wording *wording,
+                                const json_t *menu, struct object_place place)
 {
     size_t large = 0;
     json_t *ids = tiles_standing(menu, &large);
     bool is_gone = place.tile != NULL && json_place(ids, place.tile) < 0;
     json_decref(ids);
-    if (!is_gone && (!tiles_are_full(menu) || (place.tile != NULL && place.replaces))) {
+    if (!is_gone && (!tiles_are_full(studio, menu) || (place.tile != NULL && place.replaces))) {
         return NULL;
     }
     return text_fmt(wording->arena, wording->lang,
@@ -101,8 +150,8 @@ static const char *refuse_place(const struct wording *wording, const json_t *men
                     text_word(wording->lang, "visitor", json_word(menu, "audience")));
 }
 
-const char *objects_add_tile(const struct wording *wording, json_t *after,
-                             const struct thing *thing, enum visitor visitor,
+const char *objects_add_tile(const struct studio *studio, const struct wording *wording,
+                             json_t *after, const struct thing *thing, enum visitor visitor,
                              struct object_place place)
 {
     struct arena *arena = wording->arena;
@@ -113,7 +162,7 @@ const char *objects_add_tile(const struct wording *wording, json_t *after,
         return text_get(wording->lang, MSG_OBJECTS_NO_TILE);
     }
     bool is_there = tiles_has_offer(menu, offer);
-    const char *refusal = is_there ? NULL : refuse_place(wording, menu, place);
+    const char *refusal = is_there ? NULL : refuse_place(studio, wording, menu, place);
     if (!is_there && refusal == NULL) {
         struct thing tile = {"menu", arena_strdup(arena, json_word(menu, "id")), "", ""};
         json_t *value = json_deep_copy(offer);
@@ -125,6 +174,7 @@ const char *objects_add_tile(const struct wording *wording, json_t *after,
         } else if (place.tile != NULL) {
             (void)tiles_place(after, &tile, place.tile);
         }
+        tiles_make_room(studio, after, &tile);
     }
     json_decref(offer);
     return refusal;

@@ -4,10 +4,13 @@
 #ifndef FEATURES_STUDIO_PAGES_H
 #define FEATURES_STUDIO_PAGES_H
 
+#include "core/content/catalogue/ended.h"
 #include "features/studio/emoji.h"
 #include "features/studio/maker.h"
 
 #define STUDIO_PAGE_LIST(X)                                                                        \
+    X(home)     /* home.c: the home screen in force */                                             \
+    X(rename)   /* … a new name for one of its tiles */                                          \
     X(tiles)    /* tiles.c: a menu, with one of its tiles chosen */                                \
     X(preview)  /* … as visitors see it */                                                       \
     X(add)      /* … what a new tile is for */                                                   \
@@ -39,8 +42,20 @@ STUDIO_PAGE_LIST(X)
 /* Returns the ids of the menu's tiles in the order of the screen, without the bar. The first *large
  * of them are large. The caller owns the result. */
 json_t *tiles_standing(const json_t *menu, size_t *large);
-/* Whether the menu has no room for a new tile. */
-bool tiles_are_full(const json_t *menu);
+/* Returns the store's catalogue, which also knows the sessions that staff have called off. Returns
+ * NULL at a kiosk, where reading it again would free the one that the screens use. */
+const struct catalogue *tiles_find_catalogue_in_force(const struct studio *studio);
+/* Whether the station will offer what this tile of the draft leads to. */
+enum tile_offer tiles_find_offer(const struct studio *studio, const struct menu_item *item);
+/* Whether the draft's menu has no room for a new tile. One whose target has ended takes no room. */
+bool tiles_are_full(const struct studio *studio, const json_t *menu);
+/* Removes such a tile from this copy, if the menu has got one too many. */
+void tiles_make_room(const struct studio *studio, json_t *after, const struct thing *menu);
+bool tiles_is_hidden(const json_t *tile, day_number today);
+/* `shown_from` is a day, or 0 to show the tile at once, or -1 to hide it until further notice. */
+void tiles_hide(json_t *after, const struct thing *tile, day_number shown_from, day_number today);
+/* Adds a tile of the page's menu, and returns whether it is the chosen one. */
+bool tiles_put_one(struct maker *maker, const struct menu_item *item, enum tile_offer offer);
 /* Moves the tile in this copy. Returns false if one of the two is the bar or is missing. */
 bool tiles_place(json_t *after, const struct thing *tile, const char *onto);
 /* The tile goes to where the other one stands. */

@@ -641,6 +641,7 @@ void studio_close(struct studio *studio)
     publication_rows_fini(&studio->pending);
     arena_fini(&studio->derived);
     arena_fini(&studio->read);
+    json_decref(studio->home.edits);
     buf_fini(&studio->body);
     free(studio->news);
     free(studio);

@@ -23,6 +23,15 @@ struct back_trial {
     struct studio *studio; /* owned, or NULL */
 };
 
+/* The latest change that was made on the home screen in force (home.h). */
+struct home_change {
+    json_t *edits; /* owned, or NULL */
+    /* What the page offers for it until the next touch. */
+    enum { HOME_OFFERS_NOTHING, HOME_OFFERS_PUBLISH, HOME_OFFERS_TAKE_BACK } offer;
+    bool is_sent;                /* The op on its way is about this change. */
+    char path[STUDIO_PATH_SIZE]; /* the page that shows the answer */
+};
+
 struct studio {
     const struct mechanism *const *features;
     struct member member;
@@ -77,6 +86,7 @@ struct studio {
     enum op_kind sending;           /* with body */
     struct buf body;                /* empty: nothing is on its way */
     char sent[PUBLICATION_ID_SIZE]; /* what is being taken back */
+    struct home_change home;
 
     char menu[STUDIO_PATH_SIZE]; /* the page of the one that was looked at last, or "" */
     char *news;                  /* what the last touch led to; NULL: nothing to say */

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/fleet/name.h"
+#include "features/studio/home.h"
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"
 
@@ -78,6 +79,7 @@ const char *studio_preview_of(const struct studio *studio, const char *path, enu
 static struct doing begin(struct studio *studio, const struct maker *maker)
 {
     studio_say(studio, OUTLINE_INFO, NULL);
+    studio->home.offer = HOME_OFFERS_NOTHING;
     studio->was_found = studio->was_refused = false;
     return (struct doing){studio,      &maker->page, maker->place,
                           maker->lang, maker->arena, maker->page.path};
@@ -158,13 +160,15 @@ struct studio_next studio_drag(struct studio *studio, const char *path, const ch
     const struct outline_part *from = find_part(&maker.page, id),
                               *to = find_part(&maker.page, onto);
     struct doing doing = begin(studio, &maker);
+    bool was_sending = is_sending(studio);
     if (from != NULL && to != NULL && from->kind == OUTLINE_TILE && to->kind == OUTLINE_TILE &&
-        !is_sending(studio)) {
+        !was_sending) {
         struct thing tile = maker.place.thing;
         tile.item = strchr(from->id, '.') + 1;
-        tiles_move(&doing, &tile, strchr(to->id, '.') + 1);
+        (str_equal(maker.place.page, "home") ? home_move : tiles_move)(&doing, &tile,
+                                                                       strchr(to->id, '.') + 1);
     }
-    return end(&doing, true);
+    return end(&doing, was_sending);
 }
 
 /* ---- what is typed ---- */
@@ -262,14 +266,15 @@ struct studio_next studio_write(struct studio *studio, const char *path,
     const char *wrong = studio_try(studio, path, text, lang, &arena);
     struct maker maker = make(studio, path, lang, &arena);
     struct doing doing = begin(studio, &maker);
+    bool was_sending = is_sending(studio);
     if (wrong != NULL) {
         studio_say(studio, OUTLINE_WRONG, wrong);
-    } else if (maker.write != NULL && !is_sending(studio)) {
+    } else if (maker.write != NULL && !was_sending) {
         json_t *value = value_of(&maker, text);
         maker.write(&doing, value);
         json_decref(value);
     }
-    return end(&doing, true);
+    return end(&doing, was_sending);
 }
 
 /* ---- what became of an op ---- */
@@ -285,7 +290,9 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
     buf_clear(&studio->body);
     if (is_edit && is_taken) {
         hex_encode(op->bytes, sizeof op->bytes, studio->sent);
-        studio_begin_anew(studio);
+        if (!studio->home.is_sent) {
+            studio_begin_anew(studio);
+        }
     } else if (!is_taken) {
         const char *why =
             status == OK ? text_word(lang, "studio_refused", reason_word(verdict->reason)) : NULL;
@@ -295,9 +302,12 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
     }
     studio->is_unkept = true;
     (void)snprintf(next.path, sizeof next.path, "record/_/%s", studio->sent);
-    if (is_edit && !is_taken) {
+    if (studio->home.is_sent && (!is_taken || home_report(studio, lang))) {
+        (void)str_copy(next.path, sizeof next.path, studio->home.path);
+    } else if (is_edit && !is_taken) {
         (void)str_copy(next.path, sizeof next.path, STUDIO_REVIEW);
     }
+    studio->home.is_sent = false;
     return next;
 }
 

@@ -116,25 +116,35 @@ static void move(struct doing *doing, const struct studio_deed *deed)
 
 /* ---- hiding ---- */
 
-/* number: the day from which it is shown again; 0: at once; -1: not until somebody says so. */
-static void hide(struct doing *doing, const struct studio_deed *deed)
+bool tiles_is_hidden(const json_t *tile, day_number today)
 {
-    const struct thing *tile = &deed->thing;
-    json_t *after = json_copy(doing->studio->copy);
-    json_t *from = deed->number > 0 ? json_make_day(deed->number) : NULL;
+    day_number until = json_day(json_object_get(tile, "until"));
+    return json_is_true(json_object_get(tile, "hidden")) ||
+           json_day(json_object_get(tile, "from")) > today || (until != 0 && until < today);
+}
+
+void tiles_hide(json_t *after, const struct thing *tile, day_number shown_from, day_number today)
+{
+    json_t *from = shown_from > 0 ? json_make_day(shown_from) : NULL;
     day_number until = json_day(json_object_get(copy_holder(after, tile), "until"));
     struct thing keys[] = {with_key(tile, "hidden"), with_key(tile, "from"),
                            with_key(tile, "until")};
-    (void)copy_set(after, &keys[0], deed->number < 0 ? json_true() : NULL);
-    if (deed->number >= 0) {
+    (void)copy_set(after, &keys[0], shown_from < 0 ? json_true() : NULL);
+    if (shown_from >= 0) {
         (void)copy_set(after, &keys[1], from);
     }
-    if (deed->number == 0 && until != 0 && until < studio_today(doing->studio)) {
+    if (shown_from == 0 && until != 0 && until < today) {
         (void)copy_set(after, &keys[2], NULL);
     }
-    (void)studio_step(doing->studio, after, STEP_STRICT, doing->lang);
-    doing->next = path_make(doing->arena, "tiles", tile, "");
     json_decref(from);
+}
+
+static void hide(struct doing *doing, const struct studio_deed *deed)
+{
+    json_t *after = json_copy(doing->studio->copy);
+    tiles_hide(after, &deed->thing, deed->number, studio_today(doing->studio));
+    (void)studio_step(doing->studio, after, STEP_STRICT, doing->lang);
+    doing->next = path_make(doing->arena, "tiles", &deed->thing, "");
 }
 
 bool studio_make_hide(struct maker *maker)
@@ -198,14 +208,11 @@ static void put_tile_tools(struct maker *maker, const json_t *menu, const json_t
     const struct thing *tile = &maker->place.thing;
     struct thing name = with_key(tile, "name");
     json_t *ids = tiles_standing(menu, &large);
-    day_number today = studio_today(maker->studio),
-               until = json_day(json_object_get(json, "until"));
     put_move(maker, ids, -1);
     put_move(maker, ids, 1);
     put_tool(maker, "rename", MSG_STUDIO_RENAME, "pen",
              (struct outline_part){.go = path_make(maker->arena, "quick", &name, "")});
-    if (json_is_true(json_object_get(json, "hidden")) ||
-        json_day(json_object_get(json, "from")) > today || (until != 0 && until < today)) {
+    if (tiles_is_hidden(json, studio_today(maker->studio))) {
         put_tool(maker, "show", MSG_STUDIO_SHOW, "eye",
                  (struct outline_part){.deed = DEED(maker, .run = hide, .thing = *tile)});
     } else {
@@ -270,26 +277,27 @@ static void put_audiences(struct maker *maker)
     }
 }
 
-static void put_tiles(struct maker *maker, const struct thing *menu)
+bool tiles_put_one(struct maker *maker, const struct menu_item *item, enum tile_offer offer)
 {
-    for (size_t i = 0; i < maker->page.menu->items_len; i++) {
-        const struct menu_item *item = &maker->page.menu->items[i];
-        struct thing tile = with_item(menu, strchr(item->id, '.') + 1);
-        bool is_chosen = str_equal(tile.item, maker->place.thing.item);
-        const char *showing =
-            words_of_showing(&maker->wording, copy_holder(maker->studio->copy, &tile));
-        maker_put(maker,
-                  (struct outline_part){
-                      .kind = OUTLINE_TILE,
-                      .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                      .id = FORMAT(maker, "tile.%s", tile.item),
-                      .label = text_in(item->name, maker->lang),
-                      .line = showing[0] != '\0' ? showing : text_in(item->line, maker->lang),
-                      .icon = item->icon,
-                      .tile = item,
-                      .is_resting = showing[0] != '\0',
-                      .go = path_make(maker->arena, "tiles", is_chosen ? menu : &tile, "")});
-    }
+    struct thing menu = thing_of_object(&maker->place.thing);
+    struct thing tile = with_item(&menu, strchr(item->id, '.') + 1);
+    bool is_chosen = str_equal(tile.item, maker->place.thing.item);
+    const char *showing =
+        offer != TILE_ON_OFFER
+            ? T(maker, offer == TILE_ENDED ? MSG_SESSION_OVER : MSG_LIVE_HOME_NOT_OFFERED)
+            : words_of_showing(&maker->wording, copy_holder(maker->wording.copy, &tile));
+    maker_put(maker,
+              (struct outline_part){
+                  .kind = OUTLINE_TILE,
+                  .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                  .id = FORMAT(maker, "tile.%s", tile.item),
+                  .label = text_in(item->name, maker->lang),
+                  .line = showing[0] != '\0' ? showing : text_in(item->line, maker->lang),
+                  .icon = item->icon,
+                  .tile = item,
+                  .is_resting = showing[0] != '\0',
+                  .go = path_make(maker->arena, maker->place.page, is_chosen ? &menu : &tile, "")});
+    return is_chosen;
 }
 
 /* Whoever edits the usual menu during a season would wonder why nothing changes. */
@@ -336,7 +344,10 @@ bool studio_make_tiles(struct maker *maker)
                                            .label = T(maker, chosen != NULL ? MSG_STUDIO_HINT_CHOSEN
                                                                             : MSG_STUDIO_HINT)});
     put_audiences(maker);
-    put_tiles(maker, &menu);
+    for (size_t i = 0; i < shown->items_len; i++) {
+        (void)tiles_put_one(maker, &shown->items[i],
+                            tiles_find_offer(maker->studio, &shown->items[i]));
+    }
     if (chosen != NULL) {
         put_tile_tools(maker, object, chosen);
     } else {
@@ -429,6 +440,7 @@ static void add(struct doing *doing, const struct studio_deed *deed)
     struct thing thing = {deed->thing.kind, deed->thing.id, "new", "name"};
     bool is_cut = tiles_fit(doing->studio->features, tile, doing->arena);
     thing.item = tiles_add(after, &deed->thing, tile, doing->arena);
+    tiles_make_room(doing->studio, after, &deed->thing);
     struct thing holder = thing_of_holder(&thing);
     doing->next = doing->page->up;
     if (studio_step(doing->studio, after, STEP_STRICT, doing->lang)) {
@@ -507,7 +519,7 @@ bool studio_make_add(struct maker *maker)
     }
     maker->page.title = T(maker, MSG_STUDIO_ADD);
     const struct thing *menu = &maker->place.thing;
-    if (tiles_are_full(copy_object(maker->studio->copy, menu->kind, menu->id))) {
+    if (tiles_are_full(maker->studio, copy_object(maker->studio->copy, menu->kind, menu->id))) {
         maker_put_note(maker, OUTLINE_WRONG, T(maker, MSG_STUDIO_MENU_FULL),
                        T(maker, MSG_STUDIO_MENU_FULL_LINE));
         return true;
@@ -529,6 +541,7 @@ static void carry(struct doing *doing, const struct studio_deed *deed)
            *tile = json_deep_copy(copy_holder(after, &from));
     json_object_del(tile, "size"); /* that menu has its large ones */
     to.item = tiles_add(after, &to, tile, doing->arena);
+    tiles_make_room(doing->studio, after, &to);
     if (deed->number == 0) {
         (void)copy_set(after, &from, NULL);
     }

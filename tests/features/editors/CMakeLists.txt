@@ -3,3 +3,10 @@ yizhan_test(test_editors_histories REPEATS
   SOURCES test_histories.c ../../system/sim/rng.c LINKS objects_fixture)
 yizhan_test(test_editors_order SOURCES test_order.c ../../system/sim/rng.c LINKS objects_fixture)
 yizhan_long_tests(test_editors_cases test_editors_histories test_editors_order)
+yizhan_test(test_editors_home REPEATS SOURCES test_home.c LINKS objects_fixture)
+yizhan_long_tests(test_editors_home)
+
+add_test(NAME editors_home_clicks COMMAND ${Python3_EXECUTABLE} -B test_home_clicks.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(editors_home_clicks PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_extra_tests(editors_home_clicks)

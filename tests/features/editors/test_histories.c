@@ -40,7 +40,7 @@ struct entry {
     int began; /* counts the starts */
     int base[SLOTS];
     bool sets[SLOTS];
-    bool adds_paragraph, is_private, is_reported;
+    bool adds_paragraph, is_private, is_reported, is_from_home;
     struct editor *author;
 };
 
@@ -204,6 +204,25 @@ static void publish(struct history *h, struct editor *author)
     }
 }
 
+/* The manager renames a tile on today's home screen, whatever plans that spoils. */
+static void rename_on_home(struct history *h)
+{
+    struct editor *head = &h->office.head;
+    int number = h->n++;
+    editor_do(head, "@home");
+    int slot = editor_can(head, "tile.a") ? 3 : 0;
+    struct entry *one = &h->all[number];
+    *one = (struct entry){.at = h->office.world.clock.wall, .author = head, .is_from_home = true};
+    one->sets[slot] = true;
+    one->base[slot] = shown(h, slot);
+    editor_do(head, arena_printf(&h->office.arena, "tile.%s rename =w%d%c|E%d", slots[slot].id,
+                                 number, 'a' + slot, number));
+    if (editor_can(head, "publish")) {
+        editor_do(head, "publish");
+    }
+    arrive(h, number);
+}
+
 static void translate(struct history *h)
 {
     json_t *before = station_content(&h->office.world, AT_HUB, "demo"),
@@ -267,7 +286,8 @@ static void compare(struct history *h, const enum stage *earlier)
         const struct entry *one = &h->all[i];
         struct slot added = {"page/yard", "sections", "heading", name_of(h, "p", i), ""};
         CHECK_INT(find_holder(copy, added) != NULL, one->stage == IN_FORCE && one->adds_paragraph);
-        CHECK_INT(copy_object(copy, "notice", name_of(h, "n", i)) != NULL, one->stage == IN_FORCE);
+        CHECK_INT(copy_object(copy, "notice", name_of(h, "n", i)) != NULL,
+                  one->stage == IN_FORCE && !one->is_from_home);
         if (one->stage != earlier[i]) {
             struct publication record = find_record(h, one);
             if ((record.left_out > 0) != one->is_reported) {
@@ -320,7 +340,9 @@ static void step(struct history *h)
     }
     h->office.world.clock.wall += 60;
     h->office.world.clock.mono_ms += 60000;
-    if (choice < 50) {
+    if (choice < 7) {
+        rename_on_home(h);
+    } else if (choice < 50) {
         publish(h, choice < 28 ? &h->office.head : &h->kiosk);
     } else if (choice < 88) {
         (choice < 60 ? translate : choice < 72 ? take_back : pass_day)(h);

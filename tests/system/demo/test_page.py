@@ -203,8 +203,8 @@ class PageTest(DemoBrowserTest):
         self.browser.click("#receipts .paper")
         self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
 
-    def change_home(self, content, home, rename, review, publish):
-        self.follow_label(content)
+    def change_home(self, today, home, rename):
+        self.follow_label(today)
         self.follow_label(home)
         self.browser.follow("[data-part='tile.rooms']")
         self.follow_label(rename)
@@ -212,8 +212,6 @@ class PageTest(DemoBrowserTest):
         self.browser.run("document.querySelector('#%s').select()" % self.lang)
         self.browser.type(NEW_NAME[self.lang])
         self.browser.follow(".write button")
-        self.follow_label(review)
-        self.follow_label(publish)
 
     def follow_the_guide(self):
         """Returns the tab of the staff web page."""

@@ -15,9 +15,9 @@ const STEPS = [
   { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
     en: ["Handle the request as staff",
          "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Done*. Then click its slip."] },
-  { zh: ["改首页", "点*本站的项目*、*首页和公告*，选一格*改名*，再*去发布*、*发布*。驿站机没人用时就换上。"],
+  { zh: ["改首页", "在*今天*点*改首页*，选一格*改名*。驿站机没人用时就换上。"],
     en: ["Change the home screen",
-         "Open *Our programmes*, then *Home screen and notices*. *Rename* a tile, *Review* and *Publish*. "
+         "On *Today*, click *Change home screen*. Choose a tile and *Rename* it. "
          + "The kiosk follows between visits."] },
 ];
 

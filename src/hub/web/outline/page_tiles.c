@@ -1,8 +1,11 @@
 /* A menu's tiles for arranging them, and the page that previews the home screen. */
 #include "hub/web/page_studio.h"
 
+#include "base/str.h"
+#include "core/pages/labels.h"
 #include "features/studio/draft_content.h"
 #include "hub/preview/card.h"
+#include "hub/web/outline/outline_drawing.h"
 
 #define WORD(name, word) word,
 static const char *const audiences[] = {VISITOR_LIST(WORD)};
@@ -28,9 +31,14 @@ static void put_size(struct html *html, const struct studio_view *view,
         const struct menu_item *tile = parts[i].tile;
         if (parts[i].kind == OUTLINE_TILE && tile->size == size) {
             enum visitor colour = tile->has_colour ? tile->colour : view->page->menu->visitor;
+            size_t buttons = labels_run(parts + i + 1, n - i - 1, OUTLINE_BUTTON);
+            html_write(html, "%s",
+                       buttons > 0 ? MARKUP("<div class=\"with-buttons\">") : MARKUP(""));
             part_put(html, view, &parts[i],
                      arena_printf(html->arena, "tile %s%s", audiences[colour],
                                   parts[i].is_resting ? " resting" : ""));
+            parts_put_buttons(html, view, parts + i + 1, buttons);
+            html_write(html, "%s", buttons > 0 ? MARKUP("</div>") : MARKUP(""));
         }
     }
     html_write(html, "</div>\n");
@@ -62,17 +70,23 @@ static void put_notes(struct html *html, const struct studio_view *view, bool is
 
 void page_arrange(struct html *html, const struct studio_view *view)
 {
-    html_write(html, "<div class=\"arrange\"><div class=\"glass\">\n");
+    bool is_in_force = str_starts(view->page->path, "home/");
+    html_write(html, "<div class=\"arrange%s\"><div class=\"glass\">\n",
+               is_in_force ? " in-force" : "");
     put_tiles(html, view, view->page->parts, view->page->n);
     /* A script fills it in when one tile is dropped on another. */
     part_begin_form(html, view, "deed drag");
     html_hidden(html, "part", "");
     html_hidden(html, "onto", "");
     html_write(html, "</form></div><div class=\"beside\">\n");
-    parts_put(html, view, 1U << OUTLINE_TAB);
-    put_notes(html, view, true);
-    parts_put(html, view, ~(1U << OUTLINE_TAB | 1U << OUTLINE_NOTE | 1U << OUTLINE_TILE));
-    put_notes(html, view, false);
+    if (is_in_force) {
+        parts_put(html, view, ~(1U << OUTLINE_TILE | 1U << OUTLINE_BUTTON));
+    } else {
+        parts_put(html, view, 1U << OUTLINE_TAB);
+        put_notes(html, view, true);
+        parts_put(html, view, ~(1U << OUTLINE_TAB | 1U << OUTLINE_NOTE | 1U << OUTLINE_TILE));
+        put_notes(html, view, false);
+    }
     html_write(html, "</div></div>\n");
 }
 

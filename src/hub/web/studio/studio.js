@@ -35,6 +35,11 @@ if (drag) {
   });
 }
 
+/* Choosing a tile loads the page anew. Its buttons come into view, unless there is an outcome to read. */
+if (!document.querySelector(".in-force .notice.good, .in-force .notice.caution, .in-force .notice.bad")) {
+  document.querySelector(".with-buttons")?.scrollIntoView({block: "nearest"});
+}
+
 /* ---- who presses 下移一格 with a key presses it again ---- */
 
 const pressed = tabStorage.getItem(own + "pressed");

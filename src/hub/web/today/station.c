@@ -104,11 +104,16 @@ void today_put_duty(const struct turn *turn, struct html *html)
         closures =
             found != NULL ? station_say_closures(found, html->now, html->lang, html->arena) : NULL;
         if (found != NULL && publication_may(turn->store, &turn->member, station)) {
-            link = html_format(html,
-                               "%s%s<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER
-                               "/closures?station=%s\">%s</a>",
-                               link, now != NULL || relief != 0 ? " · " : "", station,
-                               html_say(html, MSG_CLOSURE_TITLE));
+            link = html_format(
+                html,
+                "%s%s<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER
+                "/closures?station=%s\">%s</a> · <a class=\"whole\" href=\"" COUNTER_ROOT
+                    COUNTER_STUDIO
+                "/%s/home\">%s</a> · <a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
+                "/series?station=%s\">%s</a>",
+                link, now != NULL || relief != 0 ? " · " : "", station,
+                html_say(html, MSG_CLOSURE_TITLE), station, html_say(html, MSG_LIVE_HOME_OPEN),
+                station, html_say(html, MSG_EDITOR_ACTIVITIES));
         }
         if (relief != 0) {
             const char *when = day_of_instant(relief) == day_of_instant(html->now)

@@ -1,0 +1,132 @@
+/* Changes on the home screen in force, and the tiles and posters of events that are over. Today is
+ * Tuesday, 24 November 2026. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/notices.h"
+#include "features/objects/office.h"
+#include "support/check.h"
+
+#define USUAL "book services report request rooms policy community about tickets"
+
+static const char *list_tiles(struct office *office)
+{
+    return station_tiles(&office->world, AT_HUB, "demo");
+}
+
+static void test_the_draft_stays_apart(struct office *office)
+{
+    struct editor *head = &office->head;
+    editor_do(head, "tile.rooms rename =草稿里的 review first tomorrow @home tile.rooms");
+    CHECK(editor_reads(head, "共享空间") && !editor_reads(head, "草稿里的"));
+    editor_do(head, "hide");
+    CHECK(editor_reads(head, "已发布：隐藏“共享空间”"));
+    CHECK_STR(list_tiles(office), "book services report request policy community about tickets");
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "共享空间");
+    editor_do(head, "back");
+    CHECK(editor_reads(head, "撤销了") && !editor_can(head, "back"));
+    CHECK_STR(list_tiles(office), USUAL);
+    editor_do(head, "hide show later tile.about>tile.book");
+    CHECK_STR(list_tiles(office),
+              "about book services report request policy rooms community tickets");
+    editor_do(head, "back tile.rooms earlier");
+    CHECK_STR(list_tiles(office), USUAL);
+
+    editor_close(head);
+    editor_open(head, &office->world, head->clerk, AT_HUB);
+    editor_do(head, "review publish");
+    CHECK(editor_reads(head, "已排好") && editor_reads(head, "草稿里的"));
+}
+
+/* The new name of the tile `rooms` is planned for tomorrow. */
+static void test_a_warning_comes_first(struct office *office)
+{
+    struct editor *officer = &office->officer;
+    editor_do(officer, "@home tile.rooms rename =借房间|Rooms");
+    CHECK(editor_reads(officer, "还没发布") && editor_reads(officer, "草稿里的"));
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "共享空间");
+    editor_do(officer, "publish");
+    officer->lang = LANG_EN;
+    CHECK(editor_reads(officer, "Policies") && !editor_reads(officer, "Rooms"));
+    officer->lang = LANG_ZH;
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "借房间");
+
+    editor_do(officer, "back tile.report hide tile.request hide leave");
+    CHECK(strstr(list_tiles(office), "services request") != NULL &&
+          !editor_can(officer, "publish"));
+}
+
+static void test_a_take_back_keeps_a_colleagues_name(struct office *office)
+{
+    editor_do(&office->officer, "@home tile.about rename =设施");
+    editor_do(&office->head, "@home tile.about rename =厕所饮水");
+    editor_do(&office->officer, "back");
+    CHECK(str_starts(office->officer.path, "record/"));
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "about"), "厕所饮水");
+}
+
+static struct object_result add_event(struct office *office, const char *name, const char *date)
+{
+    json_t *event = office_json(office, "{" CLASS "}");
+    json_object_set_new(event, "name", json_string(name));
+    json_object_set_new(event, "repeat", json_pack("{ss s[s]}", "every", "date", "dates", date));
+    return office_put(office, &office->head,
+                      (struct object_change){.kind = CONTENT_SERIES,
+                                             .object = event,
+                                             .homes = 1U << VISITOR_RESIDENT});
+}
+
+static bool shows_poster(struct office *office)
+{
+    const struct notice *notice = NULL;
+    size_t i = 0;
+    do {
+        notice = notices_find_shown(store_catalogue(office->world.hub.store), "demo",
+                                    day_of_instant(office->world.clock.wall), i++);
+    } while (notice != NULL && !str_equal(notice->title.zh, "欢迎报名"));
+    return notice != NULL;
+}
+
+static void test_what_is_over_leaves(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *party = arena_strdup(&office->arena, add_event(office, "联欢会", "2026-11-30").id);
+    CHECK_STR(office_paths(office, add_event(office, "义诊", "2026-11-25")), "");
+    CHECK_STR(office_paths(office, add_event(office, "包饺子", "2026-12-20")), "");
+    CHECK_STR(office_paths(office, add_event(office, "写春联", "2026-12-21")),
+              "[" OBJECT_PATH_HOMES "]");
+    office_create(
+        office, head, CONTENT_NOTICE,
+        arena_printf(
+            &office->arena,
+            "{'kind':'news','title':'欢迎报名','from':'2026-11-24','until':'2026-12-30','series':'%s'}",
+            party));
+    station_wait(&office->world, 2);
+    editor_do(head, "@home");
+    CHECK(editor_reads(head, "联欢会") && !editor_reads(head, "义诊") && shows_poster(office));
+    editor_do(head, "more");
+    CHECK(editor_reads(head, "已经结束"));
+    CHECK_STR(office_paths(office, add_event(office, "写春联", "2026-12-21")), "");
+    CHECK(editor_reads(head, "写春联") && !editor_reads(head, "义诊"));
+    office_publish(office, head);
+
+    const char *off =
+        arena_printf(&office->arena, "\"session\":\"%s.2026-11-30\",\"note\":\"下雪\"", party);
+    CHECK_INT(editor_send(head, OP_SESSION_OFF, off).reason, REASON_NONE);
+    editor_do(head, "@home");
+    CHECK(editor_reads(head, "写春联") && !editor_reads(head, "联欢会") && !shows_poster(office));
+    editor_do(head, "more add offer.*");
+    CHECK(editor_can(head, "review") && !editor_reads(head, "联欢会"));
+}
+
+int main(void)
+{
+    static struct office office;
+    office_open(&office);
+    test_the_draft_stays_apart(&office);
+    test_a_warning_comes_first(&office);
+    test_a_take_back_keeps_a_colleagues_name(&office);
+    test_what_is_over_leaves(&office);
+    office_close(&office);
+    return check_done();
+}
