@@ -77,8 +77,10 @@ static void test_sentences_of_her_own(struct office *office)
     CHECK(review_says(head, STALE "“棋社 9:00 开门”") && !review_says(head, "大扫除"));
     office_change(office, head, CONTENT_SERVICE, service,
                   "'line':{'zh':'周二见','en':'On Wednesdays'}");
-    CHECK(!review_says(head, STALE "“周三见”") && review_says(head, STALE "“On Wednesdays”"));
+    CHECK(!review_says(head, STALE "“周三见”") && !review_says(head, STALE "“On Wednesdays”"));
     (void)office_publish(office, head);
+    CHECK_STR(text_in(catalogue_find_service(read_kiosk(office), service)->line, LANG_EN),
+              "周二见");
     CHECK_STR(catalogue_find_service(read_kiosk(office), service)->facts.when.zh,
               "每周二 8:00–10:00");
 }

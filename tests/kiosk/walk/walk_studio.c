@@ -129,12 +129,17 @@ void walk_studio(struct walk *walk)
 {
     walk->written[0] = "反映";
     walk->written[1] = "周五停水";
+    walk->written[2] = "报修";
     walk_tap(walk, "#nav.home");
+    /* Only a kiosk that has a hub asks where to publish. */
+    struct link_news link = walk->world->app.link;
+    walk->world->app.link.state = LINK_ONLINE;
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         take(walk, steps[i] + (steps[i][0] == '!'));
         if (steps[i][0] == '!') {
             walk_look_through(walk);
         }
     }
-    walk->written[0] = walk->written[1] = NULL;
+    walk->world->app.link = link;
+    walk->written[0] = walk->written[1] = walk->written[2] = NULL;
 }
