@@ -75,7 +75,7 @@ class RestStopTest(MemberTest, NoteStage):
         wait_until(here.slips, "the slip with the number")
         self.ask_for(there, "winter-parcels", PHONES[0])
         there.tap("submit")
-        reads(there, "已经领过了")
+        reads(there, "已经登记过了")
         there.end_visit()
         self.sign_in(there, *self.badge)
         taps(there, "staff.stock", "receipts.winter-parcels")

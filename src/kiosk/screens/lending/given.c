@@ -91,6 +91,9 @@ static void body(const struct canvas *canvas, struct column *column)
                                                    TF(canvas, MSG_SUPPLY_EARLIER,
                                                       TN(canvas, submission->answer.verdict.rank)),
                                                    canvas_text(canvas, supply->article.line)});
+        } else if (supply->is_signed) {
+            column_banner(column, &(struct banner){TONE_BLUE, "ticket", T(canvas, MSG_SUPPLY_LOST),
+                                                   T(canvas, MSG_SUPPLY_LOST_HINT)});
         }
     } else if (outcome == MSG_SUPPLY_NONE) {
         thing_put_none(canvas, column, &supply->article);
@@ -117,6 +120,9 @@ static void view(const struct app *app, struct canvas *canvas)
     }
     enum msg outcome = outcome_of(&app->visit.submission);
     bool is_good = outcome == MSG_SUPPLY_GIVEN || outcome == MSG_SUPPLY_AT_DESK;
+    /* Only the paper sheet knows whether signed goods have been collected. */
+    enum msg title =
+        outcome == MSG_SUPPLY_HAD && supply->is_signed ? MSG_SUPPLY_REGISTERED : outcome;
     const struct button buttons[] = {
         {.tap = {.id = "supply.more", .action = {ACT_GO, SCREEN_SUPPLIES, ""}},
          .label = T(canvas, MSG_SUPPLY_MORE)},
@@ -126,7 +132,7 @@ static void view(const struct app *app, struct canvas *canvas)
     };
     chrome_bottom(canvas, &rest, buttons, 2);
     chrome_outcome(canvas, rest,
-                   &(struct page_hero){.title = T(canvas, outcome),
+                   &(struct page_hero){.title = T(canvas, title),
                                        .line = is_good ? what_of(canvas, supply)
                                                        : canvas_text(canvas, supply->article.name),
                                        .icon = is_good                    ? "check"
