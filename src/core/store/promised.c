@@ -34,6 +34,37 @@ const struct urgency *promised_read(const struct request_kind *kind, const char 
     return urgency;
 }
 
+void promised_merge(struct store *store, const char *key, const char *text, const json_t *row)
+{
+    (void)key;
+    (void)text;
+    if (row != NULL) {
+        db_run(store->db,
+               "INSERT INTO former_urgency(form, id, revision, ended_at, body)"
+               " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT DO NOTHING",
+               "ssiis", row_text(row, "form"), row_text(row, "id"), row_int(row, "revision"),
+               row_int(row, "ended_at"), row_text(row, "body"));
+    }
+}
+
+/* The row goes to the kiosks that have its form. They may have run an older release at the time. */
+static void send_row(struct store *store, const json_t *row)
+{
+    struct arena arena = {0};
+    const char *form = row_text(row, "form");
+    struct query *query =
+        db_query(store->db, "SELECT scope FROM feed WHERE tbl = 'content' AND key IN(?1, ?2)", "ss",
+                 arena_printf(&arena, "request/%s", form), arena_printf(&arena, "jot/%s", form));
+    const char *scope = query_next(query) ? arena_strdup(&arena, query_text(query, 0)) : "*";
+    query_end(query);
+    char *text = json_dumps(row, JSON_COMPACT);
+    const char *key = arena_printf(&arena, "%s/%s/%lld", form, row_text(row, "id"),
+                                   (long long)row_int(row, "revision"));
+    feed_put(store, "former_urgency", key, scope, text);
+    free(text);
+    arena_fini(&arena);
+}
+
 void promised_keep(struct store *store, const char *form, const json_t *was, const json_t *now,
                    int64_t last_revision, instant ended_at)
 {
@@ -45,10 +76,14 @@ void promised_keep(struct store *store, const char *form, const json_t *was, con
         }
         char *body = stays ? NULL : json_dumps(urgency, JSON_COMPACT | JSON_SORT_KEYS);
         if (body != NULL) {
-            db_run(store->db,
-                   "INSERT INTO former_urgency(form, id, revision, ended_at, body)"
-                   " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT DO NOTHING",
-                   "ssiis", form, row_text(urgency, "id"), last_revision, ended_at, body);
+            json_t *row = json_pack("{ss ss sI sI ss}", "form", form, "id", row_text(urgency, "id"),
+                                    "revision", (json_int_t)last_revision, "ended_at",
+                                    (json_int_t)ended_at, "body", body);
+            promised_merge(store, "", "", row);
+            if (store->role == STORE_HUB && db_changes(store->db) > 0) {
+                send_row(store, row);
+            }
+            json_decref(row);
         }
         free(body);
     }

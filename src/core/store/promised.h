@@ -24,6 +24,9 @@ const struct urgency *promised_read(const struct request_kind *kind, const char 
 /* Keeps those of the urgencies `was` that the list `now` changes or lacks. Both may be NULL. */
 void promised_keep(struct store *store, const char *form, const struct json_t *was,
                    const struct json_t *now, int64_t last_revision, instant ended_at);
+/* Stores a row of the feed's table "former_urgency". */
+void promised_merge(struct store *store, const char *key, const char *text,
+                    const struct json_t *row);
 
 /* SQL about `request r` and its `request_promise p`. A request that was put on a wall in time has
  * had its answer, so it is never late. */

@@ -430,6 +430,7 @@ static const struct op_row ops[] = {
 };
 static const struct replica_row rows[] = {
     {"content", PHASE_CONTENT, NULL, merge_content, drop_content, NULL, NULL},
+    {"former_urgency", PHASE_CONTENT, NULL, promised_merge, NULL, NULL, NULL},
     {0},
 };
 static const struct derived_row derived[] = {

@@ -81,6 +81,12 @@ const char *answers_name_place(const struct answer_reader *reader, const json_t 
     }
     const struct landmark *landmark =
         road != NULL && is_exact ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
+    const struct road *other =
+        landmark != NULL ? catalogue_find_road(reader->catalogue, landmark->crossing) : NULL;
+    if (other != NULL) {
+        return SAY(reader, MSG_PLACE_CROSSING_OF, text_in(road->name, reader->lang),
+                   text_in(other->name, reader->lang));
+    }
     return append(reader, road != NULL ? text_in(road->name, reader->lang) : "",
                   landmark != NULL ? text_in(landmark->name, reader->lang) : "");
 }
@@ -94,13 +100,43 @@ const char *answers_name_amenity(const struct answer_reader *reader, const char 
     return amenity != NULL ? text_in(amenity->name, reader->lang) : "";
 }
 
-static const char *say_door(const struct answer_reader *reader, const json_t *place, bool *is_whole)
+const char *answers_name_point(const struct answer_reader *reader, const char *station,
+                               const struct plan_point *point)
 {
-    const char *text = answers_name_place(reader, place, true), *room = row_text(place, "room");
+    if (!text_is_empty(point->name) || point->number == 0) {
+        return text_in(point->name, reader->lang);
+    }
+    const char *label = building_find_plan_label(reader->catalogue, station, point, reader->lang);
+    return label != NULL
+               ? label
+               : building_name(NULL, point->number, BUILDING_USUAL, reader->lang, reader->arena);
+}
+
+/* An answer does not name its plan, and plans may share ids, so the names that the visitor read
+ * must fit too. Returns "" if none does. */
+static const char *say_point(const struct answer_reader *reader, const char *id, const char *shown)
+{
+    for (size_t i = 0; i < reader->catalogue->plans_len; i++) {
+        const struct ground_plan *plan = &reader->catalogue->plans[i];
+        const struct plan_point *point = plan_find_point(plan, id);
+        if (point != NULL && strstr(shown, text_in(plan->name, LANG_EN)) != NULL &&
+            (text_is_empty(point->name) || strstr(shown, text_in(point->name, LANG_EN)) != NULL)) {
+            return SAY(reader, MSG_PLACE_NEAR, text_in(plan->name, reader->lang),
+                       answers_name_point(reader, plan->station, point));
+        }
+    }
+    return "";
+}
+
+static const char *say_door(const struct answer_reader *reader, const json_t *place,
+                            const char *shown, bool *is_whole)
+{
+    const char *point = row_text(place, "point"), *room = row_text(place, "room");
+    const char *text = point[0] != '\0' && shown != NULL ? say_point(reader, point, shown)
+                                                         : answers_name_place(reader, place, true);
     int64_t unit = row_int(place, "unit"), spoken_s = row_int(place, "note_s");
-    *is_whole = text[0] != '\0' && row_text(place, "point")[0] == '\0' &&
-                (row_text(place, "landmark")[0] == '\0' ||
-                 !str_equal(text, answers_name_place(reader, place, false)));
+    *is_whole = text[0] != '\0' && (row_text(place, "landmark")[0] == '\0' ||
+                                    !str_equal(text, answers_name_place(reader, place, false)));
     const char *const parts[] = {
         text_word(reader->lang, "side", row_text(place, "side")),
         unit > 0 ? SAY(reader, MSG_PLACE_UNIT_NAME, text_number(reader->arena, unit)) : "",
@@ -130,7 +166,7 @@ const char *answers_say_filed(const struct answer_reader *reader, const struct f
     const char *shown = json_string_value(json_array_get(pair, 1));
     if (needs_words(reader->lang, field, pair) && field->kind != FIELD_TEXT) {
         bool is_whole = true;
-        const char *words = field->kind == FIELD_PLACE ? say_door(reader, value, &is_whole)
+        const char *words = field->kind == FIELD_PLACE ? say_door(reader, value, shown, &is_whole)
                                                        : say_all(reader, field, value, &is_whole);
         if (is_whole || (shown == NULL && field->kind == FIELD_PLACE)) {
             return words;

@@ -21,6 +21,9 @@ const char *answers_say_fixed(const struct answer_reader *reader, const struct f
 /* The estate or road of a place, and with `is_exact` its building or landmark; or "". */
 const char *answers_name_place(const struct answer_reader *reader, const struct json_t *place,
                                bool is_exact);
+/* The name of a point on the station's plan. */
+const char *answers_name_point(const struct answer_reader *reader, const char *station,
+                               const struct plan_point *point);
 /* The name of the amenity at a request's spot, or "". */
 const char *answers_name_amenity(const struct answer_reader *reader, const char *spot);
 /* The whole answer as the visitor read it, or else "". A Chinese reader gets an English one in

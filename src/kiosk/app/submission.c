@@ -131,18 +131,6 @@ bool submission_is_untold(const struct submission *submission)
            (!submission->answer.hub_answered || submission->is_unreached);
 }
 
-static void link_to_english_page(struct intent_answer *answer)
-{
-    enum { MARK_LEN = sizeof PUBLIC_TICKET_ENGLISH - 1 };
-    char *slash = strrchr(answer->qr, '/');
-    if (slash != NULL && answer->ticket[0] != '\0' && ticket_qr_has_page(answer->qr) &&
-        strstr(answer->qr, "/T/" PUBLIC_TICKET_ENGLISH) == NULL &&
-        strlen(answer->qr) + MARK_LEN <= QR_TEXT_MAX) {
-        memmove(slash + 1 + MARK_LEN, slash + 1, strlen(slash));
-        memcpy(slash + 1, PUBLIC_TICKET_ENGLISH, MARK_LEN);
-    }
-}
-
 void submission_print(struct app *app, enum slip_mark mark, struct effects *effects)
 {
     struct submission *submission = &app->visit.submission;
@@ -152,8 +140,8 @@ void submission_print(struct app *app, enum slip_mark mark, struct effects *effe
     if (submission->job != 0) {
         effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = submission->job});
     }
-    if (app->visit.lang == LANG_EN) {
-        link_to_english_page(&submission->answer);
+    if (submission->answer.ticket[0] != '\0') {
+        public_ticket_link_language(submission->answer.qr, app->visit.lang);
     }
     app->visit.prints_page = false;
     submission->mark = mark;

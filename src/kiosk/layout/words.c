@@ -5,6 +5,7 @@
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/promise_words.h"
+#include "features/requests/answers.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/app/slip_state.h"
 #include "service/intent/answer_text.h"
@@ -273,9 +274,8 @@ struct button print_page_button(const struct canvas *canvas, const char *id, enu
 
 const char *plan_name(const struct canvas *canvas, const struct plan_point *point)
 {
-    const struct phrasing as = {
-        .catalogue = canvas->app->setup.catalogue, .lang = canvas->lang, .arena = canvas->arena};
-    return place_point_text(&as, canvas->app->setup.station, point);
+    const struct answer_reader reader = {canvas->app->setup.catalogue, canvas->lang, canvas->arena};
+    return answers_name_point(&reader, canvas->app->setup.station, point);
 }
 
 int32_t plan_number(const struct app *app, const struct plan_point *point)

@@ -3,22 +3,12 @@
 #include "base/buf.h"
 #include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
+#include "features/requests/answers.h"
 #include "service/intent/compose.h"
 
 static const char *own(const struct phrasing *as, struct text text)
 {
     return text_in(text, as->lang);
-}
-
-const char *place_point_text(const struct phrasing *as, const char *station,
-                             const struct plan_point *point)
-{
-    if (!text_is_empty(point->name) || point->number == 0) {
-        return own(as, point->name);
-    }
-    const char *label = building_find_plan_label(as->catalogue, station, point, as->lang);
-    return label != NULL ? label
-                         : building_name(NULL, point->number, BUILDING_USUAL, as->lang, as->arena);
 }
 
 /* With its road; a crossing by both roads. */
@@ -47,7 +37,8 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
     if (point) {
         return text_fmt(as->arena, as->lang, MSG_PLACE_NEAR,
                         own(as, catalogue_find_plan(catalogue, place->station)->name),
-                        place_point_text(as, place->station, point));
+                        answers_name_point(&(struct answer_reader){catalogue, as->lang, as->arena},
+                                           place->station, point));
     }
     const struct estate *estate = catalogue_find_estate(catalogue, place->estate);
     const char *parts[4];

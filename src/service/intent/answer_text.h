@@ -14,9 +14,6 @@ struct phrasing {
 };
 
 const char *place_text(const struct phrasing *as, const struct draft_place *place);
-/* The name of a point on the station's plan. */
-const char *place_point_text(const struct phrasing *as, const char *station,
-                             const struct plan_point *point);
 /* "": the question was not answered. */
 const char *answer_text(const struct phrasing *as, const struct draft *draft,
                         const struct request_kind *kind, size_t index);

@@ -163,3 +163,14 @@ bool public_ticket_is_open(const struct public_ticket *ticket, instant now)
                ? request_is_open(view->status.state)
                : now < view->ends_at && booking_is_current(booking_status_of(view->state));
 }
+
+void public_ticket_link_language(char qr[QR_TEXT_MAX + 1], enum lang lang)
+{
+    enum { MARK_LEN = sizeof PUBLIC_TICKET_ENGLISH - 1 };
+    char *slash = strrchr(qr, '/');
+    if (lang == LANG_EN && slash != NULL && ticket_qr_has_page(qr) &&
+        strstr(qr, "/T/" PUBLIC_TICKET_ENGLISH) == NULL && strlen(qr) + MARK_LEN <= QR_TEXT_MAX) {
+        memmove(slash + 1 + MARK_LEN, slash + 1, strlen(slash));
+        memcpy(slash + 1, PUBLIC_TICKET_ENGLISH, MARK_LEN);
+    }
+}

@@ -8,6 +8,8 @@
 /* The code of an English slip has this after "/T/". A code has no room for a query, and kiosks of
  * every release read what follows the last "/T/". */
 #define PUBLIC_TICKET_ENGLISH "EN/T/"
+/* Makes a slip's code open the page in the slip's language, if the code has room for that. */
+void public_ticket_link_language(char qr[QR_TEXT_MAX + 1], enum lang lang);
 
 enum public_access {
     ACCESS_UNKNOWN,    /* There is no such number. */

@@ -17,7 +17,6 @@
 #include "core/store/promised.h"
 #include "core/store/query.h"
 #include "features/api_keys/api_key.h"
-#include "features/publishing/publish.h"
 #include "features/requests/answers.h"
 #include "hub/web/browser.h"
 #include "lib/sqlite/db.h"
@@ -202,6 +201,8 @@ static const char bilingual[] = REQUEST("repair", "\"name\":\"R\",\"fields\":["
     "\"options\":[{\"id\":\"leak\",\"name\":{\"zh\":\"漏水\",\"en\":\"A leak\"}}]},"
     "{\"id\":\"door\",\"kind\":\"place\",\"label\":\"住哪\"},"
     "{\"id\":\"words\",\"kind\":\"text\",\"label\":\"补充\"}]")
+    ROW("plan", "m", ",\"points\":[{\"id\":\"p\",\"name\":{\"zh\":\"东门\",\"en\":\"East gate\"}}]")
+    ROW("road", "r", ",\"landmarks\":[{\"id\":\"x\",\"crossing\":\"r\"}]")
     ROW("estate", "e", ",\"grid\":\"g1\"");
 static const char with_steps[] =
     REQUEST("wish", "\"name\":\"W\"") REQUEST("join", "\"name\":\"J\"") REQUEST("post", "\"name\":\"P\"")
@@ -236,6 +237,28 @@ static void check_promise(struct stage *s, const char *ticket, const char *words
     }
 }
 
+/* Returns the drawing of the QR code. */
+static const char *print_slip(struct stage *s, const char *ticket, bool is_english)
+{
+    s->head.is_english = is_english;
+    look(&s->head, arena_printf(&s->arena, "/slip/%s", ticket));
+    const char *code = strstr(s->head.html, "<svg class=\"code\"");
+    code = code != NULL ? strstr(code, "<path d=") : NULL;
+    CHECK(code != NULL);
+    return code != NULL ? arena_strndup(&s->arena, code, strcspn(code, ">")) : "";
+}
+
+static void test_the_desks_slip_has_the_promise_and_the_language(struct stage *s)
+{
+    fixture_publish_changed(s->hub, 3, NULL, NULL, SHOPPING("At your leisure", 72));
+    CHECK_INT(store_setting_set(s->hub, "public_url", "HTTPS://YIZHAN.EXAMPLE"), OK);
+    world_settle(&s->home.world);
+    const char *ticket = file(s, "shop", "u", "g1"), *chinese = print_slip(s, ticket, false);
+    CHECK(says(&s->head, "At your leisure"));
+    CHECK(str_equal(print_slip(s, ticket, false), chinese));
+    CHECK(!str_equal(print_slip(s, ticket, true), chinese));
+}
+
 static void test_a_promise_outlasts_its_content(struct stage *s)
 {
     fixture_publish_changed(s->hub, 3, NULL, NULL, SHOPPING("This afternoon", 8));
@@ -252,7 +275,10 @@ static void test_a_promise_outlasts_its_content(struct stage *s)
         db_script(
             store_db(s->hub),
             "DELETE FROM former_urgency; INSERT INTO due(kind, key, at) VALUES('promises', '', 1)");
-        publish_recover_promises(s->hub);
+        db_script(store_db(s->hub), "DELETE FROM feed WHERE tbl = 'former_urgency'");
+        db_script(store_db(s->home.world.kiosks[0].store), "DELETE FROM former_urgency");
+        world_hub_time(&s->home.world);
+        world_settle(&s->home.world);
     }
     send(s, &s->head, early, "move=refuse&why=1");
     resident_does(s, OP_REOPEN, early, "");
@@ -270,7 +296,7 @@ static void test_on_time_counts_by_the_first_promise(struct stage *s)
     resident_does(s, OP_REOPEN, ticket, "");
     send(s, &s->head, ticket, "move=take&turn=again");
     send(s, &s->head, ticket, "move=done&why=1&turn=again");
-    CHECK(says(&s->head, "晚了 1 小时") && says(&s->head, "最初答应"));
+    CHECK(says(&s->head, "按时吗") && says(&s->head, "晚了 1 小时") && says(&s->head, "最初答应"));
     world_settle(&s->home.world);
     CHECK_INT(read_view(s, s->home.world.kiosks[0].store, ticket).first_due_at, first);
 }
@@ -281,6 +307,10 @@ static void test_english_answers_are_read_in_chinese(struct stage *s)
         {"what", "[\"leak\"]", "\"What?\",\"A leak\"", "哪里坏了", "漏水"},
         {"what", "[\"leak\",\"lost\"]", "\"What?\",\"A leak, gas\"", "哪里坏了", "A leak, gas"},
         {"what", "[\"leak\"]", "\"旧问题\",\"旧答案\"", "旧问题", "旧答案"},
+        {"door", "{\"point\":\"p\"}", "\"Where?\",\"N: East gate\"", "住哪", "N，东门附近"},
+        {"door", "{\"point\":\"p\"}", "\"Where?\",\"Far: Pond\"", "住哪", "Far: Pond"},
+        {"door", "{\"road\":\"r\",\"landmark\":\"x\"}", "\"Where?\",\"Junction\"", "住哪",
+         "N和N的路口"},
         {"words", "\"leak\"", "\"More?\"", "补充", "leak"},
         {"door", "{\"estate\":\"e\",\"building\":3,\"unit\":2,\"room\":\"501\"}",
          "\"Where?\",\"Building 3\"", "住哪", "N 3 号楼 2 单元 501 室"}};
@@ -345,6 +375,9 @@ static void test_the_main_button_is_the_next_step(struct stage *s)
 
     ticket = file(s, "join", "usual", "g1");
     send(s, &s->head, ticket, "move=take");
+    look(&s->head, arena_printf(&s->arena, "/matter/%s/done", ticket));
+    CHECK(says(&s->head, "还没加进名单") && lacks(&s->head, "primary large"));
+    CHECK(says(&s->head, "primary\" href=\"/counter/ledger/volunteers/from/"));
     press_main(s, ticket);
     submit(&s->head, "value=\"volunteer.save\"", "part=volunteer.save&f.name=Zhao&f.kind=resident");
     follow(&s->head);
@@ -674,6 +707,7 @@ int main(void)
     static void (*const tests[])(struct stage * s) = {
         test_order_tabs_and_filters,
         test_a_request_stays_urgent_without_its_kind,
+        test_the_desks_slip_has_the_promise_and_the_language,
         test_a_promise_outlasts_its_content,
         test_on_time_counts_by_the_first_promise,
         test_english_answers_are_read_in_chinese,

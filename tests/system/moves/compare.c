@@ -265,7 +265,8 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
             "SELECT CASE WHEN r.closed_at <= p.due_at THEN '按时' ELSE '晚了' END"
             " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1");
         walk_expect_in(walk, slip, "the workbook, unlike the reports", kept, counted);
-        walk_expect_in(walk, slip, "the staff web page", walk_read(walk, ON_WEB, slip), kept);
+        walk_expect_in(walk, slip, "the staff web page", walk_read(walk, ON_WEB, slip),
+                       FORMAT(">%s<", kept));
     }
 }
 

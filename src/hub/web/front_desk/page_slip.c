@@ -46,7 +46,8 @@ static void put_lines(struct html *html, const struct ticket_view *view)
     const struct ticket_description *told = ticket_describe(&reading);
     for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
         if (line->role == LINE_TIME || line->role == LINE_FACT || line->role == LINE_SUMMARY) {
-            page_put_fact(html, line->label, html_format(html, "%s", line->value));
+            page_put_fact(html, line->promise != NULL ? line->promise : line->label,
+                          html_format(html, "%s", line->value));
         }
     }
 }
@@ -103,6 +104,7 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
     const char *ticket = row_text(slip, "ticket");
     number_show(ticket, shown);
     token_qr_text(html->store, ticket, row_text(slip, "token"), qr);
+    public_ticket_link_language(qr, html->lang);
     html_write(html, "<div class=\"card slip\">");
     struct public_ticket found;
     public_ticket_find(html->store, html->arena, ticket, "", html->now, &found);

@@ -202,9 +202,8 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     if (kind == OP_REFUSE &&
         posting_of_source(html->store, view->summary.ticket, html->arena, &posting)) {
         html_notice(html, "warn", html_say(html, MSG_WALL_DESK_IF_REFUSED));
-    } else if (kind == OP_DONE && view->description->if_done[0] != '\0') {
-        html_notice(html, "warn", view->description->if_done);
-    } else if (kind == OP_DONE && need_find(&reader, view->summary.ticket, &need) &&
+    } else if (kind == OP_DONE && view->description->if_done[0] == '\0' &&
+               need_find(&reader, view->summary.ticket, &need) &&
                need_offering(&reader, need.request->id) != NULL) {
         html_notice(html, "", html_say(html, MSG_MATCHING_IF_DONE, text_in(need.what, html->lang)));
     }
@@ -241,6 +240,17 @@ static void put_fields(const struct request_view *view, enum op_kind kind,
     }
 }
 
+void request_put_step_button(const struct request_view *view)
+{
+    const struct staff_description *all = view->description;
+    struct arena *arena = view->html->arena;
+    if (all->step_path[0] != '\0') {
+        const char *href = arena_printf(arena, "%s?station=%s", ledger_link(arena, all->step_path),
+                                        view->summary.station);
+        html_button(view->html, (struct web_button){all->step, NULL, "primary", .href = href});
+    }
+}
+
 static void put_form(const struct request_view *view, enum op_kind kind,
                      const struct web_draft *draft)
 {
@@ -251,6 +261,11 @@ static void put_form(const struct request_view *view, enum op_kind kind,
     }
     request_view_begin_form(view, kind, "stack");
     draft_put_permit(html, draft);
+    bool is_early = kind == OP_DONE && view->description->if_done[0] != '\0';
+    if (is_early) {
+        html_notice(html, "warn", view->description->if_done);
+        request_put_step_button(view);
+    }
     if (kind == OP_DONE || kind == OP_JOB_FINISH) {
         photos_put_field(view->turn, html, view->summary.ticket);
     }
@@ -265,7 +280,7 @@ static void put_form(const struct request_view *view, enum op_kind kind,
     struct web_button button = {view->is_referral
                                     ? html_say(html, MSG_PASSED_REFER_DO)
                                     : html_say_word(html, "requests_do", op_kind_word(kind)),
-                                .classes = "primary large"};
+                                .classes = is_early ? "large" : "primary large"};
     if (kind == OP_DONE) {
         button.more =
             photos_make_attributes(view->turn, html, view->summary.ticket, view->summary.kind);

@@ -94,10 +94,7 @@ static void put_actions(const struct request_view *view)
     if (all->step_path[0] == '\0') {
         put_move_link(view, OP_DONE, all->main_move == OP_DONE ? "primary" : "");
     } else {
-        struct arena *arena = view->html->arena;
-        const char *href = arena_printf(arena, "%s?station=%s", ledger_link(arena, all->step_path),
-                                        view->summary.station);
-        html_button(view->html, (struct web_button){all->step, NULL, "primary", .href = href});
+        request_put_step_button(view);
     }
     if (request_view_allows(view, OP_TAKE)) {
         request_view_put_button(view, OP_TAKE, "", "primary",
@@ -195,6 +192,13 @@ static void put_due(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct request_summary *summary = &view->summary;
+    /* On time is judged by the first promise, so it would be confusing beside a later time. */
+    if (summary->due_at != 0 && request_is_completed(summary->status.state)) {
+        put_line(html, MSG_REQUESTS_DUE, request_row_say_time(html, summary->due_at));
+        page_put_fact(html, html_say(html, MSG_REQUESTS_KEPT),
+                      request_row_format_due(html, summary));
+        return;
+    }
     bool says_more = summary->due_at == 0 || !request_is_open(summary->status.state) ||
                      request_row_is_pressing(summary, html->now);
     const char *time = summary->due_at != 0 ? request_row_say_time(html, summary->due_at) : NULL;

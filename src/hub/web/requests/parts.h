@@ -21,6 +21,8 @@ void request_put_timeline(const struct request_view *view);
 /* move_page.c: the short page of a move that needs words or a time. */
 bool request_has_move_page(enum op_kind kind);
 void request_put_move_page(const struct request_view *view, enum op_kind kind);
+/* Leads to the step that comes before completing the request, if this member can take one. */
+void request_put_step_button(const struct request_view *view);
 /* forms.c: a field without the spaces and empty lines at its ends. NULL: it is too long, or no
  * text. */
 const char *request_take_words(const struct turn *turn, const char *name);
