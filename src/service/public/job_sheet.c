@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/calendar.h"
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
@@ -12,7 +13,7 @@
 #include "core/store/retired.h"
 #include "features/requests/answers.h"
 
-enum { TAIL_LEN = 3 };
+enum { TAIL_LEN = 3, HALF_HOUR_S = 30 * MINUTE_S, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
 
 /* ---- the filing ---- */
 
@@ -95,6 +96,80 @@ struct job_sheet job_sheet_read(const struct job_reader *reader, const struct jo
     }
     json_decref(filing);
     return sheet;
+}
+
+/* ---- when the party comes ---- */
+
+/* `value` is a day, which may end in ".am" or ".pm". Returns the list's new length. */
+static size_t add_wish(const struct job_reader *reader, const char *value, struct job_time *out,
+                       size_t n)
+{
+    struct date date;
+    size_t len = value != NULL ? strcspn(value, ".") : 0, at = 0;
+    if (len == 0 || !date_parse(arena_strndup(reader->arena, value, len), &date)) {
+        return n;
+    }
+    instant until =
+        instant_of_day(day_of_date(date), str_equal(value + len, ".am") ? NOON_S : EVENING_S);
+    if (n == JOB_TIMES_MAX || !job_may_promise(until, reader->now)) {
+        return n;
+    }
+    while (at < n && out[at].until < until) {
+        at++;
+    }
+    if (at == n || out[at].until != until) {
+        memmove(out + at + 1, out + at, (n++ - at) * sizeof *out);
+    }
+    out[at] = (struct job_time){
+        until, text_fmt(reader->arena, reader->lang, MSG_JOB_PAGE_WISHED,
+                        text_moment(reader->arena, reader->lang, until, reader->now))};
+    return n;
+}
+
+static size_t add_wishes(const struct job_reader *reader, const char *ticket, struct job_time *out,
+                         size_t n)
+{
+    json_t *filing = load_filing(reader->store, ticket);
+    const char *form = row_text(filing, "request");
+    const struct request_kind *kind =
+        retired_is_discreet(reader->store, true, form)
+            ? NULL
+            : retired_find_request(reader->store, form, reader->arena);
+    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        bool is_wish = field->class == FIELD_CLASS_OPEN &&
+                       (field->kind == FIELD_DATE || field->kind == FIELD_HALFDAYS);
+        const json_t *value = is_wish ? find_value(filing, field->id) : NULL;
+        n = add_wish(reader, json_string_value(value), out, n);
+        for (size_t k = 0; k < json_array_size(value); k++) {
+            n = add_wish(reader, json_string_value(json_array_get(value, k)), out, n);
+        }
+    }
+    json_decref(filing);
+    return n;
+}
+
+size_t job_sheet_list_times(const struct job_reader *reader, const char *ticket, size_t usual,
+                            struct job_time out[JOB_TIMES_MAX])
+{
+    day_number today = day_of_instant(reader->now);
+    instant soon = reader->now - reader->now % HALF_HOUR_S + HALF_HOUR_S;
+    const instant times[JOB_TIMES_USUAL] = {soon + HALF_HOUR_S,
+                                            soon + 2 * (instant)HOUR_S,
+                                            instant_of_day(today, EVENING_S),
+                                            instant_of_day(today + 1, NOON_S),
+                                            instant_of_day(today + 1, EVENING_S),
+                                            instant_of_day(today + 2, EVENING_S),
+                                            instant_of_day(today + 3, EVENING_S),
+                                            instant_of_day(today + 7, EVENING_S)};
+    size_t n = 0;
+    for (size_t i = 0; i < JOB_TIMES_USUAL && n < usual; i++) {
+        if (n == 0 || times[i] > out[n - 1].until) {
+            out[n++] = (struct job_time){
+                times[i], text_moment(reader->arena, reader->lang, times[i], reader->now)};
+        }
+    }
+    return add_wishes(reader, ticket, out, n);
 }
 
 /* ---- after a restore ---- */

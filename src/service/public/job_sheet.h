@@ -29,6 +29,16 @@ struct job_sheet {
 };
 struct job_sheet job_sheet_read(const struct job_reader *reader, const struct job *job);
 
+/* The times by which a party can promise to come, in order: the first `usual` of a fixed series,
+ * and the ends of the days or half-days that the resident chose. Returns how many there are. */
+enum { JOB_TIMES_USUAL = 8, JOB_TIMES_MAX = 24 };
+struct job_time {
+    instant until;
+    const char *label;
+};
+size_t job_sheet_list_times(const struct job_reader *reader, const char *ticket, size_t usual,
+                            struct job_time out[JOB_TIMES_MAX]);
+
 /* Whether a restore may have lost the end of this job. Its link then shows nothing, until a member
  * of staff takes any step on the job. */
 bool job_sheet_is_held(struct store *store, const struct job *job, instant now);

@@ -2,11 +2,9 @@
 #include <assert.h>
 
 #include "base/str.h"
-#include "core/domain/calendar.h"
 #include "hub/public/job/parts.h"
 
-enum { HALF_HOUR_S = 30 * MINUTE_S, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
-enum { FIRST_TIMES = 4, ALL_TIMES = 8 };
+enum { FIRST_TIMES = 4 };
 
 /* What came back with a mistake. */
 static const char *find_typed(const struct job_work *work, const char *name)
@@ -40,31 +38,20 @@ static void end_form(struct html *html, struct markup beside, enum msg label, co
                                                        .classes = "primary large"}));
 }
 
-static void put_times(struct html *html, size_t most, bool is_required)
+static void put_times(struct job_work *work, size_t usual, bool is_required)
 {
-    day_number today = day_of_instant(html->now);
-    instant soon = html->now - html->now % HALF_HOUR_S + HALF_HOUR_S, last = 0;
-    const instant times[ALL_TIMES] = {soon + HALF_HOUR_S,
-                                      soon + 2 * (instant)HOUR_S,
-                                      instant_of_day(today, EVENING_S),
-                                      instant_of_day(today + 1, NOON_S),
-                                      instant_of_day(today + 1, EVENING_S),
-                                      instant_of_day(today + 2, EVENING_S),
-                                      instant_of_day(today + 3, EVENING_S),
-                                      instant_of_day(today + 7, EVENING_S)};
+    struct html *html = &work->visit.html;
+    struct job_time times[JOB_TIMES_MAX];
+    size_t n = job_sheet_list_times(&work->reader, work->job.ticket, usual, times);
     html_write(html,
                "<div class=\"card\"><fieldset><legend>%s%s</legend><div class=\"choices two\">",
                html_say(html, MSG_JOB_PAGE_WHEN),
                html_some(html, "<small>%s</small>",
                          is_required ? NULL : html_say(html, MSG_JOB_PAGE_MAY_SKIP)));
-    for (size_t i = 0, shown = 0; i < ALL_TIMES && shown < most; i++) {
-        if (times[i] > last) {
-            last = times[i];
-            shown++;
-            html_choose(html, (struct web_choice){
-                                  text_moment(html->arena, html->lang, last, html->now), "until",
-                                  text_number(html->arena, last), .is_required = is_required});
-        }
+    for (size_t i = 0; i < n; i++) {
+        html_choose(html, (struct web_choice){times[i].label, "until",
+                                              text_number(html->arena, times[i].until),
+                                              .is_required = is_required});
     }
     html_write(html, "</div></fieldset></div>\n");
 }
@@ -84,7 +71,7 @@ void job_page_put_acceptance(struct job_work *work)
 {
     begin_form(work, OP_JOB_ACCEPT, job_page_path(work, ""));
     if (job_may_name_time(&work->job, work->visit.html.now)) {
-        put_times(&work->visit.html, FIRST_TIMES, false);
+        put_times(work, FIRST_TIMES, false);
     }
     end_form(
         &work->visit.html,
@@ -123,7 +110,7 @@ void job_page_put_finish(struct job_work *work)
 void job_page_put_time(struct job_work *work)
 {
     begin_form(work, OP_JOB_TIME, make_short_path(work, OP_JOB_TIME));
-    put_times(&work->visit.html, ALL_TIMES, true);
+    put_times(work, JOB_TIMES_USUAL, true);
     end_form(&work->visit.html,
              format_link(work, job_page_path(work, ""), MSG_JOB_PAGE_BACK, "large"),
              MSG_JOB_PAGE_RETIME_DO, NULL);

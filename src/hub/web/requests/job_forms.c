@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/calendar.h"
 #include "features/jobs/route.h"
 #include "features/matching/need.h"
 #include "features/requests/photos.h"
@@ -13,7 +12,7 @@
 #include "hub/web/requests/job_parts.h"
 #include "service/public/job_sheet.h"
 
-enum { DESK_CHARACTERS = 40, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
+enum { DESK_CHARACTERS = 40 };
 
 bool request_job_has_page(enum op_kind kind)
 {
@@ -146,26 +145,15 @@ static void put_time(struct html *html, instant at, const char *label)
                                           .is_required = true});
 }
 
-static void put_times(struct html *html, bool may_be_unknown)
+static void put_times(struct html *html, const char *ticket, bool may_be_unknown)
 {
-    enum { HALF_HOUR_S = 30 * MINUTE_S };
-    day_number today = day_of_instant(html->now);
-    instant soon = html->now - html->now % HALF_HOUR_S + HALF_HOUR_S, last = 0;
-    const instant times[] = {soon + HALF_HOUR_S,
-                             soon + 2 * (instant)HOUR_S,
-                             instant_of_day(today, EVENING_S),
-                             instant_of_day(today + 1, NOON_S),
-                             instant_of_day(today + 1, EVENING_S),
-                             instant_of_day(today + 2, EVENING_S),
-                             instant_of_day(today + 3, EVENING_S),
-                             instant_of_day(today + 7, EVENING_S)};
+    struct job_reader reader = {html->store, NULL, html->arena, html->lang, html->now};
+    struct job_time times[JOB_TIMES_MAX];
+    size_t n = job_sheet_list_times(&reader, ticket, JOB_TIMES_USUAL, times);
     html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">\n",
                html_say(html, MSG_PASSED_WHEN));
-    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
-        if (times[i] > last) {
-            last = times[i];
-            put_time(html, last, text_moment(html->arena, html->lang, last, html->now));
-        }
+    for (size_t i = 0; i < n; i++) {
+        put_time(html, times[i].until, times[i].label);
     }
     if (may_be_unknown) {
         put_time(html, 0, text_get(html->lang, MSG_PASSED_WHEN_UNKNOWN));
@@ -184,7 +172,7 @@ void request_put_job_fields(const struct request_view *view, enum op_kind kind,
     } else if (kind == OP_JOB_ACCEPT && !job_may_name_time(view->job, html->now)) {
         request_put_job_visits(html, view->job);
     } else if (kind == OP_JOB_ACCEPT || kind == OP_JOB_TIME) {
-        put_times(html, kind == OP_JOB_ACCEPT);
+        put_times(html, view->summary.ticket, kind == OP_JOB_ACCEPT);
     } else {
         struct web_field field = {
             .label = html_say(html, is_finish ? MSG_PASSED_HOW : MSG_PASSED_REASON),

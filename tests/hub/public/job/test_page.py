@@ -1,5 +1,6 @@
 """The link of a job at a real hub: what it shows to whom, and when it ends."""
 
+import datetime
 import html
 import os
 import pathlib
@@ -95,6 +96,15 @@ class LinkTest(JobTest):
             " ORDER BY o.n")]
 
     # ---- the cases ----
+
+    def test_the_half_day_that_she_chose_is_offered(self):
+        body = self.hub.rows("SELECT body FROM op WHERE kind = 'file'")[-1]["body"]
+        day, half = re.search(r"(\d{4}-\d\d-\d\d)\.([ap]m)", body).groups()
+        end = datetime.datetime.fromisoformat(f"{day} {12 if half == 'am' else 18}:00+08:00")
+        until = int(end.timestamp())
+        self.assertRegex(self.get().body.decode(), f'value="{until}"[^\n]*居民选的')
+        self.post("accept", until=until)
+        self.assertEqual(int(self.hub.rows("SELECT comes_at FROM job")[0]["comes_at"]), until)
 
     def test_opening(self):
         before, page = self.count_ops(), text(self.get())
