@@ -95,7 +95,8 @@ static bool works(struct stage *s, const char *card)
 
 static const char *save(struct stage *s)
 {
-    go(s, shows(s, "#card.save") ? "card.save" : "card.offer card.save");
+    go(s, shows(s, "#card.save") ? "" : "card.offer");
+    go(s, shows(s, "#card.door.mine") ? "card.door.mine card.save" : "card.save");
     CHECK_STR(screen(s), "card_made");
     CHECK(shows(s, "#card.done") && !shows(s, "YZC"));
     return arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
@@ -554,6 +555,148 @@ static void test_a_plain_card_is_said_to_have_ended(struct stage *s)
     CHECK_STR(screen(s), "form");
 }
 
+static void test_she_is_told_that_it_was_put_away(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, "visitor.elder menu.errand");
+    world_wait(&s->world, CARD_IDLE_S * 1000);
+    CHECK(shows(s, "卡已收起") && !s->world.app.visit.rider.has_card);
+    scan(s, card);
+    CHECK(shows(s, "#item.go") && shows(s, "#card.drop") && !shows(s, "卡已收起"));
+
+    come(s, card);
+    for (int i = 0; i < 5; i++) {
+        world_wait(&s->world, CARD_IDLE_S * 1000);
+    }
+    CHECK_STR(screen(s), "attract");
+    app_home(&s->world.app);
+    CHECK(shows(s, "#menu.book") && !shows(s, "卡已收起"));
+}
+
+static void test_a_repeated_order_can_be_changed(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, "again.errand-shop field.when.morning edit.2 field.when.morning");
+    CHECK(shows(s, "#submit") && shows(s, "米"));
+    come(s, card);
+    go(s, "again.errand-shop form.more");
+    CHECK(shows(s, "#field.goods.rice"));
+    go(s, "form.next field.when.morning");
+    CHECK(shows(s, "#submit") && shows(s, "米"));
+}
+
+static void test_she_sees_what_is_saved(struct stage *s)
+{
+    come(s, NULL);
+    go(s, RICE " field.agree " DOOR " " NAME " 13800000031 contact.next submit card.offer");
+    CHECK(shows(s, "301") && !shows(s, "#card.save"));
+    go(s, "card.door.mine");
+    CHECK(shows(s, "301") && shows(s, "王女士") && shows(s, "0031"));
+    go(s, "card.door card.door.other");
+    CHECK(!shows(s, "301") && shows(s, "王女士"));
+    const char *card = save(s);
+
+    come(s, card);
+    go(s, RICE " place.fangji place.3 place.2 place.402 submit card.offer card.door.other");
+    CHECK(shows(s, "#result.done") && !shows(s, "#card.offer"));
+    come(s, card);
+    go(s, RICE " place.fangji place.3 place.2 place.302 submit card.offer card.door.mine");
+    CHECK(shows(s, "302") && !shows(s, "王") && !shows(s, "0031"));
+    (void)save(s);
+    come(s, card);
+    go(s, RICE " submit");
+    CHECK(last_ticket_has(s, "302 室"));
+}
+
+static void test_enter_ends_a_name(struct stage *s)
+{
+    come(s, NULL);
+    card_begin(&s->world.app);
+    go(s, "field.name name.write");
+    for (int has_name = 0; has_name < 2; has_name++) {
+        world_type(&s->world, has_name ? "LI" : "", KEY_GAP_MS);
+        scan(s, "");
+        world_wait(&s->world, 1000);
+        CHECK_STR(screen(s), has_name ? "contact" : "name");
+    }
+}
+
+/* Staff make a move on the ticket that was just filed. */
+static void move_last(struct stage *s, enum op_kind kind, const char *note)
+{
+    struct apply_context context = {.arrived_at = s->world.now, .by_staff = true};
+    struct verdict verdict;
+    const char *body = arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"%s\"}",
+                                    s->world.app.visit.submission.answer.ticket, note);
+    CHECK_INT(store_submit(s->world.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(verdict.reason, REASON_NONE);
+}
+
+static void test_open_errands_come_first(struct stage *s)
+{
+    const char *card = make_full_card(s, "13800000032");
+    for (int i = 0; i < RIDER_REPORTS_MAX; i++) {
+        come(s, card);
+        go(s, "again.errand-shop field.when.morning submit");
+        move_last(s, OP_TAKE, "");
+        move_last(s, OP_DONE, "under the mat");
+    }
+    const char *number = arena_strdup(&s->arena, s->world.app.visit.submission.answer.ticket);
+    come(s, card);
+    CHECK(shows(s, "您有 1 件事") && shows(s, "等待接单"));
+    go(s, "home.card");
+    CHECK(shows(s, "办好了，等您确认") && shows(s, "最晚给您回音") && shows(s, "扫小票"));
+    struct buf sent = {0};
+    rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card,
+                      s->world.now, &sent);
+    CHECK(strstr(sent.data, "\"more\":1") && !strstr(sent.data, number) &&
+          !strstr(sent.data, "the mat"));
+    buf_fini(&sent);
+}
+
+static void test_the_banner_means_that_it_is_listed(struct stage *s)
+{
+    come(s, NULL);
+    go(s, "visitor.rider rider.card 13800000033 submit");
+    const char *card = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    for (int asks = 0; asks < 2; asks++) {
+        world_publish_changed(&s->world, "kiosk-config", "request", "errand-shop",
+                              arena_printf(&s->arena,
+                                           "{\"contact\":{\"phone\":\"%s\",\"name\":\"none\"}}",
+                                           asks ? "optional" : "none"));
+        come(s, card);
+        go(s, RICE " field.agree " DOOR);
+        go(s, asks ? "contact.none" : "");
+        CHECK(shows(s, "#submit") && shows(s, "#card.drop") == asks);
+        go(s, "submit");
+        come(s, card);
+        go(s, "rider.reports");
+        CHECK(shows(s, asks ? "等待接单" : "还没有报过事"));
+    }
+    world_publish(&s->world, "kiosk-config");
+}
+
+/* This moves the clock to the day of the haircut. */
+static void test_one_touch_checks_her_in(struct stage *s)
+{
+    static const char arrived[] = "SELECT count(*) FROM booking WHERE state = 'checked_in'";
+    const char *card = make_card(s, "13800000034");
+    come(s, card);
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
+    instant start = s->world.app.visit.submission.starts_at;
+    world_wait(&s->world, (booking_check_in_opens(start) - MINUTE_S - s->world.now) * 1000);
+    CHECK(works(s, card) && !shows(s, "#card.check_in"));
+    go(s, "home.card");
+    CHECK(shows(s, "起能签到"));
+    world_wait(&s->world, (start - s->world.now) * 1000);
+    come(s, card);
+    CHECK_INT(count(s, arrived), 0);
+    go(s, "card.check_in");
+    CHECK(shows(s, "签到好了") && shows(s, "理发") && !shows(s, "#present.print"));
+    CHECK_INT(count(s, arrived), 1);
+    CHECK(works(s, card) && shows(s, "已签到") && !shows(s, "#card.check_in"));
+}
+
 int main(void)
 {
     static struct stage s;
@@ -589,6 +732,13 @@ int main(void)
     test_an_errand_can_be_for_another_door(&s, make_full_card(&s, "13800000009"));
     test_a_confidential_request_never_meets_it(&s, make_full_card(&s, "13800000011"));
     test_a_plain_card_is_said_to_have_ended(&s);
+    test_she_is_told_that_it_was_put_away(&s, card);
+    test_a_repeated_order_can_be_changed(&s, card);
+    test_she_sees_what_is_saved(&s);
+    test_enter_ends_a_name(&s);
+    test_open_errands_come_first(&s);
+    test_the_banner_means_that_it_is_listed(&s);
+    test_one_touch_checks_her_in(&s);
     test_the_store_is_whole(&s);
     link_kiosk_stop(&s.other);
     fixture_remove(s.folder);

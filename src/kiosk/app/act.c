@@ -1,5 +1,6 @@
 /* What a touched area means. The dialog over a screen is asked first, then the keyboard, then the
  * screen; what nobody took is the same everywhere. */
+#include "base/str.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/detour.h"
 #include "kiosk/app/scan.h"
@@ -15,6 +16,19 @@ static void go(struct app *app, enum screen_id screen, const char *ref)
     }
 }
 
+/* `index` is that of a booking on the card's list. */
+static void check_in_by_card(struct app *app, size_t index, struct effects *effects)
+{
+    const struct rider *rider = &app->visit.rider;
+    struct intent intent = {.kind = OP_CHECK_IN};
+    if (index < rider->bookings_n && rider->bookings[index].check_in[0] != '\0' &&
+        app->visit.submission.state != SUBMISSION_SENT && !app->link.is_refused) {
+        (void)str_copy(intent.move.ticket, TICKET_SIZE, rider->bookings[index].check_in);
+        app_send(app, &intent, effects);
+        app_go_final(app, SCREEN_PRESENT);
+    }
+}
+
 static void act_on_card(struct app *app, const struct action *action, struct effects *effects)
 {
     switch ((enum action_kind)action->kind) {
@@ -27,6 +41,9 @@ static void act_on_card(struct app *app, const struct action *action, struct eff
         } else {
             app_go(app, SCREEN_CARD, "");
         }
+        break;
+    case ACT_ARRIVED:
+        check_in_by_card(app, (size_t)action->arg, effects);
         break;
     case ACT_CARD_SAVE:
         card_save_offer(app, effects);

@@ -259,24 +259,22 @@ struct rider {
     char question[CARD_ID_SIZE + 32];
     bool has_answer;                /* the hub has answered it */
     bool is_confirmed, can_confirm; /* its phone number; an older hub says neither */
-    struct rider_report {
+    struct card_errand {
+        enum ticket_kind kind;
         char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
-        struct lookup_title title;
-        instant at; /* when it was reported; 0: an older hub did not say */
-        struct request_status status;
-    } reports[RIDER_REPORTS_MAX]; /* the one that changed last comes first */
+        struct lookup_title title, state, time, note;
+        int tone;   /* enum ticket_tone */
+        instant at; /* of the filing, or of a booking's start; 0: an older hub did not say */
+        bool is_open;
+        char check_in[TICKET_SIZE]; /* "": it cannot be checked in now. It is never shown. */
+    } bookings[CARD_BOOKINGS_MAX], reports[RIDER_REPORTS_MAX], latest;
     size_t reports_n;
     int64_t reports_more;
-    int64_t accepted; /* of what they reported on the way */
-    int parts;        /* enum card_part */
-    bool has_asked;   /* for the lists, since the last errand */
-    bool is_spent;    /* an errand is done, so the way home forgets the card */
-    struct card_booking {
-        char programme[CONTENT_ID_SIZE];
-        struct lookup_title title;
-        instant at;
-        enum booking_status status;
-    } bookings[CARD_BOOKINGS_MAX];
+    int64_t accepted;  /* of what they reported on the way */
+    int parts;         /* enum card_part */
+    bool has_asked;    /* for the lists, since the last errand */
+    bool is_spent;     /* an errand is done, so the way home forgets the card */
+    bool was_put_away; /* The card was forgotten because nobody touched the screen. */
     struct card_repeat {
         char programme[CONTENT_ID_SIZE];
         int32_t seats;                   /* 0: it is a request */

@@ -7,6 +7,8 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/booking_words.h"
+#include "core/i18n/passed_words.h"
 #include "features/riders/card.h"
 #include "service/intent/compose.h"
 
@@ -72,9 +74,17 @@ bool card_can_save(const struct app *app)
     return app_can_send(app, OP_CARD_ADD);
 }
 
+/* A form that asks for neither a name nor a phone number is anonymous. */
+static bool is_in_anonymous_form(const struct app *app)
+{
+    return app->visit.draft.kind == DRAFT_REQUEST && app_is_on_trail(app, SCREEN_FORM) &&
+           !contact_is_asked(draft_asks(&app->visit.draft, app->setup.catalogue));
+}
+
 bool card_is_in_use(const struct app *app)
 {
     return app->visit.rider.has_card && app->setup.catalogue != NULL &&
+           !is_in_anonymous_form(app) &&
            !draft_is_discreet(&app->visit.draft, app->setup.catalogue);
 }
 
@@ -106,7 +116,8 @@ static bool counts_for_card(const struct app *app, const struct intent *intent)
     bool has_phone = intent->person.phone[0] != '\0';
     switch (intent->kind) {
     case OP_FILE:
-        return has_phone || screen == SCREEN_NOTE || screen == SCREEN_SIGHTING_SEND;
+        return has_phone || screen == SCREEN_NOTE || screen == SCREEN_SIGHTING_SEND ||
+               !clerk_is_in(&app->visit.staff.clerk);
     case OP_HAND_OUT:
         return !has_phone && intent->person.json[0] != '\0';
     default:
@@ -138,7 +149,7 @@ bool card_attach(struct app *app, struct intent *intent)
     if (op_makes_ticket(intent->kind)) {
         note_offer(app, intent);
     }
-    rider->has_asked = false;
+    rider->has_asked = rider->was_put_away = false;
     rider->is_spent = rider->has_card && intent->kind != OP_PRESENT && intent->kind != OP_CARD_ADD;
     if (is_of_draft && draft->card.is_used) {
         return intent_use_card(intent, draft, app->setup.catalogue, rider->card);
@@ -151,16 +162,37 @@ bool card_attach(struct app *app, struct intent *intent)
 
 /* ---- the card's lists ---- */
 
-static void take_report(struct rider *rider, const json_t *row)
+/* An older hub sends only the state's id. */
+static void say_bare_state(const json_t *row, enum ticket_kind kind, enum lang lang,
+                           char out[LOOKUP_TITLE_SIZE])
 {
-    struct rider_report report = {.at = row_int(row, "at"), .status = request_status_parse(row)};
-    lookup_take_title(json_object_get(row, "title"), &report.title);
-    if (rider->reports_n < RIDER_REPORTS_MAX &&
-        str_copy(report.programme, sizeof report.programme, row_text(row, "programme")) &&
-        str_copy(report.what, sizeof report.what, row_text(row, "what")) &&
-        report.programme[0] != '\0') {
-        rider->reports[rider->reports_n++] = report;
+    struct request_status status = request_status_parse(row);
+    const char *words = kind == TICKET_REQUEST
+                            ? request_say(lang, &status, TOLD_LIST)
+                            : booking_say(lang, booking_status_of(row_text(row, "state")));
+    (void)str_copy(out, LOOKUP_TITLE_SIZE, words != NULL ? words : "");
+}
+
+static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_errand *out)
+{
+    const json_t *told = json_object_get(row, "told");
+    *out = (struct card_errand){.kind = kind,
+                                .tone = (int)row_int(told, "tone"),
+                                .at = row_int(row, "at"),
+                                .is_open = kind == TICKET_BOOKING ||
+                                           request_is_open(request_status_parse(row).state)};
+    lookup_take_title(json_object_get(row, "title"), &out->title);
+    lookup_take_title(json_object_get(told, "state"), &out->state);
+    lookup_take_title(json_object_get(told, "time"), &out->time);
+    lookup_take_title(json_object_get(told, "note"), &out->note);
+    if (out->state.zh[0] == '\0') {
+        say_bare_state(row, kind, LANG_ZH, out->state.zh);
+        say_bare_state(row, kind, LANG_EN, out->state.en);
     }
+    return str_copy(out->check_in, sizeof out->check_in, row_text(told, "check_in")) &&
+           str_copy(out->programme, sizeof out->programme, row_text(row, "programme")) &&
+           str_copy(out->what, sizeof out->what, row_text(row, "what")) &&
+           out->programme[0] != '\0';
 }
 
 static void take_errands(struct rider *rider, const json_t *answer)
@@ -169,12 +201,8 @@ static void take_errands(struct rider *rider, const json_t *answer)
                  *again = json_object_get(answer, "again");
     rider->bookings_n = rider->repeats_n = 0;
     for (size_t i = 0; i < json_array_size(bookings) && i < CARD_BOOKINGS_MAX; i++) {
-        const json_t *row = json_array_get(bookings, i);
-        struct card_booking *booking = &rider->bookings[rider->bookings_n++];
-        *booking = (struct card_booking){.at = row_int(row, "at"),
-                                         .status = booking_status_of(row_text(row, "state"))};
-        (void)str_copy(booking->programme, sizeof booking->programme, row_text(row, "programme"));
-        lookup_take_title(json_object_get(row, "title"), &booking->title);
+        rider->bookings_n += take_errand(json_array_get(bookings, i), TICKET_BOOKING,
+                                         &rider->bookings[rider->bookings_n]);
     }
     for (size_t i = 0; i < json_array_size(again) && i < CARD_REPEATS_MAX; i++) {
         const json_t *row = json_array_get(again, i);
@@ -199,11 +227,12 @@ static void take_reports(struct rider *rider, const char *text)
     rider->reports_n = 0;
     rider->reports_more = row_int(answer, "more");
     rider->accepted = row_int(answer, "accepted");
-    if (reports == NULL) {
-        take_report(rider, answer);
+    if (take_errand(answer, TICKET_REQUEST, &rider->latest) && reports == NULL) {
+        rider->reports[rider->reports_n++] = rider->latest;
     }
-    for (size_t i = 0; i < json_array_size(reports); i++) {
-        take_report(rider, json_array_get(reports, i));
+    for (size_t i = 0; i < json_array_size(reports) && i < RIDER_REPORTS_MAX; i++) {
+        rider->reports_n += take_errand(json_array_get(reports, i), TICKET_REQUEST,
+                                        &rider->reports[rider->reports_n]);
     }
     take_errands(rider, answer);
     json_decref(answer);
@@ -260,9 +289,11 @@ void card_follow(struct app *app, struct effects *effects)
     if (had_card) {
         read_row(app); /* Staff may have stopped it meanwhile. */
     }
-    if (had_card != rider->has_card || app->setup.at_ms >= card_deadline_ms(app) ||
-        (is_home && rider->is_spent)) {
+    if (had_card != rider->has_card || (is_home && rider->is_spent)) {
         card_drop(app);
+    } else if (app->setup.at_ms >= card_deadline_ms(app)) {
+        card_drop(app);
+        rider->was_put_away = true;
     }
     if (app->visit.draft.card.is_used && app->visit.submission.state != SUBMISSION_SENT) {
         card_fill_draft(app);

@@ -134,6 +134,11 @@ static void enter_card(struct app *app, const struct code *code, struct effects 
 
 static void take_card(struct app *app, const struct code *code)
 {
+    /* She was asked to scan it again, so she stays on the service's page. */
+    enum screen_id screen = app_location(app)->screen;
+    bool stays =
+        app->visit.rider.was_put_away && (screen == SCREEN_SERVICE || screen == SCREEN_REQUEST ||
+                                          screen == SCREEN_SERIES || screen == SCREEN_SESSION);
     card_take(app, code);
     app->is_stale = true;
     if (app_location(app)->screen == SCREEN_SUPPLY_PHONE) {
@@ -150,7 +155,7 @@ static void take_card(struct app *app, const struct code *code)
         if (!app_screen(app)->takes_card && app_location(app)->screen != SCREEN_NOTE) {
             card_fill_draft(app);
         }
-    } else if (!app_screen(app)->takes_card) {
+    } else if (!app_screen(app)->takes_card && !stays) {
         if (app->visit.rider.parts != 0 ||
             (visit_has_menu(app, VISITOR_RIDER) && !has_draft(app))) {
             go_to_holders_home(app);

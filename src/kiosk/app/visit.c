@@ -50,8 +50,8 @@ bool visit_is_on(const struct app *app)
            app->visit.speaking.was_used || visit->has_keys || visit->helper[0] != '\0' ||
            app->visit.badge != BADGE_QUIET || app->visit.submission.state != SUBMISSION_NONE ||
            app->visit.lookup.state != LOOKUP_NONE || visit->rider.card[0] != '\0' ||
-           app->visit.scan.news != SCAN_NOTHING || !memo_is_empty(&visit->memo) ||
-           visit->kept.draft.kind != DRAFT_NONE;
+           visit->rider.was_put_away || app->visit.scan.news != SCAN_NOTHING ||
+           !memo_is_empty(&visit->memo) || visit->kept.draft.kind != DRAFT_NONE;
 }
 
 void visit_touched(struct app *app, int64_t at_ms)

@@ -100,11 +100,12 @@ static bool shows_card(const struct canvas *canvas)
     enum screen_id screen = app_location(app)->screen;
     /* The review has a line for the card, and needs the room for its terms. */
     bool is_said = screen == SCREEN_REVIEW && app->visit.draft.card.is_used;
-    return card_is_in_use(app) && !is_said && app->visit.helper[0] == '\0' &&
-           app->visit.badge == BADGE_QUIET && !clerk_is_in(&app->visit.staff.clerk) &&
-           !canvas->has_keys && screen != SCREEN_CARD_MADE && screen != SCREEN_CARD_END &&
-           screen != SCREEN_RESULT && !shows_alerts(screen) &&
-           has_room_for_alert(&app->style, screen) && alert_bar(canvas).text == NULL;
+    return (card_is_in_use(app) || app->visit.rider.was_put_away) && !is_said &&
+           app->visit.helper[0] == '\0' && app->visit.badge == BADGE_QUIET &&
+           !clerk_is_in(&app->visit.staff.clerk) && !canvas->has_keys &&
+           screen != SCREEN_CARD_MADE && screen != SCREEN_CARD_END && screen != SCREEN_RESULT &&
+           !shows_alerts(screen) && has_room_for_alert(&app->style, screen) &&
+           alert_bar(canvas).text == NULL;
 }
 
 /* The header gives it where the bar cannot. */
@@ -144,6 +145,13 @@ static struct bar bar_of(const struct canvas *canvas)
                             .role = ROLE_ALERT,
                             .alert = SCREEN_RESPONSE};
     }
+    if (shows_card(canvas) && app->visit.rider.was_put_away) {
+        return (struct bar){.text = T(canvas, MSG_CARD_PUT_AWAY),
+                            .button = T(canvas, MSG_HELP_NOTED),
+                            .icon = "scan",
+                            .role = ROLE_ALERT,
+                            .alert = SCREEN_CARD};
+    }
     if (shows_card(canvas)) {
         bool must_type = app->visit.rider.parts != 0 && app->link.state == LINK_OFFLINE &&
                          app_location(app)->screen == SCREEN_FORM;
@@ -177,7 +185,8 @@ static struct bar bar_of(const struct canvas *canvas)
 static struct tap bar_tap(const struct bar *bar)
 {
     if (bar->alert == SCREEN_CARD) {
-        return (struct tap){.id = "card.drop", .action = {.kind = ACT_CARD_DROP}};
+        return (struct tap){.id = bar->role == ROLE_ALERT ? "card.noted" : "card.drop",
+                            .action = {.kind = ACT_CARD_DROP}};
     }
     if (bar->alert != SCREEN_HOME) {
         return (struct tap){.id = "nav.alert", .action = {ACT_GO, bar->alert, ""}};

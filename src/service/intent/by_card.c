@@ -164,3 +164,27 @@ void card_details_take(const struct intent *intent, const struct draft *draft,
         wipe_memory(out, sizeof *out);
     }
 }
+
+void card_details_drop_door(struct card_details *details)
+{
+    json_t *person = json_loads(details->person.json, 0, NULL);
+    json_object_del(person, "fields");
+    json_object_del(person, "shown");
+    wipe_memory(details->person.json, sizeof details->person.json);
+    details->parts = write_person(person, &details->person) ? details->parts & ~CARD_DOOR : 0;
+}
+
+const char *card_details_say(const struct card_details *details, int part, struct arena *arena)
+{
+    json_t *person = json_loads(details->person.json, 0, NULL);
+    const json_t *door = json_object_get(json_object_get(person, "shown"), "door");
+    const char *words = part == CARD_DOOR        ? json_string_value(json_array_get(door, 1))
+                        : part == CARD_PHONE     ? row_text(person, "phone")
+                        : part == CARD_SURNAME   ? row_text(person, "name")
+                        : part == CARD_FULL_NAME ? row_text(person, "full_name")
+                                                 : row_text(person, "children");
+    words = arena_printf(arena, "%s%s", words != NULL ? words : "",
+                         part == CARD_SURNAME ? row_text(person, "address") : "");
+    json_decref(person);
+    return words;
+}

@@ -17,11 +17,15 @@ bool intent_use_card(struct intent *intent, const struct draft *draft,
 
 /* Details that a visitor has just typed, as the envelope of a card. */
 struct card_details {
-    int parts; /* 0: there are none */
+    int parts;         /* 0: there are none */
+    bool is_door_hers; /* She has said so. */
     struct intent_person person;
 };
 /* Takes those of the `wanted` parts that were typed for this errand. */
 void card_details_take(const struct intent *intent, const struct draft *draft,
                        const struct catalogue *catalogue, int wanted, struct card_details *out);
+void card_details_drop_door(struct card_details *details);
+/* One of the parts as it would be saved, or "". */
+const char *card_details_say(const struct card_details *details, int part, struct arena *arena);
 
 #endif

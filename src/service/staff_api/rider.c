@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/booking_sql.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/request_sql.h"
 #include "core/store/body.h"
 #include "core/store/open_envelope.h"
@@ -16,24 +17,36 @@
 #include "features/riders/card.h"
 #include "features/riders/confirmation.h"
 #include "lib/db/db.h"
+#include "service/staff_api/card_row.h"
 
 struct report {
-    char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
+    char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], ticket[TICKET_SIZE];
+    bool is_joined;
     int64_t turn; /* when something happened to it last */
     instant at;
     struct request_status status;
 };
 
 struct told {
-    struct report reports[RIDER_REPORTS_MAX + 1]; /* by falling turn; the last place is scratch */
+    struct report reports[RIDER_REPORTS_MAX + 1]; /* The last place is scratch. */
+    struct report latest;
     size_t n;
     int64_t more, accepted;
 };
 
+static bool comes_before(const struct report *one, const struct report *other)
+{
+    bool is_open = request_is_open(one->status.state);
+    return is_open != request_is_open(other->status.state) ? is_open : one->turn > other->turn;
+}
+
 static void insert(struct told *told, const struct report *report)
 {
     size_t i = told->n;
-    for (; i > 0 && told->reports[i - 1].turn < report->turn; i--) {
+    if (i == 0 || report->turn > told->latest.turn) {
+        told->latest = *report;
+    }
+    for (; i > 0 && comes_before(report, &told->reports[i - 1]); i--) {
         told->reports[i] = told->reports[i - 1];
     }
     told->reports[i] = *report;
@@ -89,7 +102,7 @@ static void gather(struct store *store, const struct asker *asker,
         " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
         "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
         " min(o.judged_at), coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
-        " " REQUEST_STATUS_COLUMNS
+        " r.ticket, r.op, " REQUEST_STATUS_COLUMNS
         " FROM envelope e JOIN op o ON o.n = e.op JOIN request r ON r.ticket = o.ticket"
         " WHERE e.contact = ?1 AND o.kind IN('file','join') AND o.code = 'accepted' GROUP BY r.op",
         "b", key, (size_t)HASH_SIZE);
@@ -99,23 +112,29 @@ static void gather(struct store *store, const struct asker *asker,
         }
         struct report report = {.turn = query_int(query, 2),
                                 .at = query_int(query, 4),
-                                .status = request_status_read(store, query, 6)};
+                                .is_joined = query_int(query, 1) != query_int(query, 7),
+                                .status = request_status_read(store, query, 8)};
         told->accepted += query_int(query, 3);
         if (!retired_is_discreet(store, true, query_text(query, 0))) {
             (void)str_copy(report.programme, sizeof report.programme, query_text(query, 0));
             (void)str_copy(report.what, sizeof report.what, query_text(query, 5));
+            (void)str_copy(report.ticket, sizeof report.ticket, query_text(query, 6));
             insert(told, &report);
         }
     }
     query_end(query);
 }
 
-static void put_members(struct store *store, const struct report *report, struct buf *out)
+static void put_members(struct store *store, const struct report *report, instant now,
+                        struct buf *out)
 {
-    buf_puts(out, "\"title\":");
+    card_row_put(store, report->ticket, report->is_joined, now, out);
+    buf_puts(out, ",\"title\":");
     query_title_json(store, report->programme, true, out);
     put_text(out, "programme", report->programme);
     request_status_put(&report->status, out);
+    put_text(out, "what", report->what);
+    put_int(out, "at", report->at);
 }
 
 /* Returns the answers to the form's open multiple choices, or NULL if it is no order to repeat. */
@@ -155,18 +174,23 @@ static void put_bookings(struct store *store, const struct asker *asker, instant
                          struct buf *out)
 {
     int n = 0;
-    struct query *query =
-        db_query(store_db(store),
-                 "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
-                 " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END" OF_NUMBER
-                 " JOIN booking b ON b.op = e.op WHERE " BOOKING_IS_OPEN " AND b.ends_at > ?2"
-                 " ORDER BY b.starts_at, b.op",
-                 "ii", card_find_op(store, asker->card), now);
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
+        " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.ticket" OF_NUMBER
+        " JOIN booking b ON b.op = e.op WHERE b.ends_at > ?2"
+        " ORDER BY b.starts_at, b.op",
+        "ii", card_find_op(store, asker->card), now);
     buf_puts(out, ",\"bookings\":[");
     while (n < CARD_BOOKINGS_MAX && query_next(query)) {
-        if (find_open_series(store, query_text(query, 1)) != NULL &&
+        enum booking_status status = booking_status_of(query_text(query, 2));
+        bool matters = booking_is_current(status) || status == BOOKING_STATUS_MISSED ||
+                       status == BOOKING_STATUS_CALLED_OFF;
+        if (matters && find_open_series(store, query_text(query, 1)) != NULL &&
             names_listed_card(store, asker, query_int(query, 0))) {
-            buf_puts(out, n++ > 0 ? ",{\"title\":" : "{\"title\":");
+            buf_puts(out, n++ > 0 ? ",{" : "{");
+            card_row_put(store, query_text(query, 4), false, now, out);
+            buf_puts(out, ",\"title\":");
             query_title_json(store, query_text(query, 1), false, out);
             put_text(out, "programme", query_text(query, 1));
             put_text(out, "state", query_text(query, 2));
@@ -244,14 +268,12 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
     }
     if (told.n > 0) {
         buf_putc(out, ',');
-        put_members(store, &told.reports[0], out);
+        put_members(store, &told.latest, now, out);
         put_int(out, "accepted", told.accepted);
         put_int(out, "more", told.more);
         for (size_t i = 0; i < told.n; i++) {
             buf_puts(out, i == 0 ? ",\"reports\":[{" : ",{");
-            put_members(store, &told.reports[i], out);
-            put_text(out, "what", told.reports[i].what);
-            put_int(out, "at", told.reports[i].at);
+            put_members(store, &told.reports[i], now, out);
             buf_puts(out, "}");
         }
         buf_puts(out, "]");

@@ -12,8 +12,9 @@ enum { RIDER_REPORTS_MAX = 6, CARD_BOOKINGS_MAX = 6, CARD_REPEATS_MAX = 6 };
  * {"confirmed":…,"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,
  * "accepted":…}. With `confirmed` (features/riders/confirmation.h) those of its predecessors are
  * included. It is the only member if there is no request, and a card that is not in force gets {}.
- * The request that changed last comes first, and its title, programme and state
- * are repeated at the top level for older kiosks. `more` counts those that are left out, and
+ * Open requests come first, and then the later changed before the earlier. The one that changed
+ * last is also at the top level. Every row has its words in "told" (card_row.h).
+ * `more` counts those that are left out, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * The rest of a status (core/store/request_status.h) follows each "state".
  * A card with saved details also gets its coming "bookings" [{"programme","title","state","at"}…],

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/passed_words.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 
@@ -60,12 +61,18 @@ static void look_at_present(struct walk *walk)
     walk_tap(walk, "#rider.present");
     struct rider *rider = &app->visit.rider;
     for (size_t i = 0; i < RIDER_REPORTS_MAX; i++) {
-        struct rider_report *report = &rider->reports[i];
-        *report = (struct rider_report){.at = app->setup.now};
+        struct card_errand *report = &rider->reports[i];
+        *report =
+            (struct card_errand){.kind = TICKET_REQUEST, .at = app->setup.now, .tone = (int)i};
         (void)str_copy(report->programme, sizeof report->programme,
                        app->setup.catalogue->requests[i].id);
-        report->status.state = (enum request_state)i;
+        struct request_status status = {.state = (enum request_state)i};
+        (void)str_copy(report->state.zh, LOOKUP_TITLE_SIZE,
+                       request_say(LANG_ZH, &status, TOLD_RESIDENT));
+        (void)str_copy(report->state.en, LOOKUP_TITLE_SIZE,
+                       request_say(LANG_EN, &status, TOLD_RESIDENT));
     }
+    rider->latest = rider->reports[REQUEST_DONE];
     rider->reports_n = RIDER_REPORTS_MAX;
     app->visit.rider.accepted = 12;
     look(walk, "checked in");
@@ -140,9 +147,10 @@ static void look_along(struct walk *walk, const struct code *card, const char *c
 /* A card with saved details: its offer, its errands, and its end. */
 static void look_at_saved_card(struct walk *walk)
 {
-    static const char *const ways[][ERRAND_STEPS + 4] = {
+    static const char *const ways[][ERRAND_STEPS + 5] = {
         {"#visitor.elder", "#menu.errand", "#item.go", "#field.goods.rice", "#detail.plain",
-         "#field.when.morning", "#place.fangji", "#place.3", "#place.2", "#place.301", "#submit"},
+         "#field.when.morning", "#place.fangji", "#place.3", "#place.2", "#place.301", "#submit",
+         "#card.offer", "#card.door.mine"},
         {"#menu.haircut", "#session.haircut-day.2026-12-10", "#session.book", "#submit"},
         {"#again.errand-shop", "#field.when.morning"},
         {"#menu.tickets", "#tickets.card", "#card.end", "#submit"},

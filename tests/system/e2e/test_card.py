@@ -30,6 +30,8 @@ class CardTest(AfternoonTest):
     def save(self):
         if not self.kiosk.settled().has("card.save"):
             self.touch("card.offer")
+        if self.kiosk.settled().has("card.door.mine"):
+            self.touch("card.door.mine")
         tree = self.touch("card.save")
         self.kiosk.wait_handed_over()
         return tree
@@ -101,6 +103,13 @@ class CardTest(AfternoonTest):
         listed = self.touch("home.card").text()
         self.assertIn("理发", listed)
         self.assertNotIn("四点半", listed)
+
+        self.later("2027-03-10 08:25")
+        self.come()
+        self.touch("card.check_in")
+        self.kiosk.wait(lambda tree: "签到好了" in tree.text(), "the check-in")
+        self.assertEqual(self.touches, 1)
+        self.assertEqual(len(self.hub.rows("SELECT op FROM booking WHERE state = 'checked_in'")), 1)
 
         self.later("2027-04-01 09:00")
         self.errand("a haircut again", 3, "again.haircut-day")

@@ -63,12 +63,16 @@ static void put_own_report(struct html *html, const json_t *row)
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     const struct option *what =
         field != NULL ? field_find_option(field, row_text(row, "what")) : NULL;
-    struct request_status status = request_status_parse(row);
-    const char *state = request_say(html->lang, &status, TOLD_LIST);
+    const json_t *told = json_object_get(row, "told");
+    const char *lang = html->lang == LANG_EN ? "en" : "zh";
+    const char *state = row_text(json_object_get(told, "state"), lang),
+               *when = row_text(json_object_get(told, "time"), lang);
     html_write(html, "<li>%s<span class=\"grow\"><b>%s</b><small>%s%s</small></span>%s</li>",
                markup_icon(html, kind->icon), kind->name,
                what != NULL ? html_some(html, "%s · ", what->name) : MARKUP(""),
-               text_date(html->arena, html->lang, row_int(row, "at")),
+               when[0] != '\0' ? when
+                               : text_fmt(html->arena, html->lang, MSG_REPORTS_FILED,
+                                          text_date(html->arena, html->lang, row_int(row, "at"))),
                html_some(html, "<span class=\"tag blue\">%s</span>", state));
 }
 

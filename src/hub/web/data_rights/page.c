@@ -64,7 +64,8 @@ static void put_record(struct rights_page *page, struct html *html,
     const char *doubt = record->whose == WHOSE_THEIRS   ? NULL
                         : record->whose == WHOSE_UNSURE ? html_say(html, MSG_RIGHTS_UNSURE)
                                                         : html_say(html, MSG_RIGHTS_OTHERS);
-    const char *fate = text_word(html->lang, "rights_fate", word);
+    bool is_card = record->fate == FATE_ENDED && str_equal(record->kind, "card");
+    const char *fate = text_word(html->lang, "rights_fate", is_card ? "card" : word);
     const char *tone = rights_fate_holds(record->fate) ? "red" : "yellow";
     html_write(
         html,

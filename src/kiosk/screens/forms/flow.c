@@ -110,7 +110,10 @@ void flow_edit(struct app *app, enum flow_step step, int page)
     enum screen_id screen = step == FLOW_FORM       ? SCREEN_FORM
                             : step == FLOW_CHILDREN ? SCREEN_CHILDREN
                                                     : SCREEN_CONTACT;
+    /* Otherwise the form would begin anew, and lose the answers that were given for her. */
+    app->visit.draft.resume = 1;
     app_go(app, screen, app->visit.draft.ref);
+    app->visit.draft.resume = 0;
     app_location_mutable(app)->arg = EDIT_BIT | (page & PAGE_MASK);
     app_load(app);
 }

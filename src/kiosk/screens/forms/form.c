@@ -123,10 +123,13 @@ static void put_list(const struct canvas *canvas, struct column *column,
                      const struct request_kind *kind, size_t list)
 {
     const struct field *field = &kind->fields[list];
-    const struct button more = {.tap = {.id = "form.more", .action = {.kind = ACT_BACK}},
-                                .label = T(canvas, MSG_FORM_ONE_MORE),
-                                .icon = "plus",
-                                .size = BUTTON_INLINE};
+    bool was_skipped = canvas->app->visit.draft.answers[list].is_settled;
+    const struct button more = {
+        .tap = {.id = "form.more",
+                .action = {was_skipped ? ACT_EDIT : ACT_BACK, (int64_t)list, NULL}},
+        .label = T(canvas, MSG_FORM_ONE_MORE),
+        .icon = "plus",
+        .size = BUTTON_INLINE};
     struct fact fact = {.icon = "check",
                         .label = canvas_text(canvas, field->label),
                         .value = answer_words(canvas, kind, list),
@@ -434,6 +437,9 @@ static bool act_on_field(struct app *app, const struct request_kind *kind, size_
         return true;
     case ACT_CHOOSE:
         choose(app, kind, index, (size_t)action->arg);
+        return true;
+    case ACT_EDIT:
+        form_go(app, (struct form_page){PAGE_QUESTION, (size_t)action->arg}, "");
         return true;
     case ACT_FEWER:
     case ACT_ADD:

@@ -201,6 +201,12 @@ static void view_name(const struct app *app, struct canvas *canvas)
 static void key_name(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
+    if (code == EVENT_KEY_ENTER) {
+        if (app->visit.draft.contact.name[0] != '\0') {
+            app_back(app);
+        }
+        return;
+    }
     if (app->visit.draft.contact.name[0] == '\0' && code >= 'a' && code <= 'z') {
         code -= 'a' - 'A';
     }

@@ -3,6 +3,7 @@
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/home/today.h"
+#include "kiosk/screens/riders/riders.h"
 
 enum { OFFERS_MAX = 3 };
 
@@ -10,7 +11,10 @@ static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX
 {
     const struct app *app = canvas->app;
     struct text kept = visit_kept_title(app);
-    int n = 0;
+    int n = reports_find_check_ins(canvas, out, REPEATS_SHOWN);
+    if (n > 0) {
+        return n; /* She has come for this. */
+    }
     if (!text_is_empty(kept)) {
         out[n++] = (struct button){.tap = {.id = "home.resume", .action = {.kind = ACT_GO_ON}},
                                    .label = TF(canvas, MSG_HOME_RESUME, canvas_text(canvas, kept)),
@@ -42,7 +46,8 @@ static bool is_tall(const struct canvas *canvas)
     struct button repeat;
     const struct style *style = &canvas->app->style;
     return style->orientation == PORTRAIT && style->type_scale == SCALE_NORMAL &&
-           !chrome_is_low(canvas) && repeats_find(canvas, &repeat, 1) > 0;
+           !chrome_is_low(canvas) &&
+           (repeats_find(canvas, &repeat, 1) > 0 || reports_find_check_ins(canvas, &repeat, 1) > 0);
 }
 
 static int row_px(const struct canvas *canvas)

@@ -11,8 +11,8 @@ enum { SESSIONS_TRIED = 12 };
 
 static bool is_booked(const struct rider *rider, const struct session_info *info)
 {
-    for (const struct card_booking *one = rider->bookings;
-         one < rider->bookings + rider->bookings_n; one++) {
+    for (const struct card_errand *one = rider->bookings; one < rider->bookings + rider->bookings_n;
+         one++) {
         if (str_equal(one->programme, info->series->id) && day_of_instant(one->at) == info->day) {
             return true;
         }

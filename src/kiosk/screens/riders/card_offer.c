@@ -46,10 +46,55 @@ void card_put_offer(const struct canvas *canvas, struct column *column)
     column_rows(column, &row, 1);
 }
 
+/* The offer holds only what was typed in this visit. */
+static void put_details(const struct canvas *canvas, struct column *column)
+{
+    static const int all[] = {CARD_SURNAME, CARD_FULL_NAME, CARD_PHONE, CARD_DOOR, CARD_CHILDREN};
+    const struct card_details *offer = &canvas->app->visit.offer;
+    struct button change = {.tap = {.id = "card.door", .action = {.kind = ACT_EDIT}},
+                            .label = T(canvas, MSG_NAV_CHANGE),
+                            .size = BUTTON_INLINE};
+    struct fact facts[sizeof all / sizeof all[0]];
+    size_t n = 0;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if ((offer->parts & all[i]) != 0) {
+            const char *value = card_details_say(offer, all[i], canvas->arena);
+            facts[n++] = (struct fact){
+                .label = TF(canvas, MSG_CARD_DETAIL, card_part_words(canvas, all[i])),
+                .value = all[i] == CARD_PHONE ? phone_masked(canvas->arena, value) : value,
+                .button = all[i] == CARD_DOOR ? &change : NULL,
+                .secrecy = SECRECY_VALUE};
+        }
+    }
+    column_facts(column, FACTS_STACKED, facts, n);
+}
+
+/* She may have asked for help on a neighbour's behalf. */
+static void body_door(const struct canvas *canvas, struct column *column)
+{
+    const struct fact door = {
+        .icon = "pin",
+        .label = T(canvas, MSG_CARD_DOOR_TYPED),
+        .value = card_details_say(&canvas->app->visit.offer, CARD_DOOR, canvas->arena),
+        .secrecy = SECRECY_VALUE};
+    const struct choice answers[] = {
+        {.tap = {.id = "card.door.mine", .action = {ACT_CHOOSE, true, NULL}},
+         .kind = CHOICE_RADIO,
+         .label = T(canvas, MSG_CARD_DOOR_MINE)},
+        {.tap = {.id = "card.door.other", .action = {ACT_CHOOSE, false, NULL}},
+         .kind = CHOICE_RADIO,
+         .label = T(canvas, MSG_CARD_DOOR_OTHER)}};
+    column_title(column, T(canvas, MSG_CARD_DOOR_ASK), T(canvas, MSG_CARD_DOOR_WHY));
+    column_facts(column, FACTS_STACKED, &door, 1);
+    column_space(column);
+    column_choices(column, answers, 2, 1);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const char *terms[TERMS];
     word_terms(canvas, terms);
+    put_details(canvas, column);
     column_points(column, &(struct points){.lines = terms, .n = TERMS});
     column_note_matter(column);
 }
@@ -62,13 +107,30 @@ static void view(const struct app *app, struct canvas *canvas)
         .title = T(canvas, MSG_CARD_OFFER), .line = word_line(canvas), .icon = "scan"};
     save.kind = BUTTON_FILLED;
     save.tap.is_submit = true;
-    if (app->style.orientation == PORTRAIT && !chrome_is_low(canvas)) {
-        chrome_bottom(canvas, &rest, &save, 1);
-        chrome_outcome(canvas, rest, &hero, "list.card", body);
-    } else { /* The terms may need a second page. */
+    if ((app->visit.offer.parts & CARD_DOOR) != 0 && !app->visit.offer.is_door_hers) {
+        chrome_bottom(canvas, &rest, NULL, 0);
+        chrome_column(canvas, rest, "list.card", T(canvas, MSG_CARD_DOOR_ASK), body_door);
+    } else {
         chrome_hero(canvas, &rest, &hero);
         chrome_column_submit(canvas, rest, "list.card", hero.title, body, &save, 1);
     }
+}
+
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    (void)effects;
+    if ((action->kind != ACT_CHOOSE && action->kind != ACT_EDIT) ||
+        app->visit.submission.state == SUBMISSION_SENT) {
+        return false;
+    }
+    app->visit.offer.is_door_hers = action->arg != 0;
+    if (action->kind == ACT_CHOOSE && action->arg == 0) {
+        card_details_drop_door(&app->visit.offer);
+    }
+    app_location_mutable(app)->page = 0;
+    /* Speech and keys tell the two pages apart by this. */
+    app_location_mutable(app)->arg = action->kind == ACT_CHOOSE;
+    return true;
 }
 
 /* The card that was to get the details may be dropped meanwhile. */
@@ -81,4 +143,4 @@ static void follow(struct app *app, struct effects *effects)
 }
 
 const struct screen screen_card_offer = {
-    .name = "card_offer", .is_entering = true, .view = view, .follow = follow};
+    .name = "card_offer", .is_entering = true, .view = view, .act = act, .follow = follow};

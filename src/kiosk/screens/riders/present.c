@@ -77,7 +77,7 @@ static size_t last_row(const struct canvas *canvas, struct row *row)
     if (rider->reports_n == 0) {
         return 0;
     }
-    *row = reports_row(canvas, &rider->reports[0]);
+    *row = reports_row(canvas, &rider->latest);
     row->title = TF(canvas, MSG_PRESENT_LAST, row->title);
     return 1;
 }
@@ -117,6 +117,12 @@ static enum msg outcome(const struct app *app)
     if (submission->state != SUBMISSION_ANSWERED) {
         return MSG_PRESENT_SENDING;
     }
+    if (submission->intent.kind == OP_CHECK_IN) {
+        enum verdict_code code = submission->answer.verdict.code;
+        return submission->answer.status != OK || code == VERDICT_REFUSED ? MSG_CARD_NOT_CHECKED_IN
+               : code == VERDICT_ACCEPTED                                 ? MSG_PRESENT_DONE
+                                                                          : MSG_ARRIVE_NOTED;
+    }
     if (submission->answer.status != OK) {
         return MSG_PRESENT_FAILED;
     }
@@ -140,6 +146,19 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     if (n > 0) {
         column_rows(column, rows, n);
+    }
+}
+
+/* The booking that was checked in by card. Its number would let a finder cancel it. */
+static void body_booking(const struct canvas *canvas, struct column *column)
+{
+    const struct visit *visit = &canvas->app->visit;
+    for (size_t i = 0; i < visit->rider.bookings_n; i++) {
+        if (str_equal(visit->rider.bookings[i].check_in, visit->submission.intent.move.ticket)) {
+            struct row row = reports_row(canvas, &visit->rider.bookings[i]);
+            row.tag = (struct tag){0};
+            column_rows(column, &row, 1);
+        }
     }
 }
 
@@ -185,11 +204,13 @@ static void view(const struct app *app, struct canvas *canvas)
     enum msg title = outcome(app);
     struct page_hero hero = {.title = T(canvas, title),
                              .line = T(canvas, line_of(app)),
-                             .icon = title == MSG_PRESENT_FAILED    ? "info"
+                             .icon = title == MSG_PRESENT_FAILED || title == MSG_CARD_NOT_CHECKED_IN
+                                         ? "info"
                                      : title == MSG_PRESENT_SENDING ? "clock"
                                                                     : "check"};
     chrome_bottom(canvas, &rest, buttons, n);
-    chrome_outcome(canvas, rest, &hero, "list.present", body);
+    chrome_outcome(canvas, rest, &hero, "list.present",
+                   app->visit.submission.intent.kind == OP_CHECK_IN ? body_booking : body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

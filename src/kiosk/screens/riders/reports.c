@@ -1,71 +1,86 @@
 /* 我报的事: the requests that were made with the scanned card, and how far each has got. */
 #include "kiosk/screens/riders/riders.h"
 
-#include "core/i18n/booking_words.h"
-#include "core/i18n/passed_words.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/more.h"
+#include "kiosk/layout/ticket_tone.h"
 
 enum { HAS_ASKED = 1 }; /* the location's arg */
 
-struct row reports_row(const struct canvas *canvas, const struct rider_report *report)
+static const char *say(const struct canvas *canvas, const struct lookup_title *words)
 {
-    const struct app *app = canvas->app;
+    return words->zh[0] != '\0' ? canvas_text(canvas, (struct text){words->zh, words->en}) : NULL;
+}
+
+struct row reports_row(const struct canvas *canvas, const struct card_errand *errand)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    bool is_request = errand->kind == TICKET_REQUEST;
     const struct request_kind *kind =
-        catalogue_find_request(app->setup.catalogue, report->programme);
+        is_request ? catalogue_find_request(setup->catalogue, errand->programme) : NULL;
+    const struct series *series = catalogue_find_bookable(setup->catalogue, errand->programme);
     const struct field *field =
         kind ? request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN) : NULL;
-    const struct option *what = field ? field_find_option(field, report->what) : NULL;
+    const struct option *what = field ? field_find_option(field, errand->what) : NULL;
     const char *parts[2];
     size_t n = 0;
     if (what) {
         parts[n++] = canvas_text(canvas, what->name);
     }
-    if (report->at != 0) {
-        parts[n++] = text_date(canvas->arena, canvas->lang, report->at);
+    if (say(canvas, &errand->time) != NULL) {
+        parts[n++] = say(canvas, &errand->time);
+    } else if (errand->at != 0) {
+        parts[n++] = is_request ? TF(canvas, MSG_REPORTS_FILED,
+                                     text_date(canvas->arena, canvas->lang, errand->at))
+                                : text_moment(canvas->arena, canvas->lang, errand->at, setup->now);
     }
     struct text title =
-        lookup_programme(app->setup.catalogue, TICKET_REQUEST, report->programme, &report->title);
-    return (struct row){.icon = kind ? kind->icon : "ticket",
+        lookup_programme(setup->catalogue, errand->kind, errand->programme, &errand->title);
+    return (struct row){.icon = kind     ? kind->icon
+                                : series ? series->icon
+                                         : "ticket",
                         .title = programme_words(canvas, title),
                         .line = text_join(canvas->arena, canvas->lang, parts, n),
-                        .tag = {.label = request_say(canvas->lang, &report->status, TOLD_LIST),
-                                .tone = request_is_completed(report->status.state)  ? TONE_GOOD
-                                        : request_is_given_up(report->status.state) ? TONE_GREY
-                                                                                    : TONE_BLUE}};
-}
-
-static struct row booking_row(const struct canvas *canvas, const struct card_booking *booking)
-{
-    const struct app_setup *setup = &canvas->app->setup;
-    const struct series *series = catalogue_find_bookable(setup->catalogue, booking->programme);
-    struct text title =
-        lookup_programme(setup->catalogue, TICKET_BOOKING, booking->programme, &booking->title);
-    return (struct row){
-        .icon = series != NULL ? series->icon : "ticket",
-        .title = programme_words(canvas, title),
-        .line = text_moment(canvas->arena, canvas->lang, booking->at, setup->now),
-        .tag = {.label = booking_say(canvas->lang, booking->status),
-                .tone = booking->status == BOOKING_STATUS_BOOKED ? TONE_GOOD : TONE_YELLOW}};
+                        .line2 = say(canvas, &errand->note),
+                        .tag = {.label = say(canvas, &errand->state),
+                                .tone = tone_of_ticket((enum ticket_tone)errand->tone)}};
 }
 
 size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max)
 {
     const struct rider *rider = &canvas->app->visit.rider;
-    size_t n = rider->bookings_n;
-    for (size_t i = 0; i < n && i < max; i++) {
-        rows[i] = booking_row(canvas, &rider->bookings[i]);
+    size_t n = 0;
+    for (size_t i = 0; i < rider->bookings_n + rider->reports_n; i++) {
+        const struct card_errand *errand =
+            i < rider->bookings_n ? &rider->bookings[i] : &rider->reports[i - rider->bookings_n];
+        if ((list == CARD_LIST_ALL || errand->is_open) && n++ < max) {
+            rows[n - 1] = reports_row(canvas, errand);
+        }
     }
-    for (size_t i = 0; i < rider->reports_n; i++) {
-        enum request_state state = rider->reports[i].status.state;
-        if (list == CARD_LIST_OPEN && (request_is_completed(state) || request_is_given_up(state))) {
-            continue;
+    return n;
+}
+
+int reports_find_check_ins(const struct canvas *canvas, struct button *out, int max)
+{
+    const struct app *app = canvas->app;
+    int n = 0;
+    for (size_t i = 0; i < app->visit.rider.bookings_n && n < max; i++) {
+        const struct card_errand *booking = &app->visit.rider.bookings[i];
+        const struct series *series =
+            catalogue_find_bookable(app->setup.catalogue, booking->programme);
+        if (booking->check_in[0] != '\0' && series != NULL && !app->link.is_refused &&
+            catalogue_is_for(series->station, app->setup.station)) {
+            out[n] = (struct button){
+                .tap = {.id = n == 0 ? "card.check_in"
+                                     : arena_printf(canvas->arena, "card.check_in.%d", n),
+                        .action = {ACT_ARRIVED, (int64_t)i, NULL}},
+                .label = T(canvas, MSG_PRESENT_GO),
+                .line = canvas_text(canvas, series->shown),
+                .icon = "check",
+                .kind = BUTTON_FILLED};
+            n++;
         }
-        if (n < max) {
-            rows[n] = reports_row(canvas, &rider->reports[i]);
-        }
-        n++;
     }
     return n;
 }
@@ -80,7 +95,8 @@ static struct banner without_reports(const struct canvas *canvas)
     if (rider->ask_id != 0 && canvas->app->link.state == LINK_ONLINE) {
         return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_TICKETS_LOOKING), NULL};
     }
-    return (struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REPORTS_OFFLINE), NULL};
+    return (struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REPORTS_OFFLINE),
+                           T(canvas, MSG_REPORTS_OFFLINE_LINE)};
 }
 
 /* Every unconfirmed card gets this row, so it does not tell whether the number has had a card. */
@@ -112,6 +128,8 @@ static void body(const struct canvas *canvas, struct column *column)
                                        : NULL);
     column_content(column);
     if (n > 0) {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "ticket", NULL, T(canvas, MSG_REPORTS_USE_SLIP)});
         column_rows(column, rows, n);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, rider->reports_more);
     } else {
@@ -133,7 +151,8 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     (void)app;
-    chrome_bottom(canvas, &rest, NULL, 0);
+    struct button check_in;
+    chrome_bottom(canvas, &rest, &check_in, (size_t)reports_find_check_ins(canvas, &check_in, 1));
     chrome_column(canvas, rest, "list.reports", T(canvas, MSG_REPORTS_TITLE), body);
 }
 

@@ -6,8 +6,10 @@
 #include "kiosk/layout/chrome.h"
 #include "lib/printer/slip.h"
 
-/* One request of the card's holder: what it is, when it was reported, and its state. */
-struct row reports_row(const struct canvas *canvas, const struct rider_report *report);
+/* One errand of the card's holder: what it is, the time that matters next, and its state. */
+struct row reports_row(const struct canvas *canvas, const struct card_errand *errand);
+/* The buttons for the card's bookings that can be checked in here and now. */
+int reports_find_check_ins(const struct canvas *canvas, struct button *out, int max);
 /* The card's coming bookings and then its requests, of which home shows only the open ones. Fills
  * at most `max` rows, and returns how many there are. */
 enum card_list { CARD_LIST_OPEN, CARD_LIST_ALL };

@@ -8,14 +8,9 @@
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/promise_text.h"
+#include "kiosk/layout/ticket_tone.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 #include "kiosk/screens/tickets/ticket_home.h"
-
-static const enum tone tones[] = {[TICKET_PLAIN] = TONE_GREY,
-                                  [TICKET_GOOD] = TONE_GOOD,
-                                  [TICKET_INFO] = TONE_BLUE,
-                                  [TICKET_WARNING] = TONE_YELLOW,
-                                  [TICKET_BAD] = TONE_RED};
 
 static const struct lookup_ticket *ticket_of(const struct canvas *canvas)
 {
@@ -72,7 +67,8 @@ struct ticket_reading *ticket_read(const struct canvas *canvas)
 
 struct tag ticket_tag(const struct ticket_description *told)
 {
-    return (struct tag){.label = told->state, .icon = told->icon, .tone = tones[told->tone]};
+    return (struct tag){
+        .label = told->state, .icon = told->icon, .tone = tone_of_ticket(told->tone)};
 }
 
 void ticket_put_state_only(const struct canvas *canvas, struct column *column, const char *state)
@@ -119,8 +115,8 @@ void ticket_put_lines(const struct canvas *canvas, struct column *column,
     for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
         const char *label = line->promise != NULL ? line->promise : line->label;
         if (line->role == LINE_NOTICE) {
-            column_banner(column,
-                          &(struct banner){tones[line->tone], line->icon, label, line->value});
+            column_banner(column, &(struct banner){tone_of_ticket(line->tone), line->icon, label,
+                                                   line->value});
         } else if (line->role == LINE_TIME || line->role == LINE_SECRET) {
             enum secrecy secrecy = line->role == LINE_SECRET ? SECRECY_VALUE : SECRECY_NONE;
             column_figure(column, &(struct readout){line->icon, label, line->left, line->value,

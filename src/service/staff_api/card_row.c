@@ -1,0 +1,121 @@
+#include "service/staff_api/card_row.h"
+
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "core/content/catalogue/timetable.h"
+#include "core/domain/booking_status.h"
+#include "core/domain/calendar.h"
+#include "core/store/retired.h"
+#include "features/escalation/promise.h"
+#include "features/tickets/description.h"
+
+static const struct ticket_line *find_line(const struct ticket_description *told,
+                                           enum ticket_role role)
+{
+    for (size_t i = 0; i < told->lines_n; i++) {
+        if (told->lines[i].role == role) {
+            return &told->lines[i];
+        }
+    }
+    return NULL;
+}
+
+static const char *say_time(const struct ticket_reading *reading,
+                            const struct ticket_description *told)
+{
+    const struct ticket_line *line = find_line(told, LINE_TIME);
+    if (line == NULL && reading->view.closed_at != 0) {
+        line = find_line(told, LINE_SUMMARY);
+    }
+    return line == NULL               ? ""
+           : reading->view.is_request ? text_fmt(reading->arena, reading->lang,
+                                                 MSG_PRESENT_SLIP_LINE, line->label, line->value)
+                                      : line->value;
+}
+
+/* Somebody who was marked as absent may try too, because the place may still be free. */
+static struct verdict try_check_in(const struct ticket_reading *reading)
+{
+    const struct ticket_view *view = &reading->view;
+    const struct series *series =
+        timetable_series_of(reading->catalogue, reading->series, view->session);
+    if (series == NULL || !series->bookable.has_check_in) {
+        return (struct verdict){.code = VERDICT_REFUSED};
+    }
+    struct booking_move_facts facts =
+        booking_guest_facts(view->state, booking_status_of(view->state) == BOOKING_STATUS_MISSED,
+                            view->starts_at, view->ends_at);
+    return booking_judge_check_in(&facts, reading->now);
+}
+
+static const char *say_note(const struct ticket_reading *reading,
+                            const struct ticket_description *told)
+{
+    const struct ticket_line *notice = find_line(told, LINE_NOTICE);
+    struct verdict check_in = try_check_in(reading);
+    if (notice != NULL && notice->tone == TICKET_WARNING) {
+        return notice->label;
+    }
+    if (check_in.reason == REASON_NOT_OPEN &&
+        day_of_instant(check_in.until) == day_of_instant(reading->now)) {
+        return text_fmt(reading->arena, reading->lang, MSG_ARRIVE_EARLY,
+                        text_clock(reading->arena, check_in.until));
+    }
+    return told->remark != NULL ? told->remark : "";
+}
+
+static json_t *describe(const struct ticket_reading *zh)
+{
+    struct ticket_reading en = *zh;
+    en.lang = LANG_EN;
+    const struct ticket_description *in_zh = ticket_describe(zh), *in_en = ticket_describe(&en);
+    return json_pack("{si s{ssss} s{ssss} s{ssss} ss*}", "tone", (int)in_zh->tone, "state", "zh",
+                     in_zh->state, "en", in_en->state, "time", "zh", say_time(zh, in_zh), "en",
+                     say_time(&en, in_en), "note", "zh", say_note(zh, in_zh), "en",
+                     say_note(&en, in_en), "check_in",
+                     try_check_in(zh).code == VERDICT_ACCEPTED ? zh->view.ticket : NULL);
+}
+
+static void read_programme(struct store *store, struct ticket_reading *reading)
+{
+    const struct ticket_view *view = &reading->view;
+    if (!view->is_request) {
+        reading->series = retired_find_bookable(store, view->programme, reading->arena);
+        return;
+    }
+    struct untaken_request request = {.number = view->ticket,
+                                      .since = view->waits_since,
+                                      .due_at = view->due_at,
+                                      .kind = view->programme};
+    reading->kind = retired_find_request(store, view->programme, reading->arena);
+    reading->is_unheard =
+        view->status.state == REQUEST_FILED &&
+        promise_find_unreached(store, reading->catalogue, &request, reading->now) != NULL;
+}
+
+void card_row_put(struct store *store, const char *ticket, bool is_joined, instant now,
+                  struct buf *out)
+{
+    struct arena arena = {0};
+    struct buf json = {0};
+    struct ticket_reading reading = {.catalogue = store_catalogue(store),
+                                     .audience = READER_CARD,
+                                     .lang = LANG_ZH,
+                                     .now = now,
+                                     .arena = &arena};
+    json_t *told = NULL;
+    if (query_ticket_json(store, ticket, &json, NULL) &&
+        ticket_view_parse(json.data, &arena, &reading.view) == OK) {
+        reading.view.status.is_unrated |= is_joined; /* Only its author is asked to confirm it. */
+        read_programme(store, &reading);
+        told = describe(&reading);
+    }
+    char *text = json_dumps(told, JSON_COMPACT);
+    buf_printf(out, "\"told\":%s", text != NULL ? text : "{}");
+    free(text);
+    json_decref(told);
+    buf_wipe(&json);
+    arena_fini(&arena);
+}

@@ -1,0 +1,15 @@
+/* One row of a card's list. The hub words it from the ticket's description, so that a kiosk is
+ * sent neither the ticket's history nor its replies. */
+#ifndef SERVICE_STAFF_API_CARD_ROW_H
+#define SERVICE_STAFF_API_CARD_ROW_H
+
+#include "base/buf.h"
+#include "core/store/store.h"
+
+/* Appends "told":{"tone","state","time","note"}, where the tone is an enum ticket_tone and the rest
+ * are {"zh","en"}. While a booking can be checked in, "check_in" has the number for that op, which
+ * must not be shown. `is_joined`: the holder has only joined somebody else's request. */
+void card_row_put(struct store *store, const char *ticket, bool is_joined, instant now,
+                  struct buf *out);
+
+#endif
