@@ -12,7 +12,10 @@
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
 #include "core/store/search_block.h"
+#include "core/store/stored_envelope.h"
 #include "core/store/typed.h"
+#include "features/riders/card.h"
+#include "features/riders/card_errands.h"
 
 /* The row of the first correction that has yet to be written into its ticket, or 0. */
 #define META_DUE "contacts_due_from"
@@ -155,7 +158,75 @@ static void store_person(struct store *store, int64_t record, int64_t correction
     free(box);
 }
 
-/* Returns false if the ticket's envelope has not arrived whole yet. */
+/* Corrections of several tickets can reach one card in any order, and the latest counts. */
+static bool note_if_latest(json_t *details, const char *name, instant at)
+{
+    if (json_object_get(details, CARD_CORRECTED) == NULL) {
+        json_object_set_new(details, CARD_CORRECTED, json_object());
+    }
+    json_t *times = json_object_get(details, CARD_CORRECTED);
+    return at >= row_int(times, name) && json_object_set_new(times, name, json_integer(at)) == 0;
+}
+
+static void move_card(struct store *store, int64_t op, int64_t correction, json_t *links)
+{
+    unsigned char key[HASH_SIZE];
+    char hex[2 * HASH_SIZE + 1];
+    if (card_read_contact(store, op, key)) {
+        hex_encode(key, sizeof key, hex);
+        json_object_set_new(links, hex, json_true());
+    }
+    if (card_read_contact(store, correction, key)) {
+        db_run(store->db, "UPDATE envelope SET contact = ?2 WHERE op = ?1", "ib", op, key,
+               sizeof key);
+    }
+}
+
+static json_t *find_answer(const json_t *changes, const char *part)
+{
+    return json_object_iter_value(json_object_iter(json_object_get(changes, part)));
+}
+
+/* The errand stays on its card's list, whatever its phone number is now. The card's own details
+ * change only if staff said so, and never through an errand of a card that was lost. */
+static void amend_card(struct store *store, const struct hub_keys *keys, const char *card,
+                       int64_t correction, const json_t *changes)
+{
+    int64_t op = card_find_links_op(store, card);
+    json_t *details = envelope_open(store, keys, op, NULL);
+    if (details == NULL) {
+        return;
+    }
+    json_t *links = json_object();
+    json_object_update(links, json_object_get(details, CARD_LINKS));
+    struct query *row =
+        db_query(store->db, "SELECT ticket, judged_at FROM op WHERE n = ?1", "i", correction);
+    instant at = 0;
+    while (query_next(row)) {
+        json_object_set_new(links, query_text(row, 0), json_true());
+        at = query_int(row, 1);
+    }
+    bool is_for_card =
+        str_equal(row_text(changes, "card"), card) && op == card_find_op(store, card);
+    if (is_for_card && row_text(changes, "phone")[0] != '\0' &&
+        note_if_latest(details, "phone", at)) {
+        json_object_set(details, "phone", json_object_get(changes, "phone"));
+        move_card(store, op, correction, links);
+    }
+    if (is_for_card && find_answer(changes, "fields") != NULL &&
+        note_if_latest(details, "door", at)) {
+        json_object_set_new(details, "fields",
+                            json_pack("{sO}", "door", find_answer(changes, "fields")));
+        json_object_set_new(details, "shown",
+                            json_pack("{sO}", "door", find_answer(changes, "shown")));
+    }
+    json_object_set_new(details, CARD_LINKS, links);
+    store_person(store, op, correction, details);
+    stored_envelope_rehash(store, op);
+    json_decref(details);
+}
+
+/* Returns false if the ticket's envelope has not arrived whole yet, or its card has not arrived. */
 static bool amend(struct store *store, const struct hub_keys *keys, int64_t record,
                   int64_t correction)
 {
@@ -164,7 +235,16 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         store->db, -1, "SELECT coalesce(length(box), -2) FROM envelope WHERE op = ?1", "i", record);
     json_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, NULL);
     json_t *changes = envelope_open(store, keys, correction, NULL);
+    char card[CARD_ID_SIZE] = "";
     if (json_is_object(person) && changes != NULL) {
+        if (!card_find_of_errand(store, keys, record, card)) {
+            (void)str_copy(card, sizeof card, row_text(changes, "card"));
+        }
+        if (card[0] != '\0') {
+            amend_card(store, keys, card, correction, changes);
+        }
+        json_object_update(json_object_get(person, "fields"), json_object_get(changes, "fields"));
+        json_object_update(json_object_get(person, "shown"), json_object_get(changes, "shown"));
         for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
             if (row_text(changes, names[i])[0] != '\0') {
                 json_object_set(person, names[i], json_object_get(changes, names[i]));
@@ -174,7 +254,8 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         if (row_text(changes, "phone")[0] != '\0') {
             replace_key(store, record, correction);
         }
-        if (len == -1 || row_text(changes, "phone")[0] != '\0') {
+        if (len == -1 || row_text(changes, "phone")[0] != '\0' ||
+            find_answer(changes, "fields") != NULL) {
             tell_kiosk(store, record);
         }
         search_block_drop_texts(store, record);
@@ -184,7 +265,7 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
                        db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope'", "") != 0;
     json_decref(person);
     json_decref(changes);
-    return !is_arriving;
+    return !is_arriving && (card[0] == '\0' || card_find_op(store, card) != 0);
 }
 
 /* An offline kiosk may deliver a correction late, so the newer ones are written again after it. */

@@ -1,7 +1,8 @@
-/* Staff correct the phone number on a ticket, or add the names and number of a walk-in.
+/* Staff correct the phone number or address on a ticket, or add the names and number of a walk-in.
  *
  *   contact  ticket by   The envelope has the changed ones of "phone", "name" and "children", and
- *                        the contact key of a new number.
+ *                        the contact key of a new number. An address is one answer in "fields" and
+ *                        "shown". With "card", that station card is corrected too.
  *
  * The hub writes them into the envelope of every ticket on the slip, so look-ups, lists and texts
  * follow without knowing of corrections. A walk-in's booking gets its envelope in this way. */

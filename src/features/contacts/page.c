@@ -11,19 +11,23 @@
 #include "core/store/retired.h"
 #include "features/booking/party.h"
 #include "features/contacts/contact.h"
+#include "features/contacts/door.h"
+#include "features/riders/card.h"
+#include "features/riders/card_errands.h"
 
 enum { PHONE_END = 4, NAME_MOST = 20 };
 
-struct holder {
+struct slip_holder {
     char ticket[TICKET_SIZE];
     const struct series *series; /* NULL unless it is a booking */
+    int64_t op;
     int32_t seats;
     bool is_request, has_envelope;
     json_t *person, *changes;
     const char *hint; /* for the first question */
 };
 
-static bool find_holder(struct ledger_call *call, struct holder *out)
+static bool find_holder(struct ledger_call *call, struct slip_holder *out)
 {
     if (!number_parse(call->args[0], out->ticket) ||
         !contact_may_correct(call->store, call->member, out->ticket)) {
@@ -38,7 +42,8 @@ static bool find_holder(struct ledger_call *call, struct holder *out)
     if (!query_next(query)) {
         return false;
     }
-    out->person = ledger_open(call, query_int(query, 0));
+    out->op = query_int(query, 0);
+    out->person = ledger_open(call, out->op);
     out->series = retired_find_bookable(call->store, query_text(query, 1), call->arena);
     out->seats = (int32_t)query_int(query, 2);
     out->has_envelope = !query_is_null(query, 3);
@@ -47,14 +52,15 @@ static bool find_holder(struct ledger_call *call, struct holder *out)
     return true;
 }
 
-static const char *ask(struct ledger_call *call, struct holder *holder, struct ledger_field field)
+static const char *ask(struct ledger_call *call, struct slip_holder *holder,
+                       struct ledger_field field)
 {
     field.hint = field.hint != NULL ? field.hint : holder->hint;
     holder->hint = NULL;
     return ledger_field(call, field);
 }
 
-static void note_change(struct holder *holder, const char *name, const char *value)
+static void note_change(struct slip_holder *holder, const char *name, const char *value)
 {
     if (value[0] != '\0' && !str_equal(value, row_text(holder->person, name))) {
         json_object_set_new(holder->changes, name, json_string(value));
@@ -62,7 +68,7 @@ static void note_change(struct holder *holder, const char *name, const char *val
 }
 
 /* Children who were added later are named on the slip's list (features/booking/collect.h). */
-static void ask_children(struct ledger_call *call, struct holder *holder)
+static void ask_children(struct ledger_call *call, struct slip_holder *holder)
 {
     const char *names[PARTY_BOOKED_MAX], *rest = row_text(holder->person, "children");
     size_t n = 0, unnamed = holder->has_envelope ? 0 : (size_t)holder->seats;
@@ -89,21 +95,19 @@ static void ask_children(struct ledger_call *call, struct holder *holder)
 }
 
 /* Returns whether the ticket will have a phone number. */
-static bool ask_phone(struct ledger_call *call, struct holder *holder, bool is_optional)
+static bool ask_phone(struct ledger_call *call, struct slip_holder *holder, bool is_optional)
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
-    enum msg hint =
-        row_text(holder->person, "card")[0] != '\0' ? MSG_DETAILS_FROM_CARD : MSG_DETAILS_STORED;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
-    const char *typed =
-        ask(call, holder,
-            (struct ledger_field){
-                .kind = LEDGER_FIELD_PHONE,
-                .name = "phone",
-                .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
-                .hint = len > PHONE_END ? LF(call, hint, stored + len - PHONE_END) : NULL,
-                .is_optional = is_optional});
+    const char *typed = ask(
+        call, holder,
+        (struct ledger_field){
+            .kind = LEDGER_FIELD_PHONE,
+            .name = "phone",
+            .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
+            .hint = len > PHONE_END ? LF(call, MSG_DETAILS_STORED, stored + len - PHONE_END) : NULL,
+            .is_optional = is_optional});
     if (typed[0] == '\0') {
         return len > 0 || !is_optional;
     }
@@ -117,7 +121,7 @@ static bool ask_phone(struct ledger_call *call, struct holder *holder, bool is_o
     return true;
 }
 
-static void ask_booker(struct ledger_call *call, struct holder *holder)
+static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
 {
     const struct contact_policy *policy = &holder->series->contact;
     bool has_phone = row_text(holder->person, "phone")[0] != '\0';
@@ -141,6 +145,36 @@ static void ask_booker(struct ledger_call *call, struct holder *holder)
                                   .is_optional = !contact_needs_name(policy, has_phone)}));
 }
 
+/* A finder can use the card too, so staff ring the number on the card and not the ticket's. */
+static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
+                           enum card_part part)
+{
+    char card[CARD_ID_SIZE];
+    if (!card_find_of_errand(call->store, call->keys, holder->op, card) ||
+        card_find(call->store, card, call->now) != CARD_IN_FORCE ||
+        (card_find_parts(call->store, card) & (int)part) == 0) {
+        return;
+    }
+    json_t *details = ledger_open(call, card_find_op(call->store, card));
+    const char *phone = row_text(details, "phone");
+    phone += strlen(phone) > PHONE_END ? strlen(phone) - PHONE_END : 0;
+    const struct ledger_option options[] = {{.id = "no", .label = LT(call, MSG_DETAILS_CARD_NO)},
+                                            {.id = "yes", .label = LT(call, MSG_DETAILS_CARD_YES)}};
+    struct ledger_field question = {
+        .kind = LEDGER_FIELD_ONE,
+        .name = "card",
+        .label = LT(call, part == CARD_DOOR ? MSG_DETAILS_CARD_DOOR : MSG_DETAILS_CARD_PHONE),
+        .hint = LF(call, MSG_DETAILS_CARD_HINT, phone),
+        .stored = call->is_browser ? "no" : NULL,
+        .is_default = true,
+        .options = options,
+        .options_len = sizeof options / sizeof options[0]};
+    json_decref(details);
+    if (str_equal(ledger_field(call, question), "yes")) {
+        json_object_set_new(holder->changes, "card", json_string(card));
+    }
+}
+
 static void add_exit(struct ledger_call *call, enum outline_part_kind kind, enum msg label)
 {
     ledger_add(call, (struct outline_part){.kind = kind,
@@ -149,7 +183,7 @@ static void add_exit(struct ledger_call *call, enum outline_part_kind kind, enum
                                            .go = call->page.up});
 }
 
-static void show_form(struct ledger_call *call, struct holder *holder)
+static void show_form(struct ledger_call *call, struct slip_holder *holder)
 {
     const struct series *series = holder->series;
     bool is_new = series != NULL && !holder->has_envelope;
@@ -160,7 +194,11 @@ static void show_form(struct ledger_call *call, struct holder *holder)
     } else if (is_missing) {
         holder->hint = LT(call, MSG_DETAILS_GO_BACK);
     }
-    if (series != NULL && series->contact.name != NAME_NONE && (is_new || holder->person != NULL)) {
+    const struct field *door = contact_choose_door(call, holder->ticket, holder->person);
+    if (door != NULL) {
+        contact_ask_door(call, holder->ticket, door, holder->changes);
+    } else if (series != NULL && series->contact.name != NAME_NONE &&
+               (is_new || holder->person != NULL)) {
         ask_booker(call, holder);
     } else if (is_new ? series->contact.phone != PHONE_NONE
                       : call->keys == NULL || row_text(holder->person, "phone")[0] != '\0') {
@@ -168,6 +206,9 @@ static void show_form(struct ledger_call *call, struct holder *holder)
     } else {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_NO_PHONE), NULL);
         return;
+    }
+    if (door != NULL || call->is_browser || json_object_get(holder->changes, "phone") != NULL) {
+        ask_about_card(call, holder, door != NULL ? CARD_DOOR : CARD_PHONE);
     }
     const char *then = is_missing && call->is_browser
                            ? call->page.up
@@ -185,7 +226,7 @@ static void show_form(struct ledger_call *call, struct holder *holder)
 static bool show(struct ledger_call *call)
 {
     char number[NUMBER_SHOWN_SIZE];
-    struct holder holder = {.series = NULL};
+    struct slip_holder holder = {.series = NULL};
     if (!find_holder(call, &holder)) {
         return false;
     }

@@ -153,7 +153,7 @@ static void add_members(struct copying *copying, json_t *opened, const char *kin
         if (str_starts(text, "T2dnU") && text[strspn(text, base64)] == '\0') {
             add_medium(copying, MEDIUM_OGG, LT(copying->call, MSG_RIGHTS_VOICE), text);
         } else if (!str_equal(key, "fields") && !str_equal(key, "shown") &&
-                   !str_equal(key, "card") && !str_equal(key, "fill")) {
+                   !str_starts(key, "card") && !str_equal(key, "fill")) {
             add_member(copying, key, value);
         }
     }

@@ -8,7 +8,6 @@
 #include "features/lending/content.h"
 #include "features/lending/thing.h"
 #include "features/riders/card.h"
-#include "features/riders/confirmation.h"
 
 enum { EACH_MAX = 99 };
 
@@ -55,12 +54,13 @@ static struct supply_facts gather(struct application *a, const struct supply *su
     }
     struct supply_days days =
         supply_period(&supply->terms, supply->terms.per, day_of_instant(a->judged_at));
-    struct holder holder;
+    struct holder holder, own;
     card_find_holder(a->store, a->envelope->contact, &holder);
-    bool is_confirmed = card_is_confirmed(a->store, a->envelope->contact);
+    card_find_replaced(a->store, a->envelope->contact, &own);
     for (size_t i = 0; i < holder.n; i++) {
         /* The share is one person's, but its number collects the goods, so a stranger gets none. */
-        bool is_own = is_confirmed || memcmp(holder.keys[i], a->envelope->contact, HASH_SIZE) == 0;
+        bool is_own =
+            card_has_key(&own, holder.keys[i]) || (own.n > 1 && !card_is_key(holder.keys[i]));
         struct query *query = db_query(
             a->store->db,
             "SELECT h.at, h.number, h.station FROM envelope e JOIN hand_out h ON h.op = e.op"

@@ -10,6 +10,12 @@
 
 enum { ID_LEN = 32, ID_SIZE = ID_LEN + 1 };
 
+/* Keys of the hub's table `meta`, which a card's id follows. */
+#define META_REPLACES "'card_replaces:'" /* The value joins the ids of the old cards. */
+#define META_SUCCESSOR "'card_successor:'"
+#define META_STOP "'card_stop:'"              /* the row of the op by which staff stopped it */
+#define META_REPLACES_ALL "'card_confirmed:'" /* by release 8f451ba1 */
+
 static bool take_id(const struct application *a, char id[ID_SIZE])
 {
     return take_text(a->body.json, "card", id, ID_SIZE) && strlen(id) == ID_LEN &&
@@ -32,7 +38,7 @@ static bool read_id(struct query *query, char id[ID_SIZE])
     "WITH RECURSIVE linked(id, former, kin) AS (SELECT id, former, kin FROM card WHERE id = ?1"    \
     " UNION SELECT c.id, c.former, c.kin FROM linked l JOIN card c"                                \
     "  ON c.id = l.former OR c.id = l.kin OR c.former = l.id OR c.kin = l.id)"                     \
-    " SELECT c.id, e.contact FROM linked l CROSS JOIN card c ON c.id = l.id"                       \
+    " SELECT c.id FROM linked l CROSS JOIN card c ON c.id = l.id"                                  \
     " LEFT JOIN envelope e ON e.op = c.op"
 #define NEWEST_FIRST " ORDER BY c.ended_at IS NOT NULL, c.made_at DESC, c.op DESC"
 
@@ -44,7 +50,8 @@ static int64_t take_parts(const struct application *a)
 
 /* ---- the op ---- */
 
-/* Whichever of two plain cards was made first is in force no more. Of one terminal's that is the
+/* Earlier releases printed plain cards, which have no details and say that a new card stops them.
+ * Whichever of two plain cards was made first is in force no more. Of one terminal's that is the
  * one it told of first, whatever its clock said: it has ended that one already. */
 static void judge_former(struct application *a, const char *id)
 {
@@ -138,6 +145,12 @@ static void move_shares(struct store *store, const char *id)
         card_find_holder(store, (const unsigned char *)id, &holder);
     }
     for (size_t i = 0; i < holder.n; i++) {
+        char other[ID_SIZE] = "";
+        memcpy(other, holder.keys[i], ID_LEN);
+        if (i > 0 &&
+            (!card_is_key(holder.keys[i]) || card_find(store, other, 0) == CARD_IN_FORCE)) {
+            continue;
+        }
         for (int64_t op = 0;
              (op = db_int(store->db, 0,
                           "SELECT min(e.op) FROM envelope e JOIN hand_out h ON h.op = e.op"
@@ -153,9 +166,51 @@ static void move_shares(struct store *store, const char *id)
     }
 }
 
+void card_end_one(struct application *a, const char *id)
+{
+    move_shares(a->store, id);
+    end_card(a->store, id, a->judged_at);
+    if (a->kind == OP_CARD_STOP) {
+        db_run(a->store->db,
+               "INSERT INTO meta(key, value) VALUES(" META_STOP " || ?1, CAST(?2 AS TEXT))"
+               " ON CONFLICT DO NOTHING",
+               "si", id, a->n);
+    }
+}
+
+void card_replace(struct application *a, const char *old, const char *id)
+{
+    end_card(a->store, old, a->judged_at);
+    if (!card_has_successor(a->store, old)) {
+        db_run(a->store->db,
+               "INSERT INTO meta(key, value) VALUES(" META_SUCCESSOR " || ?1, ?2), (" META_REPLACES
+               " || ?2, ?1)"
+               " ON CONFLICT(key) DO UPDATE SET value = meta.value || excluded.value",
+               "ss", old, id);
+    }
+}
+
+void card_replace_plain(struct application *a, const char *id)
+{
+    char old[ID_SIZE] = "";
+    while (read_id(db_query(a->store->db,
+                            LINKED_CARDS " WHERE c.ended_at IS NOT NULL AND c.parts = 0"
+                                         " AND c.id > ?2 ORDER BY c.id LIMIT 1",
+                            "ss", id, old),
+                   old)) {
+        card_replace(a, old, id);
+    }
+}
+
 void card_end_all(struct application *a, const char *id, const char *kept)
 {
     char other[ID_SIZE];
+    if (kept[0] != '\0') {
+        db_run(a->store->db,
+               "INSERT INTO meta(key, value) VALUES(" META_REPLACES_ALL " || ?1, '1')"
+               " ON CONFLICT DO NOTHING",
+               "s", kept);
+    }
     while (read_id(db_query(a->store->db,
                             LINKED_CARDS " WHERE c.ended_at IS NULL AND c.id <> ?2 LIMIT 1", "ss",
                             id, kept),
@@ -171,8 +226,7 @@ static void end_effect(struct application *a)
 {
     char id[ID_SIZE];
     if (take_id(a, id)) {
-        move_shares(a->store, id);
-        end_card(a->store, id, a->judged_at);
+        card_end_one(a, id);
     }
 }
 
@@ -236,37 +290,138 @@ bool card_is_key(const unsigned char contact[HASH_SIZE])
     return strspn(id, "0123456789abcdef") == ID_LEN;
 }
 
+bool card_read_contact(struct store *store, int64_t op, unsigned char out[HASH_SIZE])
+{
+    size_t len = 0;
+    struct query *query =
+        db_query(store->db, "SELECT contact FROM envelope WHERE op = ?1", "i", op);
+    const void *key = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    bool has_key = key != NULL && len == HASH_SIZE;
+    if (has_key) {
+        memcpy(out, key, HASH_SIZE);
+    }
+    query_end(query);
+    return has_key;
+}
+
+bool card_has_key(const struct holder *holder, const void *key)
+{
+    for (size_t i = 0; i < holder->n; i++) {
+        if (memcmp(holder->keys[i], key, HASH_SIZE) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_key(struct holder *holder, const void *key)
 {
-    bool is_new = holder->n < HOLDER_KEYS_MAX;
-    for (size_t i = 0; i < holder->n; i++) {
-        is_new = is_new && memcmp(holder->keys[i], key, HASH_SIZE) != 0;
-    }
-    if (is_new) {
+    if (holder->n < HOLDER_KEYS_MAX && !card_has_key(holder, key)) {
         memcpy(holder->keys[holder->n++], key, HASH_SIZE);
     }
 }
 
+/* The first column has one or more ids. */
+static void add_cards(struct holder *holder, struct query *query)
+{
+    while (query_next(query)) {
+        for (const char *ids = query_text(query, 0); strlen(ids) >= ID_LEN; ids += ID_LEN) {
+            add_key(holder, ids);
+        }
+    }
+}
+
+static void add_replaced(struct store *store, const char *id, struct holder *out)
+{
+    add_cards(out, db_query(store->db, "SELECT value FROM meta WHERE key = " META_REPLACES " || ?1",
+                            "s", id));
+}
+
+void card_find_replaced(struct store *store, const void *id, struct holder *out)
+{
+    char one[ID_SIZE] = "";
+    out->n = 0;
+    add_key(out, id);
+    for (size_t i = 0; i < out->n && card_is_key(out->keys[i]); i++) {
+        memcpy(one, out->keys[i], ID_LEN);
+        add_replaced(store, one, out);
+        if (db_int(store->db, 0, "SELECT 1 FROM meta WHERE key = " META_REPLACES_ALL " || ?1", "s",
+                   one)) {
+            add_cards(
+                out,
+                db_query(store->db,
+                         LINKED_CARDS
+                         " WHERE c.ended_at IS NOT NULL"
+                         " AND c.made_at <= (SELECT made_at FROM card WHERE id = ?1)" NEWEST_FIRST,
+                         "s", one));
+        }
+    }
+}
+
+bool card_has_successor(struct store *store, const char *id)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM meta WHERE key = " META_SUCCESSOR " || ?1", "s",
+                  id) != 0;
+}
+
+int64_t card_find_links_op(struct store *store, const char *id)
+{
+    char last[ID_SIZE] = "";
+    bool goes_on = str_copy(last, sizeof last, id);
+    for (int i = 0; goes_on && i < HOLDER_KEYS_MAX; i++) {
+        goes_on = read_id(db_query(store->db,
+                                   "SELECT value FROM meta WHERE key = " META_SUCCESSOR " || ?1",
+                                   "s", last),
+                          last);
+    }
+    return db_int(store->db, card_find_op(store, last),
+                  "SELECT CAST(value AS INTEGER) FROM meta WHERE key = " META_STOP " || ?1", "s",
+                  last);
+}
+
+/* An ended card has lost its phone number, but a linked card may still have it. */
+static bool find_phone(struct store *store, const unsigned char key[HASH_SIZE],
+                       unsigned char out[HASH_SIZE])
+{
+    char id[ID_SIZE] = "";
+    memcpy(id, key, ID_LEN);
+    memcpy(out, key, HASH_SIZE);
+    return !card_is_key(key) ||
+           (read_id(db_query(store->db,
+                             LINKED_CARDS
+                             " WHERE e.contact IS NOT NULL ORDER BY c.id <> ?1, c.op LIMIT 1",
+                             "s", id),
+                    id) &&
+            card_read_contact(store, card_find_op(store, id), out));
+}
+
+/* A linked card that has another phone number was corrected, and is left out. */
 void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE],
                       struct holder *out)
 {
+    unsigned char phone[HASH_SIZE];
     char id[ID_SIZE] = "";
     out->n = 0;
     add_key(out, contact);
-    if (card_is_key(contact)) {
-        memcpy(id, contact, ID_LEN);
-    } else if (!card_find_newest(store, contact, id)) {
-        return;
+    if (find_phone(store, contact, phone)) {
+        add_key(out, phone);
+        add_cards(out, db_query(store->db,
+                                "SELECT c.id FROM envelope e JOIN card c ON c.op = e.op"
+                                " WHERE e.contact = ?1" NEWEST_FIRST,
+                                "b", phone, sizeof phone));
+        add_cards(out, db_query(store->db,
+                                "SELECT coalesce(o.body ->> 'card', '')"
+                                " FROM envelope e JOIN op o ON o.n = e.op WHERE e.contact = ?1"
+                                " AND o.kind = 'card_stop' AND o.code = 'accepted'"
+                                " ORDER BY o.n DESC",
+                                "b", phone, sizeof phone));
     }
-    struct query *query = db_query(store->db, LINKED_CARDS NEWEST_FIRST, "s", id);
-    while (query_next(query)) {
-        size_t len = 0;
-        const void *phone = query_blob(query, 1, &len);
-        if (len == HASH_SIZE) {
-            add_key(out, phone);
-        }
-        if (strlen(query_text(query, 0)) == ID_LEN) {
-            add_key(out, query_text(query, 0));
+    for (size_t i = 0; i < out->n; i++) {
+        if (card_is_key(out->keys[i])) {
+            memcpy(id, out->keys[i], ID_LEN);
+            add_replaced(store, id, out);
+            add_cards(out, db_query(store->db, LINKED_CARDS " WHERE e.contact IS NULL" NEWEST_FIRST,
+                                    "s", id));
         }
     }
 }

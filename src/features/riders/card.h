@@ -21,22 +21,39 @@ int64_t card_find_op(struct store *store, const char *id);
  * there is none, and `id` stays as it is. */
 bool card_find_newest(struct store *store, const unsigned char contact[HASH_SIZE],
                       char id[VERDICT_CARD_SIZE]);
-/* Hub, in an effect: ends this card and the others of its phone number, except for `kept`. */
+/* Reads the contact key in the envelope of this op, and returns false if it has none. */
+bool card_read_contact(struct store *store, int64_t op, unsigned char out[HASH_SIZE]);
+
+/* These four are for effects. */
+void card_end_one(struct application *a, const char *id);
+/* Ends the old card, whose errands the new one lists from now on. */
+void card_replace(struct application *a, const char *old, const char *id);
+/* The card replaces those of its phone number that have no details and have already ended. */
+void card_replace_plain(struct application *a, const char *id);
+/* For the ops of release 8f451ba1: ends all cards of the phone number. `kept`, unless it is empty,
+ * replaces them. */
 void card_end_all(struct application *a, const char *id, const char *kept);
 
 /* What is done with a card has the card's id, its 32 characters, where an envelope has the contact
  * key of a phone number, and is erased like one. */
 bool card_is_key(const unsigned char contact[HASH_SIZE]);
 
-/* All keys of one person: the phone number's, and those of its cards, the newest first. A new card
- * neither renews a quota nor loses what was counted. */
+/* The keys that share a quota: a phone number's, and those of its cards. A new card neither renews
+ * a quota nor loses what was counted. */
 enum { HOLDER_KEYS_MAX = 64 };
 struct holder {
     unsigned char keys[HOLDER_KEYS_MAX][HASH_SIZE];
     size_t n;
 };
-/* By any one of them, which is among them in any case. Only a hub knows all. */
+/* By any one of them, which comes first. Only a hub knows all. */
 void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE],
                       struct holder *out);
+/* The card itself, and then all that it has replaced, directly or not. `id` needs no terminator. */
+void card_find_replaced(struct store *store, const void *id, struct holder *out);
+bool card_has_successor(struct store *store, const char *id);
+/* The row of the op whose envelope now says which errands this card had (card_errands.h). That op
+ * made or stopped the card or its last successor. */
+int64_t card_find_links_op(struct store *store, const char *id);
+bool card_has_key(const struct holder *holder, const void *key);
 
 #endif

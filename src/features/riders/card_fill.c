@@ -13,10 +13,11 @@
 #include "core/store/stored_envelope.h"
 #include "core/store/typed.h"
 #include "features/riders/card.h"
+#include "features/riders/card_errands.h"
 
 /* The table `stage` has such a row, with the op's row as its key, for each envelope that waits. */
 #define WAITING "'by_card'"
-/* It has such a row, with the card's id as its body, for a `card_add` that came before its card. */
+/* It has such a row, with the card's id as its body, for an addition that came before its card. */
 #define EARLY "'card_add'"
 
 /* ---- filling ---- */
@@ -28,18 +29,7 @@ static json_t *open_details(struct store *store, const struct hub_keys *keys, co
         card_find_parts(store, card) == 0) {
         return NULL;
     }
-    int64_t op = card_find_op(store, card);
-    json_t *details = envelope_open(store, keys, op, NULL);
-    struct query *query = db_query(store->db,
-                                   "SELECT x.op FROM typed_text x JOIN op o ON o.n = x.op"
-                                   " WHERE x.record = ?1 AND o.code = 'accepted' ORDER BY x.op",
-                                   "i", op);
-    while (query_next(query)) {
-        json_t *added = envelope_open(store, keys, query_int(query, 0), NULL);
-        json_object_update_missing(details, added);
-        json_decref(added);
-    }
-    return details;
+    return card_open_details(store, keys, card_find_op(store, card));
 }
 
 static json_t *find_door(const json_t *details, const char *part)
@@ -78,20 +68,6 @@ static bool lacks_detail(const json_t *details, const json_t *fill)
            (json_is_true(json_object_get(fill, "children")) &&
             json_object_get(details, "children") == NULL) ||
            (row_text(fill, "door")[0] != '\0' && find_door(details, "fields") == NULL);
-}
-
-static bool read_contact(struct store *store, const char *card, unsigned char out[HASH_SIZE])
-{
-    size_t len = 0;
-    struct query *query = db_query(store->db, "SELECT contact FROM envelope WHERE op = ?1", "i",
-                                   card_find_op(store, card));
-    const void *key = query_next(query) ? query_blob(query, 0, &len) : NULL;
-    bool has_key = key != NULL && len == HASH_SIZE;
-    if (has_key) {
-        memcpy(out, key, HASH_SIZE);
-    }
-    query_end(query);
-    return has_key;
 }
 
 static void seal(struct store *store, const json_t *person, struct card_filling *out)
@@ -135,7 +111,9 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
             json_object_del(person, "fill");
         }
         seal(store, person, out);
-        envelope->has_contact = details != NULL && read_contact(store, card, envelope->contact);
+        envelope->has_contact =
+            details != NULL &&
+            card_read_contact(store, card_find_op(store, card), envelope->contact);
     }
     json_decref(details);
     json_decref(person);
@@ -158,6 +136,7 @@ void card_recover_contact(struct store *store, const struct hub_keys *keys,
 {
     json_t *details = envelope_open_box(keys, envelope->box, envelope->box_len);
     envelope->has_contact =
+        row_text(details, "phone")[0] != '\0' &&
         envelope_contact(store, cost, row_text(details, "phone"), envelope->contact) == OK;
     json_decref(details);
 }
@@ -327,22 +306,24 @@ static void add_parts(struct application *a)
     a->over_at = a->judged_at + CARD_DAYS * (int64_t)DAY_S;
     if (find_card(a) != 0) {
         store_parts(a->store, card, row_int(a->body.json, "parts"));
-    } else {
-        db_run(a->store->db,
-               "INSERT INTO stage(tbl, key, deleted, body)"
-               " VALUES(" EARLY ", CAST(?1 AS TEXT), 0, ?2) ON CONFLICT DO NOTHING",
-               "is", a->n, card);
     }
 }
 
 /* After a restore, the kiosks send their ops again in any order. */
 static void add_early_parts(struct application *a)
 {
+    const char *card = row_text(a->body.json, "card");
+    struct db *db = a->store->db;
+    if ((a->kind == OP_CARD_ADD || a->kind == OP_CARD_CONFIRM) && is_hub(a->store) &&
+        find_card(a) == 0) {
+        db_run(db,
+               "INSERT INTO stage(tbl, key, deleted, body)"
+               " VALUES(" EARLY ", CAST(?1 AS TEXT), 0, ?2) ON CONFLICT DO NOTHING",
+               "is", a->n, card);
+    }
     if (a->kind != OP_CARD) {
         return;
     }
-    const char *card = row_text(a->body.json, "card");
-    struct db *db = a->store->db;
     struct query *query = db_query(
         db, "SELECT CAST(key AS INTEGER) FROM stage WHERE tbl = " EARLY " AND body = ?1 ORDER BY 1",
         "s", card);
@@ -362,6 +343,7 @@ static const struct op_row ops[] = {
 };
 static const struct typed_row typed[] = {
     {.kind = OP_CARD_ADD, .members = "", .record = find_card},
+    {.kind = OP_CARD_CONFIRM, .members = "", .record = find_card},
     {0},
 };
 const struct mechanism mechanism_card_fill = {.ops = ops,

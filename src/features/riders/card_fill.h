@@ -26,8 +26,8 @@ struct card_filling {
 const struct envelope *card_fill(struct store *store, const struct hub_keys *keys, const char *body,
                                  const struct envelope *sent, struct card_filling *out);
 
-/* A card that its kiosk sends again after a restore has lost its contact key, without which nobody
- * could stop it. This derives the key again, and takes tens of milliseconds. */
+/* An op that its kiosk sends again after a restore has lost its contact key, without which nobody
+ * could stop or replace a card. This derives the key again, and takes tens of milliseconds. */
 void card_recover_contact(struct store *store, const struct hub_keys *keys,
                           const struct contact_cost *cost, struct envelope *envelope);
 

@@ -1,10 +1,12 @@
-/* Anybody can make a card with any phone number, so a card shows only its own errands. It also
- * shows those of the number's earlier cards once staff or a texted code have confirmed the number.
- * The next card starts unconfirmed again. Only the hub knows which cards are confirmed.
+/* Anybody can make a card with any phone number, and a family may share one. So staff choose which
+ * card is stopped, and which new card lists its errands.
  *
- *   card_confirm  card [by] [ends]   Without `by`, the hub has checked a texted code. With `ends`,
- *                                    the number's other cards end.
- *   card_stop     by                 ends all cards of the phone number in its envelope */
+ *   card_confirm  card replaces by   The envelope has the old card's links (card_errands.h).
+ *   card_confirm  card               A texted code has proved the number, which stops no card.
+ *   card_stop     card by            The envelope keeps the phone number and the card's links.
+ *
+ * Release 8f451ba1 wrote `ends` instead of `replaces`, and a `card_stop` without `card`. Those ops
+ * apply to all cards of the phone number. */
 #ifndef FEATURES_RIDERS_CONFIRMATION_H
 #define FEATURES_RIDERS_CONFIRMATION_H
 
@@ -12,9 +14,12 @@
 
 /* The path of the staff page. */
 #define CARD_CONFIRMATION_PATH "cards"
+extern const struct ledger card_staff_page;
 
-/* Returns whether the card with this contact key is confirmed and has not been replaced. It is
- * false for a phone number's key. */
+/* For so long, a stopped card can still be replaced. */
+enum { CARD_STOP_KEPT_DAYS = 90 };
+
+/* Returns whether the card with this key has replaced another. */
 bool card_is_confirmed(struct store *store, const unsigned char key[HASH_SIZE]);
 
 /* Hub, in a batch: records that the holder of `card`, which is any text, has proved the number with

@@ -122,8 +122,9 @@ static enum status apply(struct handling *h, const struct wire_op *op, struct ve
         context.recorded = NULL;
     }
     struct envelope sent = op->envelope;
+    int kind = op_kind_parse(op->op.kind);
     if (op->is_recorded && op->has_envelope && !sent.has_contact && h->server->own.cost != NULL &&
-        str_equal(op->op.kind, op_kind_word(OP_CARD))) {
+        (kind == OP_CARD || kind == OP_CARD_STOP || kind == OP_CONTACT)) {
         card_recover_contact(h->server->store, h->server->keys, h->server->own.cost, &sent);
     }
     struct card_filling filling;

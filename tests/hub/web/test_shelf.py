@@ -99,9 +99,11 @@ class ShelfTest(PageTest):
     def test_a_replaced_card_is_confirmed(self):
         self.begin(count=1)
         kiosk = self.stage.start_kiosk()
-        for what in ("visitor.rider", "rider.card", *("key." + d for d in "13900001111")):
-            kiosk.tap(what)
-        card, = kiosk.tap("submit").of_role("qr")
+        for _ in ("lost", "new"):
+            kiosk.end_visit()
+            for what in ("visitor.rider", "rider.card", *("key." + d for d in "13900001111")):
+                kiosk.tap(what)
+            card, = kiosk.tap("submit").of_role("qr")
         kiosk.wait_handed_over()
         browser = self.open_browser()
         self.sign_in(browser, self.head)
@@ -110,6 +112,8 @@ class ShelfTest(PageTest):
         for field, text in (("card", card.value), ("phone", "13900001111")):
             browser.click("input[name$=%s]" % field)
             browser.type(text)
+        browser.follow("[data-part='card.confirm']")
+        browser.click("label:has(input[name$=old])")
         self.check_both(browser, "cards")
         browser.follow("[data-part='card.confirm']")
         self.assertIn("确认好了", browser.text())
@@ -119,9 +123,11 @@ class ShelfTest(PageTest):
         browser.follow("[data-part='cards.stop']")
         browser.click("input[name$=phone]")
         browser.type("13900001111")
+        browser.follow("[data-part='card.stop']")
+        browser.click("label:has(input[name$=old])")
         self.check_both(browser, "card-stop")
         browser.follow("[data-part='card.stop']")
-        self.assertIn("都停用了", browser.text())
+        self.assertIn("这张卡停用了", browser.text())
         kiosk.scan_until(card.value, lambda tree: "这张卡停用了" in tree.text())
 
     def test_loans_and_receipts(self):

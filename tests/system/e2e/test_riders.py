@@ -78,15 +78,14 @@ class RidersTest(FormTest):
         self.assertEqual(self.files_with(code.replace("-", "")), [])
         self.assertEqual(self.files_with(PHONE), [])
 
-        # Lost: the same number again, and the old one is dead at the other terminal.
+        # Lost: the same number again, and the screen says that only staff can stop the old one.
         there.end_visit()
         rider = Rider(there)
         rider.tap("visitor.rider")
         new = rider.get_card()
+        there.wait(lambda tree: "请服务台停用" in tree.text(), "what becomes of the old card")
         there.wait_handed_over()
         self.assertNotEqual(new, code)
-        here.scan_until(code, lambda tree: tree.screen == "scan" and not tree.has("qr"))
-        here.tap("scan.close")
         here.scan_until(new, lambda tree: tree.screen == "home" and not tree.has("rider.card"))
 
     def test_what_became_of_it(self):
@@ -106,7 +105,10 @@ class RidersTest(FormTest):
         self.assertIn("这张卡上还没有报过事", tree.text())
         kiosk.tap("nav.home")
         kiosk.tap("visitor.resident")
-        _, number = self.file(kiosk, phone=PHONE)
+        self.fill_form(kiosk)
+        self.fill_name(kiosk)  # The card has the number.
+        kiosk.tap("contact.next")
+        number = kiosk.tap("submit").of_role("qr")[0].value.rsplit("/T/", 1)[1].split(".")[0]
         kiosk.end_visit()
         kiosk.scan_until(code, lambda tree: tree.screen == "home" and not tree.has("rider.card"))
         rider.tap("rider.present")

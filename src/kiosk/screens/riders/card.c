@@ -113,12 +113,13 @@ static struct banner paper_banner(const struct canvas *canvas)
     }
 }
 
-/* A bystander could photograph the code, so that of a card with details is shown only if the paper
- * may not have come. */
+/* A bystander could photograph the code, so it is shown only if the paper may not have come.
+ * A rider's card starts with only a phone number, and riders keep a photo of it. */
 static bool hides_code(const struct app *app)
 {
     enum printer_job_state state = slip_state(app);
-    return is_made(app) && app->visit.submission.intent.card.parts != 0 &&
+    int parts = app->visit.submission.intent.card.parts;
+    return is_made(app) && parts != 0 && parts != (CARD_PHONE | CARD_OF_RIDER) &&
            (state == PRINTER_JOB_QUEUED || state == PRINTER_JOB_SENDING ||
             state == PRINTER_JOB_CONFIRMED);
 }
@@ -126,10 +127,9 @@ static bool hides_code(const struct app *app)
 static struct page_hero word_success(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    enum msg hint =
-        app->visit.submission.intent.card.parts != 0 ? MSG_CARD_SAVED_HINT : MSG_CARD_MADE_HINT;
     return (struct page_hero){.title = T(canvas, is_added(app) ? MSG_CARD_ADDED : MSG_CARD_MADE),
-                              .line = T(canvas, is_added(app) ? MSG_CARD_OFFER : hint),
+                              .line =
+                                  T(canvas, is_added(app) ? MSG_CARD_OFFER : MSG_CARD_MADE_HINT),
                               .icon = "check"};
 }
 
@@ -287,16 +287,14 @@ void card_slip_fill(const struct app *app, struct arena *arena, struct slip_data
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
     instant until = app->setup.now + CARD_DAYS * (int64_t)DAY_S;
-    bool is_plain = app->visit.submission.intent.card.parts == 0;
     memset(out, 0, sizeof *out);
     out->station = station ? text_in(station->name, lang) : app->setup.station;
     out->title = text_get(lang, MSG_CARD_NAME);
     out->number = (struct slip_field){NULL, number_lines(arena, app->visit.submission.answer.qr)};
     out->qr = app->visit.submission.answer.qr;
     out->uses_title = text_get(lang, MSG_CARD_USES);
-    out->uses[0] = text_get(lang, is_plain ? MSG_CARD_USE_SCAN : MSG_CARD_USE_FIRST);
-    out->uses[1] = is_plain ? text_get(lang, MSG_CARD_USE_LOST)
-                            : text_fmt(arena, lang, MSG_CARD_USE_RING, desk_phone(app).number);
+    out->uses[0] = text_get(lang, MSG_CARD_USE_FIRST);
+    out->uses[1] = text_fmt(arena, lang, MSG_CARD_USE_RING, desk_phone(app).number);
     if (!app->setup.has_lost_time) {
         struct date date = date_of_day(day_of_instant(until));
         out->uses[2] = text_fmt(arena, lang, MSG_CARD_USE_UNTIL, text_number(arena, date.year),

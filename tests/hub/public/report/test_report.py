@@ -391,6 +391,11 @@ class KioskTest(ReportTest):
         self.assertEqual(self.ask(path).text.count("路面有坑"), 1)
 
         newer = self.print_card(kiosk)[len(self.url):]
+        self.assertEqual((self.ask(path).status, self.ask(newer).status), (200, 200))
+        kiosk.scan(*kiosk.slips()[-4].qr_texts())
+        for what in ("rider.reports", "card.end", "submit"):
+            kiosk.tap(what)
+        kiosk.wait_handed_over()
         self.assertEqual((self.ask(path).status, self.ask(newer).status), (410, 200))
 
         self.hub.stop()

@@ -1,0 +1,156 @@
+#include "features/riders/card_errands.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "core/store/open_envelope.h"
+#include "features/riders/card.h"
+
+json_t *card_open_details(struct store *store, const struct hub_keys *keys, int64_t op)
+{
+    json_t *details = envelope_open(store, keys, op, NULL);
+    if (details == NULL) {
+        return NULL;
+    }
+    json_t *links = json_object();
+    json_object_update(links, json_object_get(details, CARD_LINKS));
+    if (row_text(details, "ticket")[0] != '\0') {
+        json_object_set_new(links, row_text(details, "ticket"), json_true());
+    }
+    struct query *query = db_query(store->db,
+                                   "SELECT x.op FROM typed_text x JOIN op o ON o.n = x.op"
+                                   " WHERE x.record = ?1 AND o.code = 'accepted' ORDER BY x.op",
+                                   "i", op);
+    while (query_next(query)) {
+        json_t *added = envelope_open(store, keys, query_int(query, 0), NULL);
+        json_object_update(links, json_object_get(added, CARD_LINKS));
+        json_object_update_missing(details, added);
+        json_decref(added);
+    }
+    json_object_set_new(details, CARD_LINKS, links);
+    return details;
+}
+
+struct search {
+    struct store *store;
+    const struct hub_keys *keys;
+    struct holder cards; /* the card and those that it replaced */
+    struct buf ops;
+};
+
+static void add_errands(struct search *search, struct query *query, bool must_name_card)
+{
+    while (query_next(query)) {
+        int64_t op = query_int(query, 0);
+        json_t *person =
+            must_name_card ? envelope_open(search->store, search->keys, op, NULL) : NULL;
+        const char *card = row_text(person, "card");
+        if (!must_name_card || (strlen(card) == HASH_SIZE && card_has_key(&search->cards, card))) {
+            buf_append(&search->ops, &op, sizeof op);
+        }
+        json_decref(person);
+    }
+}
+
+static void add_by_key(struct search *search, const unsigned char key[HASH_SIZE])
+{
+    add_errands(
+        search,
+        db_query(search->store->db,
+                 "SELECT e.op FROM envelope e JOIN op o ON o.n = e.op WHERE e.contact = ?1"
+                 " AND (o.kind = 'join' OR EXISTS (SELECT 1 FROM ticket t WHERE t.op = e.op))",
+                 "b", key, (size_t)HASH_SIZE),
+        !card_is_key(key));
+}
+
+static void add_by_link(struct search *search, const char *link)
+{
+    unsigned char key[HASH_SIZE];
+    if (strlen(link) == 2 * sizeof key && hex_decode(link, key, sizeof key)) {
+        add_by_key(search, key);
+        return;
+    }
+    add_errands(search,
+                db_query(search->store->db,
+                         "SELECT op FROM envelope WHERE box IS NOT NULL AND op IN " SLIP_OPS_SQL,
+                         "s", link),
+                false);
+}
+
+static int compare_falling(const void *a, const void *b)
+{
+    int64_t first = *(const int64_t *)a, second = *(const int64_t *)b;
+    return (first < second) - (first > second);
+}
+
+struct card_errands card_find_errands(struct store *store, const struct hub_keys *keys,
+                                      const char *card, struct arena *arena)
+{
+    struct search search = {.store = store, .keys = keys};
+    unsigned char phone[HASH_SIZE];
+    int64_t op = card_find_links_op(store, card);
+    card_find_replaced(store, card, &search.cards);
+    for (size_t i = 0; i < search.cards.n; i++) {
+        add_by_key(&search, search.cards.keys[i]);
+    }
+    if (card_read_contact(store, op, phone)) {
+        add_by_key(&search, phone);
+    }
+    json_t *details = card_open_details(store, keys, op);
+    json_t *links = json_object_get(details, CARD_LINKS);
+    for (void *at = json_object_iter(links); at != NULL; at = json_object_iter_next(links, at)) {
+        add_by_link(&search, json_object_iter_key(at));
+    }
+    json_decref(details);
+    size_t found = search.ops.len / sizeof op, n = 0;
+    int64_t *ops = arena_array(arena, found + 1, sizeof *ops);
+    if (found > 0) {
+        memcpy(ops, search.ops.data, search.ops.len);
+        qsort(ops, found, sizeof *ops, compare_falling);
+    }
+    for (size_t i = 0; i < found; i++) {
+        if (n == 0 || ops[n - 1] != ops[i]) {
+            ops[n++] = ops[i];
+        }
+    }
+    buf_fini(&search.ops);
+    return (struct card_errands){ops, n};
+}
+
+/* The next visitor's errand may name a card that was still in use, but has another phone number. */
+static bool is_listed(struct store *store, const struct hub_keys *keys, const char *card,
+                      int64_t op)
+{
+    struct arena arena = {0};
+    struct card_errands errands = card_find_errands(store, keys, card, &arena);
+    bool is_found = bsearch(&op, errands.ops, errands.n, sizeof op, compare_falling) != NULL;
+    arena_fini(&arena);
+    return is_found;
+}
+
+bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64_t op,
+                         char card[CARD_ID_SIZE])
+{
+    json_t *person = envelope_open(store, keys, op, NULL);
+    (void)str_copy(card, CARD_ID_SIZE, row_text(person, "card"));
+    json_decref(person);
+    /* If the errand made a card, that is the next card from its kiosk. */
+    struct query *query = db_query(store->db,
+                                   "SELECT c.id, c.op, t.number, t.lead FROM ticket t"
+                                   " JOIN op own ON own.n = t.op JOIN card c ON c.op > t.op"
+                                   " JOIN op o ON o.n = c.op AND o.kiosk = own.kiosk"
+                                   " WHERE t.op = ?1 ORDER BY c.op LIMIT 1",
+                                   "i", op);
+    while (query_next(query)) {
+        json_t *details = envelope_open(store, keys, query_int(query, 1), NULL);
+        const char *first = row_text(details, "ticket");
+        if (first[0] != '\0' &&
+            (str_equal(first, query_text(query, 2)) || str_equal(first, query_text(query, 3)))) {
+            (void)str_copy(card, CARD_ID_SIZE, query_text(query, 0));
+        }
+        json_decref(details);
+    }
+    return card[0] != '\0' && (card_find_op(store, card) == 0 || is_listed(store, keys, card, op));
+}

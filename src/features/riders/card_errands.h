@@ -1,0 +1,35 @@
+/* Hub: which errands belong to a card. An errand names its card inside its envelope, or has the
+ * card's id as its contact key, so erasing the errand also erases the link.
+ *
+ * Most errands are found by the card's phone number. The card's details name the others in the
+ * object CARD_LINKS, whose keys are tickets, and earlier contact keys in hexadecimal. */
+#ifndef FEATURES_RIDERS_CARD_ERRANDS_H
+#define FEATURES_RIDERS_CARD_ERRANDS_H
+
+#include <jansson.h>
+
+#include "core/crypto/card.h"
+#include "core/crypto/keys.h"
+#include "core/store/store.h"
+
+#define CARD_LINKS "card_links"
+/* The details also say when staff last corrected the "phone" and the "door". */
+#define CARD_CORRECTED "card_corrected"
+
+/* Returns the details in the envelope of this op and of its additions, or NULL if they are erased.
+ * They always have CARD_LINKS. The caller releases them. */
+json_t *card_open_details(struct store *store, const struct hub_keys *keys, int64_t op);
+
+struct card_errands {
+    const int64_t *ops; /* the rows of the ops, newest first, in the arena */
+    size_t n;
+};
+/* The errands that made or used this card or the cards that it replaced. */
+struct card_errands card_find_errands(struct store *store, const struct hub_keys *keys,
+                                      const char *card, struct arena *arena);
+
+/* Finds the card that the errand in this row made or used. That card may have ended. */
+bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64_t op,
+                         char card[CARD_ID_SIZE]);
+
+#endif

@@ -1,0 +1,214 @@
+/* The staff page on which a lost card is stopped, and replaced if there is a new one. */
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/domain/phone.h"
+#include "core/pages/form.h"
+#include "core/staff/envelope.h"
+#include "core/store/internal.h"
+#include "features/riders/card.h"
+#include "features/riders/card_errands.h"
+#include "features/riders/confirmation.h"
+
+/* The same form without the question for the new card. */
+#define STOP_PATH CARD_CONFIRMATION_PATH "/stop"
+
+/* Staff name the card as well as the number, because a stranger may hold that number's newest card.
+ * `id` stays empty unless the field has a card's code. */
+static void ask_new_card(struct ledger_call *call, char id[CARD_ID_SIZE])
+{
+    struct code code;
+    const char *typed =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_CODE,
+                                                 .name = "card",
+                                                 .label = LT(call, MSG_CARDS_CODE),
+                                                 .hint = LT(call, MSG_CARDS_CODE_HINT),
+                                                 .is_optional = true,
+                                                 .is_prompted = true});
+    if (code_parse(typed, &code) && code.kind == CODE_CARD) {
+        card_id(&code, id);
+        if (card_find(call->store, id, call->now) != CARD_IN_FORCE) {
+            ledger_field_error(call, "card", LT(call, MSG_CARDS_NOT_VALID));
+        }
+    } else if (typed[0] != '\0') {
+        ledger_field_error(call, "card", LT(call, MSG_CARDS_BAD_CODE));
+    }
+    keys_wipe(&code, sizeof code);
+}
+
+/* A store does not record at which cost its contact keys were made, so both are tried. */
+static void find_cards(struct ledger_call *call, const char *phone, struct holder *out)
+{
+    const struct contact_cost *const costs[] = {&contact_cost_least, &contact_cost_real};
+    unsigned char key[HASH_SIZE];
+    for (size_t i = 0; i < sizeof costs / sizeof costs[0] && out->n <= 1; i++) {
+        if (envelope_contact(call->store, costs[i], phone, key) == OK) {
+            card_find_holder(call->store, key, out);
+        }
+    }
+}
+
+static const char *ask_phone(struct ledger_call *call, const char *new_card, struct holder *holder)
+{
+    char *phone = arena_alloc(call->arena, PHONE_SIZE);
+    const char *typed = ledger_field(
+        call, (struct ledger_field){
+                  .kind = LEDGER_FIELD_PHONE, .name = "phone", .label = LT(call, MSG_CARDS_PHONE)});
+    if (!phone_dial(typed, phone)) {
+        ledger_field_error(call, "phone", LT(call, MSG_INTAKE_BAD_PHONE));
+        return "";
+    }
+    find_cards(call, phone, holder);
+    if (new_card[0] != '\0' && !card_has_key(holder, new_card)) {
+        ledger_field_error(call, "phone", LT(call, MSG_CARDS_OTHER_NUMBER));
+    }
+    return phone;
+}
+
+/* A card that its holder has erased is gone for good. A plain one may have been ended by anybody.
+ */
+static bool can_be_replaced(struct ledger_call *call, const struct holder *holder, const char *card)
+{
+    unsigned char phone[HASH_SIZE];
+    return !card_has_successor(call->store, card) &&
+           (card_read_contact(call->store, card_find_links_op(call->store, card), phone)
+                ? card_has_key(holder, phone)
+                : card_find_parts(call->store, card) == 0);
+}
+
+/* The staff of any station read this, so a full name is cut to its first character. */
+static struct ledger_option describe(struct ledger_call *call, const char *card)
+{
+    json_t *details = ledger_open(call, card_find_op(call->store, card));
+    const char *full = row_text(details, "full_name");
+    const char *name = LP(call, "%s%s", row_text(details, "name"), row_text(details, "address"));
+    if (name[0] == '\0' && full[0] != '\0') {
+        size_t len = 0;
+        (void)utf8_next(full, strlen(full), &len);
+        name = LP(call, "%.*s**", (int)len, full);
+    }
+    json_decref(details);
+    instant at = db_int(call->store->db, 0, "SELECT made_at FROM card WHERE id = ?1", "s", card);
+    bool works = card_find(call->store, card, call->now) == CARD_IN_FORCE;
+    return (struct ledger_option){.id = card,
+                                  .label = !works            ? LT(call, MSG_CARDS_ENDED)
+                                           : name[0] == '\0' ? LT(call, MSG_CARDS_UNNAMED)
+                                                             : LF(call, MSG_CARDS_NAMED, name),
+                                  .line = LF(call, MSG_CARDS_MADE,
+                                             text_date_year(call->arena, call->lang, at),
+                                             text_clock(call->arena, at))};
+}
+
+static const char *ask_old_card(struct ledger_call *call, const struct holder *holder,
+                                const char *new_card)
+{
+    struct ledger_option *options = arena_array(call->arena, holder->n, sizeof *options);
+    bool has_new = new_card[0] != '\0';
+    size_t n = 0;
+    for (size_t i = 1; i < holder->n; i++) {
+        const char *card = arena_strndup(call->arena, (const char *)holder->keys[i], HASH_SIZE);
+        if (has_new ? !str_equal(card, new_card) && can_be_replaced(call, holder, card)
+                    : card_find(call->store, card, call->now) == CARD_IN_FORCE) {
+            options[n++] = describe(call, card);
+        }
+    }
+    if (n == 0) {
+        ledger_field_error(call, "phone",
+                           LT(call, has_new ? MSG_CARDS_NO_OLD : MSG_REASON_NO_CARD));
+        return "";
+    }
+    return ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                    .name = "old",
+                                                    .label = LT(call, MSG_CARDS_OLD),
+                                                    .hint = LT(call, MSG_CARDS_OLD_HINT),
+                                                    .options = options,
+                                                    .options_len = n});
+}
+
+/* The old card's details are erased with it, so the op carries its links on. */
+static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, const char *card,
+                                     const char *phone)
+{
+    const char *then = call->is_browser ? CARD_CONFIRMATION_PATH : "";
+    json_t *details =
+        card_open_details(call->store, call->keys, card_find_links_op(call->store, old));
+    json_t *kept = json_pack("{sO*}", CARD_LINKS, json_object_get(details, CARD_LINKS));
+    json_decref(details);
+    if (card[0] != '\0') {
+        return ledger_deed(call, OP_CARD_CONFIRM,
+                           json_pack("{ss ss}", "card", card, "replaces", old), kept, then,
+                           LT(call, MSG_CARDS_CONFIRMED));
+    }
+    json_object_set_new(kept, "phone", json_string(phone));
+    struct ledger_deed *deed = ledger_deed(call, OP_CARD_STOP, json_pack("{ss}", "card", old), kept,
+                                           then, LT(call, MSG_CARDS_STOPPED));
+    deed->erase_days = 0;
+    return deed;
+}
+
+static void show_form(struct ledger_call *call, bool is_stop)
+{
+    char card[CARD_ID_SIZE] = "";
+    struct holder holder = {.n = 0};
+    ledger_form(call, MSG_CARDS_TITLE, NULL);
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARDS_HOW),
+                LF(call, MSG_CARDS_HOW_LINE, LN(call, CARD_STOP_KEPT_DAYS)));
+    if (!is_stop) {
+        ask_new_card(call, card);
+    }
+    const char *phone = ask_phone(call, card, &holder);
+    bool has_number = ledger_form_is_good(call);
+    const char *old = has_number ? ask_old_card(call, &holder, card) : "";
+    enum msg label = !has_number       ? MSG_CARDS_FIND
+                     : card[0] != '\0' ? MSG_CARDS_CONFIRM
+                                       : MSG_CARDS_STOP_GO;
+    ledger_submit(call, is_stop ? "card.stop" : "card.confirm", LT(call, label),
+                  old[0] != '\0' ? make_deed(call, old, card, phone) : NULL);
+}
+
+static bool show(struct ledger_call *call)
+{
+    bool is_stop = str_equal(call->args[0], "stop");
+    if (!ledger_may(call, RIGHT_THINGS, "") || call->args[is_stop][0] != '\0') {
+        return false;
+    }
+    call->page.up = call->is_browser ? call->page.up : "";
+    ledger_title(call, LT(call, MSG_CARDS_TITLE), LT(call, MSG_CARDS_LINE));
+    if (call->is_browser && !is_stop) {
+        ledger_tool(call, "cards.stop", "close", MSG_CARDS_STOP, STOP_PATH);
+    }
+    if (call->keys == NULL) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARDS_OFFLINE), NULL);
+    } else {
+        show_form(call, is_stop);
+    }
+    return true;
+}
+
+static void add_way(struct ledger_call *call, const char *id, const char *icon, enum msg label,
+                    enum msg line, const char *go)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = id,
+                                           .icon = icon,
+                                           .label = LT(call, label),
+                                           .line = LT(call, line),
+                                           .go = go});
+}
+
+static void offer(struct ledger_call *call)
+{
+    if (!ledger_may(call, RIGHT_THINGS, "")) {
+        return;
+    }
+    add_way(call, "ledger.cards", "scan", MSG_CARDS_TITLE, MSG_CARDS_LINE, CARD_CONFIRMATION_PATH);
+    if (!call->is_browser) {
+        add_way(call, "ledger.card_stop", "close", MSG_CARDS_STOP, MSG_CARDS_STOP_LINE, STOP_PATH);
+        add_way(call, "ledger.card_new", "print", MSG_CARDS_MAKE, MSG_CARDS_MAKE_LINE,
+                LEDGER_TO_CARD);
+    }
+}
+
+const struct ledger card_staff_page = {
+    .word = CARD_CONFIRMATION_PATH, .offer = offer, .show = show};

@@ -1,0 +1,400 @@
+/* Random histories of a couple who share a phone number, and of whoever finds their cards. After
+ * each step, the hub must agree with a model of what every card lists and fills in.
+ *
+ *     test_card_histories [SEED COUNT] */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/form.h"
+#include "core/store/internal.h"
+#include "core/store/open_envelope.h"
+#include "core/store/repair/examine.h"
+#include "features/riders/card.h"
+#include "features/riders/card_errands.h"
+#include "service/staff_api/rider.h"
+#include "service/sync/own_question.h"
+#include "support/check.h"
+#include "support/hire.h"
+#include "support/sampling.h"
+
+#define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
+#define DOOR "\"fields\":{\"door\":{\"words\":\"%s\"}},\"shown\":{\"door\":[\"Where\",\"%s\"]}"
+
+enum { STEPS = 50, RECORDS_MAX = STEPS + 1, ONLINE = 0, OFFLINE = 1 };
+
+static const char content[] =
+    "[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"L\","
+    "\"urgencies\":[{\"id\":\"usual\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":48}}],"
+    "\"fields\":[{\"id\":\"door\",\"kind\":\"place\",\"place\":\"door\",\"class\":\"personal\","
+    "\"label\":\"Where\"}],\"contact\":{\"phone\":\"required\"}}]";
+
+/* A lost card is in the finder's hands, and works until it is stopped or replaced. */
+enum fate { HELD, LOST, STOPPED, REPLACED, ERASED };
+
+struct card_model {
+    char id[CARD_ID_SIZE];
+    const char *code, *name, *phone, *door;
+    enum fate fate;
+    struct card_model *successor;
+};
+
+struct errand_model {
+    const char *ticket, *phone, *door;
+    struct card_model *card;
+    bool is_unsent;
+};
+
+struct stage {
+    struct world world;
+    struct clerk clerk;
+    struct arena arena;
+    uint64_t random;
+    int step;
+    struct card_model cards[RECORDS_MAX];
+    struct errand_model errands[RECORDS_MAX];
+    size_t cards_n, errands_n;
+};
+
+static size_t draw(struct stage *s, size_t n)
+{
+    s->random = s->random * 6364136223846793005U + 1442695040888963407U;
+    return (size_t)(s->random >> 33) % n;
+}
+
+static bool works(const struct card_model *card)
+{
+    return card != NULL && card->fate <= LOST;
+}
+
+static int64_t find_op(struct stage *s, const struct errand_model *errand)
+{
+    return db_int(s->world.hub.store->db, 0, "SELECT op FROM ticket WHERE number = ?1", "s",
+                  errand->ticket);
+}
+
+/* ---- the kiosks and the staff pages ---- */
+
+static struct intent_answer submit(struct stage *s, int kiosk, struct intent *intent,
+                                   const char *phone, const char *personal)
+{
+    struct op_maker maker = maker_of(&s->world.kiosks[kiosk]);
+    struct intent_answer answer;
+    CHECK(str_copy(intent->person.phone, sizeof intent->person.phone, phone));
+    CHECK(str_copy(intent->person.json, sizeof intent->person.json, personal));
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    if (kiosk == ONLINE) {
+        CHECK(link_settle(&s->world.kiosks[kiosk], &s->world.hub));
+        CHECK(intent_read_verdict(maker.store, &answer));
+    }
+    return answer;
+}
+
+static const char *give_answer(void *answers, const char *subject, const struct ledger_field *field)
+{
+    (void)subject;
+    return json_string_value(json_object_get(answers, field->name));
+}
+
+/* Takes over the answers, and returns false if the page does not accept them. */
+static bool send_form(struct stage *s, const char *path, json_t *answers)
+{
+    struct ledger_asker asker = {s->world.hub.store, &s->world.hub.keys, &s->clerk.member,
+                                 s->world.clock.wall, LANG_ZH};
+    struct ledger_place place = {.station = "demo"};
+    struct ledger_memory memory = {.ctx = answers, .answer = give_answer};
+    CHECK(str_copy(place.path, sizeof place.path, path));
+    struct outline page = ledger_make_with(&asker, &place, &memory, &s->arena).outline;
+    json_decref(answers);
+    const struct ledger_deed *deed = NULL;
+    for (size_t i = 0; i < page.n; i++) {
+        if (page.parts[i].kind == OUTLINE_FIELD && page.parts[i].field->error != NULL) {
+            return false;
+        }
+        deed = page.parts[i].kind == OUTLINE_MAIN ? page.parts[i].deed : deed;
+    }
+    if (deed == NULL) {
+        return false;
+    }
+    char phone[PHONE_SIZE] = "";
+    struct intent intent = {.kind = deed->kind,
+                            .is_signed = true,
+                            .is_whole = true,
+                            .signer = s->clerk.keys,
+                            .whole.by = "li",
+                            .person.erase_days = deed->erase_days};
+    CHECK(str_copy(intent.whole.body, sizeof intent.whole.body, deed->body));
+    ledger_deed_find_phone(deed->kind, deed->personal, phone);
+    CHECK_INT(submit(s, ONLINE, &intent, phone, deed->personal).verdict.code, VERDICT_ACCEPTED);
+    return true;
+}
+
+/* ---- the steps ---- */
+
+static const char *file_leak(struct stage *s, struct card_model *card, int kiosk, bool is_typed)
+{
+    struct intent intent = {.kind = OP_FILE,
+                            .file = {.request = "leak", .urgency = "usual"},
+                            .card_use = is_typed ? CARD_USE_NONE : CARD_USE_WITH_DOOR,
+                            .person.erase_days = 30};
+    const char *personal =
+        is_typed ? TEXT("{\"phone\":\"%s\"," DOOR "}", card->phone, card->door, card->door)
+                 : TEXT("{\"card\":\"%s\",\"fields\":{},\"shown\":{},\"fill\":{\"door\":\"door\"}}",
+                        card->id);
+    memcpy(intent.person.card, card->id, sizeof card->id);
+    struct intent_answer answer = submit(s, kiosk, &intent, is_typed ? card->phone : "", personal);
+    CHECK(answer.verdict.code != VERDICT_REFUSED);
+    s->errands[s->errands_n] = (struct errand_model){TEXT("%s", answer.ticket), card->phone,
+                                                     card->door, card, kiosk == OFFLINE};
+    return s->errands[s->errands_n++].ticket;
+}
+
+static struct card_model *make_card(struct stage *s, const char *name, const char *phone,
+                                    bool has_errand)
+{
+    struct card_model *card = &s->cards[s->cards_n++];
+    struct intent intent = {.kind = OP_CARD, .card.parts = CARD_PHONE | CARD_SURNAME | CARD_DOOR};
+    struct code code;
+    *card = (struct card_model){.name = name, .phone = phone, .door = TEXT("Flat %d", s->step)};
+    const char *ticket = has_errand ? file_leak(s, card, ONLINE, true) : "";
+    struct intent_answer answer =
+        submit(s, ONLINE, &intent, phone,
+               TEXT("{\"name\":\"%s\",\"phone\":\"%s\",\"ticket\":\"%s\"," DOOR "}", name, phone,
+                    ticket, card->door, card->door));
+    card->code = TEXT("%s", answer.qr);
+    CHECK(code_parse(card->code, &code));
+    card_id(&code, card->id);
+    return card;
+}
+
+static void stop(struct stage *s, struct card_model *card)
+{
+    CHECK_INT(send_form(s, "cards", json_pack("{ss ss}", "phone", card->phone, "old", card->id)),
+              works(card));
+    card->fate = works(card) ? STOPPED : card->fate;
+}
+
+static void replace(struct stage *s, struct card_model *old, struct card_model *card)
+{
+    bool is_allowed =
+        old->fate <= STOPPED && works(card) && card != old && str_equal(old->phone, card->phone);
+    CHECK_INT(send_form(s, "cards",
+                        json_pack("{ss ss ss}", "card", card->code, "phone", card->phone, "old",
+                                  old->id)),
+              is_allowed);
+    if (is_allowed) {
+        old->fate = REPLACED;
+        old->successor = card;
+    }
+}
+
+/* The holder of a lost card says no when staff ring. An ended card's successor never changes. */
+static void correct(struct stage *s, struct errand_model *errand)
+{
+    struct card_model *card = errand->card;
+    if (errand->is_unsent || card == NULL) {
+        return;
+    }
+    bool is_door = draw(s, 2) == 0, agrees = card->fate != LOST && draw(s, 3) != 0;
+    const char *value = is_door ? TEXT("Flat %d", s->step) : TEXT("1380000000%zu", draw(s, 3));
+    CHECK(send_form(s, TEXT("contact/%s", errand->ticket),
+                    json_pack("{ss ss ss ss}", "wrong", is_door ? "door" : "contact.phone",
+                              "estate", "place.other", is_door ? "words" : "phone", value, "card",
+                              agrees ? "yes" : "no")));
+    *(is_door ? &errand->door : &errand->phone) = value;
+    if (agrees && works(card)) {
+        *(is_door ? &card->door : &card->phone) = value;
+    }
+}
+
+static void try_to_change_as_finder(struct stage *s, struct card_model *card)
+{
+    struct intent intent = {.kind = OP_CARD_ADD, .card.parts = draw(s, 2) ? CARD_DOOR : CARD_PHONE};
+    memcpy(intent.card.id, card->id, sizeof card->id);
+    card->fate = card->fate == HELD ? LOST : card->fate;
+    CHECK_INT(
+        submit(s, ONLINE, &intent, "", TEXT("{\"phone\":\"13700000000\"," DOOR "}", "His", "His"))
+            .verdict.code,
+        VERDICT_REFUSED);
+}
+
+static void erase(struct stage *s, struct card_model *card)
+{
+    struct intent intent = {.kind = OP_CARD_END};
+    if (card->fate == HELD) {
+        memcpy(intent.card.id, card->id, sizeof card->id);
+        CHECK_INT(submit(s, ONLINE, &intent, "", "").verdict.code, VERDICT_ACCEPTED);
+        card->fate = ERASED;
+    }
+}
+
+/* An errand gets the details that its card has when the hub hears of it. */
+static void reconnect(struct stage *s)
+{
+    world_settle(&s->world);
+    for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
+        if (one->is_unsent) {
+            *one = works(one->card) ? (struct errand_model){one->ticket, one->card->phone,
+                                                            one->card->door, one->card, false}
+                                    : (struct errand_model){one->ticket, "", "", NULL, false};
+        }
+    }
+}
+
+static void act(struct stage *s)
+{
+    size_t roll = s->cards_n < 2 ? 0 : draw(s, 20);
+    if (roll < 2) {
+        (void)make_card(s, s->cards_n % 2 ? "Husband" : "Wife", "13800000000", true);
+        return;
+    }
+    struct card_model *card = &s->cards[draw(s, s->cards_n)];
+    if (roll < 7) {
+        int kiosk = roll < 5 ? ONLINE : OFFLINE;
+        if (card_find(s->world.kiosks[kiosk].store, card->id, s->world.clock.wall) ==
+            CARD_IN_FORCE) {
+            (void)file_leak(s, card, kiosk, false);
+        }
+    } else if (roll < 11) {
+        correct(s, &s->errands[draw(s, s->errands_n)]);
+    } else if (roll < 13) {
+        stop(s, card);
+    } else if (roll < 16) {
+        replace(s, card, make_card(s, card->name, card->phone, false));
+    } else if (roll < 17) {
+        replace(s, card, &s->cards[draw(s, s->cards_n)]);
+    } else if (roll < 19) {
+        try_to_change_as_finder(s, card);
+    } else {
+        erase(s, card);
+    }
+}
+
+/* The hub loses one step, and hears it again from the kiosk. */
+static void act_and_restore(struct stage *s)
+{
+    world_copy(&s->world, "hub");
+    act(s);
+    link_hub_stop(&s->world.hub);
+    world_put_back(&s->world, "hub");
+    link_hub_start(&s->world.hub, s->world.folder, &s->world.clock);
+    hub_set_own(s->world.hub.hub, &(struct own_setup){.cost = &contact_cost_least});
+    CHECK(link_settle(&s->world.kiosks[ONLINE], &s->world.hub));
+}
+
+/* ---- the model ---- */
+
+static const struct card_model *find_last(const struct card_model *card)
+{
+    while (card != NULL && card->successor != NULL) {
+        card = card->successor;
+    }
+    return card;
+}
+
+static void check_details(struct stage *s, int64_t op, const char *phone, const char *door)
+{
+    json_t *details = envelope_open(s->world.hub.store, &s->world.hub.keys, op, NULL);
+    const char *shown = json_string_value(
+        json_array_get(json_object_get(json_object_get(details, "shown"), "door"), 1));
+    CHECK_STR(row_text(details, "phone"), phone);
+    CHECK_STR(row_text(json_object_get(json_object_get(details, "fields"), "door"), "words"), door);
+    CHECK_STR(shown != NULL ? shown : "", door);
+    json_decref(details);
+}
+
+static void check_list(struct stage *s, const struct card_model *card, const char *seen)
+{
+    struct card_errands listed =
+        card_find_errands(s->world.hub.store, &s->world.hub.keys, card->id, &s->arena);
+    size_t expected = 0;
+    for (const struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
+        bool is_own = !one->is_unsent && find_last(one->card) == card, is_listed = false;
+        for (size_t i = 0; i < listed.n; i++) {
+            is_listed = is_listed || listed.ops[i] == find_op(s, one);
+        }
+        CHECK_INT(is_listed, is_own);
+        CHECK(strstr(seen, one->ticket) == NULL);
+        expected += is_own;
+    }
+    json_t *answer = json_loads(seen, 0, NULL);
+
+    CHECK_INT(json_array_size(json_object_get(answer, "reports")) + (size_t)row_int(answer, "more"),
+              expected);
+    CHECK(!strstr(seen, card->phone) && !strstr(seen, "Flat") && !strstr(seen, card->name));
+    json_decref(answer);
+}
+
+static void check_quota(struct stage *s, const struct card_model *card)
+{
+    struct holder holder;
+    card_find_holder(s->world.hub.store, (const unsigned char *)card->id, &holder);
+    for (const struct card_model *other = s->cards; other < s->cards + s->cards_n; other++) {
+        bool is_shared = other->fate <= STOPPED && str_equal(other->phone, card->phone);
+        if (is_shared || find_last(other) == card) {
+            CHECK(card_has_key(&holder, other->id));
+        } else if (works(other)) {
+            CHECK(!card_has_key(&holder, other->id));
+        }
+    }
+}
+
+static void check_model(struct stage *s)
+{
+    struct store *hub = s->world.hub.store;
+    for (const struct card_model *card = s->cards; card < s->cards + s->cards_n; card++) {
+        struct buf seen = {0};
+        rider_put_reports(hub, &s->world.hub.keys, card->id, s->world.clock.wall, &seen);
+        if (works(card)) {
+            check_details(s, card_find_op(hub, card->id), card->phone, card->door);
+            check_list(s, card, seen.data);
+            check_quota(s, card);
+        } else {
+            check_details(s, card_find_op(hub, card->id), "", "");
+            CHECK_STR(seen.data, "{}");
+        }
+        buf_fini(&seen);
+    }
+    for (const struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
+        if (!one->is_unsent) {
+            check_details(s, find_op(s, one), one->phone, one->door);
+        }
+    }
+}
+
+static void play(struct stage *s, int64_t seed)
+{
+    char why[DAMAGE_REASON_SIZE];
+    *s = (struct stage){.random = (uint64_t)seed};
+    world_start_with(&s->world, 2, content);
+    hire(&s->world, "li", MEMBER_HEAD, "demo", &s->clerk);
+    for (; s->step < STEPS && check_failures == 0; s->step++) {
+        size_t roll = draw(s, 10);
+        s->world.clock.wall += 11 * (instant)MINUTE_S;
+        (roll == 0 ? act_and_restore : roll == 1 ? reconnect : act)(s);
+        world_hub_time(&s->world);
+        check_model(s);
+    }
+    reconnect(s);
+    CHECK_INT(examine_store(s->world.hub.store, why), OK);
+    CHECK(world_holds(&s->world)); /* This also rebuilds the tables. */
+    check_model(s);
+    if (check_failures != 0) {
+        check_fail("seed %lld, step %d", (long long)seed, s->step);
+    }
+    world_stop(&s->world);
+    arena_fini(&s->arena);
+}
+
+int main(int argc, char **argv)
+{
+    static struct stage s;
+    int64_t first = 1, count = sampling_choose(2, 20);
+    CHECK(argc != 3 ||
+          (str_to_int(argv[1], 0, INT32_MAX, &first) && str_to_int(argv[2], 1, INT32_MAX, &count)));
+    for (int64_t seed = first; seed < first + count && check_failures == 0; seed++) {
+        play(&s, seed);
+    }
+    return check_done();
+}
