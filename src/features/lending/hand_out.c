@@ -44,6 +44,18 @@ static bool is_named(const struct application *a)
     return a->envelope != NULL && a->envelope->has_contact;
 }
 
+/* Signed goods go to whoever says their number, even days later, and anybody can type a phone
+ * number. So after the first minutes it takes a card or a staff member's badge. */
+static bool may_repeat_number(const struct application *a, const struct supply *supply, instant at)
+{
+    enum { RETRY_S = 10 * MINUTE_S };
+    if (!supply->is_signed) {
+        return day_of_instant(at) == day_of_instant(a->judged_at);
+    }
+    return a->judged_at - at <= RETRY_S || card_is_key(a->envelope->contact) ||
+           a->body.helper[0] != '\0';
+}
+
 static struct supply_facts gather(struct application *a, const struct supply *supply)
 {
     const struct article *article = &supply->article;
@@ -69,10 +81,8 @@ static struct supply_facts gather(struct application *a, const struct supply *su
             instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
         while (query_next(query)) {
             facts.taken++;
-            /* Goods that are signed for may be collected days later, and only once. */
             if (is_own && str_equal(query_text(query, 2), article->station) &&
-                (supply->is_signed ||
-                 day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at))) {
+                may_repeat_number(a, supply, query_int(query, 0))) {
                 facts.number = (int32_t)query_int(query, 1);
             }
         }
