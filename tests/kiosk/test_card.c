@@ -8,7 +8,6 @@
 #include "core/staff/member.h"
 #include "core/store/open_envelope.h"
 #include "core/store/repair/examine.h"
-#include "features/contacts/contact.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"
 #include "features/riders/card.h"
@@ -207,28 +206,6 @@ static void test_a_repeat_states_the_price(struct stage *s, const char *card)
     world_publish(&s->world, "kiosk-config");
 }
 
-static void test_a_correction_says_that_the_card_stays(struct stage *s, const char *card)
-{
-    struct member manager = {0};
-    struct buf page = {0};
-    come(s, card);
-    go(s, RICE " submit");
-    CHECK(member_find(s->world.store, "li", &manager));
-    struct query *last = db_query(store_db(s->world.store),
-                                  "SELECT ticket FROM request ORDER BY op DESC LIMIT 1", "");
-    CHECK(query_next(last));
-    const char *path = arena_printf(&s->arena, CONTACT_PATH "%s", query_text(last, 0));
-    query_end(last);
-    struct ledger_asker asker = {s->world.store, &s->world.hub_keys, &manager, s->world.now,
-                                 LANG_ZH};
-    struct ledger_place *place = arena_alloc(&s->arena, sizeof *place);
-    CHECK(str_copy(place->path, sizeof place->path, path));
-    struct ledger_page made = ledger_make(&asker, place, &s->arena);
-    CHECK(ledger_page_put(&made, &page));
-    CHECK(strstr(page.data, "换一张卡") != NULL);
-    buf_fini(&page);
-}
-
 static void test_an_errand_can_be_for_another_door(struct stage *s, const char *card)
 {
     come(s, card);
@@ -290,6 +267,32 @@ static void open_staff_page(struct stage *s, const char *id)
     go(s, arena_printf(&s->arena, "%s staff.ledgers %s", world_pin, id));
 }
 
+static void test_staff_correct_its_door(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, RICE " submit");
+    const char *slip = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    come(s, world_badge);
+    go(s, world_pin);
+    scan(s, slip);
+    go(s, "person.0 matter.contact wrong.door estate.fangji 5 key.done 1 write.done 602 key.done");
+    CHECK(shows(s, "0041"));
+    go(s, "card.yes contact.save");
+    CHECK(last_ticket_has(s, "5 号楼 1 单元 602 室"));
+    come(s, card);
+    go(s, RICE " submit");
+    CHECK(last_ticket_has(s, "5 号楼 1 单元 602 室") && !last_ticket_has(s, "301"));
+}
+
+static void choose_old_card(struct stage *s, const char *card, const char *button)
+{
+    struct code code;
+    char id[CARD_ID_SIZE];
+    CHECK(code_parse(card, &code));
+    card_id(&code, id);
+    go(s, arena_printf(&s->arena, "old.%s %s", id, button));
+}
+
 static void test_a_stranger_cannot_end_it_but_staff_can(struct stage *s)
 {
     const char *hers = make_full_card(s, "13800000002"), *his = make_card(s, "13800000002");
@@ -302,22 +305,20 @@ static void test_a_stranger_cannot_end_it_but_staff_can(struct stage *s)
     const char *next = save(s);
     open_staff_page(s, "ledger.cards");
     scan(s, next);
-    go(s, "13800000002 write.done card.confirm");
-    CHECK(!works(s, hers) && !works(s, his));
+    go(s, "13800000002 write.done");
+    choose_old_card(s, hers, "card.confirm");
+    CHECK(!works(s, hers) && works(s, his) && !shows(s, "#home.card"));
     CHECK(works(s, next) && shows(s, "#home.card"));
 
-    open_staff_page(s, "ledger.card_stop 13800000099 write.done card.stop");
+    open_staff_page(s, "ledger.card_stop 13800000099 write.done");
     CHECK(shows(s, text_get(LANG_ZH, MSG_REASON_NO_CARD)));
-    open_staff_page(s, "ledger.card_stop 13800000002 write.done card.stop");
+    open_staff_page(s, "ledger.card_stop 13800000002 write.done");
+    choose_old_card(s, next, "card.stop");
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_STOPPED)) && !works(s, next));
-    static const char kept[] =
-        "SELECT count(e.box) FROM envelope e JOIN op o ON o.n = e.op WHERE o.kind = 'card_stop'";
-    instant due = 0;
-    CHECK_INT(store_run_due(s->world.store, s->world.now, &due), OK);
-    CHECK_INT(
-        count(s, "SELECT count(*) FROM op WHERE kind = 'card_stop' AND instr(body, '138000') = 0"),
-        2);
-    CHECK_INT(count(s, kept), 0);
+    CHECK(works(s, his));
+    CHECK_INT(count(s, "SELECT e.erase_at - o.judged_at FROM envelope e JOIN op o ON o.n = e.op"
+                       " WHERE o.kind = 'card_stop' AND instr(o.body, '138000') = 0"),
+              90 * DAY_S);
 }
 
 static enum reason take_share(struct stage *s, const char *card)
@@ -539,17 +540,23 @@ static void test_the_store_is_whole(struct stage *s)
     CHECK_INT(examine_store(s->world.store, why), ERR_PARSE);
 }
 
-static void test_a_plain_card_is_said_to_have_ended(struct stage *s)
+static void test_a_riders_new_card_stops_no_other(struct stage *s)
 {
     come(s, NULL);
     go(s, "visitor.rider rider.card 13800000021 submit");
-    const char *plain = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
-    (void)make_card(s, "13800000021");
-    CHECK(shows(s, "签到卡会停用"));
+    const char *first = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    const char *second = make_card(s, "13800000021");
+    CHECK(shows(s, "请服务台停用") && works(s, first));
+    CHECK_INT(take_share(s, second), REASON_NONE);
+    come(s, first);
+    go(s, "menu.supplies item.heat-packs submit");
+    CHECK_INT(s->world.app.visit.submission.answer.verdict.reason, REASON_QUOTA);
+    open_staff_page(s, "ledger.cards key.done 13800000021 write.done");
+    choose_old_card(s, first, "card.confirm");
 
     come(s, NULL);
     go(s, RICE);
-    scan(s, plain);
+    scan(s, first);
     CHECK(shows(s, text_get(LANG_ZH, MSG_SCAN_REPLACED_TITLE)));
     go(s, "scan.close");
     CHECK_STR(screen(s), "form");
@@ -656,9 +663,11 @@ static void test_open_errands_come_first(struct stage *s)
 
 static void test_the_banner_means_that_it_is_listed(struct stage *s)
 {
-    come(s, NULL);
-    go(s, "visitor.rider rider.card 13800000033 submit");
-    const char *card = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    static const struct intent plain = {.kind = OP_CARD,
+                                        .person = {.json = "{}", .phone = "13800000033"}};
+    struct intent_answer made = submit_at(&s->other, &plain);
+    const char *card = made.qr;
+    CHECK(link_settle(&s->other, &s->hub));
     for (int asks = 0; asks < 2; asks++) {
         world_publish_changed(&s->world, "kiosk-config", "request", "errand-shop",
                               arena_printf(&s->arena,
@@ -727,11 +736,11 @@ int main(void)
     test_a_scan_replaces_a_begun_number(&s, card);
     test_a_sharer_gives_his_own_name(&s, card);
     test_a_repeat_states_the_price(&s, card);
-    test_a_correction_says_that_the_card_stays(&s, card);
+    test_staff_correct_its_door(&s, make_full_card(&s, "13800000041"));
     test_a_card_that_ends_elsewhere_is_dropped(&s);
     test_an_errand_can_be_for_another_door(&s, make_full_card(&s, "13800000009"));
     test_a_confidential_request_never_meets_it(&s, make_full_card(&s, "13800000011"));
-    test_a_plain_card_is_said_to_have_ended(&s);
+    test_a_riders_new_card_stops_no_other(&s);
     test_she_is_told_that_it_was_put_away(&s, card);
     test_a_repeated_order_can_be_changed(&s, card);
     test_she_sees_what_is_saved(&s);

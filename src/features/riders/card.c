@@ -68,6 +68,13 @@ static void judge_former(struct application *a, const char *id)
         const char *own = take_parts(a) == 0 ? id : "";
         str_copy(a->verdict.next, sizeof a->verdict.next, is_later ? query_text(query, 0) : own);
         query_end(query);
+    } else if (take_parts(a) == 0 &&
+               db_int(a->store->db, 0,
+                      "SELECT 1 FROM card c JOIN envelope e ON e.op = c.op JOIN op o ON o.n = c.op"
+                      " WHERE e.contact = ?1 AND c.made_at > ?2 AND o.kiosk <> ?3 LIMIT 1",
+                      "bis", a->envelope->contact, sizeof a->envelope->contact, a->judged_at,
+                      a->op->kiosk) != 0) {
+        str_copy(a->verdict.next, sizeof a->verdict.next, id); /* Its kiosk was offline. */
     }
 }
 

@@ -64,7 +64,8 @@ bool rider_is_offered(const struct app *app)
 
 void rider_make_card(struct app *app, struct effects *effects)
 {
-    struct intent intent = {.kind = OP_CARD};
+    struct intent intent = {.kind = OP_CARD,
+                            .card.parts = card_can_save(app) ? CARD_PHONE | CARD_OF_RIDER : 0};
     (void)str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
     (void)snprintf(intent.person.json, sizeof intent.person.json, "{\"phone\":\"%s\"}",
                    app->visit.rider.phone);

@@ -11,10 +11,10 @@
 #include "core/domain/booking_status.h"
 #include "core/domain/request_sql.h"
 #include "core/store/body.h"
-#include "core/store/open_envelope.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
 #include "features/riders/card.h"
+#include "features/riders/card_errands.h"
 #include "features/riders/confirmation.h"
 #include "lib/db/db.h"
 #include "service/staff_api/card_row.h"
@@ -57,59 +57,22 @@ static void insert(struct told *told, const struct report *report)
     }
 }
 
-/* The card that asks, and the other keys of its phone number. */
-struct asker {
-    const struct hub_keys *keys;
-    const char *card;
-    struct holder holder;
-    bool is_confirmed;
-    char offered_by[TICKET_SIZE]; /* the ticket after which the card was made */
-};
-
-static bool may_list(const struct asker *asker, const void *card)
+/* `seen` has the requests so far, because a card and its successor may both have joined one. */
+static void gather(struct store *store, int64_t op, json_t *seen, struct told *told)
 {
-    bool is_own = memcmp(asker->card, card, HASH_SIZE) == 0;
-    for (size_t i = 0; asker->is_confirmed && i < asker->holder.n; i++) {
-        is_own = is_own || memcmp(asker->holder.keys[i], card, HASH_SIZE) == 0;
-    }
-    return is_own;
-}
-
-/* A request with a phone number names its card inside the envelope (intent_add_card). */
-static bool names_listed_card(struct store *store, const struct asker *asker, int64_t op)
-{
-    json_t *person = envelope_open(store, asker->keys, op, NULL);
-    const char *card = row_text(person, "card");
-    bool is_listed = strlen(card) == HASH_SIZE && may_list(asker, card);
-    json_decref(person);
-    return is_listed ||
-           db_int(store_db(store), 0,
-                  "SELECT 1 FROM ticket WHERE op = ?1 AND (number = ?2 OR lead = ?2) AND ?2 <> ''",
-                  "is", op, asker->offered_by) != 0;
-}
-
-static void gather(struct store *store, const struct asker *asker,
-                   const unsigned char key[HASH_SIZE], struct told *told)
-{
-    bool is_phone = !card_is_key(key);
-    if (!is_phone && !may_list(asker, key)) {
-        return;
-    }
-    struct query *query = db_query(
-        store_db(store),
-        "SELECT r.kind, min(e.op), coalesce((SELECT max(v.turn) FROM ticket_event v"
-        "  WHERE v.ticket = r.ticket), max(o.turn)),"
-        " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
-        "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
-        " min(o.judged_at), coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
-        " r.ticket, r.op, " REQUEST_STATUS_COLUMNS
-        " FROM envelope e JOIN op o ON o.n = e.op JOIN request r ON r.ticket = o.ticket"
-        " WHERE e.contact = ?1 AND o.kind IN('file','join') AND o.code = 'accepted' GROUP BY r.op",
-        "b", key, (size_t)HASH_SIZE);
-    while (query_next(query)) {
-        if (is_phone && !names_listed_card(store, asker, query_int(query, 1))) {
-            continue;
-        }
+    struct query *query =
+        db_query(store_db(store),
+                 "SELECT r.kind, o.n, coalesce((SELECT max(v.turn) FROM ticket_event v"
+                 "  WHERE v.ticket = r.ticket), o.turn),"
+                 " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
+                 "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
+                 " o.judged_at, coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
+                 " r.ticket, r.op, " REQUEST_STATUS_COLUMNS
+                 " FROM op o JOIN request r ON r.ticket = o.ticket"
+                 " WHERE o.n = ?1 AND o.kind IN('file','join') AND o.code = 'accepted'",
+                 "i", op);
+    if (query_next(query) && json_object_get(seen, query_text(query, 6)) == NULL) {
+        json_object_set_new(seen, query_text(query, 6), json_true());
         struct report report = {.turn = query_int(query, 2),
                                 .at = query_int(query, 4),
                                 .is_joined = query_int(query, 1) != query_int(query, 7),
@@ -167,38 +130,60 @@ static const struct series *find_open_series(struct store *store, const char *id
                : NULL;
 }
 
-/* The envelopes `e` with the phone number of the card that the op ?1 made. */
-#define OF_NUMBER " FROM envelope own JOIN envelope e ON e.contact = own.contact AND own.op = ?1"
+struct dated {
+    int64_t op;
+    instant at;
+};
 
-static void put_bookings(struct store *store, const struct asker *asker, instant now,
-                         struct buf *out)
+/* Fills in the bookings that have not ended, earliest first, and returns their number. */
+static size_t sort_bookings(struct store *store, struct card_errands errands, instant now,
+                            struct dated *out)
 {
-    int n = 0;
-    struct query *query = db_query(
-        store_db(store),
-        "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
-        " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.ticket" OF_NUMBER
-        " JOIN booking b ON b.op = e.op WHERE b.ends_at > ?2"
-        " ORDER BY b.starts_at, b.op",
-        "ii", card_find_op(store, asker->card), now);
-    buf_puts(out, ",\"bookings\":[");
-    while (n < CARD_BOOKINGS_MAX && query_next(query)) {
-        enum booking_status status = booking_status_of(query_text(query, 2));
-        bool matters = booking_is_current(status) || status == BOOKING_STATUS_MISSED ||
-                       status == BOOKING_STATUS_CALLED_OFF;
-        if (matters && find_open_series(store, query_text(query, 1)) != NULL &&
-            names_listed_card(store, asker, query_int(query, 0))) {
-            buf_puts(out, n++ > 0 ? ",{" : "{");
-            card_row_put(store, query_text(query, 4), false, now, out);
-            buf_puts(out, ",\"title\":");
-            query_title_json(store, query_text(query, 1), false, out);
-            put_text(out, "programme", query_text(query, 1));
-            put_text(out, "state", query_text(query, 2));
-            put_int(out, "at", query_int(query, 3));
-            buf_putc(out, '}');
+    size_t n = 0;
+    for (size_t i = 0; i < errands.n; i++) {
+        instant at = db_int(store_db(store), 0,
+                            "SELECT starts_at FROM booking WHERE op = ?1 AND ends_at > ?2", "ii",
+                            errands.ops[i], now);
+        if (at != 0) {
+            size_t k = n++;
+            for (; k > 0 && out[k - 1].at >= at; k--) {
+                out[k] = out[k - 1];
+            }
+            out[k] = (struct dated){errands.ops[i], at};
         }
     }
-    query_end(query);
+    return n;
+}
+
+static void put_bookings(struct store *store, struct card_errands errands, instant now,
+                         struct arena *arena, struct buf *out)
+{
+    struct dated *sorted = arena_array(arena, errands.n + 1, sizeof *sorted);
+    size_t found = sort_bookings(store, errands, now, sorted);
+    buf_puts(out, ",\"bookings\":[");
+    for (size_t i = 0, n = 0; i < found && n < CARD_BOOKINGS_MAX; i++) {
+        struct query *query =
+            db_query(store_db(store),
+                     "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
+                     " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.ticket"
+                     " FROM booking b WHERE b.op = ?1",
+                     "i", sorted[i].op);
+        while (query_next(query)) {
+            enum booking_status status = booking_status_of(query_text(query, 2));
+            bool matters = booking_is_current(status) || status == BOOKING_STATUS_MISSED ||
+                           status == BOOKING_STATUS_CALLED_OFF;
+            if (matters && find_open_series(store, query_text(query, 1)) != NULL) {
+                buf_puts(out, n++ > 0 ? ",{" : "{");
+                card_row_put(store, query_text(query, 4), false, now, out);
+                buf_puts(out, ",\"title\":");
+                query_title_json(store, query_text(query, 1), false, out);
+                put_text(out, "programme", query_text(query, 1));
+                put_text(out, "state", query_text(query, 2));
+                put_int(out, "at", query_int(query, 3));
+                buf_putc(out, '}');
+            }
+        }
+    }
     buf_putc(out, ']');
 }
 
@@ -217,26 +202,24 @@ static json_t *describe_repeat(struct store *store, const char *id, int64_t seat
     return choices != NULL ? json_pack("{ss so}", "programme", id, "fields", choices) : NULL;
 }
 
-static void put_repeats(struct store *store, const struct asker *asker, struct buf *out)
+static void put_repeats(struct store *store, struct card_errands errands, struct buf *out)
 {
     json_t *repeats = json_array(), *seen = json_object();
-    struct query *query = db_query(
-        store_db(store),
-        "SELECT e.op, coalesce(b.programme, r.kind), coalesce(b.seats, 0), o.body" OF_NUMBER
-        " JOIN op o ON o.n = e.op LEFT JOIN booking b ON b.op = e.op"
-        " LEFT JOIN request r ON r.op = e.op WHERE coalesce(b.op, r.op) IS NOT NULL"
-        " ORDER BY e.op DESC",
-        "i", card_find_op(store, asker->card));
-    while (json_array_size(repeats) < CARD_REPEATS_MAX && query_next(query)) {
-        const char *id = query_text(query, 1);
-        if (json_object_get(seen, id) == NULL &&
-            names_listed_card(store, asker, query_int(query, 0))) {
+    for (size_t i = 0; i < errands.n && json_array_size(repeats) < CARD_REPEATS_MAX; i++) {
+        struct query *query =
+            db_query(store_db(store),
+                     "SELECT coalesce(b.programme, r.kind), coalesce(b.seats, 0), o.body FROM op o"
+                     " LEFT JOIN booking b ON b.op = o.n LEFT JOIN request r ON r.op = o.n"
+                     " WHERE o.n = ?1 AND coalesce(b.op, r.op) IS NOT NULL",
+                     "i", errands.ops[i]);
+        if (query_next(query) && json_object_get(seen, query_text(query, 0)) == NULL) {
+            const char *id = query_text(query, 0);
             json_object_set_new(seen, id, json_true());
             json_array_append_new(
-                repeats, describe_repeat(store, id, query_int(query, 2), query_text(query, 3)));
+                repeats, describe_repeat(store, id, query_int(query, 1), query_text(query, 2)));
         }
+        query_end(query);
     }
-    query_end(query);
     char *text = json_dumps(repeats, JSON_COMPACT);
     buf_printf(out, ",\"again\":%s", text);
     free(text);
@@ -248,24 +231,24 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
                        instant now, struct buf *out)
 {
     struct told told = {0};
-    struct asker asker = {.keys = keys, .card = card};
+    struct arena arena = {0};
     if (strlen(card) != HASH_SIZE || card_find(store, card, now) != CARD_IN_FORCE) {
         buf_puts(out, "{}");
         return;
     }
-    json_t *details = envelope_open(store, keys, card_find_op(store, card), NULL);
-    (void)str_copy(asker.offered_by, sizeof asker.offered_by, row_text(details, "ticket"));
-    json_decref(details);
-    card_find_holder(store, (const unsigned char *)card, &asker.holder);
-    asker.is_confirmed = card_is_confirmed(store, (const unsigned char *)card);
-    for (size_t i = 0; i < asker.holder.n; i++) {
-        gather(store, &asker, asker.holder.keys[i], &told);
+    struct card_errands errands = card_find_errands(store, keys, card, &arena);
+    json_t *seen = json_object();
+    for (size_t i = errands.n; i > 0; i--) {
+        gather(store, errands.ops[i - 1], seen, &told);
     }
-    buf_printf(out, "{\"confirmed\":%s", asker.is_confirmed ? "true" : "false");
+    json_decref(seen);
+    buf_printf(out, "{\"confirmed\":%s",
+               card_is_confirmed(store, (const unsigned char *)card) ? "true" : "false");
     if (card_find_parts(store, card) != 0) {
-        put_bookings(store, &asker, now, out);
-        put_repeats(store, &asker, out);
+        put_bookings(store, errands, now, &arena, out);
+        put_repeats(store, errands, out);
     }
+    arena_fini(&arena);
     if (told.n > 0) {
         buf_putc(out, ',');
         put_members(store, &told.latest, now, out);

@@ -102,7 +102,9 @@ static struct banner without_reports(const struct canvas *canvas)
 /* Every unconfirmed card gets this row, so it does not tell whether the number has had a card. */
 static void put_confirmation(const struct canvas *canvas, struct column *column)
 {
-    bool has_codes = own_lookup_is_set_up(canvas->app);
+    /* A code proves a number and not a person, so it serves only the plain cards of old releases.
+     */
+    bool has_codes = own_lookup_is_set_up(canvas->app) && canvas->app->visit.rider.parts == 0;
     struct action by_code = {ACT_GO, SCREEN_OWN_PHONE, own_ask_word(OWN_ASK_CARD)};
     struct row row = {.tap = {.id = "reports.former",
                               .action = has_codes ? by_code : (struct action){.kind = ACT_CALL}},
