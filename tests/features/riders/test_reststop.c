@@ -24,6 +24,8 @@
 #include "support/world.h"
 
 static const char content[] =
+    "[\"supply\",\"parcels\",{\"id\":\"parcels\",\"station\":\"demo\",\"group\":\"parcel\","
+    "\"name\":\"P\",\"count\":90,\"signed\":true,\"quota\":{\"times\":1,\"per\":\"season\"}}],"
     "[\"supply\",\"gloves\",{\"id\":\"gloves\",\"station\":\"demo\",\"group\":\"glove\","
     "\"name\":\"G\",\"count\":3,\"quota\":{\"times\":1,\"per\":\"day\"}}],[\"lendable\","
     "\"chairs\",{\"id\":\"chairs\",\"station\":\"demo\",\"group\":\"chair\",\"name\":\"C\","
@@ -34,6 +36,7 @@ static const char content[] =
     "\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":168}}]}]";
 
 #define ASKED "{\"item\":\"gloves\",\"group\":\"glove\",\"n\":1}"
+#define PARCEL "\"item\":\"parcels\",\"group\":\"parcel\",\"n\":1"
 #define GIVEN "{\"item\":\"gloves\",\"group\":\"glove\",\"n\":1,\"is_given\":1}"
 #define HAZARD ",\"request\":\"hazard\",\"urgency\":\"urgent\""
 #define BY ",\"by\":\"li\",\"note\":\"seen to\""
@@ -118,13 +121,13 @@ static void test_quota(struct world *world)
     expect_shelf(world, "short");
 }
 
-static int32_t ask_for_number(struct world *world, int kiosk, int who)
+static int32_t ask_for_number(struct world *world, const char *body, int who)
 {
     struct verdict verdict = {0};
     bool is_final = false;
-    struct op_id id = say(world, kiosk, OP_HAND_OUT, ASKED, who);
+    struct op_id id = say(world, 1, OP_HAND_OUT, body, who);
     world_settle(world);
-    CHECK(query_op_verdict(world->kiosks[kiosk].store, &id, &verdict, &is_final));
+    CHECK(query_op_verdict(world->kiosks[1].store, &id, &verdict, &is_final));
     return verdict.rank;
 }
 
@@ -139,16 +142,31 @@ static void test_number_stays_with_its_card(struct world *world)
     CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'a')), "none");
     int32_t number = (int32_t)world_int(world->hub.store, "SELECT number FROM hand_out");
     CHECK(number > 0);
-    CHECK_INT(ask_for_number(world, 1, 'a'), number);
-    CHECK_INT(ask_for_number(world, 1, 7), 0);
+    CHECK_INT(ask_for_number(world, ASKED, 'a'), number);
+    CHECK_INT(ask_for_number(world, ASKED, 7), 0);
     heard(world, say(world, 1, OP_CARD, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\"}", 7));
-    CHECK_INT(ask_for_number(world, 1, 'b'), 0);
+    CHECK_INT(ask_for_number(world, ASKED, 'b'), 0);
     CHECK_INT(card_confirm_number(world->hub.store, second, phone, world->clock.wall), OK);
-    CHECK_INT(ask_for_number(world, 1, 'b'), number);
+    CHECK_INT(ask_for_number(world, ASKED, 'b'), number);
     /* Another station's number collects nothing here. */
     db_run(store_db(world->hub.store), "UPDATE hand_out SET station = 'far'", "");
-    CHECK_INT(ask_for_number(world, 1, 'b'), 0);
+    CHECK_INT(ask_for_number(world, ASKED, 'b'), 0);
     db_run(store_db(world->hub.store), "UPDATE hand_out SET station = 'demo'", "");
+}
+
+static void test_a_phone_number_does_not_reveal_a_parcel(struct world *world)
+{
+    heard(world, say(world, 0, OP_CARD, "{\"card\":\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\"}", 8));
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, "{" PARCEL "}", 7)), "none");
+    int64_t number = world_int(world->hub.store, "SELECT number FROM hand_out");
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, "{" PARCEL "}", 'a')), "none");
+    CHECK_INT(ask_for_number(world, "{" PARCEL "}", 7), number);
+    for (int day = 0; day < 2; day++) {
+        world->clock.wall += day == 0 ? HOUR_S : DAY_S;
+        CHECK_INT(ask_for_number(world, "{" PARCEL "}", 7), 0);
+        CHECK_INT(ask_for_number(world, "{" PARCEL ",\"helper\":\"li\"}", 7), number);
+        CHECK(ask_for_number(world, "{" PARCEL "}", 'a') > 0);
+    }
 }
 
 /* Whoever was left waiting keeps their share. */
@@ -343,6 +361,7 @@ int main(void)
 {
     void (*const tests[])(struct world *) = {test_quota,
                                              test_number_stays_with_its_card,
+                                             test_a_phone_number_does_not_reveal_a_parcel,
                                              test_asked_too_late,
                                              test_given_without_a_line,
                                              test_loans,
