@@ -25,6 +25,9 @@ states:
 # The manager must approve a change of these keys, and may keep the old value.
 promises: [urgencies, when, cost, who, whom, not_done, follow_up_days, answer_hours, holidays]
 
+# An object of one of these sections, or with one of these keys, is about safety and is shown first.
+safety: [emergency, escalation, sensors, danger_to_life, warning]
+
 # All objects of each of these sections make one update. A service is updated with the form or event that it leads to.
 together: [vocabulary, categories, texts, figures, overviews, hardships, helps, occasions]
 

@@ -1,5 +1,6 @@
 /* This node's own changes. */
 #include "core/store/submit.h"
+#include "core/content/diff/edit.h"
 
 #include <string.h>
 
@@ -74,7 +75,7 @@ static enum status submit_in_batch(struct store *store, enum op_kind kind, const
     if (!store_hub_takes(store, op_kind_word(kind))) {
         return ERR_VERSION;
     }
-    size_t most = kind == OP_EDIT && is_hub(store) ? 2 * OP_BODY_MAX : OP_BODY_MAX;
+    size_t most = OP_BODY_MAX + (kind == OP_EDIT && is_hub(store) ? EDITS_AT_HUB_BYTES_MAX : 0);
     if (strlen(body) > most && (op_is_of_kiosks(store, kind) || op_is_of_staff(store, kind))) {
         return ERR_LIMIT;
     }

@@ -36,13 +36,17 @@ bool edits_touch_shared(const json_t *copy, const json_t *edits)
 }
 
 /* Other stations may refer to a shared object, so edits of one are checked against all content. */
+json_t *edit_op_widen_content(struct store *store, json_t *own, const json_t *edits)
+{
+    return edits_touch_shared(own, edits) ? publication_read_all_content(store, own)
+                                          : json_incref(own);
+}
+
 json_t *edit_op_read_content(struct store *store, const char *station, const json_t *edits)
 {
-    json_t *copy = publication_read_content(store, station);
-    if (edits_touch_shared(copy, edits)) {
-        json_decref(copy);
-        return publication_read_content(store, "");
-    }
+    json_t *own = publication_read_content(store, station);
+    json_t *copy = edit_op_widen_content(store, own, edits);
+    json_decref(own);
     return copy;
 }
 

@@ -9,6 +9,8 @@
 bool edit_is_shared(const json_t *copy, const struct edit *edit);
 bool edits_touch_shared(const json_t *copy, const json_t *edits);
 json_t *edit_op_read_content(struct store *store, const char *station, const json_t *edits);
+/* The same for a caller that has read the station's own content. */
+json_t *edit_op_widen_content(struct store *store, json_t *own, const json_t *edits);
 instant edit_op_now(const struct application *a);
 bool edit_op_is_in_form(const struct application *a);
 struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, const json_t *edits,

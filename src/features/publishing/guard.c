@@ -76,7 +76,9 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
         bool is_allowed = !(str_equal(edit.thing.key, "shown") && edit.now == NULL &&
                             json_is_true(json_object_get(object, "confidential")));
         if (is_allowed && family_of(&edit.thing) != NULL) {
-            json_t *after = json_copy((json_t *)before);
+            char name[THING_NAME_SIZE];
+            thing_name(&edit.thing, name);
+            json_t *after = json_pack("{s:O*}", name, object);
             (void)edit_apply(after, &edit);
             is_allowed = judge_object(store, &edit.thing, before, after) == REASON_NONE;
             json_decref(after);

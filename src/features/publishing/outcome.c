@@ -11,7 +11,8 @@ struct trial {
     struct outcome_rules rules;
     const json_t *before, *edits;
     size_t n;
-    const size_t *groups;
+    const size_t *groups; /* NULL until something fails */
+    struct arena *arena;
     enum leftover_reason *found; /* for each edit: why some of it did not apply at the last try */
     enum leftover_reason *held;  /* for each edit: why it is not tried at all */
     struct edit_outcome outcome;
@@ -94,6 +95,14 @@ static bool has_failed(enum leftover_reason reason)
     return reason != LEFTOVER_NONE && reason != LEFTOVER_ENGLISH;
 }
 
+static size_t find_group(struct trial *trial, size_t i)
+{
+    if (trial->groups == NULL) {
+        trial->groups = edits_find_groups(trial->edits, trial->arena);
+    }
+    return trial->groups[i];
+}
+
 /* An end removes all that it can, but a tile's name still stays with its target. */
 static bool hold_groups(struct trial *trial)
 {
@@ -102,7 +111,7 @@ static bool hold_groups(struct trial *trial)
         for (size_t k = 0; has_failed(trial->found[i]) && k < trial->n; k++) {
             struct thing thing = edit_at(trial->edits, k).thing;
             bool is_of_tile = thing.item[0] != '\0' && thing.key[0] != '\0';
-            if (k != i && trial->groups[k] == trial->groups[i] &&
+            if (k != i && find_group(trial, k) == find_group(trial, i) &&
                 (trial->rules.rule != MERGE_UNDO || is_of_tile)) {
                 trial->held[i] = trial->found[i];
                 trial->held[k] = has_failed(trial->found[k]) ? trial->found[k] : LEFTOVER_TOGETHER;
@@ -113,8 +122,9 @@ static bool hold_groups(struct trial *trial)
     return has_held;
 }
 
-/* Also removes whatever leads to a removed object. Returns whether the result has no error. */
-static bool complete(struct trial *trial)
+/* Also removes whatever leads to a removed object. Returns whether the result has no error. The ids
+ * that the errors name become keys of `faulty`, which may be NULL. */
+static bool complete(struct trial *trial, json_t *faulty)
 {
     struct arena arena = {0};
     struct outcome_rules rules = trial->rules;
@@ -124,7 +134,11 @@ static bool complete(struct trial *trial)
         edits_check(rules.features, trial->outcome.copy, done, rules.today, LANG_EN, &arena);
     bool is_sound = true;
     for (size_t i = 0; i < problems.errors; i++) {
-        is_sound = is_sound && problems.all[i].is_unheld; /* It may fit another date's timetable. */
+        if (!problems.all[i].is_unheld) { /* That one may fit another date's timetable. */
+            is_sound = false;
+            json_object_set_new(faulty, problems.all[i].id, json_true());
+            json_object_set_new(faulty, problems.all[i].target, json_true());
+        }
     }
     json_decref(done);
     arena_fini(&arena);
@@ -137,7 +151,7 @@ static bool change_hold(struct trial *trial, size_t group, enum leftover_reason 
 {
     bool has_changed = false;
     for (size_t i = group; i < trial->n; i++) {
-        if (trial->groups[i] == group && trial->held[i] == from) {
+        if (find_group(trial, i) == group && trial->held[i] == from) {
             trial->held[i] = to;
             has_changed = true;
         }
@@ -152,7 +166,7 @@ static bool try_with_hold(struct trial *trial, size_t group, enum leftover_reaso
         return false;
     }
     try_edits(trial);
-    bool is_sound = complete(trial);
+    bool is_sound = complete(trial, NULL);
     if (!is_sound) {
         (void)change_hold(trial, group, wanted, old);
     }
@@ -175,7 +189,39 @@ static void hold_unsound(struct trial *trial)
         (void)try_with_hold(trial, i % trial->n, LEFTOVER_ERROR, LEFTOVER_NONE);
     }
     try_edits(trial);
-    (void)complete(trial);
+    (void)complete(trial, NULL);
+}
+
+/* No op of an earlier release is this large, whether it begins or ends, so they replay as before.
+ */
+static bool is_large(const struct trial *trial)
+{
+    const size_t most = (size_t)3 * EDITS_BYTES_MAX;
+    json_t *inverse = edits_inverse(trial->edits);
+    bool is = edits_measure(trial->rules.features, trial->edits) > most &&
+              edits_measure(trial->rules.features, inverse) > most;
+    json_decref(inverse);
+    return is;
+}
+
+/* Trying hundreds of groups one by one would stop the hub for minutes. So this holds the edits of
+ * the objects that the errors name, or all edits if that does not help. */
+static void hold_faulty(struct trial *trial)
+{
+    json_t *faulty = json_object();
+    for (bool has_held = true; has_held && !complete(trial, faulty);) {
+        has_held = false;
+        for (int is_all = 0; !has_held && is_all <= 1; is_all++) {
+            for (size_t i = 0; i < trial->n; i++) {
+                if (is_all || json_object_get(faulty, edit_at(trial->edits, i).thing.id) != NULL) {
+                    has_held |=
+                        change_hold(trial, find_group(trial, i), LEFTOVER_NONE, LEFTOVER_ERROR);
+                }
+            }
+        }
+        try_edits(trial);
+    }
+    json_decref(faulty);
 }
 
 struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *before,
@@ -187,15 +233,15 @@ struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *b
                           .before = before,
                           .edits = edits,
                           .n = n,
-                          .groups = edits_find_groups(edits, &arena),
+                          .arena = &arena,
                           .found = arena_array(&arena, n + 1, sizeof *trial.found),
                           .held = arena_array(&arena, n + 1, sizeof *trial.held)};
     try_edits(&trial);
     if (hold_groups(&trial)) {
         try_edits(&trial);
     }
-    if (!complete(&trial)) {
-        hold_unsound(&trial);
+    if (!complete(&trial, NULL)) {
+        (is_large(&trial) ? hold_faulty : hold_unsound)(&trial);
     }
     for (size_t i = 0; i < n; i++) {
         struct edit edit = edit_at(edits, i);

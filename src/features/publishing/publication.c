@@ -29,6 +29,10 @@ static void write_copy(struct application *a, const json_t *before, const json_t
     json_t *done = edits_between(a->store->mechanisms, before, after);
     for (size_t i = 0; i < json_array_size(done); i++) {
         struct thing thing = edit_at(done, i).thing;
+        struct thing next = edit_at(done, i + 1).thing;
+        if (str_equal(thing.kind, next.kind) && str_equal(thing.id, next.id)) {
+            continue;
+        }
         const json_t *object = copy_object(after, thing.kind, thing.id);
         struct content_row row = {thing.kind, thing.id,
                                   object != NULL ? content_object_to_row(thing.kind, object, &arena)
@@ -54,18 +58,32 @@ static void close_leftovers(struct store *store, const struct publication_row *r
     }
 }
 
+/* A shared change gives each other station a row without edits. Its start needs the content only to
+ * close leftovers. `own` is the station's content if that has been read, or NULL. */
+static json_t *read_for_turn(struct store *store, const struct publication_row *row,
+                             struct publication_rows others, json_t *own)
+{
+    bool is_needed = json_array_size(row->edits) > 0 || row->state != PUBLICATION_IN_FORCE;
+    for (size_t i = 0; i < others.n; i++) {
+        is_needed = is_needed || others.all[i].needs_attention;
+    }
+    return own != NULL ? edit_op_widen_content(store, own, row->edits)
+           : is_needed ? edit_op_read_content(store, row->station, row->edits)
+                       : json_object();
+}
+
 /* One station's row goes into force or out of it. */
 static void turn_row(struct application *a, struct publication_row *row, enum publication_state to,
-                     int64_t revision)
+                     int64_t revision, json_t *own)
 {
     bool ends = row->state == PUBLICATION_IN_FORCE;
     row->state = to;
     if (ends || to == PUBLICATION_IN_FORCE) {
-        json_t *before = edit_op_read_content(a->store, row->station, row->edits);
         struct turning turning = {
             a->store->mechanisms, a->store,        day_of_instant(edit_op_now(a)),
             guard_has_dates(a),   guard_merges(a), a->verdict.rules < RULES_SEPARATE_PLANS};
         struct publication_rows others = publication_rows_current(a->store, row->station);
+        json_t *before = read_for_turn(a->store, row, others, own);
         json_t *after = ends ? turn_end(turning, row, others, before)
                              : turn_begin(turning, row, others, before);
         write_copy(a, before, after);
@@ -102,9 +120,10 @@ static void set_due(struct store *store, const char *id)
     }
 }
 
-/* The rows of one station, or with "" of all; together they make one revision. */
+/* The rows of one station, or with "" of all; together they make one revision. `own` is the
+ * origin's content if that has been read, or NULL. */
 static void turn(struct application *a, const char *id, const char *station,
-                 enum publication_state to)
+                 enum publication_state to, json_t *own)
 {
     struct publication_rows rows = publication_rows_of(a->store, id);
     int64_t last = revision_in_force(a->store);
@@ -114,7 +133,8 @@ static void turn(struct application *a, const char *id, const char *station,
     for (size_t i = 0; i < rows.n; i++) {
         struct publication_row *row = &rows.all[i];
         if (can_turn(row->state, to) && (station[0] == '\0' || str_equal(row->station, station))) {
-            turn_row(a, row, to, revision);
+            turn_row(a, row, to, revision,
+                     i == 0 && str_equal(row->station, row->origin) ? own : NULL);
             is_revised = is_revised || row->revision == revision;
         }
     }
@@ -156,9 +176,9 @@ static json_t *apply_elsewhere(struct application *a, const json_t *before, cons
 static void plan_other(struct application *a, struct publication_row row, const json_t *from,
                        bool is_named)
 {
-    json_t *before = publication_read_content(a->store, row.station);
+    json_t *before = is_named ? publication_read_content(a->store, row.station) : json_object();
     /* A tile there may lead to a shared object that the same publication creates. */
-    for (size_t i = 0; i < json_array_size(row.edits); i++) {
+    for (size_t i = 0; is_named && i < json_array_size(row.edits); i++) {
         struct edit edit = edit_at(row.edits, i);
         if (edit_is_whole(&edit) && edit.was == NULL && edit_is_shared(from, &edit)) {
             (void)edit_apply(before, &edit);
@@ -180,9 +200,9 @@ static void plan_other(struct application *a, struct publication_row row, const 
     json_decref(before);
 }
 
-static void plan_others(struct application *a, struct publication_row row)
+static void plan_others(struct application *a, struct publication_row row, const json_t *from)
 {
-    json_t *from = publication_read_content(a->store, row.origin), *stations = json_array();
+    json_t *stations = json_array();
     const json_t *named = edit_op_member(a, "stations");
     bool is_shared = edits_touch_shared(from, row.edits);
     struct query *query = db_query(
@@ -200,7 +220,6 @@ static void plan_others(struct application *a, struct publication_row row)
         }
     }
     json_decref(stations);
-    json_decref(from);
 }
 
 static void add_unless_clashing(json_t *edits, const json_t *copy, const struct edit *edit)
@@ -217,9 +236,10 @@ static void add_unless_clashing(json_t *edits, const json_t *copy, const struct 
 
 /* A restored hub hears again what was accepted, terminal by terminal and so in another order: what
  * a later one has set stays. The caller's. */
-static json_t *not_overtaken(struct application *a, const struct publication_row *row)
+static json_t *not_overtaken(struct application *a, const struct publication_row *row,
+                             const json_t *copy)
 {
-    json_t *copy = publication_read_content(a->store, row->station), *edits = json_array();
+    json_t *edits = json_array();
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         struct publication_rows others = edit_fit(copy, &edit) == EDIT_CLASHES
@@ -240,18 +260,17 @@ static json_t *not_overtaken(struct application *a, const struct publication_row
         }
         publication_rows_fini(&others);
     }
-    json_decref(copy);
     return edits;
 }
 
 /* Writes the row with the edits that the hub accepts, and returns them. The caller owns them. */
-static json_t *accept_edits(struct application *a, struct publication_row row)
+static json_t *accept_edits(struct application *a, struct publication_row row, json_t *own)
 {
     bool is_in_part = a->verdict.limit == GUARD_IN_PART;
     struct edit_outcome outcome = {0};
-    row.edits = is_in_part ? json_incref(row.edits) : not_overtaken(a, &row);
+    row.edits = is_in_part ? json_incref(row.edits) : not_overtaken(a, &row, own);
     if (guard_merges(a)) {
-        json_t *copy = edit_op_read_content(a->store, row.station, row.edits);
+        json_t *copy = edit_op_widen_content(a->store, own, row.edits);
         outcome = edit_op_work_out(a, copy, row.edits, is_in_part ? MERGE_YIELD : MERGE_PREVAIL);
         json_decref(copy);
         json_decref(row.edits);
@@ -273,18 +292,20 @@ static json_t *accept_edits(struct application *a, struct publication_row row)
 
 static void begin_at_hub(struct application *a, struct publication_row row)
 {
-    row.edits = accept_edits(a, row);
-    plan_others(a, row);
+    json_t *own = publication_read_content(a->store, row.station);
+    row.edits = accept_edits(a, row, own);
+    plan_others(a, row, own);
     if (row.ends_at != 0 && row.ends_at <= edit_op_now(a)) {
-        turn(a, row.id, "", PUBLICATION_OVER);
+        turn(a, row.id, "", PUBLICATION_OVER, own);
     } else if (row.starts_at <= edit_op_now(a)) {
-        turn(a, row.id, "", PUBLICATION_IN_FORCE);
+        turn(a, row.id, "", PUBLICATION_IN_FORCE, own);
     } else {
         publish_plan(a, timeline_begin(a));
         publication_note_others(a->store, row.id);
         set_due(a->store, row.id);
     }
     json_decref(row.edits);
+    json_decref(own);
 }
 
 static void edit_effect(struct application *a)
@@ -343,7 +364,7 @@ static void back_effect(struct application *a)
         (member_find(a->store, a->body.by, &member) && member.station[0] == '\0' &&
          db_int(a->store->db, 0, "SELECT 1 FROM publication WHERE op = ?1 AND origin = ?2", "ss",
                 id, a->body.station) != 0);
-    turn(a, id, is_everywhere ? "" : a->body.station, PUBLICATION_BACK);
+    turn(a, id, is_everywhere ? "" : a->body.station, PUBLICATION_BACK, NULL);
 }
 
 static void dismiss_effect(struct application *a)
@@ -371,7 +392,7 @@ static void time_effect(struct application *a)
 {
     char id[PUBLICATION_ID_SIZE];
     hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
-    turn(a, id, "", a->kind == OP_EDIT_BEGIN ? PUBLICATION_IN_FORCE : PUBLICATION_OVER);
+    turn(a, id, "", a->kind == OP_EDIT_BEGIN ? PUBLICATION_IN_FORCE : PUBLICATION_OVER, NULL);
 }
 
 /* Of those that are due at one instant first what ends, then as they were made. */

@@ -161,38 +161,32 @@ void publication_amended(struct store *store)
     edition_add(store);
 }
 
-/* Ends the rows. */
-static size_t list_rows(struct publication_rows rows, struct arena *arena,
-                        const struct publication **out)
+static size_t list_rows(struct query *query, struct arena *arena, const struct publication **out)
 {
-    struct publication *list = arena_array(arena, rows.n, sizeof *list);
-    size_t n = rows.n;
-    for (size_t i = 0; i < n; i++) {
-        const struct publication_row *row = &rows.all[i];
-        char *edits = json_dumps(row->edits, JSON_COMPACT);
-        char *leftovers = json_dumps(row->leftovers, JSON_COMPACT);
-        list[i] = (struct publication){
-            .id = arena_strdup(arena, row->id),
-            .station = arena_strdup(arena, row->station),
-            .origin = arena_strdup(arena, row->origin),
-            .name = arena_strdup(arena, row->name),
-            .at = row->at,
-            .starts_at = row->starts_at,
-            .ends_at = row->ends_at,
-            .changed_at = row->changed_at,
-            .state = row->state,
-            .is_going_back = row->back != 0,
-            .revision = row->revision,
-            .left_out = row->left_out,
-            .author = arena_strdup(arena, row->author),
-            .needs_attention = row->needs_attention,
-            .leftovers = arena_strdup(arena, leftovers != NULL ? leftovers : "[]"),
-            .edits = arena_strdup(arena, edits != NULL ? edits : "[]")};
-        free(leftovers);
-        free(edits);
+    struct buf all = {0};
+    while (query_next(query)) {
+        const struct publication one = {.id = arena_strdup(arena, query_text(query, 0)),
+                                        .station = arena_strdup(arena, query_text(query, 1)),
+                                        .origin = arena_strdup(arena, query_text(query, 2)),
+                                        .name = arena_strdup(arena, query_text(query, 3)),
+                                        .at = query_int(query, 4),
+                                        .starts_at = query_int(query, 5),
+                                        .ends_at = query_int(query, 6),
+                                        .changed_at = query_int(query, 7),
+                                        .state = state_of(query_text(query, 8)),
+                                        .revision = query_int(query, 9),
+                                        .is_going_back = query_int(query, 11) != 0,
+                                        .left_out = (int)query_int(query, 12),
+                                        .edits = arena_strdup(arena, query_text(query, 13)),
+                                        .author = arena_strdup(arena, query_text(query, 14)),
+                                        .leftovers = arena_strdup(arena, query_text(query, 15)),
+                                        .needs_attention = query_int(query, 16) != 0};
+        buf_append(&all, &one, sizeof one);
     }
-    publication_rows_fini(&rows);
-    *out = list;
+    size_t n = all.len / sizeof **out;
+    struct publication *list = arena_array(arena, n, sizeof *list);
+    *out = n > 0 ? memcpy(list, all.data, all.len) : list;
+    buf_fini(&all);
     return n;
 }
 
@@ -207,7 +201,7 @@ int64_t publication_count(struct store *store, const char *station)
 size_t publication_list(struct store *store, const char *station, int64_t latest,
                         struct arena *arena, const struct publication **out)
 {
-    struct publication_rows rows = read_rows(db_query(
+    struct query *query = db_query(
         store->db,
         "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" PUBLICATION_IS_LIVE
         " OR needs_attention <> 0 OR op IN"
@@ -216,32 +210,31 @@ size_t publication_list(struct store *store, const char *station, int64_t latest
         " (SELECT op FROM publication WHERE station = ?1"
         "  ORDER BY changed_at DESC, own DESC, revision DESC, op LIMIT ?2))"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
-        "si", station, latest));
-    return list_rows(rows, arena, out);
+        "si", station, latest);
+    return list_rows(query, arena, out);
 }
 
 size_t publication_list_since(struct store *store, instant since, struct arena *arena,
                               const struct publication **out)
 {
-    struct publication_rows rows = read_rows(db_query(
+    struct query *query = db_query(
         store->db,
         "SELECT " COLUMNS " FROM publication WHERE (changed_at >= ?1 OR " PUBLICATION_IS_LIVE ")"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC,"
         " (SELECT max(p.revision) FROM publication p WHERE p.op = publication.op) DESC,"
         " op, station <> origin, station",
-        "i", since));
-    return list_rows(rows, arena, out);
+        "i", since);
+    return list_rows(query, arena, out);
 }
 
 size_t publication_list_unfinished(struct store *store, const char *station, struct arena *arena,
                                    const struct publication **out)
 {
-    struct publication_rows rows =
-        read_rows(db_query(store->db,
-                           "SELECT " COLUMNS " FROM publication WHERE station = ?1"
-                           " AND needs_attention <> 0 ORDER BY changed_at DESC, op",
-                           "s", station));
-    return list_rows(rows, arena, out);
+    struct query *query = db_query(store->db,
+                                   "SELECT " COLUMNS " FROM publication WHERE station = ?1"
+                                   " AND needs_attention <> 0 ORDER BY changed_at DESC, op",
+                                   "s", station);
+    return list_rows(query, arena, out);
 }
 
 json_t *publication_read_content(struct store *store, const char *station)
@@ -250,6 +243,20 @@ json_t *publication_read_content(struct store *store, const char *station)
     struct content_row *rows = NULL;
     size_t n = store_content(store, station, &arena, &rows);
     json_t *copy = copy_of_rows(rows, n);
+    arena_fini(&arena);
+    return copy;
+}
+
+json_t *publication_read_all_content(struct store *store, const json_t *known)
+{
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    json_t *copy = json_object();
+    for (size_t i = 0, n = store_content(store, "", &arena, &rows); i < n; i++) {
+        const char *name = arena_printf(&arena, "%s/%s", rows[i].kind, rows[i].id);
+        json_t *object = json_incref(json_object_get(known, name));
+        json_object_set_new(copy, name, object != NULL ? object : content_object_of_row(&rows[i]));
+    }
     arena_fini(&arena);
     return copy;
 }

@@ -41,6 +41,9 @@ struct publication_rows publication_rows_pending(struct store *store);
 struct publication_rows publication_rows_ahead(struct store *store, instant now);
 void publication_rows_fini(struct publication_rows *rows);
 
+/* Returns a copy of all content, which shares the objects of a current copy of some of it. */
+struct json_t *publication_read_all_content(struct store *store, const struct json_t *known);
+
 /* New or changed; a hub tells the terminals of its station. */
 void publication_row_write(struct store *store, const struct publication_row *row);
 /* Hub: the origin's row is to say how it stands at the other stations. */

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/fleet/name.h"
+#include "features/studio/fold.h"
 #include "features/studio/pages.h"
 
 static bool can_go_back(const struct publication *publication)
@@ -143,8 +144,8 @@ void records_put_planned(struct maker *maker, const struct thing *object)
         const char *day =
             words_of_day(&maker->wording, day_of_instant(is_coming ? publication->starts_at
                                                                    : publication->ends_at - 1));
-        for (size_t i = 0; edits_are_daily(studio->features, edits) && i < json_array_size(edits);
-             i++) {
+        size_t n = edits_are_daily(studio->features, edits) ? json_array_size(edits) : 0;
+        for (size_t i = 0; i < n; i++) {
             struct edit edit = edit_at(edits, i);
             if (str_equal(edit.thing.kind, object->kind) && str_equal(edit.thing.id, object->id) &&
                 str_equal(edit.thing.item, object->item) && edit.thing.key[0] != '\0') {
@@ -385,9 +386,10 @@ static void put_end(struct maker *maker, const struct publication *publication, 
     if (str_equal(publication->edits, "[]")) {
         maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_LEFTOVER_ABSORBED), NULL);
     }
+    const bool *is_folded = fold_put(maker, edits);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edits_tell_of(edits, &edit)) {
+        if (!is_folded[i] && edits_tell_of(edits, &edit)) {
             maker_put_edit(maker, &edit);
         }
     }

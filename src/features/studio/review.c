@@ -11,6 +11,7 @@
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
 #include "core/content/facts/team_choices.h"
+#include "features/studio/fold.h"
 #include "features/studio/impact.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
@@ -613,9 +614,10 @@ bool studio_make_review(struct maker *maker)
     for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
         put_clash(maker, i);
     }
+    const bool *is_folded = fold_put(maker, studio->edits);
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
-        if (edits_tell_of(studio->edits, &edit)) {
+        if (!is_folded[i] && edits_tell_of(studio->edits, &edit)) {
             maker_put_edit(maker, &edit);
             /* A programme's record belongs with the edits of its objects. */
             if (thing_kind(&edit.thing) != CONTENT_ORIGIN) {

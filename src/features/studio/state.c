@@ -462,10 +462,8 @@ static json_t *list_edits_everywhere(const struct studio *studio, struct store *
 /* Returns the catalogue of all stations with the draft, or NULL. */
 static const struct catalogue *load_everywhere(struct studio *studio, struct store *store)
 {
-    struct content_row *rows = NULL;
     struct catalogue *catalogue = arena_alloc(&studio->read, sizeof *catalogue);
-    size_t n = store_content(store, "", &studio->read, &rows);
-    json_t *base = copy_of_rows(rows, n), *copy = json_deep_copy(base);
+    json_t *base = publication_read_all_content(store, studio->base), *copy = json_copy(base);
     json_t *edits = list_edits_everywhere(studio, store);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
@@ -486,6 +484,25 @@ static const struct catalogue *load_everywhere(struct studio *studio, struct sto
     return is_loaded ? catalogue : NULL;
 }
 
+/* A year's first holiday may begin in December. */
+static bool edits_booked_year(const struct studio *studio)
+{
+    instant last = studio->now;
+    int64_t year = 0;
+    for (size_t i = 0; i < studio->promises.n; i++) {
+        last = studio->promises.all[i].ends_at > last ? studio->promises.all[i].ends_at : last;
+    }
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct thing thing = edit_at(studio->edits, i).thing;
+        if (thing_kind(&thing) == CONTENT_CALENDAR &&
+            !str_to_int(thing.id, date_of_day(day_of_instant(last) + 31).year + 1, INT32_MAX,
+                        &year)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void read_references(struct studio *studio, struct store *store)
 {
     uint64_t kinds = 0;
@@ -502,7 +519,7 @@ static void read_references(struct studio *studio, struct store *store)
         (kinds & (KIND(SERIES) | KIND(ROOM) | KIND(NOTICE) | KIND(CHANGE) | KIND(CALENDAR))) != 0;
     studio->promises = may_affect && is_hub(store) ? promise_read(store, studio->now, &studio->read)
                                                    : (struct promises){.n = 0};
-    bool reaches_others = (kinds & KIND(CALENDAR)) != 0 || json_array_size(studio->to) > 0;
+    bool reaches_others = edits_booked_year(studio) || json_array_size(studio->to) > 0;
     studio->everywhere =
         studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : NULL;
     if (studio->references != NULL || studio->promises.n > 0) {

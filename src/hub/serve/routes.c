@@ -22,6 +22,7 @@
 #include "hub/threads/monitor.h"
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/shell/html.h"
+#include "hub/web/updates/updates.h"
 #include "service/sync/server.h"
 
 #define LOG_MODULE "routes"
@@ -297,7 +298,8 @@ static size_t body_max(void *ctx, const char *method, const char *path)
         return COUNTER_PHOTOS_FORM_MAX;
     }
     if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO) ||
-        str_starts(path, COUNTER_ROOT COUNTER_CONTENT)) {
+        str_starts(path, COUNTER_ROOT COUNTER_CONTENT) ||
+        str_starts(path, COUNTER_ROOT UPDATES_ROOT)) {
         return COUNTER_STUDIO_FORM_MAX;
     }
     return route->handle == handle_call           ? BODY_MAX

@@ -31,6 +31,7 @@ struct counter {
     struct press press; /* counter_write's */
     struct key_cache *key_figures;
     struct previews *previews;
+    struct shipped *shipped;
     /* Protects what follows. A turn runs without it, on a session that is marked
      * `is_in_use`, and must take it to touch anything else here or to end that session. */
     pthread_mutex_t mutex;

@@ -289,12 +289,36 @@ struct node *examples_read_tree(const struct examples *examples, const char *nam
     return read_tree(examples->arena, &file);
 }
 
+enum status examples_read_in_force(struct examples *examples, struct store *store)
+{
+    examples->store = store;
+    return revision_read(store, examples->arena, &examples->in_force, &examples->in_force_len);
+}
+
 enum status examples_read(struct store *store, day_number today, enum lang lang,
                           struct arena *arena, struct examples *out)
 {
     enum status status = examples_read_shipped(store_mechanisms(store), today, lang, arena, out);
-    out->store = store;
-    return status == OK ? revision_read(store, arena, &out->in_force, &out->in_force_len) : status;
+    return status == OK ? examples_read_in_force(out, store) : status;
+}
+
+static void copy_examples(struct arena *arena, struct example **list)
+{
+    for (; *list != NULL; list = &(*list)->next) {
+        *list = memcpy(arena_alloc(arena, sizeof **list), *list, sizeof **list);
+    }
+}
+
+struct examples examples_borrow(const struct examples *shipped, day_number today, enum lang lang,
+                                struct arena *arena)
+{
+    struct examples examples = *shipped;
+    examples.arena = arena;
+    examples.today = today;
+    copy_examples(arena, &examples.all);
+    copy_examples(arena, &examples.in_files);
+    add_programmes(&examples, lang);
+    return examples;
 }
 
 enum status examples_read_shipped(const struct mechanism *const *features, day_number today,

@@ -54,6 +54,11 @@ enum status examples_read(struct store *store, day_number today, enum lang lang,
 enum status examples_read_shipped(const struct mechanism *const *features, day_number today,
                                   enum lang lang, struct arena *arena,
                                   struct examples *out) MUST_CHECK;
+/* Returns examples for an adoption of their own. They share the trees, which nobody may change. */
+struct examples examples_borrow(const struct examples *shipped, day_number today, enum lang lang,
+                                struct arena *arena);
+/* Adds the store and its content to shipped or borrowed examples. */
+enum status examples_read_in_force(struct examples *examples, struct store *store) MUST_CHECK;
 /* Reads another YAML file of the folder. Returns NULL if that fails. */
 struct node *examples_read_tree(const struct examples *examples, const char *name);
 struct checker examples_make_checker(const struct examples *examples);

@@ -173,6 +173,10 @@ static bool take_kind(struct builder *builder)
         }
         if (key == home) {
             struct example *menu = examples_find(examples, one->takes->first->text, NULL);
+            /* Other requests may share the example's tree. */
+            menu->node = tree_append(examples->arena, tree_make(examples->arena, NODE_LIST), NULL,
+                                     menu->node);
+            menu->has_references = false;
             tree_merge(examples->arena, menu->node, yaml_get(builder->kind->entry, "home"));
             menu->has_references = false;
         }

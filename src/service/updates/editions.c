@@ -25,12 +25,17 @@ static void fail(struct editions *editions, const char *name)
 enum status editions_read(const struct mechanism *const *features, day_number today, enum lang lang,
                           struct arena *arena, struct editions *out)
 {
-    *out = (struct editions){.arena = arena};
+    struct examples examples;
+    *out =
+        (struct editions){.status = examples_read_shipped(features, today, lang, arena, &examples)};
+    return out->status == OK ? editions_begin(&examples, out) : out->status;
+}
+
+enum status editions_begin(const struct examples *examples, struct editions *out)
+{
+    struct arena *arena = examples->arena;
+    *out = (struct editions){.arena = arena, .ways[EDITION_WIZARD] = *examples};
     struct examples *wizard = &out->ways[EDITION_WIZARD], *files = &out->ways[EDITION_FILES];
-    out->status = examples_read_shipped(features, today, lang, arena, wizard);
-    if (out->status != OK) {
-        return out->status;
-    }
     *files = *wizard;
     files->all = wizard->in_files;
     files->plan = tree_make(arena, NODE_MAP);

@@ -23,6 +23,8 @@ struct editions {
 /* It logs the reason for a failure. Call editions_fini in either case. */
 enum status editions_read(const struct mechanism *const *features, day_number today, enum lang lang,
                           struct arena *arena, struct editions *out) MUST_CHECK;
+/* The same with examples that have been read. */
+enum status editions_begin(const struct examples *examples, struct editions *out) MUST_CHECK;
 void editions_fini(struct editions *editions);
 
 /* Sets out[N] to the example's tree in each earlier edition N, or to NULL if that edition lacked

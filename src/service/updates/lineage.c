@@ -65,12 +65,6 @@ static const json_t *strip(const struct lineage *lineage, const struct descendan
     return keys;
 }
 
-static bool is_same(const struct lineage *lineage, const struct descendant *one,
-                    const json_t *version)
-{
-    return json_equal(strip(lineage, one, one->own), strip(lineage, one, version));
-}
-
 /* Lists grow in the order in which programmes are added, so their order does not count. */
 static bool has_same_entries(const json_t *a, const json_t *b)
 {
@@ -123,9 +117,9 @@ static bool score_current(const struct lineage *lineage, struct descendant *one)
 {
     int current = lineage->editions->current;
     one->versions[current] = make_version(lineage, one, NULL);
-    one->scores[current] =
-        score_value(strip(lineage, one, one->own), one->versions[current], false);
-    return is_same(lineage, one, one->versions[current]);
+    const json_t *own = strip(lineage, one, one->own);
+    one->scores[current] = score_value(own, one->versions[current], false);
+    return json_equal(own, strip(lineage, one, one->versions[current]));
 }
 
 static void score_earlier(const struct lineage *lineage, struct descendant *one)
@@ -450,6 +444,22 @@ static void add_targets(struct lineage *lineage, const struct descendant *one)
     }
 }
 
+/* An object whose only correction is such a link looks current while the station lacks the target.
+ */
+static bool links_to_new(const struct lineage *lineage, const struct descendant *one)
+{
+    (void)adoption_find_reference(&lineage->editions->ways[one->way], one->example,
+                                  one->example->node);
+    for (const struct reference *link = one->example->references; link != NULL; link = link->next) {
+        const struct example *target = adoption_resolve(&lineage->editions->ways[one->way], link);
+        if (target != NULL && target->own != NULL &&
+            copy_object(lineage->content, find_kind(target), target->own) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void lineage_trace(struct editions *editions, const char *station, const json_t *content,
                    struct lineage *out)
 {
@@ -486,7 +496,8 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
     /* The current edition is made again, so that it has its links to the new objects. */
     for (struct descendant *one = out->all; one != NULL; one = one->next) {
         bool is_current = one->own != NULL && one->edition == editions->current;
-        one->shipped = is_current ? one->base : make_version(out, one, NULL);
+        one->shipped =
+            is_current && !links_to_new(out, one) ? one->base : make_version(out, one, NULL);
     }
 }
 

@@ -4,16 +4,13 @@
 #include "core/content/diff/privacy.h"
 #include "service/setup/origin.h"
 
-/* This leaves room for the answers to new questions. */
-enum { PROPOSAL_BYTES_MAX = EDITS_BYTES_MAX - 500 };
-
-size_t proposal_count(const struct updates *updates, const struct update *update, bool are_chosen)
+static bool is_chosen(const struct updates *updates, const struct update *update)
 {
-    size_t n = 0;
-    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        n += one->update == update && (one->step != 0) == are_chosen;
+    const struct update_object *one = updates->objects;
+    while (one != NULL && (one->update != update || one->step != 0)) {
+        one = one->next;
     }
-    return n;
+    return one == NULL;
 }
 
 static const json_t *find_chosen(const struct updates *updates, const struct update_change *change)
@@ -88,17 +85,19 @@ static json_t *apply(const struct updates *updates, const json_t *before, size_t
         for (; change != NULL; change = change->next) {
             (void)copy_set(content, &change->thing, proposal_find_value(updates, change));
         }
-        if (one->step >= first && one->update != NULL &&
-            proposal_count(updates, one->update, false) == 0) {
-            record(updates, one->update, false, content);
-        }
     }
     return content;
 }
 
 json_t *proposal_make(const struct updates *updates)
 {
-    return apply(updates, updates->lineage.content, 1);
+    json_t *content = apply(updates, updates->lineage.content, 1);
+    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+        if (is_chosen(updates, one)) {
+            record(updates, one, false, content);
+        }
+    }
+    return content;
 }
 
 json_t *proposal_decline(const struct updates *updates, const struct update *update)
@@ -108,14 +107,15 @@ json_t *proposal_decline(const struct updates *updates, const struct update *upd
     return content;
 }
 
-/* ---- one step: an object with all that it needs ---- */
+/* ---- one step: some updates with all that they need ---- */
 
 struct choosing {
     struct updates *updates;
-    bool may_edit_shared;
+    bool may_edit_shared, may_take_held;
     size_t step;
     json_t *content; /* after the steps before this one */
-    size_t reserved; /* bytes for the clashes at which the manager may take the new value */
+    bool is_single;  /* The step has only one update. */
+    bool has_error;
 };
 
 static bool mentions(const json_t *value, const char *id)
@@ -175,7 +175,8 @@ static bool is_at(const struct content_problem *error, const struct thing *thing
 static bool leave_out(const struct choosing *choosing, const struct content_problem *error)
 {
     bool is_found = false;
-    for (int blame = BLAME_KEY; !is_found && blame <= BLAME_STEP; blame++) {
+    for (int blame = BLAME_KEY;
+         !is_found && blame <= (choosing->is_single ? BLAME_STEP : BLAME_OBJECT); blame++) {
         for (struct update_object *one = choosing->updates->objects; one; one = one->next) {
             bool is_near =
                 one->step == choosing->step && (blame == BLAME_STEP || is_about(error, one));
@@ -214,37 +215,31 @@ static bool guard_privacy(const struct choosing *choosing, const json_t *after)
 }
 
 /* Returns true if it has changed the step in order to remove an error. */
-static bool repair(const struct choosing *choosing, const json_t *after)
+static bool repair(struct choosing *choosing, const json_t *after)
 {
     const struct wording *wording = &choosing->updates->wording;
     struct arena arena = {0};
     json_t *edits = edits_between(wording->features, choosing->content, after);
     struct content_problems problems =
         edits_check(wording->features, after, edits, wording->today, wording->lang, &arena);
-    struct update_object *remedy = NULL;
-    for (size_t i = 0; remedy == NULL && i < problems.errors; i++) {
-        remedy = find_remedy(choosing->updates, after, &problems.all[i]);
+    struct update_object **remedies =
+        (struct update_object **)arena_array(&arena, problems.errors, sizeof(void *));
+    for (size_t i = 0; i < problems.errors; i++) {
+        remedies[i] = find_remedy(choosing->updates, after, &problems.all[i]);
     }
-    if (remedy != NULL) {
-        remedy->step = choosing->step;
+    bool is_changed = false;
+    for (size_t i = 0; i < problems.errors; i++) {
+        if (remedies[i] != NULL) {
+            remedies[i]->step = choosing->step;
+            is_changed = true;
+        }
     }
-    bool is_changed = remedy != NULL || (problems.errors > 0 ? leave_out(choosing, problems.all)
-                                                             : guard_privacy(choosing, after));
+    choosing->has_error = problems.errors > 0;
+    is_changed = is_changed || (choosing->has_error ? leave_out(choosing, problems.all)
+                                                    : guard_privacy(choosing, after));
     json_decref(edits);
     arena_fini(&arena);
     return is_changed;
-}
-
-static size_t measure_clashes(const struct update_object *object)
-{
-    enum { EDIT_BYTES = 300 };
-    size_t bytes = 0;
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
-        if (one->has_clash) {
-            bytes += EDIT_BYTES + json_dumpb(one->shipped, NULL, 0, JSON_COMPACT | JSON_ENCODE_ANY);
-        }
-    }
-    return bytes;
 }
 
 static void undo_step(const struct choosing *choosing)
@@ -259,7 +254,7 @@ static void undo_step(const struct choosing *choosing)
     }
 }
 
-/* Completes the step whose first objects are marked. Returns false if the publication is full. */
+/* Completes the step whose first objects are marked. Returns false if it cannot be taken. */
 static bool finish_step(struct choosing *choosing)
 {
     const struct updates *updates = choosing->updates;
@@ -268,72 +263,57 @@ static bool finish_step(struct choosing *choosing)
         json_decref(after);
         after = apply(updates, choosing->content, choosing->step);
     }
-    bool is_allowed = true;
-    size_t reserved = choosing->reserved;
+    bool is_allowed = choosing->is_single || !choosing->has_error;
     for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        bool is_held = one->hold != NULL || (one->update != NULL && one->update->is_held);
         if (one->step == choosing->step) {
-            is_allowed = is_allowed && (choosing->may_edit_shared || !one->of->is_shared);
-            reserved += measure_clashes(one);
+            is_allowed = is_allowed && (choosing->may_edit_shared || !one->of->is_shared) &&
+                         (choosing->may_take_held || !is_held);
         }
     }
-    json_t *edits = edits_between(updates->wording.features, updates->lineage.content, after);
-    size_t bytes = edits_measure(updates->wording.features, edits);
-    json_decref(edits);
-    if (is_allowed && choosing->step == 1 && bytes > EDITS_BYTES_MAX) {
-        const char *why = text_get(updates->wording.lang, MSG_CONTENT_UPDATE_TOO_LONG);
-        (void)leave_out(choosing, &(struct content_problem){
-                                      .kind = "", .id = "", .item = "", .path = "", .text = why});
-    }
-    bool fits = choosing->step == 1 || bytes + reserved <= PROPOSAL_BYTES_MAX;
-    if (is_allowed && fits) {
+    if (is_allowed) {
         json_decref(choosing->content);
         choosing->content = json_incref(after);
-        choosing->reserved = reserved;
         choosing->step++;
     } else {
         undo_step(choosing);
     }
     json_decref(after);
-    return fits;
+    return is_allowed;
 }
 
-/* A programme's objects make one step. A larger update may need several publications. Its clashes
- * come last, because only the last publication records that they have been decided. */
-static bool choose_update(struct choosing *choosing, const struct update *update)
+/* Checking is slow, so the updates are one step. If that fails, each half of them is tried. */
+static void choose_updates(struct choosing *choosing, const struct update *const *wanted, size_t n)
 {
-    enum { STEP_BYTES = 2000 };
-    const struct editions *editions = choosing->updates->lineage.editions;
-    size_t bytes = 0;
-    for (int has_clash = 0; has_clash < 2; has_clash++) {
-        for (struct update_object *one = choosing->updates->objects; one; one = one->next) {
-            if (one->update != update || one->step != 0 ||
-                (measure_clashes(one) > 0) != has_clash) {
-                continue;
-            }
-            one->step = choosing->step;
-            bytes += json_dumpb(one->of->shipped, NULL, 0, JSON_COMPACT);
-            if (bytes >= STEP_BYTES &&
-                editions_lists(editions, "together", one->of->example->section->key)) {
-                bytes = 0;
-                if (!finish_step(choosing)) {
-                    return false;
-                }
-            }
+    for (struct update_object *one = choosing->updates->objects; one != NULL; one = one->next) {
+        for (size_t i = 0; one->step == 0 && i < n; i++) {
+            one->step = one->update == wanted[i] ? choosing->step : 0;
         }
     }
-    return bytes == 0 || finish_step(choosing);
+    choosing->is_single = n == 1;
+    if (!finish_step(choosing) && n > 1) {
+        choose_updates(choosing, wanted, n / 2);
+        choose_updates(choosing, wanted + n / 2, n - n / 2);
+    }
 }
 
 void proposal_choose(struct updates *updates, const struct update *only, bool may_edit_shared)
 {
-    struct choosing choosing = {updates, may_edit_shared, 1,
-                                json_incref((json_t *)updates->lineage.content), 0};
-    bool has_room = true;
-    for (const struct update *one = updates->all; has_room && one != NULL; one = one->next) {
-        if ((only != NULL ? one == only : !one->is_declined) &&
-            (may_edit_shared || !one->is_shared)) {
-            has_room = choose_update(&choosing, one) && !one->is_urgent;
+    struct choosing choosing = {updates, may_edit_shared, only != NULL, .step = 1,
+                                .content = json_incref((json_t *)updates->lineage.content)};
+    size_t n = 0, most = 0;
+    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+        most++;
+    }
+    const struct update **wanted =
+        (const struct update **)arena_array(updates->wording.arena, most, sizeof(void *));
+    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+        if ((only != NULL ? one == only : !one->is_declined && !one->is_held) &&
+            (may_edit_shared || !one->is_shared) &&
+            (n == 0 || one->is_urgent == wanted[0]->is_urgent)) {
+            wanted[n++] = one;
         }
     }
+    choose_updates(&choosing, wanted, n);
     json_decref(choosing.content);
 }

@@ -5,13 +5,11 @@
 
 #include "service/updates/updates.h"
 
-/* Chooses objects by setting their `step`, until a publication is full. They are those of one
- * update, or with NULL of all that are not declined; an urgent one fills the publication. An object
- * brings the others that it needs, and a change that would still cause an error gets an `obstacle`.
- * Call it once for a list. */
+/* Chooses objects by setting their `step`. They are those of one update, or with NULL of all that
+ * are neither declined nor held; an urgent one comes alone. An object brings the others that it
+ * needs, and a change that would still cause an error gets an `obstacle`. Call it once for a list.
+ */
 void proposal_choose(struct updates *updates, const struct update *only, bool may_edit_shared);
-/* Returns how many of the update's objects are chosen, or how many are not. */
-size_t proposal_count(const struct updates *updates, const struct update *update, bool are_chosen);
 /* Returns the value that the change leads to with the manager's choices. */
 const json_t *proposal_find_value(const struct updates *updates,
                                   const struct update_change *change);

@@ -27,6 +27,7 @@ struct update_object {
     struct update_change *changes;
     size_t step;                 /* the step of a proposal that has chosen it, from 1; or 0 */
     struct questions *questions; /* service/updates/new_questions.h; may be NULL */
+    const char *hold;            /* service/updates/holds.h; may be NULL */
     struct update_object *next;
 };
 
@@ -35,7 +36,7 @@ struct update {
     const char *name[LANG_COUNT], *reason[LANG_COUNT]; /* The reason may be "". */
     const char *icon;
     const char *stamp; /* changes when the shipped content of its objects does */
-    bool is_shared, is_declined, has_promise, has_clash;
+    bool is_shared, is_declined, is_held, has_promise, has_clash;
     /* A year's official holidays. They may call off bookings, so they are published alone. */
     bool is_urgent;
     size_t changes;

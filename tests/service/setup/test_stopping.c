@@ -95,23 +95,6 @@ static void check_all_comes_back(const char *what)
     reset();
 }
 
-/* The page asks for this if one publication cannot stop them all. */
-static void stop_dependants_if_too_many(const char *key)
-{
-    struct adoption adoption = begin(content);
-    struct addition change = stopping_stop(&adoption, key, "Li");
-    json_t *edits = edits_between(mechanisms, content, change.content);
-    bool is_too_much = edits_measure(mechanisms, edits) > edits_limit(edits);
-    for (size_t i = 0; is_too_much && i < json_array_size(edits); i++) {
-        const char *other = json_word(edit_at(edits, i).now, "programme");
-        if (!str_equal(other, key) && runs(other)) {
-            (void)turn(STOP, other);
-        }
-    }
-    json_decref(edits);
-    addition_fini(&change);
-}
-
 static void test_each_alone(bool is_all)
 {
     struct adoption adoption = begin(demo);
@@ -121,7 +104,6 @@ static void test_each_alone(bool is_all)
     for (const struct installed *row = list.all; row < list.all + list.len; row++) {
         if (stopping_is_possible(demo, row) && (is_all || !(tried >> row->objects[0].kind & 1U))) {
             tried |= UINT64_C(1) << row->objects[0].kind;
-            stop_dependants_if_too_many(row->key);
             (void)turn(STOP, row->key);
             check_all_comes_back(row->key);
             n++;

@@ -5,14 +5,16 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/load/key_forms.h"
+#include "features/publishing/outcome.h"
 #include "service/registry/features.h"
 #include "service/setup/question.h"
 #include "service/setup/tree.h"
+#include "service/updates/holds.h"
 #include "service/updates/proposal.h"
 #include "support/check.h"
 #include "support/world.h"
 
-enum { FIRST_WIZARD = 3, PUBLICATIONS_MAX = 30 };
+enum { FIRST_WIZARD = 3, SECOND_WIZARD };
 
 static struct arena arena;
 static struct editions editions;
@@ -58,7 +60,7 @@ static void publish(json_t *after)
         check_fail("%s %s: %s", problems.all[i].id, problems.all[i].path, problems.all[i].text);
     }
     CHECK(edits_are_daily(mechanisms, edits));
-    CHECK(edits_measure(mechanisms, edits) <= EDITS_BYTES_MAX);
+    CHECK(edits_measure(mechanisms, edits) <= edits_limit(edits));
     json_decref(edits);
     json_decref(content);
     content = after;
@@ -233,7 +235,7 @@ static void test_calendars(void)
         json_pack("{s:s, s:s, s:s}", "name", "站庆", "from", "2028-11-11", "until", "2028-11-11"));
     CHECK_STR(list("demo"), " shared.calendar.2028 shared.calendar.2099");
     proposal_choose(&updates, NULL, false);
-    CHECK_INT(proposal_count(&updates, updates.all, true), 0);
+    CHECK(json_equal(lineage_hold(&updates.lineage, proposal_make(&updates)), content));
     take_all();
     CHECK(json_is_true(get("calendar/2028", "announced")));
     CHECK_INT(json_array_size(get("calendar/2028", "holidays")), holidays);
@@ -262,7 +264,7 @@ static void test_official_holidays_replace_an_estimate(void)
 /* In that wizard, each object but a menu brought all that it refers to. */
 static void take_old(struct examples *old, struct example *example)
 {
-    if (example == NULL || example->own != NULL) {
+    if (example == NULL || example->node == NULL || example->own != NULL) {
         return;
     }
     example->own =
@@ -274,7 +276,8 @@ static void take_old(struct examples *old, struct example *example)
     }
 }
 
-static void make_old_station(const char *names)
+/* With NULL, it has every example. */
+static void make_old_station(int edition, const char *names)
 {
     struct examples *old = &editions.ways[EDITION_WIZARD];
     struct node *trees[EDITIONS_MAX];
@@ -288,11 +291,14 @@ static void make_old_station(const char *names)
     old->plan = editions.ways[EDITION_FILES].plan;
     for (struct example *one = old->all; one != NULL; one = one->next) {
         editions_find_earlier(&editions, EDITION_WIZARD, one, trees);
-        one->node = trees[FIRST_WIZARD];
+        one->node = trees[edition];
         one->has_references = false;
         one->own = one->is_shared && one->node != NULL ? one->id : NULL;
     }
-    for (const char *name; (name = key_list_next(&names, &arena)) != NULL;) {
+    for (struct example *one = old->all; names == NULL && one != NULL; one = one->next) {
+        take_old(old, editions_lists(&editions, "own", one->section->key) ? NULL : one);
+    }
+    for (const char *name; names != NULL && (name = key_list_next(&names, &arena)) != NULL;) {
         take_old(old, examples_find(old, name, NULL));
     }
     for (struct example *one = old->all; one != NULL; one = one->next) {
@@ -307,10 +313,29 @@ static void make_old_station(const char *names)
     }
 }
 
+static void check_take_back_spares_a_form_in_use(const json_t *old)
+{
+    json_t *undoing = edits_between(mechanisms, content, old);
+    json_t *own = json_deep_copy(json_object_get(content, "service/s1-key-keep"));
+    json_object_set_new(own, "id", json_string("ours"));
+    json_object_del(own, "subjects");
+    json_object_set_new(content, "service/ours", own);
+    struct edit_outcome outcome = outcome_work_out(
+        (struct outcome_rules){mechanisms, NULL, day_of_instant(TEST_NOW), MERGE_UNDO, false},
+        content, undoing);
+    CHECK(json_object_get(outcome.copy, "request/s1-key-keep") != NULL);
+    CHECK(json_array_size(outcome.leftover) > 0);
+    CHECK(json_equal(json_object_get(outcome.copy, "request/s1-home-repair"),
+                     json_object_get(old, "request/s1-home-repair")));
+    outcome_fini(&outcome);
+    json_decref(undoing);
+}
+
 static void test_a_station_of_the_first_wizard(void)
 {
     read_editions();
     make_old_station(
+        FIRST_WIZARD,
         "menus/demo-resident menus/demo-rider pages/grids emergency escalation reports "
         "care services/lend-a-hand services/home-repair services/key-keep "
         "services/companion services/haircut services/law-advice services/solo-care "
@@ -318,7 +343,9 @@ static void test_a_station_of_the_first_wizard(void)
         "rooms/meeting lendables/umbrellas");
     read_editions();
     CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-small-help");
-    for (int n = 0; n < PUBLICATIONS_MAX && list("s1")[0] != '\0'; n++) {
+    json_t *old = json_incref(content);
+    for (int is_calendar = 1; is_calendar >= 0; is_calendar--) {
+        CHECK(list("s1")[0] != '\0' && updates.all->is_urgent == is_calendar);
         proposal_choose(&updates, NULL, true);
         for (const struct update_object *one = updates.objects; one != NULL; one = one->next) {
             for (const struct update_change *change = one->changes; change; change = change->next) {
@@ -330,13 +357,52 @@ static void test_a_station_of_the_first_wizard(void)
         }
         publish(proposal_make(&updates));
     }
-    CHECK(updates.all == NULL);
+    CHECK_STR(list("s1"), "");
     CHECK(json_is_true(get("request/s1-home-repair", "urgencies.usual.as_chosen")));
     CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-key-keep");
     CHECK_STR(get_text("service/s1-companion", "ref"), "s1-companion");
     char *all = json_dumps(content, 0);
     CHECK(strstr(strstr(all, "category/"), "梧桐") == NULL);
     free(all);
+    check_take_back_spares_a_form_in_use(old);
+    json_decref(old);
+}
+
+static void test_every_programme_is_one_publication(void)
+{
+    json_decref(content);
+    read_demo();
+    read_editions();
+    make_old_station(SECOND_WIZARD, NULL);
+    read_editions();
+    CHECK(str_starts(list("s1"), " shared.calendar.2027 "));
+    take_all();
+    CHECK(strstr(list("s1"), " request.home-repair") != NULL);
+    take_all();
+    CHECK_STR(list("s1"), "");
+}
+
+static void test_what_the_api_would_refuse(void)
+{
+    static const struct {
+        const char *fields;
+        bool is_kept;
+    } cases[] = {
+        {"[{id: a, label: new, options: [{id: z}, {id: x}]}, {id: b}]", true},
+        {"[{id: b, options: [{id: x}]}]", false},
+        {"[{id: a, options: [{id: z}]}]", false},
+        {"[{id: a, options: [{id: x, details: [{id: d}]}]}]", false},
+        {"[{id: a, asked_if: b.y, options: [{id: x}]}]", false},
+    };
+    json_t *was = write_tree(parse("{fields: [{id: a, options: [{id: x}]}]}"));
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        json_t *now = json_pack("{s:o}", "fields", write_tree(parse(cases[i].fields)));
+        CHECK_INT(holds_keeps_answers(was, now), cases[i].is_kept);
+        json_object_set_new(question_find_value(now, "fields.b", &arena), "required", json_true());
+        CHECK(!holds_keeps_answers(was, now));
+        json_decref(now);
+    }
+    json_decref(was);
 }
 
 int main(void)
@@ -351,6 +417,8 @@ int main(void)
     test_calendars();
     test_official_holidays_replace_an_estimate();
     test_a_station_of_the_first_wizard();
+    test_every_programme_is_one_publication();
+    test_what_the_api_would_refuse();
     updates_fini(&updates);
     editions_fini(&editions);
     json_decref(content);

@@ -80,6 +80,9 @@ kept_test(kept_updates_110ee341_postgres test_updates.py 110ee341-postgres
   ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
 kept_test(kept_update_pages test_update_pages.py 78d5200c)
 yizhan_long_tests(kept_update_pages)
+kept_test(kept_all_updates test_all_updates.py 110ee341)
+kept_test(kept_held_updates test_held_updates.py 78d5200c)
+yizhan_extra_tests(kept_all_updates kept_held_updates)
 yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d5200c
   kept_updates_110ee341 kept_updates_110ee341_postgres)
 

@@ -73,6 +73,7 @@ class UpdatePagesTest(KeptTest, PageTest):
         PageTest.sign_in(self, browser, self.clerk)
         self.show(browser, "updates-today")
         browser.follow("#reminders .updates a")
+        browser.follow("main a[href*='/updates?']")
         self.check_page(browser, "updates")
         browser.follow(f"#waiting a[href*='{KEY}']")
         self.check_page(browser, "update")

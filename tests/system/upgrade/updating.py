@@ -6,7 +6,7 @@ import re
 from system.upgrade.users import expect, read_form, sign_in, submit, text
 
 FORM = 'name="seen"'
-PUBLICATIONS_MAX = 60
+PUBLICATIONS_MAX = 2  # The official holidays come alone.
 
 
 class Manager:
@@ -49,7 +49,7 @@ class Manager:
         made, left_out = [], []
         while FORM in text(page := self.open("all")):
             if len(made) == PUBLICATIONS_MAX:
-                raise AssertionError(f"these updates never end: {self.list_waiting()}")
+                raise AssertionError(f"these updates were left over: {self.list_waiting()}")
             left_out += re.findall("本站用不了[^<]*", text(page))
             made.append(self.take(page))
         return made, left_out

@@ -325,17 +325,18 @@ static void set_object(json_t *copy, const struct thing *thing, const json_t *va
 {
     char name[THING_NAME_SIZE];
     thing_name(thing, name);
-    json_t *object = json_deep_copy(value), *all = copy_list(copy, thing->kind);
+    json_t *object = json_deep_copy(value);
     if (object == NULL) {
         json_object_del(copy, name);
     } else {
         if (json_object_get(object, "order") == NULL) {
+            json_t *all = copy_list(copy, thing->kind);
             json_int_t last = order_of(json_array_get(all, json_array_size(all) - 1));
             json_object_set_new(object, "order", json_integer(last + 1));
+            json_decref(all);
         }
         json_object_set_new(copy, name, object);
     }
-    json_decref(all);
 }
 
 bool copy_set(json_t *copy, const struct thing *thing, const json_t *value)

@@ -319,9 +319,8 @@ size_t edits_limit(const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (thing_kind(&edit.thing) == CONTENT_ORIGIN &&
-            (str_equal(edit.thing.key, "kept") || json_object_get(edit.now, "kept") != NULL)) {
-            return (size_t)2 * EDITS_BYTES_MAX;
+        if (thing_kind(&edit.thing) == CONTENT_ORIGIN) {
+            return EDITS_AT_HUB_BYTES_MAX;
         }
     }
     return EDITS_BYTES_MAX;

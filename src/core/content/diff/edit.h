@@ -14,6 +14,9 @@
 
 /* So many bytes of JSON fit into one op beside all else. */
 enum { EDITS_BYTES_MAX = 15000 };
+/* The hub's own ops travel in no message. Kiosks get the result as a row of the feed, with each
+ * `was` in full, and those of every release take answers of 8 MiB. */
+enum { EDITS_AT_HUB_BYTES_MAX = 512 * 1024 };
 
 /* Points into the JSON that it was read from. */
 struct edit {
@@ -41,8 +44,8 @@ bool edit_is_order(const struct edit *edit);
  * `was` are replaced by their digests, which is enough to tell whether an edit still fits. */
 json_t *edits_shorten(const struct mechanism *const *features, const json_t *edits);
 bool edit_is_shortened(const struct edit *edit);
-/* Returns how many bytes these edits may have. Stopping or restarting a programme may take more
- * than EDITS_BYTES_MAX, because only the hub does that, and its ops travel in no message. */
+/* Returns how many bytes these edits may have. Those that add, stop, restart or update a programme
+ * get the larger limit, because only the hub makes them. */
 size_t edits_limit(const json_t *edits);
 /* The number of bytes that edits_shorten leaves. */
 size_t edits_measure(const struct mechanism *const *features, const json_t *edits);

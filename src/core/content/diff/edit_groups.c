@@ -45,7 +45,7 @@ static bool are_partner_keys(const char *a, const char *b)
 
 static bool needs(const struct edit *a, const struct edit *b)
 {
-    if (thing_kind(&a->thing) == CONTENT_DUTY && thing_kind(&b->thing) == CONTENT_DUTY) {
+    if (str_equal(a->thing.kind, "duty") && str_equal(b->thing.kind, "duty")) {
         return true; /* Half a swap would leave a shift with nobody, or with two people. */
     }
     if (!str_equal(a->thing.kind, b->thing.kind) || !str_equal(a->thing.id, b->thing.id)) {
@@ -62,14 +62,14 @@ static bool needs(const struct edit *a, const struct edit *b)
 const size_t *edits_find_groups(const json_t *edits, struct arena *arena)
 {
     size_t n = json_array_size(edits), *groups = arena_array(arena, n + 1, sizeof *groups);
+    struct edit *all = arena_array(arena, n + 1, sizeof *all);
     for (size_t i = 0; i < n; i++) {
-        struct edit edit = edit_at(edits, i);
+        all[i] = edit_at(edits, i);
         groups[i] = i;
         for (size_t k = 0; k < i; k++) {
-            struct edit other = edit_at(edits, k);
             size_t low = groups[k] < groups[i] ? groups[k] : groups[i];
             size_t high = groups[k] + groups[i] - low;
-            bool joins = low != high && (needs(&edit, &other) || needs(&other, &edit));
+            bool joins = low != high && (needs(&all[i], &all[k]) || needs(&all[k], &all[i]));
             for (size_t m = 0; joins && m <= i; m++) {
                 groups[m] = groups[m] == high ? low : groups[m];
             }

@@ -68,11 +68,13 @@ static void release(json_t *copy, const struct content_problem *problem)
     }
 }
 
+/* With NULL, any object counts. */
 static bool is_retired(const json_t *edits, const char *id)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edit_is_whole(&edit) && edit.now == NULL && str_equal(edit.thing.id, id)) {
+        if (edit_is_whole(&edit) && edit.now == NULL &&
+            (id == NULL || str_equal(edit.thing.id, id))) {
             return true;
         }
     }
@@ -104,8 +106,11 @@ void release_references(const struct mechanism *const *features, const json_t *b
 void release_extend(const struct mechanism *const *features, const json_t *before, json_t *edits,
                     day_number today)
 {
-    json_t *bare = json_copy((json_t *)before);
     bool removes = false;
+    if (!is_retired(edits, NULL)) {
+        return;
+    }
+    json_t *bare = json_copy((json_t *)before);
     json_decref(edits_apply(bare, edits));
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);

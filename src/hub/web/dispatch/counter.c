@@ -26,6 +26,7 @@
 #include "hub/web/shell/html.h"
 #include "service/setup/station.h"
 #include "service/staff_api/desk.h"
+#include "service/updates/shipped.h"
 
 const struct counter_costs counter_costs_real = {&member_cost_real, &contact_cost_real};
 const struct counter_costs counter_costs_least = {&contact_cost_least, &contact_cost_least};
@@ -39,6 +40,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
     counter->costs = costs;
     counter->key_figures = key_cache_create();
     counter->previews = previews_create(env, NULL);
+    counter->shipped = shipped_create(env);
     counter->update_marks = json_object();
     drafts_init(&counter->drafts, env, keys);
     pthread_mutex_init(&counter->mutex, NULL);
@@ -51,6 +53,7 @@ void counter_destroy(struct counter *counter)
     if (counter != NULL) {
         key_cache_destroy(counter->key_figures);
         previews_destroy(counter->previews);
+        shipped_destroy(counter->shipped);
         json_decref(counter->update_marks);
         drafts_fini(&counter->drafts);
         press_fini(&counter->press);

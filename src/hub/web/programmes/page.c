@@ -9,18 +9,18 @@
 #include "hub/form/form.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/setup/question_fields.h"
+#include "service/updates/shipped.h"
 
 enum { UNAVAILABLE = 503 };
 
 bool programme_enter(struct turn *turn, struct programme_page *page)
 {
-    const struct env *env = turn->counter->env;
     *page = (struct programme_page){.turn = turn};
     if (!place_enter(turn, &page->place)) {
         return false;
     }
-    if (examples_read(turn->store, day_of_instant(env->wall(env->ctx)), turn->lang, turn->arena,
-                      &page->examples) != OK) {
+    if (shipped_read_examples(turn->counter->shipped, turn->store, turn->lang, turn->arena,
+                              &page->examples) != OK) {
         counter_refuse(turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
         return false;
     }
@@ -193,7 +193,7 @@ bool programme_put_obstacles(const struct programme_page *page, struct html *htm
     return obstacles.n > 0;
 }
 
-bool programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
+void programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
                           enum msg message)
 {
     const char **names = arena_array(html->arena, page->list.len, sizeof *names);
@@ -210,5 +210,4 @@ bool programme_put_others(const struct programme_page *page, struct html *html, 
         html_notice(html, "warn",
                     html_say(html, message, text_join(html->arena, html->lang, names, n)));
     }
-    return n > 0;
 }

@@ -53,9 +53,8 @@ const char *programme_stamp_change(const struct programme_page *page, const json
 /* Writes why `after` cannot become the draft. Returns whether there is such a reason. */
 bool programme_put_obstacles(const struct programme_page *page, struct html *html,
                              const json_t *after);
-/* Writes which other programmes stop or restart in `after`. The message takes their names. Returns
- * whether there are any. */
-bool programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
+/* Writes which other programmes stop or restart in `after`. The message takes their names. */
+void programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
                           enum msg message);
 
 /* ---- offers.c, page_start.c, page_change.c and page_stop.c ---- */

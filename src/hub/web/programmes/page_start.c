@@ -130,7 +130,7 @@ static enum counter_next show(const struct programme_page *page, const struct st
             copy_menu(after, "resident") != NULL) {
             html_notice(&html, "warn", html_say(&html, MSG_PROGRAMMES_NEW_HOME));
         }
-        (void)programme_put_others(page, &html, after, MSG_PROGRAMMES_RESTART_OTHERS);
+        programme_put_others(page, &html, after, MSG_PROGRAMMES_RESTART_OTHERS);
         html_write(&html, "<div class=\"split wide\"><div class=\"stack\">");
         put_promises(page, &html, &start->addition);
         html_write(&html, "</div>");

@@ -62,7 +62,7 @@ static void put_question(const struct programme_page *page, struct html *html, c
     if (page->turn->request->form != NULL) {
         html_outcome(html, "warn", html_say(html, MSG_PROGRAMMES_AGAIN));
     }
-    (void)programme_put_others(page, html, after, MSG_PROGRAMMES_STOP_OTHERS);
+    programme_put_others(page, html, after, MSG_PROGRAMMES_STOP_OTHERS);
     for (size_t i = 0; i < affected.n; i++) {
         html_notice(html, "warn", affected.all[i]);
     }
@@ -91,11 +91,9 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     }
     json_t *edits = edits_between(page->examples.features, page->adoption.content, after);
     enum reason reason = live_guard_judge(turn->store, edits, html.now);
-    bool is_too_much = edits_measure(page->examples.features, edits) > edits_limit(edits) &&
-                       programme_put_others(page, &html, after, MSG_PROGRAMMES_STOP_FIRST);
     if (reason != REASON_NONE) {
         html_notice(&html, "bad", html_say_word(&html, "reason", reason_word(reason)));
-    } else if (!is_too_much && !programme_put_obstacles(page, &html, after)) {
+    } else if (!programme_put_obstacles(page, &html, after)) {
         put_question(page, &html, after, edits);
     }
     json_decref(edits);

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "hub/form/form.h"
+#include "service/updates/shipped.h"
 
 enum { UNAVAILABLE = 503 };
 
@@ -94,9 +95,8 @@ bool wizard_enter(struct turn *turn, int page, struct wizard *out)
 bool wizard_read_examples(struct wizard *wizard)
 {
     struct turn *turn = wizard->turn;
-    const struct env *env = turn->counter->env;
-    if (examples_read(turn->store, day_of_instant(env->wall(env->ctx)), turn->lang, turn->arena,
-                      &wizard->examples) != OK) {
+    if (shipped_read_examples(turn->counter->shipped, turn->store, turn->lang, turn->arena,
+                              &wizard->examples) != OK) {
         counter_refuse(turn, UNAVAILABLE, MSG_SETUP_NO_EXAMPLES);
         return false;
     }

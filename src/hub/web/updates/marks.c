@@ -1,4 +1,5 @@
 /* Finding the updates means reading all editions, so other pages use a cached summary. */
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/body.h"
@@ -6,6 +7,7 @@
 #include "features/publishing/publication.h"
 #include "hub/web/updates/table.h"
 #include "hub/web/updates/updates.h"
+#include "service/updates/shipped.h"
 
 const char *updates_make_link(struct arena *arena, const char *station, const char *key)
 {
@@ -47,23 +49,38 @@ static json_t *summarise(const struct updates *updates)
 }
 
 /* If the editions cannot be read, the log and the page of updates say so, and nothing is marked. */
-static json_t *make_marks(const struct turn *turn, const char *station)
+static json_t *make_marks(const struct turn *turn, const char *station,
+                          const struct content_row *rows, size_t n)
 {
-    const struct env *env = turn->counter->env;
     struct arena arena = {0};
     struct editions editions;
     struct updates updates = {0};
-    struct content_row *rows = NULL;
-    size_t n = store_content(turn->store, station, &arena, &rows);
     json_t *content = copy_of_rows(rows, n);
-    bool is_read = editions_read(store_mechanisms(turn->store), day_of_instant(env->wall(env->ctx)),
-                                 turn->lang, &arena, &editions) == OK &&
+    bool is_read = shipped_begin_editions(turn->counter->shipped, turn->store, turn->lang, &arena,
+                                          &editions) == OK &&
                    updates_list(&editions, station, content, turn->lang, &updates) == OK;
     json_t *marks = is_read ? summarise(&updates) : json_object();
     updates_fini(&updates);
-    editions_fini(&editions);
+    shipped_end_editions(turn->counter->shipped, &editions);
     json_decref(content);
     arena_fini(&arena);
+    return marks;
+}
+
+/* Takes the marks of an earlier revision, which may have changed only other stations. */
+static json_t *renew_marks(const struct turn *turn, const char *station, json_t *marks)
+{
+    struct content_row *rows = NULL;
+    size_t n = store_content(turn->store, station, turn->arena, &rows);
+    uint64_t hash = HASH_BEGIN;
+    for (size_t i = 0; i < n; i++) {
+        hash = hash_part(hash, rows[i].json);
+    }
+    if (marks == NULL || row_int(marks, "content") != (int64_t)(hash >> 1)) {
+        json_decref(marks);
+        marks = make_marks(turn, station, rows, n);
+        json_object_set_new(marks, "content", json_integer((json_int_t)(hash >> 1)));
+    }
     return marks;
 }
 
@@ -81,8 +98,7 @@ json_t *updates_read_marks(const struct turn *turn, const char *station)
     int64_t revision = revision_in_force(turn->store);
     json_t *marks = read_cached(turn, station);
     if (marks == NULL || row_int(marks, "revision") != revision) {
-        json_decref(marks);
-        marks = make_marks(turn, station);
+        marks = renew_marks(turn, station, marks);
         json_object_set_new(marks, "revision", json_integer(revision));
         pthread_mutex_lock(&turn->counter->mutex);
         json_object_set_new(turn->counter->update_marks, station, json_deep_copy(marks));
@@ -142,7 +158,7 @@ void updates_put_reminders(const struct turn *turn, struct html *html)
                        "<li class=\"updates\">%s<a class=\"open light grow\" href=\"" COUNTER_ROOT
                        "%s\"><span>%s%s</span> <small>%s</small></a>%s</li>\n",
                        markup_icon(html, "board"),
-                       ENCODED(updates_make_link(html->arena, station->id, "")),
+                       ENCODED(updates_make_link(html->arena, station->id, UPDATES_ALL)),
                        names_station ? html_some(html, "%s · ", station->name) : MARKUP(""),
                        html_say(html, MSG_CONTENT_UPDATE_TODAY, n),
                        html_say(html, is_urgent ? MSG_CONTENT_UPDATE_TODAY_HOLIDAYS

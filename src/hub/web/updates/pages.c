@@ -9,7 +9,9 @@
 #include "hub/web/frame.h"
 #include "hub/web/updates/table.h"
 #include "hub/web/updates/updates.h"
+#include "service/updates/holds.h"
 #include "service/updates/new_questions.h"
+#include "service/updates/shipped.h"
 
 enum { FORBIDDEN = 403, UNAVAILABLE = 503 };
 
@@ -28,7 +30,6 @@ typedef enum counter_next updating_handler(struct turn *turn, struct updating *u
 /* The updates are those that the member's draft still lacks. */
 static enum counter_next run(struct turn *turn, updating_handler *handle)
 {
-    const struct env *env = turn->counter->env;
     struct updating updating = {0};
     enum counter_next next = COUNTER_ANSWERS;
     if (turn->member.role != MEMBER_HEAD) {
@@ -42,8 +43,8 @@ static enum counter_next run(struct turn *turn, updating_handler *handle)
     json_t *content = json_copy((json_t *)objects_content(sitting->studio));
     updating.may_edit_shared = publication_may(turn->store, &turn->member, "");
     updating.stations = (int64_t)store_catalogue(turn->store)->stations_len;
-    if (editions_read(store_mechanisms(turn->store), day_of_instant(env->wall(env->ctx)),
-                      turn->lang, turn->arena, &updating.editions) != OK ||
+    if (shipped_begin_editions(turn->counter->shipped, turn->store, turn->lang, turn->arena,
+                               &updating.editions) != OK ||
         updates_list(&updating.editions, sitting->station, content, turn->lang,
                      &updating.updates) != OK) {
         counter_refuse(turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
@@ -51,7 +52,7 @@ static enum counter_next run(struct turn *turn, updating_handler *handle)
         next = handle(turn, &updating);
     }
     updates_fini(&updating.updates);
-    editions_fini(&updating.editions);
+    shipped_end_editions(turn->counter->shipped, &updating.editions);
     json_decref(content);
     return next;
 }
@@ -175,6 +176,7 @@ static bool propose(const struct turn *turn, struct updating *updating)
                                 (updating->may_edit_shared || !one->is_shared));
     }
     if (is_there) {
+        holds_find(&updating->updates, turn->store);
         proposal_choose(&updating->updates, updating->only, updating->may_edit_shared);
         new_questions_find(&updating->updates, lineage_hold(&updating->updates.lineage,
                                                             proposal_make(&updating->updates)));
@@ -184,7 +186,7 @@ static bool propose(const struct turn *turn, struct updating *updating)
 }
 
 struct extent {
-    bool has_any, has_shared, has_promise, is_partial, is_urgent;
+    bool has_any, has_shared, has_promise, has_held, is_urgent;
 };
 
 static struct extent measure(const struct updating *updating)
@@ -193,13 +195,10 @@ static struct extent measure(const struct updating *updating)
     for (const struct update_object *one = updating->updates.objects; one; one = one->next) {
         const struct update *update = one->update;
         if (one->step == 0) {
-            extent.is_partial |= updating->only != NULL
-                                     ? update == updating->only
-                                     : update != NULL && !update->is_declined &&
-                                           (updating->may_edit_shared || !update->is_shared);
             continue;
         }
         extent.has_any = true;
+        extent.has_held |= one->hold != NULL;
         extent.is_urgent |= update != NULL && update->is_urgent;
         extent.has_shared |= one->of->is_shared;
         for (const struct update_change *change = one->changes; change; change = change->next) {
@@ -228,6 +227,12 @@ static void put_footer(struct html *html, const struct updating *updating, struc
             html_flag(updating->is_approved, "checked"),
             html_say(html, MSG_CONTENT_UPDATE_APPROVE));
     }
+    if (extent.has_held) {
+        html_write(
+            html,
+            "<label class=\"check\"><input type=\"checkbox\" name=\"anyway\" value=\"1\">%s</label>",
+            html_say(html, MSG_CONTENT_UPDATE_ANYWAY));
+    }
     html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_PUBLISH),
                                           .classes = "primary"});
     if (updating->only != NULL && !updating->only->is_declined) {
@@ -240,6 +245,27 @@ static void put_footer(struct html *html, const struct updating *updating, struc
         extent.has_shared && updating->stations > 1
             ? html_say(html, MSG_CONTENT_UPDATE_REACH_ALL, updating->stations)
             : html_say(html, MSG_CONTENT_UPDATE_REACH_ONE, text_in(station->name, html->lang)));
+}
+
+/* The page of all names the updates that it leaves out, and the page of one warns of its own. */
+static bool put_holds(struct html *html, const struct updating *updating)
+{
+    bool has_any = false;
+    for (const struct update_object *one = updating->updates.objects; one; one = one->next) {
+        const struct update *update = one->update;
+        if (one->hold != NULL && one->step != 0) {
+            html_notice(html, "warn", one->hold);
+        } else if (one->hold != NULL && updating->only == NULL && update != NULL &&
+                   !update->is_declined && (updating->may_edit_shared || !update->is_shared)) {
+            struct markup why = html_format(
+                html, "<span><a href=\"" COUNTER_ROOT "%s\">%s</a> %s</span>",
+                ENCODED(make_link(updating, update->key)),
+                html_say(html, MSG_CONTENT_UPDATE_HELD, update->name[html->lang]), one->hold);
+            html_notice_box(html, (struct web_notice){"warn", .content = why});
+            has_any = true;
+        }
+    }
+    return has_any;
 }
 
 static enum counter_next show_proposal(struct turn *turn, const struct updating *updating,
@@ -258,20 +284,22 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
         html_outcome(&html, "bad", problems.all[i]);
     }
     put_draft(&html, updating);
+    bool is_first = extent.is_urgent && only == NULL;
+    bool has_holds = !is_first && put_holds(&html, updating);
     if (!extent.has_any) {
-        html_notice(&html, "warn", html_say(&html, MSG_CONTENT_UPDATE_SHARED_ONLY));
+        html_notice(&html, "warn",
+                    has_holds ? NULL : html_say(&html, MSG_CONTENT_UPDATE_SHARED_ONLY));
         return frame_end(turn, &html);
     }
-    enum msg part = extent.is_urgent ? MSG_CONTENT_UPDATE_HOLIDAYS_FIRST : MSG_CONTENT_UPDATE_PART;
-    html_notice(&html, "", extent.is_partial ? html_say(&html, part) : NULL);
+    html_notice(&html, "",
+                is_first && updating->updates.all->next != NULL
+                    ? html_say(&html, MSG_CONTENT_UPDATE_HOLIDAYS_FIRST)
+                    : NULL);
     html_form(&html, arena_printf(turn->arena, UPDATES_ROOT "/%s", turn->rest), "card proposal");
     html_hidden(&html, "station", updating->place.sitting->station);
     html_hidden(&html, "seen", updating->stamp);
-    if (only != NULL && only->reason[turn->lang][0] != '\0') {
-        html_write(&html, "<p class=\"body\"><b>%s</b> %s</p>",
-                   html_say(&html, MSG_CONTENT_UPDATE_WHY), only->reason[turn->lang]);
-    }
-    update_table_put(&html, &updating->updates);
+    html_write(&html, "<p class=\"body\">%s</p>", html_say(&html, MSG_CONTENT_UPDATE_ABOUT));
+    update_table_put(&html, &updating->updates, only == NULL && !is_first);
     put_footer(&html, updating, extent);
     html_write(&html, "</form>");
     return frame_end(turn, &html);
@@ -327,6 +355,9 @@ static enum counter_next take_one(struct turn *turn, struct updating *updating)
     }
     updating->is_approved = is_sent(turn, "approved");
     update_table_take(form, &updating->updates);
+    if (!declines && measure(updating).has_held && !is_sent(turn, "anyway")) {
+        return refuse(turn, updating, MSG_CONTENT_UPDATE_STILL_HELD);
+    }
     if (!declines && proposal_changes_promise(&updating->updates) && !updating->is_approved) {
         return refuse(turn, updating, MSG_CONTENT_UPDATE_UNAPPROVED);
     }

@@ -148,65 +148,112 @@ static void put_kept(struct html *html, const struct updates *updates,
     }
 }
 
+/* ---- tables ---- */
+
+enum rows { ROWS_TO_DECIDE = 1, ROWS_SETTLED = 2, ROWS_ALL = 3 };
+
+static enum rows classify(const struct update_change *change)
+{
+    return change->is_promise || change->has_clash || change->obstacle != NULL ? ROWS_TO_DECIDE
+                                                                               : ROWS_SETTLED;
+}
+
+static bool has_safety_key(const struct editions *editions, const json_t *value)
+{
+    const char *key;
+    json_t *member;
+    bool has = false;
+    for (size_t i = 0; !has && i < json_array_size(value); i++) {
+        has = has_safety_key(editions, json_array_get(value, i));
+    }
+    json_object_foreach((json_t *)value, key, member)
+    {
+        has = has || (editions_lists(editions, "safety", key) && !json_is_false(member)) ||
+              has_safety_key(editions, member);
+    }
+    return has;
+}
+
+static bool is_about_safety(const struct updates *updates, const struct descendant *of)
+{
+    return editions_lists(updates->lineage.editions, "safety", of->example->section->key) ||
+           has_safety_key(updates->lineage.editions, of->shipped);
+}
+
 static void put_object(struct html *html, const struct updates *updates,
-                       const struct update_object *object)
+                       const struct update_object *object, enum rows which)
 {
     const struct descendant *of = object->of;
-    html_write(html, "<tr class=\"object\"><th colspan=\"4\">%s%s</th></tr>\n",
-               words_with_kind(&updates->wording, of->kind, of->own ? of->own : of->shipped),
-               html_some(html, " <span class=\"tag blue\">%s</span>",
-                         of->own == NULL ? html_say(html, MSG_CONTENT_UPDATE_ADDED) : NULL));
+    size_t mark = html_mark(html);
     for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
-        put_change(html, updates, one);
+        if ((classify(one) & which) != 0) {
+            put_change(html, updates, one);
+        }
     }
-    put_kept(html, updates, object);
-    if (object->questions != NULL) {
+    if ((which & ROWS_SETTLED) != 0) {
+        put_kept(html, updates, object);
+    }
+    if ((which & ROWS_TO_DECIDE) != 0 && object->questions != NULL) {
         html_write(html, "<tr class=\"asked\"><td colspan=\"3\">");
         question_fields_put(html, object->questions);
         html_write(html, "</td><td><b class=\"yellow\">%s</b></td></tr>\n",
                    html_say(html, MSG_CONTENT_UPDATE_ASK));
     }
-}
-
-/* Search words are long lists that promise nothing, so they are folded away unless they clash. */
-static bool is_folded(const struct update_object *object)
-{
-    bool is = object->of->example->section->kind == CONTENT_SUBJECT;
-    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
-        is = is && !one->has_clash && one->obstacle == NULL;
+    struct markup rows = html_cut(html, mark);
+    if (!markup_is_empty(rows)) {
+        html_write(html, "<tr class=\"object\"><th colspan=\"4\">%s%s%s%s</th></tr>\n%s",
+                   words_with_kind(&updates->wording, of->kind, of->own ? of->own : of->shipped),
+                   html_some(html, " <span class=\"tag red\">%s</span>",
+                             is_about_safety(updates, of)
+                                 ? html_say(html, MSG_CONTENT_UPDATE_TAG_SAFETY)
+                                 : NULL),
+                   html_some(html, " <span class=\"tag blue\">%s</span>",
+                             of->own == NULL ? html_say(html, MSG_CONTENT_UPDATE_ADDED) : NULL),
+                   html_some(html, " <small>%s</small>",
+                             which != ROWS_SETTLED && object->update != NULL
+                                 ? object->update->reason[html->lang]
+                                 : NULL),
+                   rows);
     }
-    return is;
 }
 
-static void put_table(struct html *html, const struct updates *updates, bool are_folded)
+static void put_table(struct html *html, const struct updates *updates, enum rows which)
 {
     static const enum msg columns[] = {MSG_CONTENT_UPDATE_PLACE, MSG_CONTENT_UPDATE_NOW,
                                        MSG_CONTENT_UPDATE_NEW, MSG_CONTENT_UPDATE_OUTCOME};
-    html_table_begin(html, (struct web_table){"contrast", .columns = columns, .n = 4});
-    for (size_t step = 1, last = 1; step <= last; step++) {
+    size_t mark = html_mark(html);
+    for (int is_safety = 1; is_safety >= 0; is_safety--) {
         for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-            last = one->step > last ? one->step : last;
-            if (one->step == step && is_folded(one) == are_folded) {
-                put_object(html, updates, one);
+            if (one->step != 0 && is_about_safety(updates, one->of) == is_safety) {
+                put_object(html, updates, one, which);
             }
         }
     }
-    html_table_end(html);
+    struct markup rows = html_cut(html, mark);
+    if (!markup_is_empty(rows)) {
+        html_table_begin(html, (struct web_table){"contrast", .columns = columns, .n = 4});
+        html_write(html, "%s", rows);
+        html_table_end(html);
+    }
 }
 
-void update_table_put(struct html *html, const struct updates *updates)
+void update_table_put(struct html *html, const struct updates *updates, bool is_brief)
 {
-    int64_t chosen[2] = {0};
+    int64_t settled = 0;
     for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
-        chosen[is_folded(one)] += one->step != 0;
+        const struct update_change *change = one->step != 0 ? one->changes : NULL;
+        for (; change != NULL; change = change->next) {
+            settled += classify(change) == ROWS_SETTLED;
+            /* Search words are long lists that promise nothing. */
+            is_brief =
+                is_brief || (one->of->own != NULL && thing_kind(&change->thing) == CONTENT_SUBJECT);
+        }
     }
-    if (chosen[0] > 0) {
-        put_table(html, updates, false);
-    }
-    if (chosen[1] > 0) {
+    put_table(html, updates, is_brief ? ROWS_TO_DECIDE : ROWS_ALL);
+    if (is_brief && settled > 0) {
         html_write(html, "<details><summary class=\"body\">%s</summary>",
-                   html_say(html, MSG_CONTENT_UPDATE_WORDS, chosen[1]));
-        put_table(html, updates, true);
+                   html_say(html, MSG_CONTENT_UPDATE_SETTLED, settled));
+        put_table(html, updates, ROWS_SETTLED);
         html_write(html, "</details>");
     }
 }

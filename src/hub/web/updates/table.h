@@ -8,7 +8,8 @@
 /* Returns the reason for the update, or else the number of its changes. */
 const char *update_say_line(struct arena *arena, const struct update *update, enum lang lang);
 
-void update_table_put(struct html *html, const struct updates *updates);
+/* A brief table folds away whatever needs no decision. */
+void update_table_put(struct html *html, const struct updates *updates, bool is_brief);
 void update_table_take(const char *form, struct updates *updates);
 
 #endif

@@ -7,7 +7,7 @@
 
 #include "hub/web/counter_private.h"
 
-/* The list. Below it is each update by its key, and UPDATES_ALL for as many as fit at once. */
+/* The list. Below it is each update by its key, and UPDATES_ALL for all at once. */
 #define UPDATES_ROOT "/updates"
 #define UPDATES_ALL "all"
 

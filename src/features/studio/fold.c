@@ -1,0 +1,58 @@
+#include "features/studio/fold.h"
+
+#include "base/str.h"
+
+#define UNFOLDED "all"
+
+static bool has_many_updates(const json_t *copy, const json_t *edits)
+{
+    enum { LISTED_MAX = 30 };
+    bool has = false;
+    for (size_t i = 0; !has && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const json_t *record = edit_is_whole(&edit) ? edit.now : copy_holder(copy, &edit.thing);
+        has = str_starts(json_word(record, "programme"), "update.") &&
+              json_object_get(record, "declined") == NULL;
+    }
+    return has && json_array_size(edits) > LISTED_MAX;
+}
+
+/* The search begins at the edit's likely place. */
+static bool contains(const json_t *edits, const json_t *edit, size_t from)
+{
+    bool does = false;
+    for (size_t i = 0, n = json_array_size(edits); !does && i < n; i++) {
+        does = json_equal(json_array_get(edits, (from + i) % n), edit);
+    }
+    return does;
+}
+
+const bool *fold_put(struct maker *maker, const json_t *edits)
+{
+    const struct studio *studio = maker->studio;
+    bool *is_folded = arena_array(maker->arena, json_array_size(edits), sizeof *is_folded);
+    struct thing whole = maker->place.thing;
+    if (str_equal(whole.kind, UNFOLDED) || !has_many_updates(studio->copy, edits)) {
+        return is_folded;
+    }
+    /* The draft's other steps stay in sight. */
+    size_t step = studio->step, n = 0;
+    while (has_many_updates(studio->copy, json_array_get(studio->history, step - 1))) {
+        step--;
+    }
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        const json_t *edit = json_array_get(edits, i);
+        is_folded[i] = edits != studio->edits ||
+                       (contains(json_array_get(studio->history, step), edit, n) &&
+                        !contains(json_array_get(studio->history, step - 1), edit, 0));
+        n += is_folded[i];
+    }
+    whole.kind = UNFOLDED;
+    maker_put(maker,
+              (struct outline_part){.kind = OUTLINE_ROW,
+                                    .id = "unfold",
+                                    .label = T(maker, MSG_CONTENT_UPDATE_FOLDED),
+                                    .line = T(maker, MSG_CONTENT_UPDATE_FOLDED_LINE),
+                                    .go = path_make(maker->arena, maker->place.page, &whole, "")});
+    return is_folded;
+}

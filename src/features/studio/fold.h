@@ -1,0 +1,12 @@
+/* Updates of the shipped content are hundreds of edits, on which the manager has decided already.
+ * Lists of edits show them as one row, which leads to the same page with the whole list. */
+#ifndef FEATURES_STUDIO_FOLD_H
+#define FEATURES_STUDIO_FOLD_H
+
+#include "features/studio/maker.h"
+
+/* Puts that row if there is something to fold. Returns for each edit whether the row stands for it.
+ * The edits are those of the draft or of a publication. */
+const bool *fold_put(struct maker *maker, const json_t *edits);
+
+#endif
