@@ -84,10 +84,15 @@ static bool applies(const struct updates *updates, const struct descendant *of,
            !(edit->now != NULL && facts_contradict(&updates->lineage, of, edit->thing.key));
 }
 
+/* A new translation promises nothing new. Nor does dropping `when`: the timetable or the time limit
+ * then speaks for itself. */
 static bool is_promise(const struct updates *updates, const struct edit *edit)
 {
     const struct editions *editions = updates->lineage.editions;
-    bool is = editions_lists(editions, "promises", edit->thing.key);
+    const char *words = json_text(edit->now, LANG_ZH);
+    bool is = editions_lists(editions, "promises", edit->thing.key) &&
+              (words[0] != '\0' ? !str_equal(words, json_text(edit->was, LANG_ZH))
+                                : !str_equal(edit->thing.key, "when"));
     for (const struct node *key = yaml_first(editions->rules, "promises"); key; key = key->next) {
         is = is || (edit_is_whole(edit) && json_object_get(edit->now, key->text) != NULL);
     }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/str.h"
 #include "core/content/facts/stated.h"
 #include "core/content/load/key_forms.h"
@@ -29,7 +30,8 @@ struct search {
     const char *name;
     const json_t *was, *now;
     struct old_facts old[LANG_COUNT];
-    const char *holder; /* KIND/ID of the object that is being read */
+    const char *holder;   /* KIND/ID of the object that is being read */
+    const char **strings; /* of each object, once they are needed */
     struct stale_sentence *found;
     size_t n;
 };
@@ -176,18 +178,54 @@ static void read_value(struct search *search, const json_t *was, const json_t *n
     }
 }
 
+static void join_strings(const json_t *value, struct buf *out)
+{
+    const char *key;
+    json_t *member;
+    if (json_is_string(value)) {
+        buf_puts(out, json_string_value(value));
+        buf_putc(out, '\n');
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        join_strings(json_array_get(value, i), out);
+    }
+    json_object_foreach((json_t *)value, key, member)
+    {
+        join_strings(member, out);
+    }
+}
+
+/* Updates change a hundred objects at once, so most of the content must be passed over quickly. */
+static bool may_mention(const struct search *search, const json_t *object, const char **strings)
+{
+    if (*strings == NULL) {
+        struct buf all = {0};
+        join_strings(object, &all);
+        *strings = all.len > 0 ? arena_strndup(search->arena, all.data, all.len) : "";
+        buf_fini(&all);
+    }
+    const json_t *name = json_object_get(search->was, "name");
+    return strstr(*strings, json_word(search->now, "id")) != NULL ||
+           stated_find_words(*strings, json_text(name, LANG_ZH)) != NULL ||
+           stated_find_words(*strings, json_text(name, LANG_EN)) != NULL;
+}
+
 static void read_content(struct search *search, const json_t *before, const json_t *after)
 {
     json_t *object;
+    size_t i = 0;
     json_object_foreach((json_t *)after, search->holder, object)
     {
-        const char *id = json_word(object, "id");
-        if (json_word(object, "station")[0] != '\0' || object == search->now) {
-            read_value(search, json_object_get(before, search->holder), object,
-                       object == search->now || stated_leads_to(search->now, search->holder) ||
-                           (copy_is_of_kind(search->name, "team") &&
-                            (str_equal(id, json_word(search->now, "request")) ||
-                             str_equal(id, json_word(search->now, "join")))));
+        const char *id = json_word(object, "id"), **strings = &search->strings[i++];
+        if (json_word(object, "station")[0] == '\0' && object != search->now) {
+            continue;
+        }
+        bool is_linked = object == search->now || stated_leads_to(search->now, search->holder) ||
+                         (copy_is_of_kind(search->name, "team") &&
+                          (str_equal(id, json_word(search->now, "request")) ||
+                           str_equal(id, json_word(search->now, "join"))));
+        if (is_linked || may_mention(search, object, strings)) {
+            read_value(search, json_object_get(before, search->holder), object, is_linked);
         }
     }
 }
@@ -196,6 +234,7 @@ size_t stale_find_sentences(const json_t *before, const json_t *after, enum lang
                             struct arena *arena, struct stale_sentence out[STALE_MAX])
 {
     struct search search = {.arena = arena, .found = out};
+    search.strings = (const char **)arena_array(arena, json_object_size(after), sizeof(char *));
     json_object_foreach((json_t *)after, search.name, search.now)
     {
         search.was = json_object_get(before, search.name);
