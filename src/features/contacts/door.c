@@ -43,6 +43,7 @@ const struct field *contact_choose_door(struct ledger_call *call, const char *ti
                                     .label = LT(call, MSG_DETAILS_WHICH),
                                     .stored = call->is_browser ? PHONE : NULL,
                                     .is_default = true,
+                                    .width = 4,
                                     .refreshes = true,
                                     .options = options,
                                     .options_len = n};
@@ -74,6 +75,7 @@ static const char *ask_estate(struct ledger_call *call, const char *ticket)
                                                     .name = "estate",
                                                     .label = LT(call, MSG_FILES_ESTATE),
                                                     .hint = LT(call, MSG_DETAILS_DOOR_HINT),
+                                                    .width = 4,
                                                     .refreshes = true,
                                                     .options = options,
                                                     .options_len = n});

@@ -167,6 +167,7 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
         .hint = LF(call, MSG_DETAILS_CARD_HINT, phone),
         .stored = call->is_browser ? "no" : NULL,
         .is_default = true,
+        .width = 4,
         .options = options,
         .options_len = sizeof options / sizeof options[0]};
     json_decref(details);

@@ -118,12 +118,17 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
                            LT(call, has_new ? MSG_CARDS_NO_OLD : MSG_REASON_NO_CARD));
         return "";
     }
-    return ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
-                                                    .name = "old",
-                                                    .label = LT(call, MSG_CARDS_OLD),
-                                                    .hint = LT(call, MSG_CARDS_OLD_HINT),
-                                                    .options = options,
-                                                    .options_len = n});
+    if (call->is_browser) { /* The field appears with an error, which hides its hint. */
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARDS_OLD_HINT), NULL);
+    }
+    return ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                    .name = "old",
+                                    .label = LT(call, MSG_CARDS_OLD),
+                                    .hint = call->is_browser ? NULL : LT(call, MSG_CARDS_OLD_HINT),
+                                    .width = 4,
+                                    .options = options,
+                                    .options_len = n});
 }
 
 /* The old card's details are erased with it, so the op carries its links on. */
