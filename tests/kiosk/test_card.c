@@ -116,8 +116,9 @@ static const char *make_full_card(struct stage *s, const char *phone)
 {
     const char *card = make_card(s, phone);
     come(s, card);
-    go(s, RICE " " DOOR " submit");
-    (void)save(s);
+    go(s, RICE " " DOOR " submit card.offer card.door.mine card.save");
+    go(s, arena_printf(&s->arena, "%s submit", phone));
+    CHECK(shows(s, text_get(LANG_ZH, MSG_CARD_ADDED)));
     return card;
 }
 
@@ -609,7 +610,12 @@ static void test_she_sees_what_is_saved(struct stage *s)
     come(s, card);
     go(s, RICE " place.fangji place.3 place.2 place.302 submit card.offer card.door.mine");
     CHECK(shows(s, "302") && !shows(s, "王") && !shows(s, "0031"));
-    (void)save(s);
+    go(s, "card.save 13700000000 submit");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_OTHER_NUMBER)));
+    go(s, "card.again card.save 13800000031 submit card.done");
+    CHECK_INT(count(s, "SELECT count(e.contact) FROM envelope e JOIN op o ON o.n = e.op"
+                       " WHERE o.kind = 'card_add'"),
+              0);
     come(s, card);
     go(s, RICE " submit");
     CHECK(last_ticket_has(s, "302 室"));

@@ -156,6 +156,8 @@ static void envelope_insert(struct application *a)
     if (e == NULL) {
         return;
     }
+    /* An addition's key only proves the card's phone number, which staff may correct later. */
+    bool drops_key = is_hub(a->store) && a->kind == OP_CARD_ADD;
     instant over_at = a->over_at != 0 ? a->over_at : a->judged_at;
     int64_t erase_at =
         is_hub(a->store) && !a->stays_open ? over_at + e->erase_days * (int64_t)DAY_S : 0;
@@ -163,11 +165,12 @@ static void envelope_insert(struct application *a)
            "INSERT INTO envelope(op, key_id, box, contact, erase_days, erase_at)"
            " VALUES(?1, ?2, ?3, ?4, ?5, nullif(?6, 0))",
            "isbbii", a->n, e->key_id, e->later_len > 0 ? (const void *)"" : e->box, e->box_len,
-           e->has_contact ? e->contact : NULL, (size_t)HASH_SIZE, (int64_t)e->erase_days, erase_at);
+           e->has_contact && !drops_key ? e->contact : NULL, (size_t)HASH_SIZE,
+           (int64_t)e->erase_days, erase_at);
     if (e->later_len > 0) {
         parts_expect(a);
-    } else if (is_hub(a->store) && row_int(a->body.json, "by_card") != 0) {
-        stored_envelope_rehash(a->store, a->n); /* The hub has filled in the card's details. */
+    } else if (drops_key || (is_hub(a->store) && row_int(a->body.json, "by_card") != 0)) {
+        stored_envelope_rehash(a->store, a->n); /* The hub has changed what the kiosk sent. */
     }
 }
 

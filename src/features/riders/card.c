@@ -321,7 +321,7 @@ bool card_has_key(const struct holder *holder, const void *key)
     return false;
 }
 
-static void add_key(struct holder *holder, const void *key)
+void card_add_key(struct holder *holder, const void *key)
 {
     if (holder->n < HOLDER_KEYS_MAX && !card_has_key(holder, key)) {
         memcpy(holder->keys[holder->n++], key, HASH_SIZE);
@@ -333,7 +333,7 @@ static void add_cards(struct holder *holder, struct query *query)
 {
     while (query_next(query)) {
         for (const char *ids = query_text(query, 0); strlen(ids) >= ID_LEN; ids += ID_LEN) {
-            add_key(holder, ids);
+            card_add_key(holder, ids);
         }
     }
 }
@@ -348,7 +348,7 @@ void card_find_replaced(struct store *store, const void *id, struct holder *out)
 {
     char one[ID_SIZE] = "";
     out->n = 0;
-    add_key(out, id);
+    card_add_key(out, id);
     for (size_t i = 0; i < out->n && card_is_key(out->keys[i]); i++) {
         memcpy(one, out->keys[i], ID_LEN);
         add_replaced(store, one, out);
@@ -409,9 +409,9 @@ void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE
     unsigned char phone[HASH_SIZE];
     char id[ID_SIZE] = "";
     out->n = 0;
-    add_key(out, contact);
+    card_add_key(out, contact);
     if (find_phone(store, contact, phone)) {
-        add_key(out, phone);
+        card_add_key(out, phone);
         add_cards(out, db_query(store->db,
                                 "SELECT c.id FROM envelope e JOIN card c ON c.op = e.op"
                                 " WHERE e.contact = ?1" NEWEST_FIRST,

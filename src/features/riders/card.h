@@ -55,5 +55,6 @@ bool card_has_successor(struct store *store, const char *id);
  * made or stopped the card or its last successor. */
 int64_t card_find_links_op(struct store *store, const char *id);
 bool card_has_key(const struct holder *holder, const void *key);
+void card_add_key(struct holder *holder, const void *key);
 
 #endif

@@ -119,6 +119,28 @@ struct card_errands card_find_errands(struct store *store, const struct hub_keys
     return (struct card_errands){ops, n};
 }
 
+void card_find_erased(struct store *store, const struct hub_keys *keys,
+                      const unsigned char phone[HASH_SIZE], struct holder *out)
+{
+    struct query *errands = db_query(store->db,
+                                     "SELECT e.op FROM envelope e JOIN op o ON o.n = e.op"
+                                     " WHERE e.contact = ?1 AND o.body ->> 'by_card' IS NOT NULL"
+                                     " ORDER BY e.op DESC",
+                                     "b", phone, (size_t)HASH_SIZE);
+    while (query_next(errands)) {
+        json_t *person = envelope_open(store, keys, query_int(errands, 0), NULL);
+        struct query *last =
+            db_query(store->db,
+                     "SELECT c.id FROM op o JOIN card c ON c.id = o.body ->> 'card'"
+                     " LEFT JOIN envelope e ON e.op = o.n WHERE o.n = ?1 AND e.contact IS NULL",
+                     "i", card_find_links_op(store, row_text(person, "card")));
+        while (query_next(last)) {
+            card_add_key(out, query_text(last, 0));
+        }
+        json_decref(person);
+    }
+}
+
 /* The next visitor's errand may name a card that was still in use, but has another phone number. */
 static bool is_listed(struct store *store, const struct hub_keys *keys, const char *card,
                       int64_t op)

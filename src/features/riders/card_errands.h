@@ -28,6 +28,12 @@ struct card_errands {
 struct card_errands card_find_errands(struct store *store, const struct hub_keys *keys,
                                       const char *card, struct arena *arena);
 
+struct holder;
+/* Finds the cards with erased details that filled this phone number into errands which are still
+ * kept. A card that was replaced counts as its last successor. */
+void card_find_erased(struct store *store, const struct hub_keys *keys,
+                      const unsigned char phone[HASH_SIZE], struct holder *out);
+
 /* Finds the card that the errand in this row made or used. That card may have ended. */
 bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64_t op,
                          char card[CARD_ID_SIZE]);

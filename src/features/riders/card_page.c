@@ -66,8 +66,7 @@ static const char *ask_phone(struct ledger_call *call, const char *new_card, str
     return phone;
 }
 
-/* A card that its holder has erased is gone for good. A plain one may have been ended by anybody.
- */
+/* A plain card may have been ended by anybody. */
 static bool can_be_replaced(struct ledger_call *call, const struct holder *holder, const char *card)
 {
     unsigned char phone[HASH_SIZE];
@@ -78,7 +77,7 @@ static bool can_be_replaced(struct ledger_call *call, const struct holder *holde
 }
 
 /* The staff of any station read this, so a full name is cut to its first character. */
-static struct ledger_option describe(struct ledger_call *call, const char *card)
+static struct ledger_option describe(struct ledger_call *call, const char *card, enum msg line)
 {
     json_t *details = ledger_open(call, card_find_op(call->store, card));
     const char *full = row_text(details, "full_name");
@@ -95,23 +94,31 @@ static struct ledger_option describe(struct ledger_call *call, const char *card)
                                   .label = !works            ? LT(call, MSG_CARDS_ENDED)
                                            : name[0] == '\0' ? LT(call, MSG_CARDS_UNNAMED)
                                                              : LF(call, MSG_CARDS_NAMED, name),
-                                  .line = LF(call, MSG_CARDS_MADE,
-                                             text_date_year(call->arena, call->lang, at),
-                                             text_clock(call->arena, at))};
+                                  .line =
+                                      LF(call, line, text_date_year(call->arena, call->lang, at),
+                                         text_clock(call->arena, at))};
 }
 
 static const char *ask_old_card(struct ledger_call *call, const struct holder *holder,
                                 const char *new_card)
 {
-    struct ledger_option *options = arena_array(call->arena, holder->n, sizeof *options);
     bool has_new = new_card[0] != '\0';
+    struct holder erased = {.n = 0}; /* perhaps by a finder */
+    if (has_new) {
+        card_find_erased(call->store, call->keys, holder->keys[0], &erased);
+    }
+    struct ledger_option *options = arena_array(call->arena, holder->n + erased.n, sizeof *options);
     size_t n = 0;
     for (size_t i = 1; i < holder->n; i++) {
         const char *card = arena_strndup(call->arena, (const char *)holder->keys[i], HASH_SIZE);
         if (has_new ? !str_equal(card, new_card) && can_be_replaced(call, holder, card)
                     : card_find(call->store, card, call->now) == CARD_IN_FORCE) {
-            options[n++] = describe(call, card);
+            options[n++] = describe(call, card, MSG_CARDS_MADE);
         }
+    }
+    for (size_t i = 0; i < erased.n; i++) {
+        const char *card = arena_strndup(call->arena, (const char *)erased.keys[i], HASH_SIZE);
+        options[n++] = describe(call, card, MSG_CARDS_MADE_ERASED);
     }
     if (n == 0) {
         ledger_field_error(call, "phone",

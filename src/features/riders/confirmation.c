@@ -26,16 +26,21 @@ static bool may_confirm(struct application *a)
             member_may(member.role, RIGHT_THINGS, &(struct right_matter){.is_of_station = true}));
 }
 
-/* A card has at most one successor, so that two people never list the same errands. */
+/* A card has at most one successor, so that two people never list the same errands. Only the
+ * staff page can tell whose an erased card was, because that takes opening its errands. */
 static bool can_replace(struct application *a, const char *card, const char *old)
 {
     struct holder holder;
+    unsigned char phone[HASH_SIZE];
     if (card_find(a->store, card, a->judged_at) != CARD_IN_FORCE) {
         return false;
     }
     card_find_holder(a->store, (const unsigned char *)card, &holder);
-    return old[0] == '\0' || (card_find_op(a->store, old) != 0 && !str_equal(card, old) &&
-                              card_has_key(&holder, old) && !card_has_successor(a->store, old));
+    return old[0] == '\0' ||
+           (card_find_op(a->store, old) != 0 && !str_equal(card, old) &&
+            (card_has_key(&holder, old) ||
+             !card_read_contact(a->store, card_find_links_op(a->store, old), phone)) &&
+            !card_has_successor(a->store, old));
 }
 
 static void decide(struct application *a)

@@ -29,6 +29,10 @@ void card_offer_draft(struct app *app)
 void card_save_offer(struct app *app, struct effects *effects)
 {
     struct visit *visit = &app->visit;
+    if ((visit->offer.parts & CARD_PHONE) == 0 && app_location(app)->screen != SCREEN_CARD) {
+        app_go(app, SCREEN_CARD, "add");
+        return;
+    }
     struct intent intent = {
         .kind = OP_CARD, .card.parts = visit->offer.parts, .person = visit->offer.person};
     size_t len = strlen(intent.person.json);
@@ -37,11 +41,13 @@ void card_save_offer(struct app *app, struct effects *effects)
     }
     if ((visit->offer.parts & CARD_PHONE) == 0) {
         intent.kind = OP_CARD_ADD;
+        (void)str_copy(intent.person.phone, sizeof intent.person.phone, visit->rider.phone);
+        wipe_memory(visit->rider.phone, sizeof visit->rider.phone);
         (void)str_copy(intent.card.id, sizeof intent.card.id, visit->rider.card);
     } else if (visit->visitor == VISITOR_RIDER || visit->rider.has_card) {
         intent.card.parts |= CARD_OF_RIDER;
     }
-    if (app_is_on_trail(app, SCREEN_RESULT)) {
+    if (intent.kind == OP_CARD_ADD || app_is_on_trail(app, SCREEN_RESULT)) {
         if (intent.kind == OP_CARD) {
             (void)snprintf(intent.person.json + len - 1, sizeof intent.person.json - len + 1,
                            ",\"ticket\":\"%s\"}", visit->submission.answer.ticket);

@@ -108,7 +108,7 @@ void rider_submitted(struct app *app, const struct event *event, struct effects 
         wipe_memory(&code, sizeof code);
         app_go_final(app, SCREEN_CARD_MADE);
         submission_print(app, SLIP_FIRST, effects);
-    } else if (kind == OP_CARD_ADD) {
+    } else if (kind == OP_CARD_ADD && submission->answer.verdict.reason != REASON_NO_CARD) {
         app_go_final(app, SCREEN_CARD_MADE);
     } else {
         app_go(app, SCREEN_CARD_MADE, ""); /* the number stays, so that back leads to it */

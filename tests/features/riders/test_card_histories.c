@@ -21,7 +21,7 @@
 #define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
 #define DOOR "\"fields\":{\"door\":{\"words\":\"%s\"}},\"shown\":{\"door\":[\"Where\",\"%s\"]}"
 
-enum { STEPS = 50, RECORDS_MAX = STEPS + 1, ONLINE = 0, OFFLINE = 1 };
+enum { STEPS = 50, RECORDS_MAX = STEPS + 4, ONLINE = 0, OFFLINE = 1 };
 
 static const char content[] =
     "[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"L\","
@@ -36,13 +36,15 @@ struct card_model {
     char id[CARD_ID_SIZE];
     const char *code, *name, *phone, *door;
     enum fate fate;
+    bool has_full_name;
     struct card_model *successor;
 };
 
 struct errand_model {
     const char *ticket, *phone, *door;
     struct card_model *card;
-    bool is_unsent;
+    bool is_unsent, is_typed;
+    bool may_be_unlisted; /* Its link was erased with a card. */
 };
 
 struct stage {
@@ -65,6 +67,14 @@ static size_t draw(struct stage *s, size_t n)
 static bool works(const struct card_model *card)
 {
     return card != NULL && card->fate <= LOST;
+}
+
+static const struct card_model *find_last(const struct card_model *card)
+{
+    while (card != NULL && card->successor != NULL) {
+        card = card->successor;
+    }
+    return card;
 }
 
 static int64_t find_op(struct stage *s, const struct errand_model *errand)
@@ -145,8 +155,9 @@ static const char *file_leak(struct stage *s, struct card_model *card, int kiosk
     memcpy(intent.person.card, card->id, sizeof card->id);
     struct intent_answer answer = submit(s, kiosk, &intent, is_typed ? card->phone : "", personal);
     CHECK(answer.verdict.code != VERDICT_REFUSED);
-    s->errands[s->errands_n] = (struct errand_model){TEXT("%s", answer.ticket), card->phone,
-                                                     card->door, card, kiosk == OFFLINE};
+    s->errands[s->errands_n] =
+        (struct errand_model){TEXT("%s", answer.ticket), card->phone, card->door, card,
+                              kiosk == OFFLINE,          is_typed,    false};
     return s->errands[s->errands_n++].ticket;
 }
 
@@ -179,6 +190,12 @@ static void replace(struct stage *s, struct card_model *old, struct card_model *
 {
     bool is_allowed =
         old->fate <= STOPPED && works(card) && card != old && str_equal(old->phone, card->phone);
+    for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
+        if (old->fate == ERASED && works(card) && !one->is_unsent && find_last(one->card) == old) {
+            one->may_be_unlisted = one->is_typed || !str_equal(one->phone, card->phone);
+            is_allowed = is_allowed || !one->may_be_unlisted;
+        }
+    }
     CHECK_INT(send_form(s, "cards",
                         json_pack("{ss ss ss}", "card", card->code, "phone", card->phone, "old",
                                   old->id)),
@@ -208,6 +225,16 @@ static void correct(struct stage *s, struct errand_model *errand)
     }
 }
 
+static void add_full_name(struct stage *s, struct card_model *card, const char *phone)
+{
+    struct intent intent = {.kind = OP_CARD_ADD, .card.parts = CARD_FULL_NAME};
+    bool is_allowed = works(card) && !card->has_full_name && str_equal(phone, card->phone);
+    memcpy(intent.card.id, card->id, sizeof card->id);
+    CHECK_INT(submit(s, ONLINE, &intent, phone, "{\"full_name\":\"Wang Lan\"}").verdict.code,
+              is_allowed ? VERDICT_ACCEPTED : VERDICT_REFUSED);
+    card->has_full_name = card->has_full_name || is_allowed;
+}
+
 static void try_to_change_as_finder(struct stage *s, struct card_model *card)
 {
     struct intent intent = {.kind = OP_CARD_ADD, .card.parts = draw(s, 2) ? CARD_DOOR : CARD_PHONE};
@@ -217,12 +244,13 @@ static void try_to_change_as_finder(struct stage *s, struct card_model *card)
         submit(s, ONLINE, &intent, "", TEXT("{\"phone\":\"13700000000\"," DOOR "}", "His", "His"))
             .verdict.code,
         VERDICT_REFUSED);
+    add_full_name(s, card, "13700000000");
 }
 
 static void erase(struct stage *s, struct card_model *card)
 {
     struct intent intent = {.kind = OP_CARD_END};
-    if (card->fate == HELD) {
+    if (works(card)) {
         memcpy(intent.card.id, card->id, sizeof card->id);
         CHECK_INT(submit(s, ONLINE, &intent, "", "").verdict.code, VERDICT_ACCEPTED);
         card->fate = ERASED;
@@ -235,16 +263,17 @@ static void reconnect(struct stage *s)
     world_settle(&s->world);
     for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
         if (one->is_unsent) {
-            *one = works(one->card) ? (struct errand_model){one->ticket, one->card->phone,
-                                                            one->card->door, one->card, false}
-                                    : (struct errand_model){one->ticket, "", "", NULL, false};
+            one->card = works(one->card) ? one->card : NULL;
+            one->phone = one->card != NULL ? one->card->phone : "";
+            one->door = one->card != NULL ? one->card->door : "";
+            one->is_unsent = false;
         }
     }
 }
 
 static void act(struct stage *s)
 {
-    size_t roll = s->cards_n < 2 ? 0 : draw(s, 20);
+    size_t roll = s->step < 2 ? 0 : draw(s, 22);
     if (roll < 2) {
         (void)make_card(s, s->cards_n % 2 ? "Husband" : "Wife", "13800000000", true);
         return;
@@ -266,6 +295,8 @@ static void act(struct stage *s)
         replace(s, card, &s->cards[draw(s, s->cards_n)]);
     } else if (roll < 19) {
         try_to_change_as_finder(s, card);
+    } else if (roll < 20) {
+        add_full_name(s, card, card->phone);
     } else {
         erase(s, card);
     }
@@ -284,14 +315,6 @@ static void act_and_restore(struct stage *s)
 }
 
 /* ---- the model ---- */
-
-static const struct card_model *find_last(const struct card_model *card)
-{
-    while (card != NULL && card->successor != NULL) {
-        card = card->successor;
-    }
-    return card;
-}
 
 static void check_details(struct stage *s, int64_t op, const char *phone, const char *door)
 {
@@ -314,6 +337,7 @@ static void check_list(struct stage *s, const struct card_model *card, const cha
         for (size_t i = 0; i < listed.n; i++) {
             is_listed = is_listed || listed.ops[i] == find_op(s, one);
         }
+        is_own = is_own && (is_listed || !one->may_be_unlisted);
         CHECK_INT(is_listed, is_own);
         CHECK(strstr(seen, one->ticket) == NULL);
         expected += is_own;
@@ -350,6 +374,7 @@ static void check_model(struct stage *s)
             check_details(s, card_find_op(hub, card->id), card->phone, card->door);
             check_list(s, card, seen.data);
             check_quota(s, card);
+            CHECK_INT((card_find_parts(hub, card->id) & CARD_FULL_NAME) != 0, card->has_full_name);
         } else {
             check_details(s, card_find_op(hub, card->id), "", "");
             CHECK_STR(seen.data, "{}");
@@ -363,12 +388,26 @@ static void check_model(struct stage *s)
     }
 }
 
+/* Every history begins so, because chance seldom brings these steps together. */
+static void lose_to_a_meddler(struct stage *s)
+{
+    struct card_model *card = make_card(s, "Wife", "13800000000", true);
+    (void)file_leak(s, card, ONLINE, false);
+    try_to_change_as_finder(s, card);
+    erase(s, card);
+    world_hub_time(&s->world);
+    replace(s, card, make_card(s, "Finder", "13700000001", false));
+    replace(s, card, make_card(s, card->name, card->phone, false));
+    CHECK_INT(card->fate, REPLACED);
+}
+
 static void play(struct stage *s, int64_t seed)
 {
     char why[DAMAGE_REASON_SIZE];
     *s = (struct stage){.random = (uint64_t)seed};
     world_start_with(&s->world, 2, content);
     hire(&s->world, "li", MEMBER_HEAD, "demo", &s->clerk);
+    lose_to_a_meddler(s);
     for (; s->step < STEPS && check_failures == 0; s->step++) {
         size_t roll = draw(s, 10);
         s->world.clock.wall += 11 * (instant)MINUTE_S;

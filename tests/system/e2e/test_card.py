@@ -33,6 +33,8 @@ class CardTest(AfternoonTest):
         if self.kiosk.settled().has("card.door.mine"):
             self.touch("card.door.mine")
         tree = self.touch("card.save")
+        if tree.screen == "card":
+            tree = self.touch(*keys(PHONE), "submit")
         self.kiosk.wait_handed_over()
         return tree
 

@@ -11,20 +11,34 @@
 
 /* A rider's card for a phone number, and the pages that tell of any card's beginning and end. */
 
+/* The same page asks for the card's number before a detail is added, which keeps a finder out. */
+static bool is_adding(const struct app *app)
+{
+    return app_location(app)->ref[0] != '\0';
+}
+
 static void view(const struct app *app, struct canvas *canvas)
 {
-    (void)app;
+    bool adds = is_adding(app);
     chrome_phone_page(canvas,
-                      &(struct phone_page){MSG_CARD_TITLE,
-                                           MSG_CARD_HINT,
-                                           MSG_CARD_GO,
+                      &(struct phone_page){adds ? MSG_CARDS_PHONE : MSG_CARD_TITLE,
+                                           adds ? MSG_CARD_ADD_WHY : MSG_CARD_HINT,
+                                           adds ? MSG_CARD_ADD : MSG_CARD_GO,
                                            {.subject = CONSENT_CARD, .erase_days = CARD_DAYS}});
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     if (chrome_phone_key(app, code)) {
-        rider_make_card(app, effects);
+        (is_adding(app) ? card_save_offer : rider_make_card)(app, effects);
+    }
+}
+
+static void follow(struct app *app, struct effects *effects)
+{
+    (void)effects;
+    if (is_adding(app) && app->visit.offer.parts == 0) { /* The card was dropped. */
+        app_home(app);
     }
 }
 
@@ -33,7 +47,8 @@ const struct screen screen_card = {.name = "card",
                                    .digits_max = DRAFT_PHONE_DIGITS,
                                    .view = view,
                                    .act = chrome_phone_act,
-                                   .key = key};
+                                   .key = key,
+                                   .follow = follow};
 
 /* ---- it is made ---- */
 
@@ -48,6 +63,11 @@ static bool is_added(const struct app *app)
     const struct submission *submission = &app->visit.submission;
     return submission->intent.kind == OP_CARD_ADD && submission->answer.status == OK &&
            submission->answer.verdict.code != VERDICT_REFUSED;
+}
+
+static bool has_other_phone(const struct app *app)
+{
+    return app->visit.submission.answer.verdict.reason == REASON_NO_CARD;
 }
 
 static bool is_for_rider(const struct app *app)
@@ -127,6 +147,11 @@ static bool hides_code(const struct app *app)
 static struct page_hero word_success(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
+    if (is_added(app) && app->visit.submission.answer.verdict.code != VERDICT_ACCEPTED) {
+        return (struct page_hero){.title = T(canvas, MSG_CARD_ADD_WAITS),
+                                  .line = T(canvas, MSG_CARD_ADD_WAITS_LINE),
+                                  .icon = "clock"};
+    }
     return (struct page_hero){.title = T(canvas, is_added(app) ? MSG_CARD_ADDED : MSG_CARD_MADE),
                               .line =
                                   T(canvas, is_added(app) ? MSG_CARD_OFFER : MSG_CARD_MADE_HINT),
@@ -140,7 +165,8 @@ static void body_made(const struct canvas *canvas, struct column *column)
         return;
     }
     if (!is_made(app)) {
-        column_title(column, T(canvas, MSG_RESULT_FAILED), T(canvas, MSG_CARD_FAILED));
+        column_title(column, T(canvas, MSG_RESULT_FAILED),
+                     T(canvas, has_other_phone(app) ? MSG_CARDS_OTHER_NUMBER : MSG_CARD_FAILED));
         return;
     }
     if (!hides_code(app)) {
@@ -189,7 +215,7 @@ static void view_made(const struct app *app, struct canvas *canvas)
                           .label = T(canvas, MSG_PRESENT_GO),
                           .icon = "check",
                           .kind = BUTTON_FILLED};
-    if (app->visit.submission.intent.kind == OP_CARD_ADD ||
+    if ((app->visit.submission.intent.kind == OP_CARD_ADD && !has_other_phone(app)) ||
         (is_made(app) && !(is_for_rider(app) && rider_is_offered(app)))) {
         next = done_button(canvas);
     } else if (!is_made(app)) {
