@@ -10,6 +10,9 @@ const json_t *objects_content(const struct studio *studio);
 bool objects_has_draft(const struct studio *studio);
 /* The same after the ends of all dated publications. The caller owns it. */
 json_t *objects_read_lasting_content(const struct studio *studio);
+/* Returns the content with the draft, less up to so many ended tiles on each home screen that is
+ * full in the copy `crowded`. The caller owns it. */
+json_t *objects_make_room(const struct studio *studio, const json_t *crowded, size_t tiles);
 /* The content without the draft. */
 const json_t *objects_published_content(const struct studio *studio);
 /* Says what objects_affected would say if this copy were the draft, and changes nothing. */

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/diff/offer.h"
 #include "core/content/load/menu_limits.h"
+#include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -63,7 +64,7 @@ enum tile_offer tiles_find_offer(const struct studio *studio, const struct menu_
 }
 
 /* Returns the id of a tile of the usual size whose target has ended, or NULL. */
-static const char *find_ended(const struct studio *studio, const json_t *menu)
+static const char *find_ended(const struct studio *studio, const json_t *menu, size_t skipped)
 {
     const struct catalogue *catalogue = &studio->catalogue;
     bool is_season = json_object_get(menu, "until") != NULL;
@@ -72,7 +73,8 @@ static const char *find_ended(const struct studio *studio, const json_t *menu)
         for (size_t i = 0; str_equal(all[m].id, json_word(menu, "id")) && i < all[m].items_len;
              i++) {
             const struct menu_item *item = &all[m].items[i];
-            if (item->size == MENU_SIZE_NORMAL && tiles_find_offer(studio, item) == TILE_ENDED) {
+            if (item->size == MENU_SIZE_NORMAL && tiles_find_offer(studio, item) == TILE_ENDED &&
+                skipped-- == 0) {
                 return strchr(item->id, '.') + 1;
             }
         }
@@ -91,16 +93,32 @@ static size_t count_normal(const json_t *menu)
 
 bool tiles_are_full(const struct studio *studio, const json_t *menu)
 {
-    return count_normal(menu) >= MENU_NORMAL_MAX && find_ended(studio, menu) == NULL;
+    return count_normal(menu) >= MENU_NORMAL_MAX && find_ended(studio, menu, 0) == NULL;
 }
 
 void tiles_make_room(const struct studio *studio, json_t *after, const struct thing *menu)
 {
     const json_t *object = copy_object(after, menu->kind, menu->id);
-    const char *ended = count_normal(object) > MENU_NORMAL_MAX ? find_ended(studio, object) : NULL;
+    const char *ended =
+        count_normal(object) > MENU_NORMAL_MAX ? find_ended(studio, object, 0) : NULL;
     if (ended != NULL) {
         (void)copy_set(after, &(struct thing){menu->kind, menu->id, ended, ""}, NULL);
     }
+}
+
+json_t *objects_make_room(const struct studio *studio, const json_t *crowded, size_t tiles)
+{
+    json_t *copy = json_copy(studio->copy);
+    for (size_t a = 0; a < sizeof audiences / sizeof audiences[0]; a++) {
+        const json_t *menu = copy_menu(crowded, audiences[a]);
+        for (size_t i = 0; i < tiles && count_normal(menu) >= MENU_NORMAL_MAX; i++) {
+            struct thing ended = {"menu", json_word(menu, "id"), find_ended(studio, menu, i), ""};
+            if (ended.item != NULL) {
+                (void)copy_set(copy, &ended, NULL);
+            }
+        }
+    }
+    return copy;
 }
 
 bool objects_find_home(const struct studio *studio, enum visitor visitor, enum lang lang,

@@ -8,6 +8,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/key_forms.h"
+#include "core/content/load/menu_limits.h"
 #include "core/store/revision.h"
 #include "hub/web/browser.h"
 #include "hub/web/wizard.h"
@@ -477,6 +478,41 @@ static void test_retired_programme(void)
     CHECK(says(&head, "rooms.meeting/stop"));
 }
 
+static void add_event(const char *name, const char *date)
+{
+    look(&head, FORMAT("/content/series/new?station=%s", station));
+    settle(&head);
+    press(&head, "id=\"editor\"",
+          FORMAT("do=publish&f.name=%s&f.repeat.every=date&f.repeat.dates=%s&f.starts=20:00"
+                 "&f.ends=21:00&f.homes.resident=1&f.capacity=5&f.icon=star&f.category=learn"
+                 "&f.cost=Free&f.audiences.resident=1",
+                 name, date));
+}
+
+static void test_an_ended_tile_gives_way(void)
+{
+    (void)start_station("Third", "");
+    add("lendables.umbrellas");
+    look(&head, FORMAT("/programmes/lendables.umbrellas/stop?station=%s", station));
+    press(&head, "class=\"stop\"", "");
+    publish();
+    for (int i = 0; i < MENU_NORMAL_MAX && strstr(head.html, "首页已经满了") == NULL; i++) {
+        add_event(FORMAT("Party%d", i), "2026-11-24");
+    }
+    look(&head, FORMAT("/studio/%s/review", station));
+    publish();
+    open_programme(&head, "rooms.meeting", answer("rooms.meeting"));
+    CHECK(says(&head, "放不下"));
+
+    home.world.clock.wall += DAY_S;
+    close_browser(&head);
+    enter(&head, "", "next-head", MEMBER_HEAD);
+    add("rooms.meeting");
+    CHECK(says(&head, "加一格“共享空间”") && says(&head, "Party0") && !strstr(head.html, "Party1"));
+    add("lendables.umbrellas");
+    CHECK(says(&head, "加一格“借东西”") && says(&head, "Party1"));
+}
+
 int main(int argc, char **argv)
 {
     folder_make(home.world.folder);
@@ -504,6 +540,7 @@ int main(int argc, char **argv)
     CHECK(json_equal(before, after));
     json_decref(before);
     json_decref(after);
+    test_an_ended_tile_gives_way();
 
     close_browser(&head);
     stop(&home);

@@ -10,6 +10,7 @@ enum { UNAVAILABLE = 503 };
 
 struct start {
     struct addition addition;
+    json_t *roomier; /* the content that it was added to, if the first try left tiles out */
     struct questions questions; /* A programme that restarts has its facts already. */
     bool is_answered;
     const char *stamp; /* "" until it is answered */
@@ -41,6 +42,15 @@ static void fit_to_hours(const struct programme_page *page, const struct station
 static struct start make_start(const struct programme_page *page, const struct station_kinds *kinds)
 {
     struct start start = {stopping_start(&page->adoption, page->key), .is_answered = true};
+    size_t left_out = json_array_size(start.addition.left_out);
+    if (left_out > 0) {
+        struct adoption again;
+        start.roomier =
+            objects_make_room(page->place.sitting->studio, start.addition.content, left_out);
+        adoption_begin(&again, page->adoption.examples, page->adoption.station, start.roomier);
+        addition_fini(&start.addition);
+        start.addition = stopping_start(&again, page->key);
+    }
     if (page->row == NULL) {
         start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
         start.questions.station = page->station;
@@ -156,5 +166,6 @@ enum counter_next programme_handle_start(const struct programme_page *page)
                                      page->turn->lang, page->turn->arena);
     enum counter_next next = is_done ? place_go_on(&page->place, true) : show(page, &start);
     addition_fini(&start.addition);
+    json_decref(start.roomier);
     return next;
 }
