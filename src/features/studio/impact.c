@@ -128,7 +128,7 @@ static json_t *list_missed(const struct survey *survey, const struct impact *imp
     json_t *name, *missed = json_array();
     json_object_foreach(studio->stations, id, name)
     {
-        if (!studio->is_at_kiosk && impact_goes_to(studio, id)) {
+        if (!studio->is_at_kiosk && studio->taken_back == NULL && impact_goes_to(studio, id)) {
             json_t *before = publication_read_content(survey->store, id);
             struct edit_outcome outcome = impact_try_at(studio, id, before);
             if (leftovers_count(outcome.leftover) > 0 ||
@@ -157,7 +157,7 @@ static void note_missed(struct survey *survey, const json_t *missed)
     }
     if (names != NULL) {
         add_note(survey, SAY(survey, MSG_STUDIO_WHERE_MISSED, names), rule);
-    } else if (is_unsure && json_array_size(studio->to) > 0) {
+    } else if (is_unsure && studio->taken_back == NULL && json_array_size(studio->to) > 0) {
         add_note(survey, text_get(survey->lang, MSG_STUDIO_WHERE_UNSURE), rule);
     }
 }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/content/diff/repointed.h"
 #include "core/fleet/name.h"
 #include "features/studio/fold.h"
 #include "features/studio/pages.h"
@@ -389,7 +390,7 @@ static void put_end(struct maker *maker, const struct publication *publication, 
     const bool *is_folded = fold_put(maker, edits);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (!is_folded[i] && edits_tell_of(edits, &edit)) {
+        if (!is_folded[i] && edits_tell_of(edits, &edit) && !repointed_is_photo(edits, &edit)) {
             maker_put_edit(maker, &edit);
         }
     }
@@ -483,7 +484,9 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
     const struct publication *publication = &record->publication;
     json_t *edits = edits_of(maker->studio->features, publication);
     struct edit first = edit_at(edits, 0);
-    for (size_t i = 1; i < json_array_size(edits) && !edits_tell_of(edits, &first); i++) {
+    for (size_t i = 1; i < json_array_size(edits) &&
+                       (!edits_tell_of(edits, &first) || repointed_is_photo(edits, &first));
+         i++) {
         first = edit_at(edits, i);
     }
     struct outline_part standing = standing_of(maker, record);

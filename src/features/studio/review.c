@@ -48,7 +48,8 @@ static void drop(struct doing *doing, const struct studio_deed *deed)
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         const char *own = repointed_find(edits, edit.was, edit.now);
-        if (own != NULL && str_equal(own, deed->thing.id)) {
+        if ((own != NULL && str_equal(own, deed->thing.id)) ||
+            (repointed_is_photo(edits, &edit) && !repointed_is_photo(draft, &edit))) {
             without(draft, &edit.thing);
         }
     }
@@ -95,24 +96,29 @@ static void put_clash(struct maker *maker, size_t i)
         words_of_edit(&maker->wording, is_list ? &(struct edit){mine.thing, lost, won} : &mine);
     theirs = is_list ? (struct edit){mine.thing, won, lost} : theirs;
     bool is_whole = mine.thing.key[0] == '\0' && now != NULL && mine.was != NULL;
-    maker_put_heading(maker, TF(maker, is_gone ? MSG_STUDIO_CLASH_GONE : MSG_STUDIO_CLASH, who));
-    maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
-                                           .state = is_gone ? OUTLINE_DISABLED : OUTLINE_PLAIN,
-                                           .id = id_of(maker, "mine", &mine.thing),
-                                           .label = T(maker, MSG_STUDIO_MINE),
-                                           .line = words.what,
-                                           .deed = DEED(maker, .run = decide, .thing = mine.thing,
-                                                        .number = MERGE_PREVAIL)});
-    maker_put(
-        maker,
-        (struct outline_part){
-            .kind = OUTLINE_CHOICE,
-            .id = id_of(maker, "theirs", &mine.thing),
-            .label = is_gone ? T(maker, MSG_STUDIO_LET_GO) : TF(maker, MSG_STUDIO_THEIRS, who),
-            .line = is_gone    ? NULL
-                    : is_whole ? T(maker, MSG_STUDIO_STAYS)
-                               : words_of_edit(&maker->wording, &theirs).what,
-            .deed = DEED(maker, .run = decide, .thing = mine.thing, .number = MERGE_STRICT)});
+    bool is_own = !is_gone && str_equal(who, maker->studio->member.name);
+    maker_put_heading(maker,
+                      is_own ? T(maker, MSG_STUDIO_CLASH_OWN)
+                             : TF(maker, is_gone ? MSG_STUDIO_CLASH_GONE : MSG_STUDIO_CLASH, who));
+    maker_put(maker, (struct outline_part){
+                         .kind = OUTLINE_CHOICE,
+                         .state = is_gone ? OUTLINE_DISABLED : OUTLINE_PLAIN,
+                         .id = id_of(maker, "mine", &mine.thing),
+                         .label = T(maker, is_own ? MSG_STUDIO_THIS_DRAFT : MSG_STUDIO_MINE),
+                         .line = words.what,
+                         .deed = DEED(maker, .run = decide, .thing = mine.thing,
+                                      .number = MERGE_PREVAIL)});
+    maker_put(maker,
+              (struct outline_part){
+                  .kind = OUTLINE_CHOICE,
+                  .id = id_of(maker, "theirs", &mine.thing),
+                  .label = is_gone  ? T(maker, MSG_STUDIO_LET_GO)
+                           : is_own ? T(maker, MSG_STUDIO_OTHER_CHANGE)
+                                    : TF(maker, MSG_STUDIO_THEIRS, who),
+                  .line = is_gone    ? NULL
+                          : is_whole ? T(maker, MSG_STUDIO_STAYS)
+                                     : words_of_edit(&maker->wording, &theirs).what,
+                  .deed = DEED(maker, .run = decide, .thing = mine.thing, .number = MERGE_STRICT)});
     json_decref(lost);
     json_decref(won);
     json_decref(now);
@@ -617,7 +623,8 @@ bool studio_make_review(struct maker *maker)
     const bool *is_folded = fold_put(maker, studio->edits);
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
-        if (!is_folded[i] && edits_tell_of(studio->edits, &edit)) {
+        if (!is_folded[i] && edits_tell_of(studio->edits, &edit) &&
+            !repointed_is_photo(studio->edits, &edit)) {
             maker_put_edit(maker, &edit);
             /* A programme's record belongs with the edits of its objects. */
             if (thing_kind(&edit.thing) != CONTENT_ORIGIN) {

@@ -119,6 +119,14 @@ static void test_what_is_over_leaves(struct office *office)
     CHECK(editor_can(head, "review") && !editor_reads(head, "联欢会"));
 }
 
+static void test_a_clash_with_her_own_draft(struct office *office)
+{
+    struct editor *head = &office->head;
+    editor_do(head,
+              "@home more tile.book rename =先写的 @home tile.book rename =后写的 more review");
+    CHECK(editor_reads(head, "您改过两次") && editor_reads(head, "用这份草稿的"));
+}
+
 int main(void)
 {
     static struct office office;
@@ -127,6 +135,7 @@ int main(void)
     test_a_warning_comes_first(&office);
     test_a_take_back_keeps_a_colleagues_name(&office);
     test_what_is_over_leaves(&office);
+    test_a_clash_with_her_own_draft(&office);
     office_close(&office);
     return check_done();
 }

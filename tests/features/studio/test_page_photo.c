@@ -124,7 +124,12 @@ static void test_a_take_back_restores_the_picture_that_was_replaced(void)
     publish(&scene, &first);
     check_kiosks_show(&scene, &first);
     struct uploaded_picture second = upload(&scene, 'z');
+    put_page(&scene, &second);
+    CHECK(editor_reads(&scene.editor, "花园") && !editor_reads(&scene.editor, "花坛"));
+    editor_do(&scene.editor, "drop.*");
+    CHECK_STR(editor_page(&scene.editor).line, "没有要发布的改动");
     publish(&scene, &second);
+    CHECK(editor_reads(&scene.editor, "花园") && !editor_reads(&scene.editor, "花坛"));
     check_kiosks_show(&scene, &second);
     CHECK(is_kept_after(&scene, LONG_DAYS, &first));
     CHECK(!is_kept_after(&scene, 0, &unused));

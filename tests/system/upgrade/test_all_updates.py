@@ -60,6 +60,9 @@ class AllUpdatesTest(KeptTest, PageTest):
         self.bring_kiosk(self.hub).start()
         wait_until(lambda: self.hub.rows("SELECT 1 AS one FROM shown WHERE op = ?", made),
                    "the kiosk to show the updates")
+        browser.follow("main a[href*='/back/']")
+        self.assertIn("别的驿站也会变", browser.text())
+        self.assertNotIn("用不上", browser.text())
 
 
 if __name__ == "__main__":

@@ -285,7 +285,7 @@ size_t edits_count(const json_t *edits)
     size_t n = 0;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        n += edits_tell_of(edits, &edit);
+        n += edits_tell_of(edits, &edit) && !repointed_is_photo(edits, &edit);
     }
     return n;
 }

@@ -1,5 +1,8 @@
 #include "core/content/diff/repointed.h"
 
+#include "base/str.h"
+#include "core/content/diff/edit.h"
+
 static bool is_same_but_for(const json_t *form, const json_t *was, const json_t *now)
 {
     const json_t *own = json_object_get(form, "id");
@@ -35,4 +38,19 @@ const char *repointed_find(const json_t *edits, const json_t *was, const json_t 
         }
     }
     return NULL;
+}
+
+bool repointed_is_photo(const json_t *edits, const struct edit *edit)
+{
+    bool is_photo = str_equal(edit->thing.kind, "photo") && edit_is_whole(edit);
+    for (size_t i = 0; is_photo && i < json_array_size(edits); i++) {
+        struct edit other = edit_at(edits, i);
+        const json_t *value = edit->now != NULL ? other.now : other.was;
+        const json_t *id =
+            str_equal(other.thing.key, "photo") ? value : json_object_get(value, "photo");
+        if (json_is_string(id) && str_equal(json_string_value(id), edit->thing.id)) {
+            return true;
+        }
+    }
+    return false;
 }
