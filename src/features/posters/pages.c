@@ -158,7 +158,9 @@ static bool show_one(struct ledger_call *call)
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTER_PRINT_ON_WEB), NULL);
         return true;
     }
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTER_ADVICE), NULL);
+    ledger_note(call, OUTLINE_INFO,
+                LT(call, poster.spot[0] == '\0' ? MSG_POSTER_ADVICE_STATION : MSG_POSTER_ADVICE),
+                NULL);
     ledger_tool(call, "ask_revoke", "close", MSG_POSTER_REVOKE,
                 LP(call, POSTERS_PATH "/one/%s/revoke", poster.id));
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,

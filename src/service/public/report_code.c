@@ -104,7 +104,8 @@ static enum report_code_state check_station(struct store *store, const char *id,
     }
     (void)str_copy(out->station, sizeof out->station, id);
     (void)str_copy(out->code.id, sizeof out->code.id, id);
-    return REPORT_CODE_IN_FORCE;
+    struct poster poster;
+    return poster_find_at(store, id, "", &poster) ? REPORT_CODE_IN_FORCE : REPORT_CODE_ENDED;
 }
 
 enum report_code_state report_code_check(struct store *store, const struct hub_keys *keys,

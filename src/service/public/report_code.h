@@ -4,7 +4,8 @@
  *   POSTER.MAC  a poster's id, and 128 bits that only the hub can compute
  *   CARD        the id of a rider's card, which is a hash of the card's own code. A forwarded link
  *               therefore cannot be used as the card at a kiosk.
- *   STATION     the id of a station that shows its services on phones, as its own page links it */
+ *   STATION     the id of a station that shows its services on phones, as its own page links it.
+ *               It works only while the poster for the whole station is in force. */
 #ifndef SERVICE_PUBLIC_REPORT_CODE_H
 #define SERVICE_PUBLIC_REPORT_CODE_H
 

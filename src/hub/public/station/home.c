@@ -97,7 +97,9 @@ static void put_report_row(struct station_visit *page)
     const struct html *html = &page->visit.html;
     const char *station = page->visit.station->id;
     char kiosk[KIOSK_ID_SIZE];
-    if (station_offers(page, STATION_PAGE_SERVICES) &&
+    struct report_origin origin;
+    if (report_code_check(html->store, page->visit.call->host->keys, station, html->now, &origin) ==
+            REPORT_CODE_IN_FORCE &&
         poster_offers_any(page->catalogue, station) &&
         jot_find_kiosk(html->store, station, kiosk)) {
         station_put_row(page,

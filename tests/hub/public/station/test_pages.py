@@ -94,10 +94,17 @@ class PagesTest(StationTest):
         self.assertEqual(self.ask(path, {**self.ask(path).hidden(), "move": move}).status, 303)
         self.assertNotIn("请收藏", self.ask(path).text)
 
-    def make_poster(self, staff):
-        form = next(form for form in staff.get(POSTERS + "/new").forms
-                    if ["station"] in form.fields.values())
+    def press(self, staff, path, part):
+        form = next(form for form in staff.get(path).forms if [part] in form.fields.values())
         staff.submit(form, {name: values[0] for name, values in form.fields.items()})
+
+    def check_reports_are_closed(self):
+        home = self.ask("/S/demo")
+        self.assertEqual((home.status, "/R/" in home.text), (200, False))
+        self.assertEqual(self.ask("/R/demo/road").status, 410)
+
+    def make_poster(self, staff):
+        self.press(staff, POSTERS + "/new", "station")
         poster, = self.hub.rows("SELECT id FROM poster")
         link = scan(staff.get(f"{POSTERS}/sheet/{poster['id']}").body.decode())
         return link[link.index("/R/"):]
@@ -165,15 +172,25 @@ class PagesTest(StationTest):
             self.assertEqual(self.ask("/S/demo/services/" + end).location,
                              "../../../S/demo/services")
 
-    def test_lent_places_count_and_problems_need_no_poster(self):
+    def test_lent_places_count_and_reports_follow_the_poster(self):
         self.begin(capacity=30)
         self.stage.start_kiosk(content=str(self.content))
         wait_until(lambda: self.hub.rows("SELECT 1 FROM pool WHERE session = ? AND granted = 6",
                                          TOMORROW.split("/")[-1]), "the kiosk's places")
         self.assert_says(self.ask(TOMORROW), "还有 30 位")
+        staff = self.sign_in()
+        desk = staff.get("/counter/new/book/small").body.decode()
+        self.assertEqual(set(re.findall(r"还有 (\d+) 位", desk)), {"30"})
+        self.check_reports_are_closed()
+        self.make_poster(staff)
         self.assert_says(self.ask("/S/demo"), '/R/demo"')
         self.assert_says(self.ask("/R/demo"), '/R/demo/road"')
         self.assert_ticket(self.book("/R/demo/road", **HOLE))
+        begun = self.fill(self.ask("/R/demo/road"), **HOLE)
+        poster, = self.hub.rows("SELECT id FROM poster")
+        self.press(staff, f"{POSTERS}/one/{poster['id']}/revoke", "revoke")
+        self.check_reports_are_closed()
+        self.assertEqual(self.ask("/R/demo/road", begun).status, 410)
         with open(self.content / "demo/station.yaml", "a", encoding="utf-8") as file:
             file.write("  not_on_phone: [services]\n")
         self.hub.ctl("load", str(self.content))
