@@ -341,8 +341,13 @@ static void read_layout(struct excel *x)
     }
 }
 
+/* Each version of Excel numbered its cell records anew, by changing only two bits. Some programs
+ * write a formula of Excel 97 under an older number. Any other such cell cannot be read. */
 static void read_sheet_record(struct excel *x)
 {
+    enum { VERSION_BITS = 0x600, FIRST_CELL = 0x02 };
+    uint32_t kind = x->in.id & ~(uint32_t)VERSION_BITS;
+    x->in.id = kind == ID_FORMULA ? kind : x->in.id;
     switch (x->in.id) {
     case ID_SHARED_TEXT:
     case ID_TEXT:
@@ -358,6 +363,10 @@ static void read_sheet_record(struct excel *x)
         read_formula_text(x);
         break;
     default:
+        if ((kind >= FIRST_CELL && kind < ID_FORMULA) ||
+            kind == (ID_SHORT_NUMBER & ~VERSION_BITS)) {
+            gather_fail(x->gather, SPREADSHEET_OTHER_FORMAT);
+        }
         read_layout(x);
     }
 }

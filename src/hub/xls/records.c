@@ -6,15 +6,18 @@
 
 enum { CONTINUE = 0x3C, HEADER_SIZE = 4, TEXT_IS_WIDE = 1, HAS_PHONETICS = 4, HAS_RUNS = 8 };
 
+/* A file for two versions of Excel has both streams, and its Book is that of Excel 95. */
 static int find_workbook(GsfInfile *file)
 {
+    int book = -1;
     for (int i = 0; i < gsf_infile_num_children(file); i++) {
         const char *name = gsf_infile_name_by_index(file, i);
         if (name != NULL && g_ascii_strcasecmp(name, "Workbook") == 0) {
             return i;
         }
+        book = name != NULL && g_ascii_strcasecmp(name, "Book") == 0 ? i : book;
     }
-    return -1;
+    return book;
 }
 
 struct records records_open(struct gather *gather, const void *bytes, size_t len)

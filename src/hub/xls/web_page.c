@@ -1,6 +1,7 @@
 /* Makes one sheet of a web page. Its tables follow each other, also the nested ones. A text outside
  * the cells gets a row of its own, because a title can say who is listed below it. */
 #include <ctype.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -15,6 +16,7 @@ enum { TABLES_MAX = 16, DEPTH_MAX = 256, SPAN_MAX = 65534, STYLE_SIZE = 1024 };
 /* An element passes these on to the elements within it. */
 struct look {
     bool is_struck, is_hidden, is_unread;
+    bool overflows; /* Its colspan only lets text run into empty cells. This is not passed on. */
     uint8_t colour;
 };
 
@@ -24,6 +26,7 @@ struct table {
     struct tall_cell {
         struct cell cell;
         size_t width, rows_left; /* counting the current row */
+        bool overflows;
     } tall[SPREADSHEET_COLUMNS_MAX];
 };
 
@@ -34,7 +37,8 @@ struct page {
     struct table tables[TABLES_MAX];
     size_t depth, table, next_row;
     bool has_cells, is_in_cell;
-    size_t width, height; /* of the cell being read */
+    struct tall_cell own; /* the cell being read */
+    const char *number;   /* its x:num, or NULL */
     struct buf text;
     unsigned runs;
     uint8_t colour;
@@ -49,14 +53,20 @@ static bool is_among(const char *name, const char *const *names)
 }
 #define IS_AMONG(name, ...) is_among((name), (const char *const[]){__VA_ARGS__, NULL})
 
-static const char *attribute(const xmlChar **attributes, const char *name)
+static const char *find_attribute(const xmlChar **attributes, const char *name)
 {
     for (; attributes != NULL && attributes[0] != NULL; attributes += 2) {
-        if (str_equal((const char *)attributes[0], name) && attributes[1] != NULL) {
-            return (const char *)attributes[1];
+        if (str_equal((const char *)attributes[0], name)) {
+            return attributes[1] != NULL ? (const char *)attributes[1] : "";
         }
     }
-    return "";
+    return NULL;
+}
+
+static const char *attribute(const xmlChar **attributes, const char *name)
+{
+    const char *value = find_attribute(attributes, name);
+    return value != NULL ? value : "";
 }
 
 static size_t span_of(const xmlChar **attributes, const char *name)
@@ -83,6 +93,7 @@ static struct look look_within(struct look look, const char *name, const xmlChar
     }
     look.is_struck |= IS_AMONG(name, "s", "strike", "del") || strstr(style, "line-through") != NULL;
     look.is_hidden |= strstr(style, "display:none") != NULL;
+    look.overflows = strstr(style, "mso-ignore:colspan") != NULL;
     look.is_unread |= IS_AMONG(name, "title", "xml", "rt");
     add_colour(&look, attribute(attributes, "bgcolor"));
     add_colour(&look, attribute(attributes, "color"));
@@ -102,8 +113,33 @@ static void put_wide(struct page *page, size_t column, struct tall_cell wide)
 {
     size_t row = page->tables[page->table].row;
     gather_cell(page->gather, row, column, wide.cell);
-    if (wide.width > 1) {
+    if (wide.width > 1 && !wide.overflows) {
         gather_merge(page->gather, (struct span){row, column, row, column + wide.width - 1});
+    }
+}
+
+/* x:num has a number's full value, or is empty if the text has it. The value replaces a text that
+ * rounds or hides it, but not a date, a time or a percentage, which only the text makes clear. */
+static void apply_number(struct cell *cell, const char *number, struct arena *arena)
+{
+    char digits[SPREADSHEET_TEXT_MAX] = "", *end = NULL;
+    const char *full = number[0] != '\0' ? number : cell->text;
+    double value = strtod(full, &end);
+    if (end == full || *end != '\0' || !isfinite(value) || strpbrk(cell->text, ":%") != NULL) {
+        return;
+    }
+    const char *at = cell->text + strcspn(cell->text, "0123456789");
+    for (size_t len = 0; *at != '\0' && len + 1 < sizeof digits; at++) {
+        if (*at != ',') {
+            digits[len++] = *at;
+        }
+    }
+    if (strtod(cell->text, &end) == value && *end == '\0') {
+        cell->is_number = true;
+    } else if (cell->text[0] == '#' || strstr(digits, "E+") != NULL ||
+               (digits[0] != '\0' && fabs(strtod(digits, NULL) - fabs(value)) <= 0.5)) {
+        cell->text = arena_printf(arena, "%.15G", value);
+        cell->is_number = true;
     }
 }
 
@@ -115,13 +151,17 @@ static void end_text(struct page *page)
                         .colour = page->colour};
     gather_strike(page->sheet, &cell, page->runs, false);
     if (page->is_in_cell) {
-        struct tall_cell own = {cell, page->width, page->height};
+        struct tall_cell own = page->own;
+        own.cell = cell;
+        if (page->number != NULL) {
+            apply_number(&own.cell, page->number, page->gather->arena);
+        }
         if (table->column < SPREADSHEET_COLUMNS_MAX) {
             table->tall[table->column] = own;
         }
         gather_hide(page->sheet, &own.cell, &table->is_row_hidden);
         put_wide(page, table->column, own);
-        table->column += page->width;
+        table->column += own.width;
     } else if (cell.text[0] != '\0') {
         gather_cell(page->gather, page->next_row++, 0, cell);
     }
@@ -155,8 +195,11 @@ static void begin_cell(struct page *page, const xmlChar **attributes)
         table->column += table->tall[table->column].width;
     }
     page->has_cells = page->is_in_cell = true;
-    page->width = span_of(attributes, "colspan");
-    page->height = span_of(attributes, "rowspan");
+    page->own.width = span_of(attributes, "colspan");
+    page->own.rows_left = span_of(attributes, "rowspan");
+    page->own.overflows = look_now(page)->overflows;
+    const char *number = find_attribute(attributes, "x:num");
+    page->number = number != NULL ? arena_strdup(page->gather->arena, number) : NULL;
 }
 
 /* ---- the parser's events ---- */
@@ -250,6 +293,27 @@ static bool is_cut_off(const char *text)
     return is_open;
 }
 
+/* Browsers accept &nbsp without a semicolon, and skip <![if …]> and <![endif]>. libxml2 would make
+ * text of them. */
+static const char *mend(const char *text, size_t len, struct arena *arena)
+{
+    char *mended = arena_alloc(arena, len + 1), *to = mended;
+    for (const char *at = text; *at != '\0';) {
+        bool is_condition = *at == '<' && (str_starts(at, "<![if") || str_starts(at, "<![endif"));
+        const char *end = is_condition ? at + 1 + strcspn(at + 1, "<]") : NULL;
+        if (end != NULL && str_starts(end, "]>")) {
+            at = end + strlen("]>");
+        } else if (*at == '&' && str_starts(at, "&nbsp")) {
+            at += strlen("&nbsp");
+            at += *at == ';';
+            to = stpcpy(to, "\xC2\xA0");
+        } else {
+            *to++ = *at++;
+        }
+    }
+    return mended;
+}
+
 void web_page_read(struct gather *gather, const char *text, size_t len, struct workbook *book)
 {
     struct page *page = arena_alloc(gather->arena, sizeof *page);
@@ -267,7 +331,8 @@ void web_page_read(struct gather *gather, const char *text, size_t len, struct w
                                     .characters = on_text,
                                     .ignorableWhitespace = on_text,
                                     .cdataBlock = on_style_or_script};
-    xmlFreeDoc(htmlCtxtReadMemory(parser, text, (int)len, NULL, "UTF-8",
+    text = mend(text, len, gather->arena);
+    xmlFreeDoc(htmlCtxtReadMemory(parser, text, (int)strlen(text), NULL, "UTF-8",
                                   HTML_PARSE_RECOVER | HTML_PARSE_NONET | HTML_PARSE_IGNORE_ENC |
                                       HTML_PARSE_NOERROR | HTML_PARSE_NOWARNING | XML_PARSE_HUGE));
     if (parser->disableSAX != 0) { /* The parser gave up before the end. */

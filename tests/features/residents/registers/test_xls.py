@@ -44,10 +44,18 @@ def packed(stream):
     return file.getvalue()
 
 
-def with_formula(result, after=b""):
+def renamed(file, name):
+    """Gives the workbook's stream another name in the directory of the compound file."""
+    def entry(text):
+        return struct.pack("<64sH", text.encode("utf-16-le"), 2 * len(text) + 2)
+    before, after = file.split(entry("Workbook"))
+    return before + entry(name) + after
+
+
+def with_formula(result, after=b"", kind=6):
     """xlwt cannot save a formula's result, so this adds the cell C2 before the last record."""
     stream = workbook(HEADER, ZHAO[:2]).get_biff_data()
-    formula = record(6, struct.pack("<3H", 1, 2, 15) + result + bytes(8))
+    formula = record(kind, struct.pack("<3H", 1, 2, 15) + result + bytes(8))
     return packed(stream[:-4] + formula + after + stream[-4:])
 
 
@@ -128,6 +136,52 @@ class XlsTest(Importing):
         self.check(spans, ["李梅|xuefu 2 1 101", "钱桂香|xuefu 2 1 101|13900000102"], ["B4", "B5"])
         self.check(titled, [STORED], ["A3", "A3"])
         self.assertIn("删除线", styled)
+
+    def test_text_that_overflows_is_not_in_the_next_column(self):
+        page = PAGE.replace("&nbsp;", "<th>联系人电话<th>出生日期").replace(
+            "<td>139", "<td colspan=2 style='MSO-IGNORE: colspan'>139")
+        self.check(self.take(page + "<td>1941-03-08</table>")[0], [STORED + "|1941-03-08"])
+
+    def test_a_web_page_has_the_full_value_of_a_number(self):
+        page = PAGE.replace("&nbsp;", "<th>出生日期").replace("<td>13900000101", "")
+        cases = (("1.39E+10", 15043, "1941年3月8日", "1941-03-08"),
+                 ("####", 15043, "####", "1941-03-08"),
+                 ("139-0000-0101", 1941.1, "1941.10", "1941-10"),
+                 ("13900000101", 1941.03, "1,941", "1941-03"))
+        tables = (f'{page}<td x:num="13900000101">{phone}<td x:num="{value}">{shown}</table>'
+                  for phone, value, shown, _ in cases)
+        *read, unclear = self.take(*tables, page + "<td><td x:num>1941.1</table>")
+        for case, said in zip(cases, read):
+            self.check(said, [f"{STORED}|{case[-1]}"])
+        self.assertRegex(unclear, "D2\t.*1941.1")
+
+    def test_a_space_may_lack_its_semicolon(self):
+        page = PAGE.replace("&nbsp;", "&nbsp").replace(">139", ">&nbsp139")
+        self.check(self.take(page + "</table>")[0], [STORED])
+
+    def test_the_footer_of_excel_is_no_row(self):
+        said, = self.take(f"<!--[if gte mso 9]><xml>居民</xml><![endif]-->{PAGE}</td></tr>"
+                          "<![if supportMisalignedColumns]><tr height=0 style='display:none'>"
+                          "<td width=72></td></tr><![endif]></table>")
+        self.check(said, [STORED])
+
+    def test_cells_of_other_versions_are_read_or_refused(self):
+        results = self.take(*(with_formula(struct.pack("<d", ZHAO[2]), kind=kind)
+                              for kind in (0x206, 0x406, 2, 3, 4, 5, 0x7E, 0x403)))
+        for said in results[:2]:
+            self.check(said, [STORED])
+        for said in results[2:]:
+            self.assertRegex(said, "mistakes\t.*另存为.*xlsx")
+
+    def test_the_stream_may_be_named_book(self):
+        stream = workbook(HEADER, ZHAO).get_biff_data()
+        excel95 = stream[:5] + b"\5" + stream[6:]
+        results = self.take(*(renamed(packed(stream), name) for name in ("Book", "BOOK", "Text")),
+                            renamed(packed(excel95), "Book"))
+        for said in results[:2]:
+            self.check(said, [STORED])
+        for said in results[2:]:
+            self.assertRegex(said, "mistakes\t.*另存为.*xlsx")
 
     def test_refusals(self):
         stream = workbook(HEADER, ZHAO).get_biff_data()
