@@ -26,7 +26,9 @@ enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px,
                                 struct dot_limits limits, struct samples *out,
                                 int *turn) MUST_CHECK;
 enum status picture_decode_png(const void *bytes, size_t len, struct dot_limits limits,
-                               struct samples *out) MUST_CHECK;
+                               struct samples *out, int *turn) MUST_CHECK;
+/* Returns the turn in an Exif block, with or without its leading "Exif", or 1 if it has none. */
+int picture_read_turn(const uint8_t *bytes, size_t len);
 /* picture_read with other limits. */
 enum status picture_read_within(const void *bytes, size_t len, int side_px,
                                 struct dot_limits limits, struct picture *out) MUST_CHECK;

@@ -52,15 +52,15 @@ static unsigned read_number(const uint8_t *bytes, int n, bool is_little)
     return value;
 }
 
-/* The tag in the first directory of an Exif block; 1 where there is none. */
-static int read_turn(const uint8_t *bytes, size_t len)
+int picture_read_turn(const uint8_t *bytes, size_t len)
 {
     enum { TIFF_AT = 6, ENTRY = 12, TAG = 0x0112 };
-    if (len < TIFF_AT + 8 || memcmp(bytes, "Exif\0", TIFF_AT) != 0) {
+    size_t skipped = len >= TIFF_AT && memcmp(bytes, "Exif\0", TIFF_AT) == 0 ? TIFF_AT : 0;
+    const uint8_t *tiff = bytes + skipped;
+    size_t rest = len - skipped;
+    if (rest < 8 || (tiff[0] != 'I' && tiff[0] != 'M')) {
         return 1;
     }
-    const uint8_t *tiff = bytes + TIFF_AT;
-    size_t rest = len - TIFF_AT;
     bool is_little = tiff[0] == 'I';
     size_t at = read_number(tiff + 4, 4, is_little);
     if (at > rest - 2) {
@@ -144,7 +144,7 @@ enum status picture_decode_jpeg(const void *bytes, size_t len, int least_px,
     *turn = 1;
     for (jpeg_saved_marker_ptr mark = jpeg.marker_list; mark != NULL && *turn == 1;
          mark = mark->next) {
-        *turn = read_turn(mark->data, mark->data_length);
+        *turn = picture_read_turn(mark->data, mark->data_length);
     }
     choose_scale(&jpeg, picture_fit_side((int)jpeg.image_width, (int)jpeg.image_height, least_px,
                                          limits.kept));

@@ -88,7 +88,7 @@ enum status picture_read_within(const void *bytes, size_t len, int side_px,
     enum status status = ERR_PARSE;
     *out = (struct picture){0};
     if (len > sizeof png && memcmp(bytes, png, sizeof png) == 0) {
-        status = picture_decode_png(bytes, len, limits, &samples);
+        status = picture_decode_png(bytes, len, limits, &samples, &turn);
     } else if (len > sizeof jpeg && memcmp(bytes, jpeg, sizeof jpeg) == 0) {
         status = picture_decode_jpeg(bytes, len, side_px, limits, &samples, &turn);
     }

@@ -1,4 +1,4 @@
-/* Pictures as offices save them, PNG and JPEG: turned upright, made smaller, on white, and packed
+/* Pictures as offices save them, PNG and JPEG: turned upright, made smaller, opaque, and packed
  * again for the way to the terminals. Only dots go on: what else stood in the file (where and when
  * a photo was taken, by whom) does not. No files, no clock; any thread. */
 #ifndef LIB_IMAGE_PICTURE_H
@@ -16,6 +16,8 @@
 enum { PICTURE_BYTES_MAX = 48 * 1024 * 1024, PICTURE_DOTS_MAX = 110 * 1000 * 1000 };
 /* The longer side of what terminals get: as much as a screen shows of it. */
 enum { PICTURE_SIDE_PX = 1600 };
+/* The least longer side of a picture, and that of a logo, which is shown small. */
+enum { PICTURE_LEAST_SIDE_PX = 600, PICTURE_LEAST_LOGO_PX = 128 };
 /* Packed it has at most so many bytes: the worst line carries that within six minutes. */
 enum { PICTURE_PACKED_MAX = 256 * 1024 };
 

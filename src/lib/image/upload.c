@@ -17,7 +17,8 @@ static void pack_to_fit(struct picture *picture, struct buf *out)
     }
 }
 
-enum upload_result upload_pack(const void *file, size_t len, struct packed_picture *out)
+enum upload_result upload_pack(const void *file, size_t len, int least_px,
+                               struct packed_picture *out)
 {
     struct dot_limits limits = {UPLOAD_PIXELS_MAX, UPLOAD_WHOLE_PIXELS_MAX, UPLOAD_PIXELS_MAX};
     struct picture picture;
@@ -30,7 +31,7 @@ enum upload_result upload_pack(const void *file, size_t len, struct packed_pictu
         return status == ERR_LIMIT ? UPLOAD_TOO_MANY_PIXELS : UPLOAD_UNREADABLE;
     }
     enum upload_result result = UPLOAD_TOO_SMALL;
-    if (picture.width_px >= UPLOAD_SIDE_LEAST_PX || picture.height_px >= UPLOAD_SIDE_LEAST_PX) {
+    if (picture.width_px >= least_px || picture.height_px >= least_px) {
         pack_to_fit(&picture, &out->bytes);
         out->width_px = picture.width_px;
         out->height_px = picture.height_px;

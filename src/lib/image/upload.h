@@ -10,7 +10,6 @@ enum {
     UPLOAD_MB = 20,
     UPLOAD_PIXELS_MAX = PICTURE_DOTS_MAX,
     UPLOAD_WHOLE_PIXELS_MAX = PHOTO_WHOLE_PIXELS_MAX,
-    UPLOAD_SIDE_LEAST_PX = 600, /* of the longer side, as for a content file */
 };
 
 enum upload_result {
@@ -27,6 +26,7 @@ struct packed_picture {
 };
 
 /* The result has only the pixels, and at most PICTURE_PACKED_MAX bytes. */
-enum upload_result upload_pack(const void *file, size_t len, struct packed_picture *out);
+enum upload_result upload_pack(const void *file, size_t len, int least_px,
+                               struct packed_picture *out);
 
 #endif

@@ -45,14 +45,14 @@ static void end(struct scene *scene)
 
 static struct uploaded_picture upload(struct scene *scene, char shade)
 {
-    enum { WIDTH_PX = UPLOAD_SIDE_LEAST_PX, HEIGHT_PX = 16, BYTES = 4 * WIDTH_PX * HEIGHT_PX };
+    enum { WIDTH_PX = PICTURE_LEAST_SIDE_PX, HEIGHT_PX = 16, BYTES = 4 * WIDTH_PX * HEIGHT_PX };
     struct picture pixels = {WIDTH_PX, HEIGHT_PX, memset(xalloc(BYTES), shade, BYTES)};
     struct uploaded_picture picture = {.width_px = WIDTH_PX, .height_px = HEIGHT_PX};
     struct store *hub = scene->world.hub.store;
     struct packed_picture packed;
     struct buf jpeg = {0};
     picture_encode_jpeg(&pixels, 90, &jpeg);
-    CHECK_INT(upload_pack(jpeg.data, jpeg.len, &packed), UPLOAD_PACKED);
+    CHECK_INT(upload_pack(jpeg.data, jpeg.len, WIDTH_PX, &packed), UPLOAD_PACKED);
     hash_name(packed.bytes.data, packed.bytes.len, picture.hash);
     CHECK_INT(store_begin(hub), OK);
     uploads_put(hub, &picture, packed.bytes.data, packed.bytes.len, scene->world.clock.wall);

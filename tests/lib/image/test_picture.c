@@ -298,6 +298,54 @@ static void test_palette(void)
     picture_fini(&picture);
 }
 
+static void check_transparent(const uint32_t drawn[4], const uint32_t expected[4])
+{
+    unsigned char png[256];
+    png_alloc_size_t len = sizeof png;
+    png_image image = {
+        .version = PNG_IMAGE_VERSION, .width = 2, .height = 2, .format = PNG_FORMAT_BGRA};
+    struct picture picture;
+    CHECK(png_image_write_to_memory(&image, png, &len, 0, drawn, 0, NULL));
+    CHECK_INT(picture_read(png, len, 2, &picture), OK);
+    check_quarters(&picture, 2, 2, expected);
+    picture_fini(&picture);
+}
+
+static void test_transparent(void)
+{
+    const uint32_t white = 0xFFFFFFFF, dark = 0xFF303030;
+    check_transparent((uint32_t[]){0x80000000, 0x80FF0000, 0, blue},
+                      (uint32_t[]){0xFF7F7F7F, 0xFFFF7F7F, white, blue});
+    check_transparent((uint32_t[]){white, 0, 0x00FFFFFF, white},
+                      (uint32_t[]){white, dark, dark, white});
+    /* White paper with a rounded corner is no white drawing. */
+    check_transparent((uint32_t[]){0, white, white, red}, (uint32_t[]){white, white, white, red});
+}
+
+/* Programs write the Exif chunk before the pixels or after them. */
+static void test_turned_png(void)
+{
+    enum { HEADER = 33, END = 12, EXIF = 26 };
+    unsigned char chunk[EXIF + 12] = "\0\0\0\32eXIfMM\0*\0\0\0\10\0\1\1\22\0\3\0\0\0\1\0\6";
+    struct picture whole = quarters(16, 8), out;
+    struct buf png = {0};
+    put_u32(chunk + 8 + EXIF, (uint32_t)crc32(0, chunk + 4, 4 + EXIF));
+    picture_encode_png(&whole, &png);
+    for (int i = 0; i < 2; i++) {
+        struct buf file = {0};
+        size_t at = i == 0 ? HEADER : png.len - END;
+        buf_append(&file, png.data, at);
+        buf_append(&file, chunk, sizeof chunk);
+        buf_append(&file, png.data + at, png.len - at);
+        CHECK_INT(read_buf(&file, file.len, &out), OK);
+        check_quarters(&out, 8, 16, (uint32_t[]){blue, red, grey, green});
+        picture_fini(&out);
+        buf_fini(&file);
+    }
+    buf_fini(&png);
+    picture_fini(&whole);
+}
+
 int main(void)
 {
     test_both_kinds();
@@ -308,6 +356,8 @@ int main(void)
     test_photo();
     test_sixteen_bits();
     test_palette();
+    test_transparent();
+    test_turned_png();
     test_ink();
     return check_done();
 }

@@ -2,6 +2,7 @@
 
 import contextlib
 import datetime
+import os
 import pathlib
 import re
 import sqlite3
@@ -19,9 +20,9 @@ LOGO = ("####", "#..#", "#.##", "#...")
 LOGO_DOTS = 64
 
 
-def draw_logo():
+def draw_logo(side=512):
     dots = " ".join("1" if cell == "#" else "0" for cell in "".join(LOGO))
-    return subprocess.run(["convert", "pbm:-", "-scale", "640x640", "PNG24:-"], check=True,
+    return subprocess.run(["convert", "pbm:-", "-scale", str(side), "PNG24:-"], check=True,
                           input=("P1 4 4 %s\n" % dots).encode(), capture_output=True,
                           timeout=PATIENCE_S).stdout
 
@@ -43,6 +44,8 @@ class LookTest(StageTest):
         form = next(form for form in self.staff.get(path).forms if "f.picture_seen" in form.fields)
         part = b'--edge\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'
         body = part % (b"token", form.shown["token"].encode()) + part % (b"picture_file", picture)
+        if "picture_logo" in form.shown:
+            body += part % (b"picture_logo", b"1")
         uploaded = self.staff.send("POST", "/counter/picture", body + b"--edge--\r\n",
                                    "multipart/form-data; boundary=edge")
         self.assertEqual(uploaded.status, 200)
@@ -55,6 +58,20 @@ class LookTest(StageTest):
         page = self.staff.get("/counter/studio/demo/review")
         form = next(form for form in page.forms if form.shown.get("part") == "publish")
         self.staff.submit(form, form.shown)
+
+    def test_only_a_logo_may_be_small_in_a_folder(self):
+        content = pathlib.Path(self.stage.content_with_small_series())
+        photo = "photos:\n  - {id: mark, name: {zh: 标志, en: Logo}, picture: mark.png}\n"
+        look = "look: {id: own, photo: mark, colour: blue}\n"
+        for side, text, notes in ((512, photo + look, []), (512, photo, ["warning: "]),
+                                  (100, photo + look, [""])):
+            (content / "demo/mark.png").write_bytes(draw_logo(side))
+            (content / "demo/mark.yaml").write_text(text, "utf-8")
+            done = subprocess.run([os.environ["YIZHAN_BIN"] + "/yizhanctl", "check", content],
+                                  capture_output=True, text=True, timeout=PATIENCE_S)
+            said = done.stdout + done.stderr
+            self.assertEqual(re.findall(r"(warning: )?mark.png is only", said), notes, said)
+            self.assertEqual(done.returncode != 0, side == 100, said)
 
     def test_from_the_upload_to_the_last_day(self):
         content = self.stage.content_with_small_series()

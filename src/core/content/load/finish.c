@@ -7,7 +7,7 @@
 #include "core/content/load/check.h"
 #include "lib/image/picture.h"
 
-enum { SIDE_LEAST_PX = 600, FILE_NAME_MAX = 100 };
+enum { FILE_NAME_MAX = 100 };
 
 void check_add(struct checker *checker, enum content_kind kind, const char *id,
                const struct node *node, json_t *json)
@@ -78,17 +78,11 @@ static bool read_picture(struct checker *checker, const struct node *name, struc
         if (status == OK) {
             status = picture_read(bytes, len, PICTURE_SIDE_PX, out);
         }
-        int side = out->width_px > out->height_px ? out->width_px : out->height_px;
         if (status != OK) {
             check_say(checker, name->at,
                       status == ERR_LIMIT ? MSG_FILE_PICTURE_LARGE : MSG_FILE_PICTURE_BAD, path,
                       text_fmt(checker->arena, checker->lang, MSG_EXPECTS_PICTURE,
                                check_number(checker, PICTURE_BYTES_MAX >> 20)));
-        } else if (side < SIDE_LEAST_PX) {
-            check_say(checker, name->at, MSG_FILE_PICTURE_SMALL, path,
-                      check_number(checker, out->width_px), check_number(checker, out->height_px),
-                      check_number(checker, SIDE_LEAST_PX));
-            status = ERR_PARSE;
         }
     }
     if (status == OK) {

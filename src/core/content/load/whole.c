@@ -8,6 +8,7 @@
 #include "core/content/load/rules_shared.h"
 #include "core/content/load/rules_twins.h"
 #include "core/content/load/schema_rules.h"
+#include "lib/image/picture.h"
 
 struct index {
     const struct object **objects; /* by kind, id, order of reading */
@@ -478,6 +479,39 @@ static void check_features(struct checker *checker, const struct index *index)
     }
 }
 
+static bool is_logo(const struct checker *checker, const struct object *photo)
+{
+    const struct object *look = checker->objects;
+    while (look != NULL &&
+           (look->kind != CONTENT_LOOK || strcmp(node_word(look->node, "photo"), photo->id) != 0)) {
+        look = look->next;
+    }
+    return look != NULL;
+}
+
+/* A photo of a logo's size only gets a warning, because an export can hold a former logo. */
+static void check_picture_sizes(struct checker *checker)
+{
+    for (const struct object *one = checker->objects; one != NULL; one = one->next) {
+        json_int_t width = json_integer_value(json_object_get(one->json, "width")),
+                   height = json_integer_value(json_object_get(one->json, "height"));
+        json_int_t side = width > height ? width : height;
+        const struct node *name =
+            side > 0 && !one->is_in_force ? yaml_get(one->node, "picture") : NULL;
+        bool is_photo = name != NULL && one->kind == CONTENT_PHOTO;
+        int least =
+            is_photo && is_logo(checker, one) ? PICTURE_LEAST_LOGO_PX : PICTURE_LEAST_SIDE_PX;
+        if (name != NULL && side < least) {
+            checker->file = one->file;
+            check_tell(checker,
+                       is_photo && side >= PICTURE_LEAST_LOGO_PX ? CONTENT_WARNING : CONTENT_ERROR,
+                       name->at, MSG_FILE_PICTURE_SMALL, name->text, check_number(checker, width),
+                       check_number(checker, height), check_number(checker, least),
+                       (const char *)NULL);
+        }
+    }
+}
+
 const struct object **check_whole(struct checker *checker, size_t *len)
 {
     struct index index = index_make(checker);
@@ -491,6 +525,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_calendars(checker, &index);
     check_badges(checker, index.objects, index.len);
     check_plans(checker, index.objects, index.len);
+    check_picture_sizes(checker);
     check_settled(checker, index.objects, index.len);
     check_features(checker, &index);
     check_changes(checker, index.objects, index.len);

@@ -169,6 +169,7 @@ struct picture_field sheet_picture_field(const struct sheet *sheet, struct level
     }
     return (struct picture_field){.studio = sheet->studio,
                                   .name = name,
+                                  .is_logo = sheet->kind == CONTENT_LOOK,
                                   .photo = is_own ? NULL : json_word(level.seen, rule->key),
                                   .fields = sheet->sent,
                                   .holder = is_own ? level.seen : NULL,

@@ -82,21 +82,20 @@ static void put_chosen(struct html *html, const struct picture_state *state)
 }
 
 /* Only a browser without script uses the button. */
-static void put_chooser(struct html *html, bool has_picture)
+static void put_chooser(struct html *html, bool has_picture, int least_px)
 {
     const char *replace = html_say(html, MSG_PICTURES_REPLACE);
     const struct web_button upload = {
         html_say(html, MSG_PICTURES_UPLOAD),
         .more = ATTRIBUTES(" formnovalidate formenctype=\"multipart/form-data\""
                            " formaction=\"" COUNTER_ROOT PICTURES_UPLOAD "\"")};
-    html_write(html,
-               "<div class=\"chooser\"><label><span data-replace=\"%s\">%s</span>"
-               "<input type=\"file\" name=\"" PICTURES_FILE_FIELD
-               "\" accept=\"image/jpeg,image/png\">"
-               "</label>%s</div><small>%s</small>",
-               replace, has_picture ? replace : html_say(html, MSG_PICTURES_CHOOSE),
-               markup_button(html, upload),
-               html_say(html, MSG_PICTURES_LIMITS, UPLOAD_MB, UPLOAD_SIDE_LEAST_PX));
+    html_write(
+        html,
+        "<div class=\"chooser\"><label><span data-replace=\"%s\">%s</span>"
+        "<input type=\"file\" name=\"" PICTURES_FILE_FIELD "\" accept=\"image/jpeg,image/png\">"
+        "</label>%s</div><small>%s</small>",
+        replace, has_picture ? replace : html_say(html, MSG_PICTURES_CHOOSE),
+        markup_button(html, upload), html_say(html, MSG_PICTURES_LIMITS, UPLOAD_MB, least_px));
 }
 
 void picture_field_put(const struct turn *turn, struct html *html,
@@ -105,21 +104,26 @@ void picture_field_put(const struct turn *turn, struct html *html,
     struct picture_state state = read_state(turn, field);
     const char *refusal = turn_query(turn, PICTURES_REFUSAL);
     int64_t result = 0;
+    int least_px = field->is_logo ? PICTURE_LEAST_LOGO_PX : PICTURE_LEAST_SIDE_PX;
     if (refusal != NULL && str_to_int(refusal, UPLOAD_PACKED, UPLOAD_TOO_SMALL, &result)) {
-        problem = pictures_explain((enum upload_result)result, html->lang, html->arena);
+        problem = pictures_explain((enum upload_result)result, least_px, html->lang, html->arena);
     } else if (state.is_upload_gone) {
         problem = text_get(html->lang, MSG_PICTURES_GONE);
     }
     html_write(html,
                "<fieldset class=\"picture-field\" id=\"picture\" data-mb=\"%d\" data-large=\"%s\""
                " data-failed=\"%s\" data-sending=\"%s\"><legend>%s<small>%s</small></legend>",
-               UPLOAD_MB, pictures_explain(UPLOAD_TOO_MANY_BYTES, html->lang, html->arena),
+               UPLOAD_MB,
+               pictures_explain(UPLOAD_TOO_MANY_BYTES, least_px, html->lang, html->arena),
                html_say(html, MSG_PICTURES_NOT_STORED), html_say(html, MSG_PICTURES_SENDING),
                field->label, field->hint);
     html_hidden(html, PICTURES_SEEN_FIELD, "1");
     html_hidden(html, PICTURES_HASH_FIELD, state.has_upload ? state.upload.hash : "");
+    if (field->is_logo) {
+        html_hidden(html, PICTURES_LOGO_FIELD, "1");
+    }
     put_chosen(html, &state);
-    put_chooser(html, state.has_upload || state.saved != NULL);
+    put_chooser(html, state.has_upload || state.saved != NULL, least_px);
     html_write(html,
                "<p class=\"error\" role=\"alert\">%s</p>"
                "<p class=\"muted\" role=\"status\"></p></fieldset>\n",

@@ -24,6 +24,7 @@ struct picture_field {
     const char *label, *hint;
     /* If this is set, staff are not asked to describe the picture, and a new one gets this name. */
     struct text name;
+    bool is_logo;
 };
 
 /* Writes the field with its label and hint. `problem` is shown below it, and may be NULL. */

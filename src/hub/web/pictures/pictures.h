@@ -13,7 +13,8 @@
 #define PICTURES_FILE_FIELD "picture_file"
 #define PICTURES_HASH_FIELD "f.picture" /* of a picture that was uploaded in this form */
 #define PICTURES_OFF_FIELD "f.picture_off"
-#define PICTURES_REFUSAL "picture" /* in a page's query: an enum upload_result */
+#define PICTURES_LOGO_FIELD "picture_logo" /* A logo may be smaller. */
+#define PICTURES_REFUSAL "picture"         /* in a page's query: an enum upload_result */
 
 /* Takes a form with a file. If the form has a draft's permit, the browser goes back to the
  * draft's page. Otherwise the answer is for pictures.js: the hash, or the sentence of a refusal. */
@@ -21,6 +22,7 @@ enum counter_next pictures_take_upload(struct turn *turn, turn_handler *dispatch
 turn_handler pictures_take_form, pictures_show;
 
 /* Says why a file was refused. UPLOAD_PACKED stands for a picture that was not stored. */
-const char *pictures_explain(enum upload_result result, enum lang lang, struct arena *arena);
+const char *pictures_explain(enum upload_result result, int least_px, enum lang lang,
+                             struct arena *arena);
 
 #endif

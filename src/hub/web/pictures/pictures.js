@@ -5,6 +5,7 @@
   async function upload(field, file) {
     const form = field.closest("form"), body = new FormData();
     body.append("token", form.elements.token.value);
+    if (form.elements.picture_logo) body.append("picture_logo", "1");
     body.append("picture_file", file);
     const answer = await fetch(root + "/picture", {method: "POST", body, redirect: "error"});
     const text = await answer.text();

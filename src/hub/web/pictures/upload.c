@@ -7,6 +7,7 @@
 #include "core/store/parts.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/uploads.h"
+#include "hub/form/form.h"
 #include "hub/web/forms/multipart.h"
 #include "hub/web/pictures/pictures.h"
 
@@ -16,12 +17,14 @@ enum { FIELDS_MAX = 2000 };
 struct picture_job {
     struct job_addition addition; /* first, so that one leads to the other */
     struct upload file;           /* in the request's body, which outlives the job */
+    int least_px;
     enum upload_result result;
     struct packed_picture packed;
     struct uploaded_picture stored;
 };
 
-const char *pictures_explain(enum upload_result result, enum lang lang, struct arena *arena)
+const char *pictures_explain(enum upload_result result, int least_px, enum lang lang,
+                             struct arena *arena)
 {
     switch (result) {
     case UPLOAD_PACKED:
@@ -31,8 +34,7 @@ const char *pictures_explain(enum upload_result result, enum lang lang, struct a
     case UPLOAD_TOO_MANY_PIXELS:
         return text_get(lang, MSG_PICTURES_TOO_MANY_PIXELS);
     case UPLOAD_TOO_SMALL:
-        return text_fmt(arena, lang, MSG_PICTURES_TOO_SMALL,
-                        text_number(arena, UPLOAD_SIDE_LEAST_PX));
+        return text_fmt(arena, lang, MSG_PICTURES_TOO_SMALL, text_number(arena, least_px));
     case UPLOAD_UNREADABLE:
         break;
     }
@@ -68,7 +70,8 @@ static void note_in_draft(struct counter_job *job, struct store *reader, const c
 static enum counter_next pack(struct counter_job *job, struct store *reader)
 {
     struct picture_job *picture = (struct picture_job *)job->addition;
-    picture->result = upload_pack(picture->file.data, picture->file.len, &picture->packed);
+    picture->result =
+        upload_pack(picture->file.data, picture->file.len, picture->least_px, &picture->packed);
     if (picture->result == UPLOAD_PACKED) {
         hash_name(picture->packed.bytes.data, picture->packed.bytes.len, picture->stored.hash);
         picture->stored.width_px = picture->packed.width_px;
@@ -107,8 +110,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s#picture", link));
         return;
     }
-    const char *text = is_done ? arena_strdup(arena, picture->stored.hash)
-                               : pictures_explain(picture->result, job->lang, arena);
+    const char *text = is_done
+                           ? arena_strdup(arena, picture->stored.hash)
+                           : pictures_explain(picture->result, picture->least_px, job->lang, arena);
     *answer = (struct counter_answer){.status = is_done                            ? 200
                                                 : picture->result == UPLOAD_PACKED ? BUSY
                                                                                    : UNUSABLE,
@@ -166,6 +170,9 @@ enum counter_next pictures_take_upload(struct turn *turn, turn_handler *dispatch
         struct picture_job *picture = xalloc(sizeof *picture);
         picture->addition = (struct job_addition){store_picture, destroy};
         picture->file = form.files[0];
+        size_t len = 0;
+        bool is_logo = form_find(form.fields.data, PICTURES_LOGO_FIELD, &len) != NULL;
+        picture->least_px = is_logo ? PICTURE_LEAST_LOGO_PX : PICTURE_LEAST_SIDE_PX;
         turn->job->addition = &picture->addition;
         turn->job->steps = &steps;
         turn->job->read = pack;

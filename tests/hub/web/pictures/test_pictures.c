@@ -102,7 +102,8 @@ static void check_refused(struct stage *stage, struct upload file, enum upload_r
 {
     upload(&stage->head, file);
     CHECK_INT(stage->head.status, 422);
-    CHECK_STR(stage->head.html, pictures_explain(why, LANG_ZH, &stage->arena));
+    CHECK_STR(stage->head.html,
+              pictures_explain(why, PICTURE_LEAST_SIDE_PX, LANG_ZH, &stage->arena));
     CHECK_INT(count_stored(stage), 0);
 }
 
@@ -128,7 +129,7 @@ static void test_files_beyond_the_limits_are_refused(void)
     cut.len /= 2;
     check_refused(&stage, cut, UPLOAD_UNREADABLE);
     check_refused(&stage, (struct upload){"<svg/>", 6}, UPLOAD_UNREADABLE);
-    check_refused(&stage, make_jpeg(&stage, UPLOAD_SIDE_LEAST_PX - 1, 20), UPLOAD_TOO_SMALL);
+    check_refused(&stage, make_jpeg(&stage, PICTURE_LEAST_SIDE_PX - 1, 20), UPLOAD_TOO_SMALL);
     check_refused(&stage, make_huge_jpeg(&stage), UPLOAD_TOO_MANY_PIXELS);
     check_refused(&stage, (struct upload){arena_alloc(&stage.arena, too_long), too_long},
                   UPLOAD_TOO_MANY_BYTES);
