@@ -3,7 +3,6 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/hash.h"
 #include "base/str.h"
@@ -11,40 +10,19 @@
 #include "core/crypto/keys.h"
 #include "core/domain/phone.h"
 #include "core/i18n/text.h"
-#include "core/parse/numerals.h"
-#include "core/parse/sign.h"
+#include "core/parse/address_token.h"
 
 #define DIGITS "0123456789"
 /* It begins another reading of the text before it. */
 #define AGAIN '~'
 
 /* Raise it with every change to the folding, or to what block.c writes. */
-enum { TERMS_FORM = 3 };
-enum { PHONE_END = 4, PHONE_SPACED_LEAST = 10 };
-
-/* The words that may follow a number in an address, and the mark that each leaves. */
-static const struct {
-    enum msg words;
-    const char *mark;
-} suffixes[] = {{MSG_FIND_AFTER_BUILDING, TERMS_BUILDING},
-                {MSG_FIND_AFTER_UNIT, "%"},
-                {MSG_BUILDING_GROUP, "@"},
-                {MSG_FIND_AFTER_ROOM, ""}};
-enum { SUFFIXES = sizeof suffixes / sizeof suffixes[0] };
+enum { TERMS_FORM = 4 };
+enum { PHONE_END = 4, PHONE_SPACED_LEAST = 10, CHARACTER_BYTES = 3 };
 
 int64_t terms_version(void)
 {
-    uint64_t hash = hash_word(HASH_BEGIN, TERMS_FORM);
-    for (size_t i = 0; i < SUFFIXES; i++) {
-        hash = hash_part(hash, text_get(LANG_ZH, suffixes[i].words));
-    }
-    static const enum msg others[] = {MSG_BUILDING_BEFORE, MSG_BUILDING_AFTER, MSG_BUILDING_MARKS,
-                                      MSG_FIND_WITHIN_BUILDING};
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
-        hash =
-            hash_part(hash_part(hash, text_get(LANG_ZH, others[i])), text_get(LANG_EN, others[i]));
-    }
-    return (int64_t)(hash >> 1);
+    return (int64_t)(address_hash_words(hash_word(HASH_BEGIN, TERMS_FORM)) >> 1);
 }
 
 /* ---- folding ---- */
@@ -57,37 +35,35 @@ static bool is_digit(uint32_t point)
 /* The next character in its plain form. Whatever only separates words is a space. */
 static uint32_t peek(const char *text, size_t *bytes)
 {
-    uint32_t point = utf8_next(text, strnlen(text, 4), bytes);
-    point = point >= 0xFF01 && point <= 0xFF5E ? point - 0xFF01 + '!' : point;
-    point = point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point;
+    uint32_t point = address_peek(text, bytes);
     bool is_sign = point < 0xC0 || (point >= 0x2000 && point <= 0x206F) ||
                    (point >= 0x3000 && point <= 0x303F && !utf8_is_chinese(point));
     return is_sign && !is_digit(point) && (point < 'a' || point > 'z') ? ' ' : point;
 }
 
-/* Moves past the longest of the words, and the spaces before it. */
-static bool take_word(const char **text, enum lang lang, enum msg words)
+static bool take_word(const char **text, unsigned kinds)
 {
-    const char *from = *text + strspn(*text, " "), *before = *text;
-    for (const char *word = text_get(lang, words); *word != '\0'; word += strspn(word, " ;")) {
-        size_t len = strcspn(word, " ;");
-        if (strncasecmp(from, word, len) == 0 && from + len > *text) {
-            *text = from + len;
-        }
-        word += len;
-    }
-    return *text != before;
+    return address_take_word(text, kinds | ADDRESS_ONLY_ZH) != 0;
 }
 
-/* Returns its mark, or NULL if there is no suffix. */
+/* Moves past the word after a number. Returns the mark that it leaves, or NULL if there is none. */
 static const char *take_suffix(const char **text)
 {
-    for (size_t i = 0; i < SUFFIXES; i++) {
-        if (take_word(text, LANG_ZH, suffixes[i].words)) {
-            return suffixes[i].mark;
-        }
+    const char *at = *text;
+    size_t bytes = 0;
+    unsigned kind = address_take_word(&at, ADDRESS_BUILDING | ADDRESS_UNIT | ADDRESS_GROUP |
+                                               ADDRESS_ROOM | ADDRESS_NUMBER | ADDRESS_ONLY_ZH);
+    /* In 12 单车 and 501 房东, the one character begins another word. */
+    if (kind == 0 ||
+        ((kind == ADDRESS_UNIT || kind == ADDRESS_ROOM) && peek(*text, &bytes) == ' ' &&
+         at - address_skip_spaces(*text) == CHARACTER_BYTES && utf8_is_chinese(peek(at, &bytes)))) {
+        return NULL;
     }
-    return NULL;
+    *text = at;
+    return kind == ADDRESS_BUILDING ? TERMS_BUILDING
+           : kind == ADDRESS_UNIT   ? "%"
+           : kind == ADDRESS_GROUP  ? "@"
+                                    : "";
 }
 
 /* ---- parts of an address ---- */
@@ -108,7 +84,7 @@ static bool is_alphanumeric(uint32_t point)
 static bool take_dash(const char **at)
 {
     size_t bytes = 0;
-    bool is_dash = **at != '\0' && sign_meant(utf8_next(*at, strnlen(*at, 4), &bytes)) == '-';
+    bool is_dash = address_peek(*at, &bytes) == '-';
     *at += is_dash ? bytes : 0;
     return is_dash;
 }
@@ -123,7 +99,7 @@ static bool take_name(const char **text, char name[NAME_SIZE])
         own[len++] = (char)peek(at, &bytes);
         letters += !is_digit(peek(at, &bytes));
     }
-    int number = len == 0 ? numerals_take(&at) : 0;
+    int number = len == 0 ? address_take_number(&at) : 0;
     if (number < 0 || len > NAME_MOST || letters > 1) {
         return false;
     }
@@ -147,11 +123,11 @@ static bool is_before_door(const char *at)
 static struct address_part read_part(const char *at, bool has_prefix)
 {
     struct address_part part = {.mark = TERMS_BUILDING};
-    bool is_announced = take_word(&at, LANG_EN, MSG_BUILDING_BEFORE);
+    bool is_announced = address_take_word(&at, ADDRESS_BEFORE | ADDRESS_ONLY_EN) != 0;
     if (is_announced && *at++ != ' ') {
         return part;
     }
-    (void)take_word(&at, LANG_ZH, MSG_BUILDING_BEFORE);
+    (void)take_word(&at, ADDRESS_BEFORE);
     size_t bytes = 0;
     bool is_numeral = *at != '\0' && !is_alphanumeric(peek(at, &bytes));
     if (!take_name(&at, part.name)) {
@@ -160,22 +136,22 @@ static struct address_part read_part(const char *at, bool has_prefix)
     struct address_part longer = part;
     longer.end = at;
     if (take_dash(&longer.end) && take_name(&longer.end, longer.name) &&
-        (take_word(&longer.end, LANG_ZH, MSG_FIND_AFTER_BUILDING) || is_announced)) {
+        (take_word(&longer.end, ADDRESS_BUILDING) || is_announced)) {
         return longer;
     }
     bool is_letter = isalpha((unsigned char)part.name[0]);
     if (((is_letter || has_prefix) && is_before_door(at)) ||
-        (is_letter && part.name[1] == '\0' && take_word(&at, LANG_ZH, MSG_BUILDING_AFTER))) {
+        (is_letter && part.name[1] == '\0' && take_word(&at, ADDRESS_BUILDING | ADDRESS_VAGUE))) {
         part.end = at;
         return part;
     }
     /* 张三 社保 names no group, and 501 门锁 no unit. */
-    const char *mark = is_numeral && *at == ' ' ? NULL : take_suffix(&at), *rest = at;
+    const char *mark = is_numeral && address_peek(at, &bytes) == ' ' ? NULL : take_suffix(&at),
+               *rest = at;
     if (mark != NULL && strpbrk(mark, "@%") != NULL && strlen(part.name) > UNIT_MOST) {
         return part;
     }
-    if (mark != NULL && take_word(&rest, LANG_ZH, MSG_FIND_WITHIN_BUILDING) &&
-        take_name(&rest, part.name)) {
+    if (mark != NULL && take_word(&rest, ADDRESS_WITHIN) && take_name(&rest, part.name)) {
         part.end = rest;
     } else if (is_announced || (mark != NULL && mark[0] != '\0')) {
         part.mark = is_announced ? part.mark : mark;
@@ -231,8 +207,7 @@ static bool fold(const char *text, enum folding how, struct buf *out)
             continue;
         }
         const char *next = text;
-        if ((how == AS_SOUGHT || last == 0 || has_gap) &&
-            take_word(&next, LANG_ZH, MSG_BUILDING_MARKS)) {
+        if ((how == AS_SOUGHT || last == 0 || has_gap) && take_word(&next, ADDRESS_MARK)) {
             after_prefix = next;
         }
         text += bytes;
@@ -275,17 +250,17 @@ void terms_fold_label(const char *estate, const char *label, struct arena *arena
     /* A1 is also called A1栋, and 东楼 东座. */
     const char *end = text;
     for (const char *rest = end; *end != '\0'; rest = ++end) {
-        if (take_word(&rest, LANG_ZH, MSG_BUILDING_AFTER) && *rest == '\0') {
+        if (take_word(&rest, ADDRESS_BUILDING | ADDRESS_VAGUE) && *rest == '\0') {
             break;
         }
     }
-    for (const char *word = text_get(LANG_ZH, MSG_FIND_AFTER_BUILDING); *word != '\0';) {
-        int len = (int)strcspn(word, " ");
+    for (const char *word = text_get(LANG_ZH, MSG_ADDRESS_BUILDING); *word != '\0';) {
+        int len = (int)strcspn(word, ";");
         buf_putc(out, AGAIN);
         (void)fold(arena_printf(arena, "%.*s%.*s", (int)(end - text), text, len, word), AS_ADDRESS,
                    out);
         buf_putc(out, TERMS_TEXT_END);
-        word += len + (word[len] == ' ');
+        word += len + (word[len] == ';');
     }
 }
 

@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/parse/address_token.h"
 #include "core/parse/numerals.h"
 #include "features/residents/account.h"
 #include "features/residents/grammar.h"
@@ -21,9 +22,12 @@ enum { PART_SIZE = 24, NUMBER_DIGITS = 4, ROOMS_A_FLOOR = 100 };
 
 /* The first four are the parts of a door. 号 can follow a building or a room. */
 enum part { BUILDING, UNIT, FLOOR, ROOM, PARTS, NUMBERED = PARTS, PHASE, BARE };
-static const enum msg part_words[BARE] = {MSG_ADDRESS_BUILDING, MSG_ADDRESS_UNIT,
-                                          MSG_ADDRESS_FLOOR,    MSG_ADDRESS_ROOM,
-                                          MSG_ADDRESS_NUMBER,   MSG_ADDRESS_PHASE};
+static const unsigned part_words[BARE] = {ADDRESS_BUILDING | ADDRESS_YARD,
+                                          ADDRESS_UNIT,
+                                          ADDRESS_FLOOR,
+                                          ADDRESS_ROOM,
+                                          ADDRESS_NUMBER,
+                                          ADDRESS_PHASE};
 
 struct tokens {
     struct token {
@@ -55,29 +59,24 @@ static bool take_number(const char **at, char text[PART_SIZE])
 {
     const char *from = *at;
     size_t digits = strspn(from, DIGITS);
-    if (digits == 0) {
-        int value = numerals_take(at);
-        return value >= 0 && snprintf(text, PART_SIZE, "%d", value) > 0;
-    }
-    bool has_letter =
-        from[digits] >= 'a' && from[digits] <= 'e' && !islower((unsigned char)from[digits + 1]);
-    *at += digits + has_letter;
-    return digits <= NUMBER_DIGITS && !(digits > 2 && str_starts(from, "00")) /* 1 001 */ &&
-           snprintf(text, PART_SIZE, "%d%c", value_of(from),
-                    has_letter ? toupper(from[digits]) : '\0') > 0;
+    int value = address_take_number(at);
+    bool has_letter = digits > 0 && **at >= 'a' && **at <= 'e' && !islower((unsigned char)(*at)[1]);
+    *at += has_letter;
+    return value >= 0 && digits <= NUMBER_DIGITS &&
+           !(digits > 2 && str_starts(from, "00")) /* 1 001 */ &&
+           snprintf(text, PART_SIZE, "%d%c", value, has_letter ? toupper(from[digits]) : '\0') > 0;
 }
 
 static enum part take_part_word(const char **at)
 {
-    enum part found = BARE;
-    size_t longest = 0;
-    for (enum part part = BUILDING; part < BARE; part++) {
-        size_t len = sheet_begins(*at, part_words[part]);
-        found = len > longest ? part : found;
-        longest = len > longest ? len : longest;
+    unsigned kind =
+        address_take_word(at, ADDRESS_BUILDING | ADDRESS_YARD | ADDRESS_UNIT | ADDRESS_FLOOR |
+                                  ADDRESS_ROOM | ADDRESS_NUMBER | ADDRESS_PHASE);
+    enum part part = BUILDING;
+    while (part < BARE && (part_words[part] & kind) == 0) {
+        part++;
     }
-    *at += longest;
-    return found;
+    return part;
 }
 
 /* In Chinese the word follows its number, and in English it comes first. */
@@ -571,6 +570,7 @@ static bool is_plain_before(struct import *import, const char *word, const char 
         return true;
     }
     bool is_plain = sheet_find(before.word, MSG_ADDRESS_BUILDING) == NULL &&
+                    sheet_find(before.word, MSG_ADDRESS_YARD) == NULL &&
                     sheet_ends(before.word, MSG_CELL_PLACE_ENDS) > 0 &&
                     grammar_is_place(import, before.word);
     if (is_plain && import->account != NULL) {

@@ -160,8 +160,9 @@ bool grammar_is_contact(struct import *import, const char *word)
 bool grammar_is_place(struct import *import, const char *word)
 {
     return WORD_IS_MADE_OF(import, word, GRAMMAR_NUMBERS | GRAMMAR_PLACES, MSG_CELL_PLACE_ENDS,
-                           MSG_ADDRESS_BUILDING, MSG_ADDRESS_UNIT, MSG_ADDRESS_FLOOR,
-                           MSG_ADDRESS_ROOM, MSG_ADDRESS_FILLER, MSG_CELL_DITTO) &&
+                           MSG_ADDRESS_BUILDING, MSG_ADDRESS_YARD, MSG_ADDRESS_UNIT,
+                           MSG_ADDRESS_FLOOR, MSG_ADDRESS_ROOM, MSG_ADDRESS_FILLER,
+                           MSG_CELL_DITTO) &&
            !speaks_of_leaving(word);
 }
 
@@ -177,7 +178,7 @@ static bool has_title_words(struct import *import, const char *word)
 {
     return WORD_IS_MADE_OF(import, word, GRAMMAR_NUMBERS | GRAMMAR_CLASSES | GRAMMAR_PLACES,
                            MSG_TITLE_PLAIN, MSG_TITLE_AFTER_CLASS, MSG_ADDRESS_BUILDING,
-                           MSG_ADDRESS_UNIT, MSG_ADDRESS_FILLER) &&
+                           MSG_ADDRESS_YARD, MSG_ADDRESS_UNIT, MSG_ADDRESS_FILLER) &&
            !speaks_of_leaving(word);
 }
 

@@ -563,6 +563,8 @@ static void test_buildings(void)
                                             {"1栋", "1栋"},
                                             {"三栋二单元", "3栋"},
                                             {"3-2-201", "3栋"},
+                                            {"3#2梯201房", "3栋"},
+                                            {"3＃楼2门洞201户", "3栋"},
                                             {"chy3栋", "3栋"},
                                             {"3栋 3", ""},
                                             {"201 2", ""},
@@ -589,14 +591,20 @@ static void test_buildings(void)
         }
         CHECK_STR(found, arena_printf(&arena, "%s%s", sought[i][0], sought[i][1]));
     }
+    arena_fini(&arena);
+}
+
+static void test_words_that_look_like_addresses(void)
+{
+    struct arena arena = {0};
     struct buf name = {0};
     struct terms terms = terms_parse("王一栋", &arena);
     terms_fold_text("王一栋", &name);
     CHECK(terms_match(&terms, name.data) && terms_begin(&terms, name.data));
     terms_fold_phone("13800000021", &name);
-    terms_fold_text("张三问社保，501 的门锁坏了", &name);
-    static const char *const no_addresses[] = {"张三 社保", "张三 门", "0021社保", "0021 门锁",
-                                               "501 门锁"};
+    terms_fold_text("张三问社保，501 的门锁坏了，12 日丢了单车", &name);
+    static const char *const no_addresses[] = {"张三 社保", "张三 门",  "0021社保",
+                                               "0021 门锁", "501 门锁", "12 单车"};
     for (size_t i = 0; i < sizeof no_addresses / sizeof no_addresses[0]; i++) {
         terms = terms_parse(no_addresses[i], &arena);
         CHECK(terms_match(&terms, name.data));
@@ -609,6 +617,7 @@ int main(void)
 {
     test_words();
     test_buildings();
+    test_words_that_look_like_addresses();
     test_numbers();
     test_item_codes();
     test_erasing();

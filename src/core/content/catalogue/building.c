@@ -7,8 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/parse/numerals.h"
-#include "core/parse/sign.h"
+#include "core/parse/address_token.h"
 
 const struct estate *catalogue_recall_estate(const struct catalogue *catalogue, const char *id)
 {
@@ -71,32 +70,18 @@ bool building_has_labels(const struct catalogue *catalogue, const char *station)
 /* ---- reading ---- */
 
 /* A symbol is a character in its plain form, or NUMBER plus the value of a whole number. */
-enum { NUMBER = 0x200000, VALUE_MAX = 99999999 };
-
-static uint32_t peek(const char *at, size_t *bytes)
-{
-    *bytes = 0;
-    uint32_t sign = *at != '\0' ? sign_meant(utf8_next(at, strnlen(at, 4), bytes)) : 0;
-    return sign >= 'A' && sign <= 'Z' ? sign - 'A' + 'a' : sign;
-}
+enum { NUMBER = 0x200000 };
+enum { AFTER_NAME = ADDRESS_BUILDING | ADDRESS_VAGUE | ADDRESS_ONLY_ZH };
 
 /* Returns 0 at the end of the text. */
 static uint32_t take_symbol(const char **at)
 {
     size_t bytes = 0;
-    uint32_t sign = 0, value = 0;
-    while ((sign = peek(*at, &bytes)) == ' ') {
-        *at += bytes;
-    }
-    if (sign < '0' || sign > '9') {
-        int numerals = numerals_take(at);
-        *at += numerals < 0 ? bytes : 0;
-        return numerals < 0 ? sign : NUMBER + (uint32_t)numerals;
-    }
-    for (; (sign = peek(*at, &bytes)) >= '0' && sign <= '9'; *at += bytes) {
-        value = value <= VALUE_MAX ? value * 10 + sign - '0' : value;
-    }
-    return NUMBER + value;
+    *at = address_skip_spaces(*at);
+    int32_t number = address_take_number(at);
+    uint32_t symbol = number >= 0 ? NUMBER + (uint32_t)number : address_peek(*at, &bytes);
+    *at += bytes;
+    return symbol;
 }
 
 static bool is_at_end(const char *at)
@@ -105,27 +90,16 @@ static bool is_at_end(const char *at)
 }
 
 /* Returns what follows the longest of the words, or the text itself. */
-static const char *skip_word(const char *text, enum msg words)
+static const char *skip_word(const char *text, unsigned kinds)
 {
-    const char *rest = text;
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        for (const char *word = text_get(lang, words); *word != '\0'; word += *word == ';') {
-            const char *end = word + strcspn(word, ";"), *at = text;
-            bool is_same = true;
-            for (size_t bytes = 0; is_same && word < end; word += bytes) {
-                is_same = peek(word, &bytes) == take_symbol(&at);
-            }
-            rest = is_same && at > rest ? at : rest;
-            word = end;
-        }
-    }
-    return rest;
+    (void)address_take_word(&text, kinds | ADDRESS_SPACED);
+    return text;
 }
 
 /* `at` is the text after a leading word such as "Block". */
 static struct building_match match_label(const char *label, const char *text, const char *at)
 {
-    const char *own = skip_word(label, MSG_BUILDING_BEFORE);
+    const char *own = skip_word(label, ADDRESS_BEFORE);
     struct building_match match = {.is_label = true};
     bool lacks_start = own != label && at == text;
     while (!is_at_end(own)) {
@@ -133,12 +107,12 @@ static struct building_match match_label(const char *label, const char *text, co
         if (take_symbol(&own) != take_symbol(&at)) {
             break;
         }
-        if (is_at_end(skip_word(own, MSG_BUILDING_AFTER))) {
-            const char *rest = skip_word(at, MSG_BUILDING_AFTER);
+        if (is_at_end(skip_word(own, AFTER_NAME))) {
+            const char *rest = skip_word(at, AFTER_NAME);
             match.len = (size_t)(rest - text);
             match.is_short =
                 rest == at && (!is_at_end(own) || (lacks_start && (unsigned char)at[-1] < 0x80));
-        } else if (is_at_end(skip_word(own, MSG_BUILDING_GROUP))) {
+        } else if (is_at_end(skip_word(own, ADDRESS_GROUP))) {
             match.len = (size_t)(at - text);
             match.is_short = true;
         }
@@ -148,7 +122,7 @@ static struct building_match match_label(const char *label, const char *text, co
 
 struct building_match building_read_start(const struct estate *estate, const char *text)
 {
-    const char *at = skip_word(text, MSG_BUILDING_BEFORE);
+    const char *at = skip_word(text, ADDRESS_BEFORE);
     struct building_match best = {0};
     for (size_t i = 0; estate != NULL && i < estate->labels_len * LANG_COUNT; i++) {
         const struct building_label *label = &estate->labels[i / LANG_COUNT];
@@ -163,7 +137,7 @@ struct building_match building_read_start(const struct estate *estate, const cha
         }
     }
     int32_t number = (int32_t)take_symbol(&at) - NUMBER;
-    size_t len = number >= 0 ? (size_t)(skip_word(at, MSG_BUILDING_AFTER) - text) : 0;
+    size_t len = number >= 0 ? (size_t)(skip_word(at, AFTER_NAME) - text) : 0;
     bool is_plain = building_find_run(estate, number) != NULL &&
                     building_find_label(estate, number, LANG_ZH) == NULL;
     if (len > best.len || (len == best.len && is_plain)) {
@@ -185,7 +159,7 @@ bool building_is_group(const struct estate *estate, int64_t number)
     if (at == NULL || run == NULL || run->units * run->floors * run->rooms > 1) {
         return false;
     }
-    while (!is_at_end(skip_word(at, MSG_BUILDING_GROUP))) {
+    while (!is_at_end(skip_word(at, ADDRESS_GROUP))) {
         (void)take_symbol(&at);
     }
     return !is_at_end(at);
@@ -245,7 +219,7 @@ static bool has_name(const char *shown, const char *name)
     for (const char *at = shown; (at = strchr(at, ' ')) != NULL;) {
         size_t bytes = 0;
         if (str_starts(++at, name)) {
-            uint32_t next = peek(at + strlen(name), &bytes);
+            uint32_t next = address_peek(at + strlen(name), &bytes);
             if (next < 0x80 ? !isalnum((int)next) : !utf8_is_chinese(next)) {
                 return true;
             }

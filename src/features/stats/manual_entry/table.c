@@ -545,12 +545,14 @@ static bool lists_buildings(const struct sheet *sheet)
     struct cell_text word;
     for (size_t i = 0; i < ROWS_SEARCHED * sheet->columns; i++) {
         size_t row = i / sheet->columns, column = i % sheet->columns;
-        if (sheet_is_among(sheet_word_in(&word, sheet_cell(sheet, row, column).text),
-                           MSG_COLUMN_BUILDING) &&
-            sheet_ends(sheet_word_in(&word, sheet_cell(sheet, row + 1, column).text),
-                       MSG_ADDRESS_BUILDING) > 0 &&
-            sheet_ends(sheet_word_in(&word, sheet_cell(sheet, row + 2, column).text),
-                       MSG_ADDRESS_BUILDING) > 0) {
+        bool is_list = sheet_is_among(sheet_word_in(&word, sheet_cell(sheet, row, column).text),
+                                      MSG_COLUMN_BUILDING);
+        for (size_t below = row + 1; is_list && below <= row + 2; below++) {
+            const char *name = sheet_word_in(&word, sheet_cell(sheet, below, column).text);
+            is_list =
+                sheet_ends(name, MSG_ADDRESS_BUILDING) + sheet_ends(name, MSG_ADDRESS_YARD) > 0;
+        }
+        if (is_list) {
             return true;
         }
     }
