@@ -221,7 +221,7 @@ static int move_to_sqlite(struct migration *self)
     wrong = wrong != 0 ? wrong : open_staged(self);
     wrong = wrong != 0
                 ? wrong
-                : copy_and_compare(self, "DELETE FROM meta WHERE key = '" META_LONE_TIMELINE "'");
+                : copy_and_compare(self, "DELETE FROM meta WHERE key = '" META_TIMELINE "'");
     if (wrong != 0) {
         return wrong;
     }

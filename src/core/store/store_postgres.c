@@ -42,13 +42,10 @@ void store_postgres_grant_reports(struct db *db)
 
 bool store_postgres_note_server(struct db *db)
 {
-    bool may_have_lost =
-        db_int(db, 0,
-               "SELECT 1 FROM meta WHERE key = '" META_LONE_TIMELINE "' AND value <> " TIMELINE,
+    bool has_changed =
+        db_int(db, 0, "SELECT 1 FROM meta WHERE key = '" META_TIMELINE "' AND value <> " TIMELINE,
                "") != 0;
-    db_script(db, "DELETE FROM meta WHERE key = '" META_LONE_TIMELINE "';"
-                  "INSERT INTO meta(key, value) SELECT '" META_LONE_TIMELINE "', " TIMELINE
-                  " WHERE current_setting('synchronous_standby_names') = ''"
-                  " OR current_setting('synchronous_commit') = 'local'");
-    return may_have_lost;
+    db_script(db, "DELETE FROM meta WHERE key = '" META_TIMELINE "';"
+                  "INSERT INTO meta(key, value) SELECT '" META_TIMELINE "', " TIMELINE);
+    return has_changed;
 }

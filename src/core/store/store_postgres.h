@@ -10,8 +10,8 @@ enum {
     POSTGRES_FORMAT_MOVED = -1, /* yizhanctl migrate has taken the data elsewhere */
 };
 
-/* The timeline of a primary server that waits for no standby. */
-#define META_LONE_TIMELINE "lone_timeline"
+/* The timeline of the primary server. Earlier releases noted it only for an asynchronous one. */
+#define META_TIMELINE "lone_timeline"
 
 int store_postgres_read_format(struct db *db);
 void store_postgres_write_format(struct db *db, int format);
@@ -21,7 +21,7 @@ void store_postgres_create_like(struct db *db, struct db *model);
 /* Lets the role DATABASE_report read the report views, if the role exists. */
 void store_postgres_grant_reports(struct db *db);
 /* Records which server is the primary. Returns true if another one has taken over since the last
- * call, and the former one did not wait for a standby, so that its last commits may be lost. */
+ * call. The last commits may then be lost: nothing tells whether the standby was synchronous. */
 bool store_postgres_note_server(struct db *db);
 
 #endif

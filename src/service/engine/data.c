@@ -17,7 +17,7 @@
 #include "core/store/location.h"
 #include "core/store/revision.h"
 #include "core/store/store_postgres.h"
-#include "features/notifications/notification.h"
+#include "features/notifications/failover.h"
 #include "service/sync/identity.h"
 
 #define LOG_MODULE "hub"
@@ -61,8 +61,7 @@ static enum status open_keys(struct store *store, const char *key_path, const st
     return status;
 }
 
-/* Commits that a failover has lost are treated as after a restore: their kiosk numbers are not
- * given out again, and their messages are not sent again. */
+/* A failover may have lost enrolments, whose kiosk numbers must not be given out again. */
 static enum status begin_leading(struct store *store, const struct env *env, char *why,
                                  size_t why_size)
 {
@@ -70,10 +69,11 @@ static enum status begin_leading(struct store *store, const struct env *env, cha
     if (status == OK) {
         store_postgres_grant_reports(store_db(store));
         if (store_postgres_note_server(store_db(store))) {
-            LOG_WARN("the database has failed over to an asynchronous standby; kiosks resend their "
-                     "last changes, but those made by phone or on the web may be lost");
+            LOG_WARN(
+                "the database has failed over; if that was to an asynchronous standby, kiosks "
+                "resend their last changes, but those made by phone or on the web may be lost");
+            notification_note_failover(store, env->wall(env->ctx));
             status = fleet_begin_at(store, fleet_next_free(store));
-            status = status == OK ? notification_note_restore(store, env->wall(env->ctx)) : status;
         }
         if (status == OK) {
             status = store_commit(store);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/notifications/failover.h"
 #include "support/check.h"
 
 #include "post_office.h"
@@ -452,6 +453,29 @@ static void test_old_news_is_not_sent(struct office *office)
     CHECK_INT(notification_next_due(office->store), 0);
 }
 
+static void test_a_failover_holds_back_only_due_routine_texts(struct office *office)
+{
+    office_add_channel(office, "hook", MESSAGING_WEBHOOK, "", 0);
+    office_add_channel(office, "texts", MESSAGING_ALIYUN, "", 0);
+    struct notification due = TO_LI("due", MESSAGING_TEXT), held = TO_LI("held", MESSAGING_TEXT);
+    struct notification urgent = TO_LI("urgent", MESSAGING_TEXT);
+    due.priority = held.priority = NOTIFICATION_ROUTINE;
+    urgent.priority = NOTIFICATION_URGENT;
+    held.not_before = TEST_NOW + HOUR_S;
+    office_add(office, due);
+    office_add(office, held);
+    office_add(office, urgent);
+    office_add(office, NEWS("event"));
+    CHECK_INT(store_begin(office->store), OK);
+    notification_note_failover(office->store, ++office->world.clock.wall);
+    CHECK_INT(store_commit(office->store), OK);
+    CHECK_INT(office_claim(office), 2);
+    CHECK_STR(office_states(office, "event"), "sending:");
+    CHECK_STR(office_states(office, "urgent"), "sending:");
+    CHECK_STR(office_states(office, "due"), "unknown:interrupted");
+    CHECK_STR(office_states(office, "held"), "queued:");
+}
+
 static void test_what_was_removed(struct office *office)
 {
     struct verdict verdict;
@@ -527,6 +551,7 @@ int main(void)
         test_a_receiver_that_is_gone,
         test_withdrawing,
         test_old_news_is_not_sent,
+        test_a_failover_holds_back_only_due_routine_texts,
         test_what_was_removed,
         test_staff_reach_only_official_hosts,
     };
