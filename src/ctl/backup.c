@@ -9,7 +9,7 @@
 #include "core/store/location.h"
 #include "core/store/repair/examine.h"
 #include "ctl/ctl.h"
-#include "ctl/postgres.h"
+#include "ctl/postgres_tools.h"
 #include "ctl/sealed.h"
 #include "service/registry/features.h"
 

@@ -55,6 +55,9 @@ int ctl_rebuild(int argc, char **argv);
 struct ctl {
     struct env env;
     struct store *store;
+    /* Why ctl_open has failed. ERR_NOT_FOUND means that there is no data. */
+    enum status status;
+    char why[CTL_WHY_SIZE];
 };
 
 enum ctl_presence {

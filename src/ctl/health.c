@@ -1,44 +1,18 @@
 #include "ctl/health.h"
 
-#include <fcntl.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include "base/buf.h"
-#include "base/utf8.h"
-#include "core/crypto/env_real.h"
 #include "core/fleet/offsite.h"
 #include "core/fleet/safekeeping.h"
 #include "core/store/location.h"
 #include "core/store/repair/examine.h"
+#include "ctl/postgres_tools.h"
 #include "lib/postgres/postgres.h"
-#include "service/registry/features.h"
-
-extern char **environ;
 
 /* ---- a database that does not open ---- */
-
-static bool is_closed_by_damage(const char *db, char reason[DAMAGE_REASON_SIZE])
-{
-    struct env env;
-    struct store *store = NULL;
-    struct store_options reading = {.mechanisms = mechanisms,
-                                    .path = db,
-                                    .role = STORE_HUB,
-                                    .access = STORE_READ_ONLY,
-                                    .env = &env,
-                                    .must_exist = true,
-                                    .leaves_log = true,
-                                    .older = STORE_OLDER_STAYS};
-    bool is_damaged = env_real_init(&env) == OK &&
-                      store_open(&reading, &store, reason, DAMAGE_REASON_SIZE) == ERR_PARSE;
-    store_close(store);
-    return is_damaged;
-}
 
 static bool is_server_away(const char *url)
 {
@@ -64,76 +38,23 @@ static void add_damage(struct health *health, const char *reason)
                          MSG_DOCTOR_DATABASE_DAMAGED_DO);
 }
 
-static void explain_closed(struct health *health)
+static void explain_closed(struct health *health, enum status status, const char *reason)
 {
-    char url[LOCATION_URL_SIZE], reason[DAMAGE_REASON_SIZE] = "";
+    char url[LOCATION_URL_SIZE];
     bool has_server = location_find_url(health->db, url);
     if (has_server && is_server_away(url)) {
         add_database_problem(health, "no_server", health_say(MSG_HEALTH_NO_SERVER),
                              MSG_HEALTH_NO_SERVER_DO);
-    } else if (!has_server && is_closed_by_damage(health->db, reason)) {
+    } else if (!has_server && status == ERR_PARSE) {
         add_damage(health, reason);
+    } else if (status != ERR_NOT_FOUND) {
+        add_database_problem(health, "closed",
+                             HEALTH_FILL(health, MSG_DOCTOR_DATABASE_REFUSED, reason),
+                             MSG_DOCTOR_DATABASE_REFUSED_DO);
     } else {
         add_database_problem(health, "closed", health_say(MSG_DOCTOR_DATABASE_CLOSED),
                              MSG_DOCTOR_DATABASE_CLOSED_DO);
     }
-}
-
-/* ---- pg_dump ---- */
-
-/* Returns NULL, or the first line of the program's complaint. */
-static const char *run_quietly(struct arena *arena, const char *const *words)
-{
-    char line[CTL_WHY_SIZE] = "", rest[CTL_WHY_SIZE];
-    int ends[2], status = 0;
-    pid_t child = 0;
-    posix_spawn_file_actions_t actions;
-    if (pipe(ends) != 0) {
-        return "no more files can be opened";
-    }
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-    posix_spawn_file_actions_adddup2(&actions, ends[1], STDERR_FILENO);
-    int error = posix_spawnp(&child, words[0], &actions, NULL, (char *const *)words, environ);
-    posix_spawn_file_actions_destroy(&actions);
-    close(ends[1]);
-    for (ssize_t len = 0; (len = read(ends[0], rest, sizeof rest)) > 0;) {
-        size_t used = strlen(line), room = sizeof line - 1 - used;
-        memcpy(line + used, rest, (size_t)len < room ? (size_t)len : room);
-    }
-    close(ends[0]);
-    if (error != 0) {
-        return arena_strdup(arena, strerror(error));
-    }
-    if (waitpid(child, &status, 0) == child && status == 0) {
-        return NULL;
-    }
-    size_t len = strcspn(line, "\n");
-    return len > 0 && utf8_is_valid(line, len) ? arena_strndup(arena, line, len) : "it has failed";
-}
-
-/* It connects, compares the versions and locks every table as a backup does, but reads no rows. */
-static void check_pg_dump(struct health *health)
-{
-    char url[LOCATION_URL_SIZE];
-    if (!location_find_url(health->db, url)) {
-        return;
-    }
-    location_hide_password(url);
-    setenv("PGTARGETSESSIONATTRS", "read-write", 0);
-    setenv("PGCONNECT_TIMEOUT", "10", 0);
-    const char *words[] = {"pg_dump",  "--no-password", "--schema-only", "--lock-wait-timeout=10s",
-                           "--schema", POSTGRES_SCHEMA, "--dbname",      url,
-                           NULL};
-    const char *complaint = run_quietly(health->arena, words);
-    if (complaint == NULL) {
-        health_add_good(health, HEALTH_PG_DUMP, health_say(MSG_HEALTH_PG_DUMP_GOOD));
-        return;
-    }
-    health_add(health,
-               (struct health_finding){HEALTH_PG_DUMP, HEALTH_PROBLEM, "failing",
-                                       HEALTH_FILL(health, MSG_HEALTH_PG_DUMP_FAILS, complaint),
-                                       .remedy = health_say(MSG_HEALTH_PG_DUMP_DO)});
 }
 
 /* ---- judging ---- */
@@ -152,11 +73,11 @@ struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *ar
     }
     health_judge(&health, HEALTH_OF_ALL);
     if (health.store != NULL) {
-        check_pg_dump(&health);
+        ctl_postgres_check_tools(&health);
     } else if (health_find(&health, HEALTH_DATABASE, NULL) == NULL && examined == ERR_PARSE) {
         add_damage(&health, reason); /* This user may not write the note. */
     } else if (health_find(&health, HEALTH_DATABASE, NULL) == NULL) {
-        explain_closed(&health);
+        explain_closed(&health, ctl->status, ctl->store == NULL ? ctl->why : status_text(examined));
     }
     return health;
 }

@@ -17,7 +17,9 @@
 #include "core/store/store_postgres.h"
 #include "core/store/transfer.h"
 #include "ctl/postgres.h"
+#include "ctl/postgres_tools.h"
 #include "ctl/sealed.h"
+#include "features/health/health.h"
 #include "lib/sqlite/db.h"
 
 enum { OPTION_DB, OPTION_TO, OPTIONS_LEN };
@@ -168,6 +170,19 @@ static void print_count(const struct migration *self)
             self->count.rows, self->count.tables, self->to);
 }
 
+static void warn_of_tools(const char *db)
+{
+    struct arena arena = {0};
+    struct health health = {.db = db, .arena = &arena};
+    enum lang lang = ctl_lang_of_locale();
+    ctl_postgres_check_tools(&health);
+    if (health.n > 0 && health.findings->level != HEALTH_GOOD) {
+        fprintf(stderr, "%s: %s\n%s\n", program.name, health.findings->says.in[lang],
+                health.findings->remedy.in[lang]);
+    }
+    arena_fini(&arena);
+}
+
 static int move_to_postgres(struct migration *self)
 {
     char now[CTL_TIME_SIZE], aside[PATH_MAX];
@@ -191,6 +206,7 @@ static int move_to_postgres(struct migration *self)
     ctl_say("%s now holds that URL, so start the hub as before\n"
             "the SQLite database is kept for 30 days as %s\n",
             self->from, aside);
+    warn_of_tools(self->from);
     return EXIT_SUCCESS;
 }
 
@@ -219,9 +235,8 @@ static int move_to_sqlite(struct migration *self)
         db_script(store_db(self->source.store), "SET idle_in_transaction_session_timeout = 0");
     }
     wrong = wrong != 0 ? wrong : open_staged(self);
-    wrong = wrong != 0
-                ? wrong
-                : copy_and_compare(self, "DELETE FROM meta WHERE key = '" META_TIMELINE "'");
+    wrong = wrong != 0 ? wrong
+                       : copy_and_compare(self, "DELETE FROM meta WHERE key = '" META_TIMELINE "'");
     if (wrong != 0) {
         return wrong;
     }

@@ -83,17 +83,17 @@ static enum status upgrade_and_read(struct store_options options, struct store *
 int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path,
              enum ctl_presence presence, enum store_access access)
 {
-    char why[CTL_WHY_SIZE] = "";
+    char *why = ctl->why;
     int wrong = ctl_check_path(program, db_path);
-    *ctl = (struct ctl){0};
+    *ctl = (struct ctl){.status = ERR_NOT_FOUND};
     if (wrong != EXIT_SUCCESS) {
         return wrong;
     }
-    bool is_new = !location_is_url(db_path) && !is_there(db_path);
+    bool is_new = !location_is_url(db_path) && !is_there(db_path) && errno != EACCES;
     if (presence != CTL_MAY_CREATE && is_new) {
         return ctl_fail(program, "there is no database at %s", db_path);
     }
-    if (journal_check_not_alone(db_path, why, sizeof why) != OK) {
+    if (journal_check_not_alone(db_path, why, sizeof ctl->why) != OK) {
         return ctl_fail(program, "%s", why);
     }
     if (env_real_init(&ctl->env) != OK) {
@@ -108,10 +108,11 @@ int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path
                                     .leaves_log = true, /* to the hub, or to the last to close */
                                     .older = presence == CTL_AS_IT_IS ? STORE_OLDER_STAYS
                                                                       : STORE_OLDER_UPGRADED};
-    enum status status = store_open(&options, &ctl->store, why, sizeof why);
+    enum status status = store_open(&options, &ctl->store, why, sizeof ctl->why);
     if (status == ERR_VERSION && access == STORE_READ_ONLY) {
-        status = upgrade_and_read(options, &ctl->store, why, sizeof why);
+        status = upgrade_and_read(options, &ctl->store, why, sizeof ctl->why);
     }
+    ctl->status = status;
     if (status == ERR_PARSE) {
         char advice[DAMAGE_ADVICE_SIZE];
         damage_advise(db_path, why, advice, sizeof advice);

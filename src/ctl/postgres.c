@@ -1,21 +1,14 @@
 #include "ctl/postgres.h"
 
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-#include "base/file.h"
 #include "base/str.h"
 #include "core/store/location.h"
 #include "core/store/schema.h"
 #include "core/store/store_postgres.h"
 #include "ctl/ctl.h"
 #include "lib/postgres/postgres.h"
-
-extern char **environ;
 
 int ctl_postgres_lease(const struct program *program, const char *db, struct lease **out)
 {
@@ -58,78 +51,6 @@ bool ctl_postgres_is_dump(const char *path)
         fclose(file);
     }
     return is_read && str_equal(start, "PGDMP");
-}
-
-static int run_tool(const struct program *program, const char *const *words)
-{
-    pid_t child = 0;
-    int status = 0;
-    int error = posix_spawnp(&child, words[0], NULL, NULL, (char *const *)words, environ);
-    if (error != 0) {
-        return ctl_fail(program, "%s cannot be run (%s); install the package postgresql-client",
-                        words[0], strerror(error));
-    }
-    if (waitpid(child, &status, 0) != child || status != 0) {
-        return ctl_fail(program, "%s failed for the reason above", words[0]);
-    }
-    return EXIT_SUCCESS;
-}
-
-/* Runs a tool whose words include `url`, after filling that in. It uses the primary server. */
-static int run_tool_on(const struct program *program, const char *db, char url[LOCATION_URL_SIZE],
-                       const char *const *words)
-{
-    if (!location_find_url(db, url)) {
-        return ctl_fail(program, "%s no longer names a PostgreSQL database", db);
-    }
-    location_hide_password(url);
-    setenv("PGTARGETSESSIONATTRS", "read-write", 0);
-    setenv("PGCONNECT_TIMEOUT", "10", 0);
-    return run_tool(program, words);
-}
-
-int ctl_postgres_check_dump(const struct program *program, const char *dump)
-{
-    return run_tool(program, (const char *[]){"pg_restore", "--file=/dev/null", "--", dump, NULL});
-}
-
-int ctl_postgres_dump(const struct program *program, const char *db, const char *target)
-{
-    char url[LOCATION_URL_SIZE], part[PATH_MAX];
-    if (access(target, F_OK) == 0) {
-        return ctl_fail(program, "%s already exists; choose another name", target);
-    }
-    location_name_file(part, target, ".part");
-    unlink(part); /* of a backup that was cut off */
-    const char *words[] = {"pg_dump",  "--no-password", "--format=custom",
-                           "--schema", POSTGRES_SCHEMA, "--file",
-                           part,       "--dbname",      url,
-                           NULL};
-    int exit_status = run_tool_on(program, db, url, words);
-    if (exit_status == EXIT_SUCCESS) {
-        exit_status = ctl_postgres_check_dump(program, part);
-    }
-    if (exit_status == EXIT_SUCCESS && file_move(part, target) != OK) {
-        exit_status = ctl_fail(program, "%s cannot be written; check its disk", target);
-    }
-    unlink(part);
-    return exit_status;
-}
-
-int ctl_postgres_load(const struct program *program, const char *db, const char *dump)
-{
-    char url[LOCATION_URL_SIZE];
-    const char *words[] = {"pg_restore",
-                           "--no-password",
-                           "--single-transaction",
-                           "--no-owner",
-                           "--no-acl",
-                           "--dbname",
-                           url,
-                           "--",
-                           dump,
-                           NULL};
-    return run_tool_on(program, db, url, words);
 }
 
 int ctl_postgres_drop(const struct program *program, const char *db)

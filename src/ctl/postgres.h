@@ -17,11 +17,6 @@ int ctl_postgres_open_empty(const struct program *program, const char *db,
 int ctl_postgres_drop(const struct program *program, const char *db);
 
 bool ctl_postgres_is_dump(const char *path);
-/* Runs pg_dump, and gives the file its name only after pg_restore has read all of it. */
-int ctl_postgres_dump(const struct program *program, const char *db, const char *target);
-int ctl_postgres_check_dump(const struct program *program, const char *dump);
-/* Runs pg_restore as one transaction. */
-int ctl_postgres_load(const struct program *program, const char *db, const char *dump);
 
 int ctl_migrate(int argc, char **argv);
 

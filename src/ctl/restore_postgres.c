@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "ctl/postgres.h"
+#include "ctl/postgres_tools.h"
 #include "ctl/restoring.h"
 
 /* pg_restore makes the schema itself, so one that is there without data is removed. */

@@ -71,6 +71,7 @@ enum health_check { HEALTH_CHECK_LIST(HEALTH_CHECK_ENUM) HEALTH_CHECKS };
     X(STANDBY_HUB, "none")                                                                         \
     X(STANDBY_SERVER, "none")                                                                      \
     X(PG_DUMP, "failing")                                                                          \
+    X(PG_DUMP, "newer")                                                                            \
     X(RECOVERY_CODE, "none")                                                                       \
     X(BACKUP, "none")                                                                              \
     X(BACKUP, "old")                                                                               \

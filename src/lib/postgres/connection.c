@@ -7,10 +7,11 @@
 
 #include "base/library.h"
 #include "base/str.h"
+#include "lib/postgres/postgres.h"
 
 /* The lease needs idle_session_timeout. */
 enum { OLDEST_VERSION = 14, VERSION_UNIT = 10000 };
-enum { LOOK_MS = 200, REASON_SIZE = 300 };
+enum { LOOK_MS = 200, PROBE_MS = 1000, REASON_SIZE = 300 };
 
 static enum status load_library(struct connection *self)
 {
@@ -98,7 +99,7 @@ static void ignore_notice(void *ctx, const char *message)
     (void)message;
 }
 
-enum status connection_open(struct connection *self, const char *url)
+static enum status connect_to(struct connection *self, const char *url)
 {
     /* The URL may override the settings before it. With them, a server that has vanished is
      * noticed within five seconds. */
@@ -130,6 +131,49 @@ enum status connection_open(struct connection *self, const char *url)
         connection_close(self);
     }
     return status;
+}
+
+static int64_t ask_process(struct connection *self)
+{
+    int64_t process = 0;
+    return connection_run(self, "SELECT pg_backend_pid()", &process) == OK ? process : 0;
+}
+
+/* Every pooler announces a process id of its own. In transaction mode it also moves this connection
+ * to another server process, or lends this one's process to the next connection. */
+static bool is_session_shared(struct connection *self, const char *url)
+{
+    int64_t first = ask_process(self);
+    if (first == 0 || first == self->pq.backendPID(self->handle)) {
+        return false;
+    }
+    struct connection other = {.pq = self->pq, .patience_ms = PROBE_MS};
+    int64_t second = ask_process(self);
+    bool is_shared = (second != 0 && second != first) ||
+                     (connect_to(&other, url) == OK && ask_process(&other) == first);
+    connection_close(&other);
+    return is_shared;
+}
+
+enum status connection_open(struct connection *self, const char *url)
+{
+    enum status status = connect_to(self, url);
+    if (status == OK && is_session_shared(self, url)) {
+        snprintf(self->problem, sizeof self->problem,
+                 "the URL leads to a pooler in transaction mode, which cannot keep the hub's "
+                 "locks; connect to PostgreSQL directly, or set pool_mode = session");
+        connection_close(self);
+        return ERR_VERSION;
+    }
+    return status == OK && self->handle == NULL ? ERR_IO : status;
+}
+
+int postgres_ask_version(const char *url)
+{
+    struct connection server = {0};
+    int version = connect_to(&server, url) == OK ? server.pq.serverVersion(server.handle) : 0;
+    connection_close(&server);
+    return version / VERSION_UNIT;
 }
 
 void connection_close(struct connection *self)

@@ -18,7 +18,7 @@
     X(getisnull) X(getlength) X(getvalue) X(isBusy) X(ntuples) X(parameterStatus) X(pipelineSync) \
     X(resultErrorField) X(resultMemorySize) X(resultStatus) X(sendPrepare) X(sendQuery) \
     X(sendQueryParams) X(sendQueryPrepared) X(serverVersion) X(setNoticeProcessor) X(socket) \
-    X(status) X(copyResult) X(nfields) X(setvalue)
+    X(status) X(copyResult) X(nfields) X(setvalue) X(backendPID)
 /* clang-format on */
 
 struct libpq {

@@ -30,6 +30,8 @@ struct postgres_options {
 enum status postgres_open(const struct postgres_options *options, struct db **out, char *why,
                           size_t why_size) MUST_CHECK;
 enum status postgres_drop_schema(const char *url, char *why, size_t why_size) MUST_CHECK;
+/* Returns the server's major version, or 0 if it does not answer. */
+int postgres_ask_version(const char *url);
 bool postgres_is_engine_of(const struct db *db);
 /* For tests and benchmarks. */
 int64_t postgres_round_trips(const struct db *db);
