@@ -18,7 +18,7 @@ import remedies
 from health_table import BESIDE_PAGE, OUTSIDE, Case, TableTest, as_it_is
 from stage import CONTENT, PATIENCE_S, ROOT, Hub
 
-from system.postgres import test_standbys
+from system.postgres import test_standbys, test_versions
 from messaging_server import ACCEPT, Http, MessagingServer
 
 DAY_S = 86400
@@ -303,6 +303,7 @@ class HealthTest(TableTest):
         listed = {(name.lower(), word) for name, word in re.findall(
             r'X\((\w+), "(\w+)"\)', header.partition("#define HEALTH_TROUBLE_LIST")[2])}
         cases = self.list_cases() + test_standbys.StandbysTest().list_cases()
+        cases += test_versions.VersionsTest().list_cases()
         # All faults that a kiosk reports of itself take the same way as these.
         reported = {("kiosk", word) for word in ("paper_out", "screen_off", "screen_failed")}
         self.assertEqual({case[:2] for case in cases}, listed | reported)

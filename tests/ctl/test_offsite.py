@@ -14,7 +14,7 @@ from object_storage import OBJECT_RIGHTS, ObjectStorage
 TODAY = "hub-2027-01-12.db"
 
 
-class Offsite(stage.StageTest):
+class OffsiteScene(stage.StageTest):
     def setUp(self):
         self.folder = Path(self.stage.folder)
         self.local, self.tools = self.folder / "local", self.folder / "tools"
@@ -46,6 +46,8 @@ class Offsite(stage.StageTest):
         self.assertRegex(self.hub.ctl("status"),
                          "off-site backup  failed.*\n +needs a person: .*" + reason)
 
+
+class Offsite(OffsiteScene):
     def spoil_after(self, program, verb, argument):
         """After that command, the file that the shell expression `argument` names loses its end."""
         real = shutil.which(program, path=f"{stage.BIN}:{os.environ['PATH']}")

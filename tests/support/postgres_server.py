@@ -22,7 +22,9 @@ PATIENCE_S = 180
 PR_SET_PDEATHSIG = 1
 
 
-def program(name):
+def program(name, folder=None):
+    if folder is not None:
+        return str(folder / name)
     found = sorted(Path("/usr/lib/postgresql").glob("*/bin/postgres"))
     if not found:
         sys.exit("PostgreSQL is not installed; install the package postgresql")
@@ -46,16 +48,17 @@ def create_database(server_url):
     return server_url + "/" + name
 
 
-def as_owner(tie_to_parent=False):
-    """Options for a subprocess. The server refuses to run as root."""
+def as_owner(ends_with=None):
+    """Options for a subprocess, because the server refuses to run as root. It gets the signal
+    `ends_with` when this process ends."""
     def prepare():
         if os.geteuid() == 0:
             user = pwd.getpwnam("postgres")
             os.setgroups([])
             os.setgid(user.pw_gid)
             os.setuid(user.pw_uid)
-        if tie_to_parent:
-            ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGQUIT)
+        if ends_with:
+            ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, ends_with)
     return {"preexec_fn": prepare, "cwd": "/", "env": {"LC_ALL": "C.UTF-8"}}
 
 
@@ -75,7 +78,8 @@ def hold_port():
 class Server:
     """The hub's user is no superuser, and text is ordered by language, as on a managed server."""
 
-    def __init__(self, standby_of=None, settings=("fsync=off", "max_wal_size=64MB")):
+    def __init__(self, standby_of=None, settings=("fsync=off", "max_wal_size=64MB"), programs=None):
+        self.programs = programs
         self.folder = Path(tempfile.mkdtemp(prefix="yizhan-postgres-"))
         self.data = self.folder / "data"
         self.settings = settings
@@ -85,8 +89,9 @@ class Server:
         if os.geteuid() == 0:
             shutil.chown(self.folder, "postgres")
         if standby_of is None:
-            self.run("initdb", "--no-sync", "-U", "admin", "-A", "trust", "-E", "UTF8",
-                     "--locale-provider=icu", "--icu-locale=zh")
+            # Only Debian's build is sure to have ICU.
+            order = () if programs else ("--locale-provider=icu", "--icu-locale=zh")
+            self.run("initdb", "--no-sync", "-U", "admin", "-A", "trust", "-E", "UTF8", *order)
             rules = self.data / "pg_hba.conf"
             rules.write_text("host all guarded 127.0.0.1/32 scram-sha-256\n" + rules.read_text())
         else:
@@ -96,15 +101,15 @@ class Server:
             psql(self.admin, "CREATE ROLE yizhan LOGIN CREATEDB")
 
     def run(self, name, *arguments):
-        subprocess.run([program(name), "-D", self.data, *arguments], check=True,
+        subprocess.run([program(name, self.programs), "-D", self.data, *arguments], check=True,
                        stdout=subprocess.DEVNULL, **as_owner())
 
     def start(self):
         with open(self.folder / "log", "ab") as log:
             self.process = subprocess.Popen(
-                [program("postgres"), "-D", self.data, "-h", "127.0.0.1", "-p", str(self.port),
-                 "-k", "", *("--" + setting for setting in self.settings)],
-                stdout=log, stderr=log, **as_owner(tie_to_parent=True))
+                [program("postgres", self.programs), "-D", self.data, "-h", "127.0.0.1",
+                 "-p", str(self.port), "-k", "", *("--" + setting for setting in self.settings)],
+                stdout=log, stderr=log, **as_owner(ends_with=signal.SIGQUIT))
         end = time.monotonic() + PATIENCE_S
         while subprocess.run([program("pg_isready"), "-q", "-d", self.admin], env={}).returncode:
             if self.process.poll() is not None or time.monotonic() > end:

@@ -32,6 +32,11 @@ add_postgres_test(restore 40 ${with_server} ${python} ${tests}/ctl/test_restore.
 add_postgres_test(failover 120 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_failover.py)
 add_postgres_test(standbys 30 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_standbys.py)
 
+foreach(name patroni pgbouncer versions)
+  add_postgres_test(${name} 60 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
+  yizhan_extra_tests(postgres_${name})
+endforeach()
+
 add_postgres_test(page_costs 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${YIZHAN_OPTIMISED}
   ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_page_costs.py)
 

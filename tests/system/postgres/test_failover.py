@@ -19,7 +19,7 @@ from stage import Hub, StageTest, wait_until
 PLACES = 7
 
 
-class FailoverTest(StageTest):
+class FailoverScene(StageTest):
     def start_server(self, **options):
         server = Server(**options)
         self.addCleanup(server.close)
@@ -35,9 +35,12 @@ class FailoverTest(StageTest):
         self.stage.hubs.append(hub)
         return hub.start(health)
 
-    def setUp(self):
+    def start_database(self):
         self.primary = self.start_server()
         psql(self.primary.url + "/postgres", "CREATE DATABASE hub")
+
+    def setUp(self):
+        self.start_database()
         self.content = self.stage.content_with_small_series(capacity=PLACES, waiting_max=20)
         with open(Path(self.content, "demo", "station.yaml"), "a", encoding="utf-8") as station:
             station.write("  counter_page: true\n")
@@ -103,6 +106,8 @@ class FailoverTest(StageTest):
         self.assertCountEqual([row["ticket"] for row in rows], self.tickets)
         self.assertLessEqual(sum(row["seats"] for row in rows if row["state"] == "booked"), PLACES)
 
+
+class FailoverTest(FailoverScene):
     def wait_replayed(self, standby, position):
         question = "SELECT pg_last_wal_replay_lsn() >= '%s'" % position
         wait_until(lambda: psql(standby.admin, question) == "t", "the standby to catch up")
@@ -140,7 +145,7 @@ class FailoverTest(StageTest):
         leader = self.survive("database killed", lambda: self.promote(standby), [first, second])
 
         self.assertTrue(leader.report("booking", state="waiting"))
-        self.assertNotIn("asynchronous", Path(leader.log).read_text())
+        self.assertIn("has failed over", Path(leader.log).read_text())
         leader.ctl("rebuild")
         self.assertEqual([first.stop(), second.stop()], [0, 0])
 
@@ -182,6 +187,13 @@ class FailoverTest(StageTest):
             self.assertEqual(hub.report("booking"), [booking])
             hub.kill9()
             hub.start()
+
+    def test_doctor_on_a_standby_that_was_upgraded_first(self):
+        hub = self.start_hub([self.primary.port])
+        psql(self.primary.url + "/hub", "UPDATE database_state SET format = format - 1")
+        said = hub.ctl("doctor", "--lang", "en", check=False).stdout
+        self.assertIn("a hub of an older release leads", said)
+        self.assertNotIn("restore", said)
 
     def test_a_failed_read_is_not_served_as_a_fact(self):
         hub = self.start_hub([self.primary.port])

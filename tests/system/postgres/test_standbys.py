@@ -83,7 +83,7 @@ class StandbysTest(TableTest):
         self.expect("standby_server", "", "1 standby server")
         self.expect("pg_dump", "", "pg_dump can read")
         self.stage.env["PATH"] = self.stage.folder
-        self.assertIn("postgresql-client", self.expect("pg_dump", "failing", "No such file"))
+        self.expect("pg_dump", "", "pg_dump can read")  # The server's own tools need no PATH.
         del self.stage.env["PATH"]
 
         second = self.stage.hubs[1]
