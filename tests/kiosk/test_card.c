@@ -95,7 +95,7 @@ static bool works(struct stage *s, const char *card)
 static const char *save(struct stage *s)
 {
     go(s, shows(s, "#card.save") ? "" : "card.offer");
-    go(s, shows(s, "#card.door.mine") ? "card.door.mine card.save" : "card.save");
+    go(s, "card.save");
     CHECK_STR(screen(s), "card_made");
     CHECK(shows(s, "#card.done") && !shows(s, "YZC"));
     return arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
@@ -116,7 +116,7 @@ static const char *make_full_card(struct stage *s, const char *phone)
 {
     const char *card = make_card(s, phone);
     come(s, card);
-    go(s, RICE " " DOOR " submit card.offer card.door.mine card.save");
+    go(s, RICE " " DOOR " submit card.offer card.save");
     go(s, arena_printf(&s->arena, "%s submit", phone));
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARD_ADDED)));
     return card;
@@ -245,6 +245,9 @@ static void test_an_offline_request_is_typed(struct stage *s, const char *card)
     go(s, "submit");
     CHECK(shows(s, "#place.fangji") && shows(s, text_get(LANG_ZH, MSG_CARD_TYPE_OFFLINE)));
     come(s, card);
+    go(s, RICE " field.agree " DOOR " " NAME " 13900000001 contact.next");
+    CHECK(shows(s, "电话相同才") && !shows(s, "正在用驿站卡"));
+    come(s, card);
     CHECK(!shows(s, "#home.card"));
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book");
     CHECK(shows(s, "#review.no_card"));
@@ -276,13 +279,21 @@ static void test_staff_correct_its_door(struct stage *s, const char *card)
     come(s, world_badge);
     go(s, world_pin);
     scan(s, slip);
-    go(s, "person.0 matter.contact wrong.door estate.fangji 5 key.done 1 write.done 602 key.done");
+    go(s, "person.0 matter.contact write.done estate.xuefu 5 key.done 1 write.done 602 key.done"
+          " field.card");
     CHECK(shows(s, "0041"));
     go(s, "card.yes contact.save");
     CHECK(last_ticket_has(s, "5 号楼 1 单元 602 室"));
+    CHECK_INT(count(s, "SELECT grid = 'g4' FROM request ORDER BY op DESC LIMIT 1"), 1);
+    come(s, world_badge);
+    go(s, world_pin);
+    scan(s, slip);
+    go(s, "person.0 matter.contact 13800000042 write.done contact.save");
+    CHECK(last_ticket_has(s, "13800000042"));
     come(s, card);
     go(s, RICE " submit");
     CHECK(last_ticket_has(s, "5 号楼 1 单元 602 室") && !last_ticket_has(s, "301"));
+    CHECK(last_ticket_has(s, "13800000041"));
 }
 
 static void choose_old_card(struct stage *s, const char *card, const char *button)
@@ -320,6 +331,56 @@ static void test_a_stranger_cannot_end_it_but_staff_can(struct stage *s)
     CHECK_INT(count(s, "SELECT e.erase_at - o.judged_at FROM envelope e JOIN op o ON o.n = e.op"
                        " WHERE o.kind = 'card_stop' AND instr(o.body, '138000') = 0"),
               90 * DAY_S);
+}
+
+static void begin_replacing(struct stage *s, const char *card)
+{
+    open_staff_page(s, "ledger.cards");
+    scan(s, card);
+    go(s, "13800000051 write.done");
+}
+
+static void test_staff_choose_only_if_it_may_be_anothers(struct stage *s)
+{
+    const char *lost = make_card(s, "13800000051");
+    begin_replacing(s, lost);
+    go(s, "card.confirm");
+    CHECK(shows(s, "没有旧卡") && works(s, lost));
+    const char *next = make_card(s, "13800000051");
+    begin_replacing(s, next);
+    go(s, "card.confirm");
+    CHECK(!works(s, lost) && works(s, next));
+
+    come(s, NULL);
+    go(s, "visitor.rider rider.card 13800000051 submit");
+    begin_replacing(s, arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr));
+    CHECK(shows(s, "#old.") && !shows(s, "#card.confirm"));
+    open_staff_page(s, "ledger.card_stop 13800000051 write.done");
+    choose_old_card(s, next, "card.stop");
+    open_staff_page(s, "ledger.card_stop 13800000051 write.done");
+    CHECK(shows(s, "#old.") && !shows(s, "#card.stop"));
+
+    const char *only = make_card(s, "13800000052");
+    open_staff_page(s, "ledger.card_stop 13800000052 write.done card.stop");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_STOPPED)) && !works(s, only));
+}
+
+static void test_a_long_list_is_true(struct stage *s)
+{
+    const char *card = make_full_card(s, "13800000053");
+    for (int i = 0; i < RIDER_REPORTS_MAX; i++) {
+        come(s, card);
+        CHECK(shows(s, arena_printf(&s->arena, "您有 %d 件事", i + 1)));
+        go(s, "again.errand-shop field.when.morning submit");
+    }
+    CHECK(works(s, card) && shows(s, "#home.card") && !shows(s, "您有 6 件事"));
+
+    struct rider *rider = &s->world.app.visit.rider;
+    const char *answer = arena_printf(
+        &s->arena, "{\"programme\":\"errand-shop\",\"told\":{\"note\":{\"zh\":\"%0150d\"}}}", 0);
+    rider->ask_id = 1;
+    CHECK(rider_answered(&s->world.app, &(struct event){.ask_id = 1, .text = answer}));
+    CHECK(strlen(rider->reports[0].note.zh) == 150);
 }
 
 static enum reason take_share(struct stage *s, const char *card)
@@ -597,10 +658,9 @@ static void test_she_sees_what_is_saved(struct stage *s)
 {
     come(s, NULL);
     go(s, RICE " field.agree " DOOR " " NAME " 13800000031 contact.next submit card.offer");
-    CHECK(shows(s, "301") && !shows(s, "#card.save"));
-    go(s, "card.door.mine");
+    CHECK(shows(s, "这是您自己家吗") && shows(s, "是我家，同意") && shows(s, "#card.save"));
     CHECK(shows(s, "301") && shows(s, "王女士") && shows(s, "0031"));
-    go(s, "card.door card.door.other");
+    go(s, "card.door.other");
     CHECK(!shows(s, "301") && shows(s, "王女士"));
     const char *card = save(s);
 
@@ -608,7 +668,7 @@ static void test_she_sees_what_is_saved(struct stage *s)
     go(s, RICE " place.fangji place.3 place.2 place.402 submit card.offer card.door.other");
     CHECK(shows(s, "#result.done") && !shows(s, "#card.offer"));
     come(s, card);
-    go(s, RICE " place.fangji place.3 place.2 place.302 submit card.offer card.door.mine");
+    go(s, RICE " place.fangji place.3 place.2 place.302 submit card.offer");
     CHECK(shows(s, "302") && !shows(s, "王") && !shows(s, "0031"));
     go(s, "card.save 13700000000 submit");
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_OTHER_NUMBER)));
@@ -751,6 +811,8 @@ int main(void)
     test_a_repeated_order_can_be_changed(&s, card);
     test_she_sees_what_is_saved(&s);
     test_enter_ends_a_name(&s);
+    test_staff_choose_only_if_it_may_be_anothers(&s);
+    test_a_long_list_is_true(&s);
     test_open_errands_come_first(&s);
     test_the_banner_means_that_it_is_listed(&s);
     test_one_touch_checks_her_in(&s);

@@ -491,7 +491,6 @@ static void test_staff_confirm_a_card(struct stage *s)
     answer_staff_page(s, card, NOBODY);
     CHECK(says(s, MSG_CARDS_OTHER_NUMBER));
     answer_staff_page(s, card, number);
-    tap(s, text_get(LANG_ZH, MSG_CARDS_ENDED));
     CHECK(says(s, MSG_CARDS_HOW));
     tap(s, "#card.confirm");
     CHECK(says(s, MSG_CARDS_CONFIRMED));

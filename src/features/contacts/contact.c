@@ -8,6 +8,7 @@
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
+#include "core/store/counted_changes.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
@@ -103,6 +104,12 @@ static void apply(struct application *a)
     a->over_at = a->judged_at + KEPT_FOR_RESTORE_S;
     if (is_hub(a->store) && !a->store->is_rebuilding && (due == 0 || a->n < due)) {
         store_meta_int_set(a->store, META_DUE, a->n);
+    }
+    if (is_hub(a->store) && a->body.grid[0] != '\0') { /* The door is now in this grid. */
+        db_run(a->store->db, "UPDATE request SET grid = ?2 WHERE ticket = ?1", "ss", a->body.ticket,
+               a->body.grid);
+        feed_mark_ticket(a->store, a->body.ticket);
+        counted_changes_mark_request(a->store, a->body.ticket);
     }
 }
 

@@ -14,8 +14,14 @@
 
 enum { BUILDING_MOST = 12, UNIT_DIGITS = 2, ROOM_MOST = 6, WORDS_MOST = 40 };
 
-const struct field *contact_choose_door(struct ledger_call *call, const char *ticket,
-                                        const json_t *person)
+static bool is_door(const struct field *field, const json_t *person)
+{
+    return field->kind == FIELD_PLACE && field->place == PLACE_DOOR &&
+           json_object_get(json_object_get(person, "fields"), field->id) != NULL;
+}
+
+const struct request_kind *contact_find_form(struct ledger_call *call, const char *ticket,
+                                             const json_t *person)
 {
     struct query *row =
         db_query(call->store->db, "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1",
@@ -23,16 +29,25 @@ const struct field *contact_choose_door(struct ledger_call *call, const char *ti
     const struct request_kind *form =
         query_next(row) ? retired_find_request(call->store, query_text(row, 0), call->arena) : NULL;
     query_end(row);
-    if (form == NULL) {
-        return NULL;
+    for (size_t i = 0; form != NULL && i < form->fields_len; i++) {
+        if (is_door(&form->fields[i], person)) {
+            return form;
+        }
     }
+    return NULL;
+}
+
+const struct field *contact_choose_door(struct ledger_call *call, const struct request_kind *form,
+                                        const json_t *person)
+{
     struct ledger_option *options = arena_array(call->arena, form->fields_len + 1, sizeof *options);
     size_t n = 0;
-    options[n++] = (struct ledger_option){.id = PHONE, .label = LT(call, MSG_DETAILS_PHONE)};
+    if (call->is_browser) {
+        options[n++] = (struct ledger_option){.id = PHONE, .label = LT(call, MSG_DETAILS_PHONE)};
+    }
     for (size_t i = 0; i < form->fields_len; i++) {
         const struct field *field = &form->fields[i];
-        if (field->kind == FIELD_PLACE && field->place == PLACE_DOOR &&
-            json_object_get(json_object_get(person, "fields"), field->id) != NULL) {
+        if (is_door(field, person)) {
             options[n++] = (struct ledger_option){.id = field->id,
                                                   .label = LT(call, MSG_DETAILS_DOOR),
                                                   .line = text_in(field->label, call->lang)};
@@ -47,7 +62,7 @@ const struct field *contact_choose_door(struct ledger_call *call, const char *ti
                                     .refreshes = true,
                                     .options = options,
                                     .options_len = n};
-    return n > 1 ? request_find_field(form, ledger_field(call, question)) : NULL;
+    return request_find_field(form, n > 1 ? ledger_field(call, question) : options[0].id);
 }
 
 static const char *ask_estate(struct ledger_call *call, const char *ticket)
@@ -111,12 +126,13 @@ static json_t *ask_flat(struct ledger_call *call, const struct estate *estate)
     return place;
 }
 
-void contact_ask_door(struct ledger_call *call, const char *ticket, const struct field *door,
-                      json_t *changes)
+const char *contact_ask_door(struct ledger_call *call, const char *ticket,
+                             const struct request_kind *form, const struct field *door,
+                             json_t *changes)
 {
     const char *chosen = ask_estate(call, ticket);
     if (chosen[0] == '\0') {
-        return;
+        return NULL;
     }
     const struct estate *estate = catalogue_find_estate(call->catalogue, chosen);
     struct ledger_field words = {
@@ -128,4 +144,9 @@ void contact_ask_door(struct ledger_call *call, const char *ticket, const struct
     json_object_set_new(changes, "shown",
                         json_pack("{s[ss]}", door->id, text_in(door->label, LANG_ZH),
                                   answers_say_filed(&reader, door, changes, door->id)));
+    bool sets_grid = estate != NULL; /* The form's first place decides it. */
+    for (const struct field *field = form->fields; field < door; field++) {
+        sets_grid = sets_grid && field->kind != FIELD_PLACE;
+    }
+    return sets_grid ? estate->grid : NULL;
 }

@@ -99,15 +99,20 @@ static bool ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
+    bool leads_to_door = is_optional && holder->is_request;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
-    const char *typed = ask(
-        call, holder,
-        (struct ledger_field){
-            .kind = LEDGER_FIELD_PHONE,
-            .name = "phone",
-            .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
-            .hint = len > PHONE_END ? LF(call, MSG_DETAILS_STORED, stored + len - PHONE_END) : NULL,
-            .is_optional = is_optional});
+    const char *typed =
+        ask(call, holder,
+            (struct ledger_field){
+                .kind = LEDGER_FIELD_PHONE,
+                .name = "phone",
+                .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
+                .hint = len > PHONE_END
+                            ? LF(call, leads_to_door ? MSG_CARDS_PHONE_OR_DOOR : MSG_DETAILS_STORED,
+                                 stored + len - PHONE_END)
+                            : NULL,
+                .is_optional = is_optional,
+                .is_prompted = leads_to_door});
     if (typed[0] == '\0') {
         return len > 0 || !is_optional;
     }
@@ -165,7 +170,7 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
         .name = "card",
         .label = LT(call, part == CARD_DOOR ? MSG_DETAILS_CARD_DOOR : MSG_DETAILS_CARD_PHONE),
         .hint = LF(call, MSG_DETAILS_CARD_HINT, phone),
-        .stored = call->is_browser ? "no" : NULL,
+        .stored = "no",
         .is_default = true,
         .width = 4,
         .options = options,
@@ -174,6 +179,17 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
     if (str_equal(ledger_field(call, question), "yes")) {
         json_object_set_new(holder->changes, "card", json_string(card));
     }
+}
+
+/* A kiosk begins with the phone number, and asks for the door if that is left empty. */
+static const struct field *ask_phone_or_door(struct ledger_call *call, struct slip_holder *holder,
+                                             const struct request_kind *form)
+{
+    if (!call->is_browser && row_text(holder->person, "phone")[0] != '\0') {
+        (void)ask_phone(call, holder, true);
+    }
+    return json_object_size(holder->changes) == 0 ? contact_choose_door(call, form, holder->person)
+                                                  : NULL;
 }
 
 static void add_exit(struct ledger_call *call, enum outline_part_kind kind, enum msg label)
@@ -195,9 +211,12 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
     } else if (is_missing) {
         holder->hint = LT(call, MSG_DETAILS_GO_BACK);
     }
-    const struct field *door = contact_choose_door(call, holder->ticket, holder->person);
-    if (door != NULL) {
-        contact_ask_door(call, holder->ticket, door, holder->changes);
+    const struct request_kind *form = contact_find_form(call, holder->ticket, holder->person);
+    const struct field *door = form != NULL ? ask_phone_or_door(call, holder, form) : NULL;
+    const char *grid = NULL;
+    if (door != NULL || (form != NULL && !call->is_browser)) {
+        grid = door != NULL ? contact_ask_door(call, holder->ticket, form, door, holder->changes)
+                            : NULL;
     } else if (series != NULL && series->contact.name != NAME_NONE &&
                (is_new || holder->person != NULL)) {
         ask_booker(call, holder);
@@ -215,7 +234,7 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
                            ? call->page.up
                            : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
     struct ledger_deed *deed =
-        ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", holder->ticket),
+        ledger_deed(call, OP_CONTACT, json_pack("{ss ss*}", "ticket", holder->ticket, "grid", grid),
                     json_incref(holder->changes), then, LT(call, MSG_DETAILS_SAVED));
     deed->erase_days = series != NULL ? series->contact.erase_days : 1;
     ledger_submit(call, "contact.save", LT(call, MSG_FIELDS_SAVE), deed);

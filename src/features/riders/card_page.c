@@ -13,6 +13,7 @@
 
 /* The same form without the question for the new card. */
 #define STOP_PATH CARD_CONFIRMATION_PATH "/stop"
+#define NO_OLD_CARD "none"
 
 /* Staff name the card as well as the number, because a stranger may hold that number's newest card.
  * `id` stays empty unless the field has a card's code. */
@@ -99,6 +100,23 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
                                          text_clock(call->arena, at))};
 }
 
+/* Staff need not choose if nothing suggests that a second person has a card with this number. */
+static bool is_obvious(struct ledger_call *call, const struct holder *holder,
+                       const struct ledger_option *old, const char *new_card)
+{
+    size_t unreplaced = 0;
+    for (size_t i = 1; i < holder->n; i++) {
+        unreplaced += !card_has_successor(
+            call->store, arena_strndup(call->arena, (const char *)holder->keys[i], HASH_SIZE));
+    }
+    if (new_card[0] == '\0') {
+        return unreplaced == 1 && str_equal(call->args[0], "stop");
+    }
+    return unreplaced <= 2 && !card_is_confirmed(call->store, (const unsigned char *)new_card) &&
+           (card_find(call->store, old->id, call->now) != CARD_IN_FORCE ||
+            str_equal(old->label, describe(call, new_card, MSG_CARDS_MADE).label));
+}
+
 static const char *ask_old_card(struct ledger_call *call, const struct holder *holder,
                                 const char *new_card)
 {
@@ -120,22 +138,25 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
         const char *card = arena_strndup(call->arena, (const char *)erased.keys[i], HASH_SIZE);
         options[n++] = describe(call, card, MSG_CARDS_MADE_ERASED);
     }
-    if (n == 0) {
-        ledger_field_error(call, "phone",
-                           LT(call, has_new ? MSG_CARDS_NO_OLD : MSG_REASON_NO_CARD));
+    if (n == 0 && !has_new) {
+        ledger_field_error(call, "phone", LT(call, MSG_REASON_NO_CARD));
         return "";
     }
-    if (call->is_browser) { /* The field appears with an error, which hides its hint. */
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARDS_OLD_HINT), NULL);
+    bool is_chosen = n == 0 || (n == 1 && is_obvious(call, holder, options, new_card));
+    if (n == 0) {
+        options[n++] =
+            (struct ledger_option){.id = NO_OLD_CARD, .label = LT(call, MSG_CARDS_NO_OLD)};
     }
-    return ledger_field(
-        call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
-                                    .name = "old",
-                                    .label = LT(call, MSG_CARDS_OLD),
-                                    .hint = call->is_browser ? NULL : LT(call, MSG_CARDS_OLD_HINT),
-                                    .width = 4,
-                                    .options = options,
-                                    .options_len = n});
+    return ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                    .name = "old",
+                                                    .label = LT(call, MSG_CARDS_OLD),
+                                                    .hint = LT(call, MSG_CARDS_OLD_HINT),
+                                                    .stored = is_chosen ? options[0].id : NULL,
+                                                    .is_default = true,
+                                                    .is_prompted = true,
+                                                    .width = 4,
+                                                    .options = options,
+                                                    .options_len = n});
 }
 
 /* The old card's details are erased with it, so the op carries its links on. */
@@ -143,6 +164,10 @@ static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, 
                                      const char *phone)
 {
     const char *then = call->is_browser ? CARD_CONFIRMATION_PATH : "";
+    if (str_equal(old, NO_OLD_CARD)) {
+        return ledger_deed(call, OP_CARD_CONFIRM, json_pack("{ss}", "card", card), NULL, then,
+                           LT(call, MSG_CARDS_CONFIRMED_ALONE));
+    }
     json_t *details =
         card_open_details(call->store, call->keys, card_find_links_op(call->store, old));
     json_t *kept = json_pack("{sO*}", CARD_LINKS, json_object_get(details, CARD_LINKS));
@@ -172,9 +197,8 @@ static void show_form(struct ledger_call *call, bool is_stop)
     const char *phone = ask_phone(call, card, &holder);
     bool has_number = ledger_form_is_good(call);
     const char *old = has_number ? ask_old_card(call, &holder, card) : "";
-    enum msg label = !has_number       ? MSG_CARDS_FIND
-                     : card[0] != '\0' ? MSG_CARDS_CONFIRM
-                                       : MSG_CARDS_STOP_GO;
+    enum msg label =
+        is_stop || (has_number && card[0] == '\0') ? MSG_CARDS_STOP_GO : MSG_CARDS_CONFIRM;
     ledger_submit(call, is_stop ? "card.stop" : "card.confirm", LT(call, label),
                   old[0] != '\0' ? make_deed(call, old, card, phone) : NULL);
 }

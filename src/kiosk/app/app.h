@@ -262,7 +262,8 @@ struct rider {
     struct card_errand {
         enum ticket_kind kind;
         char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
-        struct lookup_title title, state, time, note;
+        struct lookup_title title;
+        struct lookup_words state, time, note;
         int tone;   /* enum ticket_tone */
         instant at; /* of the filing, or of a booking's start; 0: an older hub did not say */
         bool is_open;

@@ -182,9 +182,9 @@ static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_er
                                 .is_open = kind == TICKET_BOOKING ||
                                            request_is_open(request_status_parse(row).state)};
     lookup_take_title(json_object_get(row, "title"), &out->title);
-    lookup_take_title(json_object_get(told, "state"), &out->state);
-    lookup_take_title(json_object_get(told, "time"), &out->time);
-    lookup_take_title(json_object_get(told, "note"), &out->note);
+    lookup_take_words(told, "state", &out->state);
+    lookup_take_words(told, "time", &out->time);
+    lookup_take_words(told, "note", &out->note);
     if (out->state.zh[0] == '\0') {
         say_bare_state(row, kind, LANG_ZH, out->state.zh);
         say_bare_state(row, kind, LANG_EN, out->state.en);

@@ -178,6 +178,7 @@ bool lookup_has_event(const struct lookup_ticket *ticket, enum op_kind kind);
 struct app;
 struct json_t;
 void lookup_take_title(const struct json_t *object, struct lookup_title *title);
+void lookup_take_words(const struct json_t *object, const char *name, struct lookup_words *out);
 /* The slip's dates by the hub's answer; NULL: by what is known here. None leaves those there are.
  */
 void lookup_take_dates(struct app *app, const struct json_t *dates);

@@ -14,9 +14,9 @@ void lookup_guess_home(struct app *app)
         .is_elsewhere = is_known && !catalogue_is_for(issuer.station, app->setup.station)};
 }
 
-static void take_words(const json_t *station, const char *name, struct lookup_words *out)
+void lookup_take_words(const json_t *object, const char *name, struct lookup_words *out)
 {
-    const json_t *words = json_object_get(station, name);
+    const json_t *words = json_object_get(object, name);
     (void)str_copy(out->zh, sizeof out->zh, row_text(words, "zh"));
     (void)str_copy(out->en, sizeof out->en, row_text(words, "en"));
 }
@@ -31,11 +31,11 @@ void lookup_take_home(struct app *app, const json_t *station)
                                      !str_equal(row_text(station, "id"), app->setup.station),
                                  .is_unanswered = row_int(station, "is_unanswered") != 0,
                                  .staffed_at = row_int(station, "staffed_at")};
-    take_words(station, "name", &home->name);
-    take_words(station, "address", &home->address);
-    take_words(station, "where", &home->where);
-    take_words(station, "bring", &home->bring);
-    take_words(station, "cost", &home->cost);
+    lookup_take_words(station, "name", &home->name);
+    lookup_take_words(station, "address", &home->address);
+    lookup_take_words(station, "where", &home->where);
+    lookup_take_words(station, "bring", &home->bring);
+    lookup_take_words(station, "cost", &home->cost);
     (void)str_copy(home->phone, sizeof home->phone, row_text(station, "phone"));
     (void)str_copy(home->phone_now, sizeof home->phone_now, row_text(station, "phone_now"));
     (void)str_copy(home->text_phone, sizeof home->text_phone, row_text(station, "text_phone"));

@@ -155,7 +155,13 @@ static struct bar bar_of(const struct canvas *canvas)
     if (shows_card(canvas)) {
         bool must_type = app->visit.rider.parts != 0 && app->link.state == LINK_OFFLINE &&
                          app_location(app)->screen == SCREEN_FORM;
-        return (struct bar){.text = T(canvas, must_type ? MSG_CARD_TYPE_OFFLINE : MSG_CARD_IN_USE),
+        /* Only the hub can tell whether a typed number is the card's, or the next visitor's. */
+        bool has_typed = app_is_step_of_form(app_location(app)->screen) &&
+                         app->visit.draft.kind == DRAFT_REQUEST &&
+                         app->visit.draft.contact.phone[0] != '\0';
+        return (struct bar){.text = T(canvas, has_typed   ? MSG_CARD_SAME_PHONE
+                                              : must_type ? MSG_CARD_TYPE_OFFLINE
+                                                          : MSG_CARD_IN_USE),
                             .button = T(canvas, MSG_CARD_NOT_ME),
                             .icon = "scan",
                             .role = ROLE_TEXT,

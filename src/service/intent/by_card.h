@@ -17,8 +17,7 @@ bool intent_use_card(struct intent *intent, const struct draft *draft,
 
 /* Details that a visitor has just typed, as the envelope of a card. */
 struct card_details {
-    int parts;         /* 0: there are none */
-    bool is_door_hers; /* She has said so. */
+    int parts; /* 0: there are none */
     struct intent_person person;
 };
 /* Takes those of the `wanted` parts that were typed for this errand. */

@@ -147,9 +147,8 @@ class MarkerTest(StageTest):
         """The hub accepts only the number of a card, so this form gets no new marker."""
         phone, = (one.text for one in self.markers.values() if one.name.startswith("card "))
         page = self.manager.get("/counter/ledger/cards/stop")
-        for _ in ("the number", "the card"):
-            form = next(form for form in page.forms if "f.phone" in form.fields)
-            page = self.writer.send(page, form, **{"f.phone": phone})
+        self.writer.send(page, next(form for form in page.forms if "f.phone" in form.fields),
+                         **{"f.phone": phone})
 
     def type_everywhere(self):
         self.lend_at_the_pc()

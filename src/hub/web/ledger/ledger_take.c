@@ -47,11 +47,25 @@ static void cancel(struct turn *turn, const struct ledger_sent *sent)
                                        : ledger_link_with(turn->arena, sent->page.up, query));
 }
 
+/* A prompted choice that appears only now is the form's next question, and not a mistake. */
+static bool has_mistake(const struct outline *page)
+{
+    for (size_t i = 0; i < page->n; i++) {
+        const struct ledger_field *field = page->parts[i].field;
+        if (page->parts[i].kind == OUTLINE_FIELD && field->error != NULL &&
+            (field->is_answered || field->is_optional || !field->is_prompted ||
+             !field->is_default)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static enum counter_next submit(struct turn *turn, struct ledger_sent *sent,
                                 const struct outline_part *part)
 {
     if (!answers_check(turn->arena, turn->lang, turn->request->form, &sent->page.outline)) {
-        return_to_form(turn, sent, true);
+        return_to_form(turn, sent, has_mistake(&sent->page.outline));
     } else if (part->go != NULL) {
         /* Without a subject the next page cannot share the answers, so the form is finished. */
         if (sent->page.form_subject == NULL) {

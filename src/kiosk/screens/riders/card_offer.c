@@ -10,6 +10,11 @@ static bool is_new(const struct app *app)
     return (app->visit.offer.parts & CARD_PHONE) != 0;
 }
 
+static bool has_door(const struct app *app)
+{
+    return (app->visit.offer.parts & CARD_DOOR) != 0;
+}
+
 static void word_terms(const struct canvas *canvas, const char *out[TERMS])
 {
     out[0] = TF(canvas, MSG_CARD_KEEPS, card_part_words(canvas, canvas->app->visit.offer.parts),
@@ -21,10 +26,11 @@ static void word_terms(const struct canvas *canvas, const char *out[TERMS])
 static struct button save_button(const struct canvas *canvas)
 {
     bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
+    enum msg label = is_new(canvas->app) ? MSG_CARD_GO : MSG_CARD_ADD;
     return (struct button){.tap = {.id = "card.save",
                                    .action = {.kind = ACT_CARD_SAVE},
                                    .state = is_busy ? TAP_BUSY : TAP_NORMAL},
-                           .label = T(canvas, is_new(canvas->app) ? MSG_CARD_GO : MSG_CARD_ADD),
+                           .label = T(canvas, has_door(canvas->app) ? MSG_CARD_DOOR_MINE : label),
                            .icon = is_new(canvas->app) ? "print" : "plus"};
 }
 
@@ -51,8 +57,8 @@ static void put_details(const struct canvas *canvas, struct column *column)
 {
     static const int all[] = {CARD_SURNAME, CARD_FULL_NAME, CARD_PHONE, CARD_DOOR, CARD_CHILDREN};
     const struct card_details *offer = &canvas->app->visit.offer;
-    struct button change = {.tap = {.id = "card.door", .action = {.kind = ACT_EDIT}},
-                            .label = T(canvas, MSG_NAV_CHANGE),
+    struct button change = {.tap = {.id = "card.door.other", .action = {.kind = ACT_EDIT}},
+                            .label = T(canvas, MSG_CARD_DOOR_OTHER),
                             .size = BUTTON_INLINE};
     struct fact facts[sizeof all / sizeof all[0]];
     size_t n = 0;
@@ -69,32 +75,15 @@ static void put_details(const struct canvas *canvas, struct column *column)
     column_facts(column, FACTS_STACKED, facts, n);
 }
 
-/* She may have asked for help on a neighbour's behalf. */
-static void body_door(const struct canvas *canvas, struct column *column)
-{
-    const struct fact door = {
-        .icon = "pin",
-        .label = T(canvas, MSG_CARD_DOOR_TYPED),
-        .value = card_details_say(&canvas->app->visit.offer, CARD_DOOR, canvas->arena),
-        .secrecy = SECRECY_VALUE};
-    const struct choice answers[] = {
-        {.tap = {.id = "card.door.mine", .action = {ACT_CHOOSE, true, NULL}},
-         .kind = CHOICE_RADIO,
-         .label = T(canvas, MSG_CARD_DOOR_MINE)},
-        {.tap = {.id = "card.door.other", .action = {ACT_CHOOSE, false, NULL}},
-         .kind = CHOICE_RADIO,
-         .label = T(canvas, MSG_CARD_DOOR_OTHER)}};
-    column_title(column, T(canvas, MSG_CARD_DOOR_ASK), T(canvas, MSG_CARD_DOOR_WHY));
-    column_facts(column, FACTS_STACKED, &door, 1);
-    column_space(column);
-    column_choices(column, answers, 2, 1);
-}
-
 static void body(const struct canvas *canvas, struct column *column)
 {
     const char *terms[TERMS];
     word_terms(canvas, terms);
     put_details(canvas, column);
+    if (has_door(canvas->app)) { /* She may have asked for help on a neighbour's behalf. */
+        column_banner(column, &(struct banner){TONE_YELLOW, "pin", T(canvas, MSG_CARD_DOOR_ASK),
+                                               T(canvas, MSG_CARD_DOOR_WHY)});
+    }
     column_points(column, &(struct points){.lines = terms, .n = TERMS});
     column_note_matter(column);
 }
@@ -107,29 +96,19 @@ static void view(const struct app *app, struct canvas *canvas)
         .title = T(canvas, MSG_CARD_OFFER), .line = word_line(canvas), .icon = "scan"};
     save.kind = BUTTON_FILLED;
     save.tap.is_submit = true;
-    if ((app->visit.offer.parts & CARD_DOOR) != 0 && !app->visit.offer.is_door_hers) {
-        chrome_bottom(canvas, &rest, NULL, 0);
-        chrome_column(canvas, rest, "list.card", T(canvas, MSG_CARD_DOOR_ASK), body_door);
-    } else {
-        chrome_hero(canvas, &rest, &hero);
-        chrome_column_submit(canvas, rest, "list.card", hero.title, body, &save, 1);
-    }
+    (void)app;
+    chrome_hero(canvas, &rest, &hero);
+    chrome_column_submit(canvas, rest, "list.card", hero.title, body, &save, 1);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     (void)effects;
-    if ((action->kind != ACT_CHOOSE && action->kind != ACT_EDIT) ||
-        app->visit.submission.state == SUBMISSION_SENT) {
+    if (action->kind != ACT_EDIT || app->visit.submission.state == SUBMISSION_SENT) {
         return false;
     }
-    app->visit.offer.is_door_hers = action->arg != 0;
-    if (action->kind == ACT_CHOOSE && action->arg == 0) {
-        card_details_drop_door(&app->visit.offer);
-    }
+    card_details_drop_door(&app->visit.offer);
     app_location_mutable(app)->page = 0;
-    /* Speech and keys tell the two pages apart by this. */
-    app_location_mutable(app)->arg = action->kind == ACT_CHOOSE;
     return true;
 }
 

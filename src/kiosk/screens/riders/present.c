@@ -61,8 +61,9 @@ const char *rider_greeting(const struct canvas *canvas)
     }
     if (canvas->app->visit.visitor != VISITOR_RIDER && rider->parts != 0) {
         size_t n = reports_list(canvas, CARD_LIST_OPEN, NULL, 0);
-        return n > 0 ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, (int64_t)n))
-                     : T(canvas, MSG_CARD_WELCOME);
+        bool is_cut = rider->reports_more > 0 && rider->reports[RIDER_REPORTS_MAX - 1].is_open;
+        return n > 0 && !is_cut ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, (int64_t)n))
+                                : T(canvas, MSG_CARD_WELCOME);
     }
     enum msg unknown = rider_is_offered(canvas->app) ? MSG_CARD_UNHEARD : MSG_CARD_UNKNOWN;
     return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : unknown);

@@ -8,7 +8,7 @@
 
 enum { HAS_ASKED = 1 }; /* the location's arg */
 
-static const char *say(const struct canvas *canvas, const struct lookup_title *words)
+static const char *say(const struct canvas *canvas, const struct lookup_words *words)
 {
     return words->zh[0] != '\0' ? canvas_text(canvas, (struct text){words->zh, words->en}) : NULL;
 }
