@@ -388,13 +388,25 @@ static void check_model(struct stage *s)
     }
 }
 
+/* Release 8f451ba1 stopped all cards of a number, and kept nothing of them. */
+static void stop_as_released(struct stage *s, struct card_model *card)
+{
+    struct intent intent = {.kind = OP_CARD_STOP,
+                            .is_signed = true,
+                            .is_whole = true,
+                            .signer = s->clerk.keys,
+                            .whole = {.by = "li", .body = "{\"station\":\"demo\"}"}};
+    CHECK_INT(submit(s, ONLINE, &intent, card->phone, "{}").verdict.code, VERDICT_ACCEPTED);
+    card->fate = ERASED;
+}
+
 /* Every history begins so, because chance seldom brings these steps together. */
-static void lose_to_a_meddler(struct stage *s)
+static void lose_to_a_meddler(struct stage *s, bool is_before_upgrade)
 {
     struct card_model *card = make_card(s, "Wife", "13800000000", true);
     (void)file_leak(s, card, ONLINE, false);
     try_to_change_as_finder(s, card);
-    erase(s, card);
+    (is_before_upgrade ? stop_as_released : erase)(s, card);
     world_hub_time(&s->world);
     replace(s, card, make_card(s, "Finder", "13700000001", false));
     replace(s, card, make_card(s, card->name, card->phone, false));
@@ -407,7 +419,7 @@ static void play(struct stage *s, int64_t seed)
     *s = (struct stage){.random = (uint64_t)seed};
     world_start_with(&s->world, 2, content);
     hire(&s->world, "li", MEMBER_HEAD, "demo", &s->clerk);
-    lose_to_a_meddler(s);
+    lose_to_a_meddler(s, seed % 2 == 0);
     for (; s->step < STEPS && check_failures == 0; s->step++) {
         size_t roll = draw(s, 10);
         s->world.clock.wall += 11 * (instant)MINUTE_S;
