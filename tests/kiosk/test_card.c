@@ -748,6 +748,17 @@ static void test_the_banner_means_that_it_is_listed(struct stage *s)
         go(s, "rider.reports");
         CHECK(shows(s, asks ? "等待接单" : "还没有报过事"));
     }
+    card = make_card(s, "13800000051");
+    come(s, card);
+    go(s, RICE " " DOOR);
+    app_go(&s->world.app, SCREEN_CONTACT, "");
+    go(s, "contact.none submit field.agree");
+    for (int i = 0; i < PAGES_MAX && !shows(s, "#submit"); i++) {
+        go(s, shows(s, "#form.next") ? "form.next" : "contact.next");
+    }
+    go(s, "submit");
+    CHECK(last_ticket_has(s, "301") && !last_ticket_has(s, "13800000051"));
+    CHECK(works(s, card) && shows(s, "等待接单"));
     world_publish(&s->world, "kiosk-config");
 }
 

@@ -95,14 +95,15 @@ static bool may_fill(const struct app *app)
     const struct draft *draft = &app->visit.draft;
     bool is_blank = draft->contact.choice == PHONE_CHOICE_OPEN && draft->contact.phone[0] == '\0' &&
                     draft->contact.way == NOTIFY_OWN;
-    return (is_blank || draft->card.is_used) && suits_form(app);
+    return (is_blank || draft->contact.choice == PHONE_CHOICE_CARD) && suits_form(app);
 }
 
 void card_fill_draft(struct app *app)
 {
     struct draft *draft = &app->visit.draft;
     /* With another phone number, a finder could have the holder's door and name read to him. */
-    if (draft->card.is_used && draft->contact.choice != PHONE_CHOICE_CARD) {
+    if (draft->card.is_used && draft->contact.choice != PHONE_CHOICE_CARD &&
+        draft->contact.choice != PHONE_CHOICE_NONE) {
         card_drop(app);
     }
     draft_use_card(draft, app->setup.catalogue, may_fill(app) ? app->visit.rider.parts : 0);
