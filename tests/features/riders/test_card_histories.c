@@ -395,7 +395,7 @@ static void stop_as_released(struct stage *s, struct card_model *card)
                             .is_signed = true,
                             .is_whole = true,
                             .signer = s->clerk.keys,
-                            .whole = {.by = "li", .body = "{\"station\":\"demo\"}"}};
+                            .whole = {.by = "li", .body = "{\"by\":\"li\"}"}};
     CHECK_INT(submit(s, ONLINE, &intent, card->phone, "{}").verdict.code, VERDICT_ACCEPTED);
     card->fate = ERASED;
 }
