@@ -122,6 +122,17 @@ static bool tells_to_leave(const struct app *app)
            has_room_for_alert(&app->style, app_location(app)->screen);
 }
 
+static enum msg word_card(const struct app *app)
+{
+    bool must_type = app->visit.rider.parts != 0 && app->link.state == LINK_OFFLINE &&
+                     app_location(app)->screen == SCREEN_FORM;
+    /* Only the hub can tell whether a typed number is the card's, or the next visitor's. */
+    bool has_typed = app_is_step_of_form(app_location(app)->screen) &&
+                     app->visit.draft.kind == DRAFT_REQUEST &&
+                     app->visit.draft.contact.phone[0] != '\0';
+    return has_typed ? MSG_CARD_SAME_PHONE : must_type ? MSG_CARD_TYPE_OFFLINE : MSG_CARD_IN_USE;
+}
+
 static struct bar bar_of(const struct canvas *canvas)
 {
     static const enum msg notices[] = {[BADGE_UNKNOWN] = MSG_HELP_UNKNOWN,
@@ -153,15 +164,7 @@ static struct bar bar_of(const struct canvas *canvas)
                             .alert = SCREEN_CARD};
     }
     if (shows_card(canvas)) {
-        bool must_type = app->visit.rider.parts != 0 && app->link.state == LINK_OFFLINE &&
-                         app_location(app)->screen == SCREEN_FORM;
-        /* Only the hub can tell whether a typed number is the card's, or the next visitor's. */
-        bool has_typed = app_is_step_of_form(app_location(app)->screen) &&
-                         app->visit.draft.kind == DRAFT_REQUEST &&
-                         app->visit.draft.contact.phone[0] != '\0';
-        return (struct bar){.text = T(canvas, has_typed   ? MSG_CARD_SAME_PHONE
-                                              : must_type ? MSG_CARD_TYPE_OFFLINE
-                                                          : MSG_CARD_IN_USE),
+        return (struct bar){.text = T(canvas, word_card(app)),
                             .button = T(canvas, MSG_CARD_NOT_ME),
                             .icon = "scan",
                             .role = ROLE_TEXT,
