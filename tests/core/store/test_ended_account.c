@@ -20,6 +20,8 @@ enum slot { TAKEN = 4, WORKED, WAITING, OF_WU };
 static const struct likeness likeness = {
     /* The account stays, so that its past work has a name. So do the histories of that work. */
     "+member +member_key +ticket_event +care_event"
+    /* A kiosk gets a request's first due time with the hub's first news of it. */
+    " +request_promise"
     /* Her care files become nobody's, while the twin's stay with the manager. */
     " care_file.steward"
     /* The public board says when she first answered. */
