@@ -78,7 +78,7 @@ static bool can_be_replaced(struct ledger_call *call, const struct holder *holde
 }
 
 /* The staff of any station read this, so a full name is cut to its first character. */
-static struct ledger_option describe(struct ledger_call *call, const char *card, enum msg line)
+static const char *read_name(struct ledger_call *call, const char *card)
 {
     json_t *details = ledger_open(call, card_find_op(call->store, card));
     const char *full = row_text(details, "full_name");
@@ -89,6 +89,12 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
         name = LP(call, "%.*s**", (int)len, full);
     }
     json_decref(details);
+    return name;
+}
+
+static struct ledger_option describe(struct ledger_call *call, const char *card, enum msg line)
+{
+    const char *name = read_name(call, card);
     instant at = db_int(call->store->db, 0, "SELECT made_at FROM card WHERE id = ?1", "s", card);
     bool works = card_find(call->store, card, call->now) == CARD_IN_FORCE;
     return (struct ledger_option){.id = card,
@@ -100,7 +106,7 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
                                          text_clock(call->arena, at))};
 }
 
-/* Staff need not choose if nothing suggests that a second person has a card with this number. */
+/* Staff need not choose if the number's only old card has stopped, or has the new card's name. */
 static bool is_obvious(struct ledger_call *call, const struct holder *holder,
                        const struct ledger_option *old, const char *new_card)
 {
@@ -112,9 +118,10 @@ static bool is_obvious(struct ledger_call *call, const struct holder *holder,
     if (new_card[0] == '\0') {
         return unreplaced == 1 && str_equal(call->args[0], "stop");
     }
+    const char *name = read_name(call, new_card);
     return unreplaced <= 2 && !card_is_confirmed(call->store, (const unsigned char *)new_card) &&
            (card_find(call->store, old->id, call->now) != CARD_IN_FORCE ||
-            str_equal(old->label, describe(call, new_card, MSG_CARDS_MADE).label));
+            (name[0] != '\0' && str_equal(name, read_name(call, old->id))));
 }
 
 static const char *ask_old_card(struct ledger_call *call, const struct holder *holder,

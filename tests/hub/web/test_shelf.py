@@ -112,6 +112,8 @@ class ShelfTest(PageTest):
         for field, text in (("card", card.value), ("phone", "13900001111")):
             browser.click("input[name$=%s]" % field)
             browser.type(text)
+        browser.follow("[data-part='card.confirm']")
+        browser.click("label:has(input[name$=old])")  # A card without a name may be a spouse's.
         self.check_both(browser, "cards")
         browser.follow("[data-part='card.confirm']")
         self.assertIn("确认好了", browser.text())
