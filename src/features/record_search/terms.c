@@ -17,7 +17,7 @@
 #define AGAIN '~'
 
 /* Raise it with every change to the folding, or to what block.c writes. */
-enum { TERMS_FORM = 4 };
+enum { TERMS_FORM = 5 };
 enum { PHONE_END = 4, PHONE_SPACED_LEAST = 10, CHARACTER_BYTES = 3 };
 
 int64_t terms_version(void)
@@ -68,7 +68,7 @@ static const char *take_suffix(const char **text)
 
 /* ---- parts of an address ---- */
 
-enum { NAME_MOST = 7, UNIT_MOST = 2, NAME_SIZE = 32 };
+enum { NAME_MOST = 7, UNIT_MOST = 2, NAME_SIZE = 32, ROOMS_A_FLOOR = 100 };
 
 struct address_part {
     char name[NAME_SIZE];
@@ -173,6 +173,20 @@ static const char *fold_number(const char *text, struct buf *out)
     return text;
 }
 
+/* The register keeps 5楼1号 as room 501. Appends that room and returns its end, or returns NULL. */
+static const char *fold_floor_and_room(const char *at, struct buf *out)
+{
+    int floor = address_take_number(&at);
+    int room = floor > 0 && take_word(&at, ADDRESS_FLOOR) ? address_take_number(&at) : -1;
+    const char *mark = take_suffix(&at);
+    bool is_room = mark != NULL ? mark[0] == '\0' : *at == '\0' || *at == ' ';
+    if (room <= 0 || !is_room || (room >= ROOMS_A_FLOOR && room / ROOMS_A_FLOOR != floor)) {
+        return NULL;
+    }
+    buf_printf(out, " <%d%02d> ", floor, room % ROOMS_A_FLOOR);
+    return at;
+}
+
 enum folding { AS_WRITTEN, AS_ADDRESS, AS_SOUGHT };
 
 /* In a record, a gap between two Chinese characters is dropped: registers pad short names.
@@ -199,8 +213,10 @@ static bool fold(const char *text, enum folding how, struct buf *out)
             continue;
         }
         if (is_digit(point)) {
-            text = fold_number(text, out);
-            if (how != AS_WRITTEN) {
+            /* A record keeps the floor too, so that 5楼 still finds it. */
+            const char *end = how != AS_SOUGHT || has_part ? fold_floor_and_room(text, out) : NULL;
+            text = end != NULL && how == AS_SOUGHT ? end : fold_number(text, out);
+            if (how != AS_WRITTEN && text != end) {
                 (void)take_suffix(&text);
             }
             last = 0;

@@ -564,6 +564,11 @@ static void test_buildings(void)
                                             {"三栋二单元", "3栋"},
                                             {"3-2-201", "3栋"},
                                             {"3#2梯201房", "3栋"},
+                                            {"3栋2单元2楼1号", "3栋"},
+                                            {"3座2单元2层01", "3栋"},
+                                            {"3栋2楼201室", "3栋"},
+                                            {"3栋2单元2楼2号", ""},
+                                            {"3栋5楼201", ""},
                                             {"3＃楼2门洞201户", "3栋"},
                                             {"chy3栋", "3栋"},
                                             {"3栋 3", ""},
@@ -613,11 +618,29 @@ static void test_words_that_look_like_addresses(void)
     arena_fini(&arena);
 }
 
+static void test_floor_in_a_text(void)
+{
+    static const char *const sought[] = {"3栋5楼1号", "3栋5楼", "5楼1号", "3栋501",
+                                         "3栋5楼1号门口"};
+    struct arena arena = {0};
+    struct buf text = {0};
+    terms_fold_text("3栋5楼1号门口漏水，4楼2个灯不亮", &text);
+    for (size_t i = 0; i < sizeof sought / sizeof sought[0]; i++) {
+        struct terms terms = terms_parse(sought[i], &arena);
+        CHECK(terms_match(&terms, text.data));
+    }
+    struct terms lamps = terms_parse("402", &arena);
+    CHECK(!terms_match(&lamps, text.data));
+    buf_wipe(&text);
+    arena_fini(&arena);
+}
+
 int main(void)
 {
     test_words();
     test_buildings();
     test_words_that_look_like_addresses();
+    test_floor_in_a_text();
     test_numbers();
     test_item_codes();
     test_erasing();
