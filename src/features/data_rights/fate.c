@@ -42,10 +42,11 @@ static enum rights_fate find_of_resident(struct store *store, const char *person
     if (care_file_find(store, person, &file)) {
         care_stand(store, &file, now, &standing);
     }
-    if (standing.alert != CARE_CALM ||
+    if (care_is_pressing(&standing) ||
         db_int(store_db(store), 0,
                "SELECT 1 FROM sensor_device d JOIN sensor_alarm s ON s.device = d.id"
-               " JOIN alarm a ON a.id = s.alarm WHERE d.person = ?1"
+               " JOIN alarm a ON a.id = s.alarm WHERE (d.person = ?1 OR d.person IN"
+               " (SELECT person FROM care_move WHERE new_person = ?1))"
                " AND coalesce(a.closed_at, 0) = 0 LIMIT 1",
                "s", person) != 0) {
         return FATE_ALERT;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "core/staff/envelope.h"
+#include "features/data_rights/fate.h"
 #include "features/escalation/care_scene.h"
 #include "features/sensors/danger.h"
 #include "features/sensors/receive.h"
@@ -416,6 +417,7 @@ static void test_a_file_stays_until_she_is_reached(struct play *play)
                            json_pack("{ss}", "person", scene->person), NULL, NULL, &verdict),
               OK);
     CHECK_INT(verdict.reason, REASON_CARE_ALERT_OPEN);
+    CHECK_INT(rights_fate_find(scene->hub, 0, scene->person, now(scene), NULL), FATE_ALERT);
     ask_for_transfer(scene);
     CHECK_INT(accept_transfer(play), REASON_CARE_ALERT_OPEN);
     press_as(play, STEWARD, "ward.reached");
