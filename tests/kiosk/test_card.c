@@ -783,6 +783,25 @@ static void test_one_touch_checks_her_in(struct stage *s)
     CHECK(works(s, card) && shows(s, "已签到") && !shows(s, "#card.check_in"));
 }
 
+static void test_an_older_kiosk_gets_no_missed_booking(struct stage *s)
+{
+    const char *card = make_card(s, "13800000035");
+    come(s, card);
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
+    CHECK(works(s, card));
+    for (int is_off = 0; is_off <= 1; is_off++) {
+        struct buf sent = {0};
+        rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card,
+                          s->world.now, &sent);
+        CHECK(strstr(sent.data, "\"booking_rows\":[{") != NULL);
+        CHECK_INT(strstr(sent.data, "\"bookings\":[]") != NULL, is_off);
+        buf_fini(&sent);
+        db_run(store_db(s->world.store),
+               "UPDATE booking SET state = ?1 WHERE op = (SELECT max(op) FROM booking)", "s",
+               is_off ? "booked" : "missed");
+    }
+}
+
 int main(void)
 {
     static struct stage s;
@@ -826,6 +845,7 @@ int main(void)
     test_a_long_list_is_true(&s);
     test_open_errands_come_first(&s);
     test_the_banner_means_that_it_is_listed(&s);
+    test_an_older_kiosk_gets_no_missed_booking(&s);
     test_one_touch_checks_her_in(&s);
     test_the_store_is_whole(&s);
     link_kiosk_stop(&s.other);

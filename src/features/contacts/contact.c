@@ -20,6 +20,8 @@
 
 /* The row of the first correction that has yet to be written into its ticket, or 0. */
 #define META_DUE "contacts_due_from"
+/* The same for a correction whose card has not reached the hub. */
+#define META_AWAITS_CARD "contacts_await_card_from"
 /* Kiosk: this and a ticket mean that the hub has the details of that walk-in. */
 #define META_ADDED "'contact_added:'"
 
@@ -98,12 +100,28 @@ static void decide(struct application *a)
     verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a) : REASON_NONE);
 }
 
+static void lower_mark(struct store *store, const char *key, int64_t correction)
+{
+    int64_t mark = store_meta_int(store, key, 0);
+    if (mark == 0 || correction < mark) {
+        store_meta_int_set(store, key, correction);
+    }
+}
+
+static void retry_with_card(struct application *a)
+{
+    int64_t first = a->kind == OP_CARD ? store_meta_int(a->store, META_AWAITS_CARD, 0) : 0;
+    if (first != 0) {
+        lower_mark(a->store, META_DUE, first);
+        store_meta_int_set(a->store, META_AWAITS_CARD, 0);
+    }
+}
+
 static void apply(struct application *a)
 {
-    int64_t due = store_meta_int(a->store, META_DUE, 0);
     a->over_at = a->judged_at + KEPT_FOR_RESTORE_S;
-    if (is_hub(a->store) && !a->store->is_rebuilding && (due == 0 || a->n < due)) {
-        store_meta_int_set(a->store, META_DUE, a->n);
+    if (is_hub(a->store) && !a->store->is_rebuilding) {
+        lower_mark(a->store, META_DUE, a->n);
     }
     if (is_hub(a->store) && a->body.grid[0] != '\0') { /* The door is now in this grid. */
         db_run(a->store->db, "UPDATE request SET grid = ?2 WHERE ticket = ?1", "ss", a->body.ticket,
@@ -233,7 +251,7 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
     json_decref(details);
 }
 
-/* Returns false if the ticket's envelope has not arrived whole yet, or its card has not arrived. */
+/* Returns false if the ticket's envelope has not arrived whole yet. */
 static bool amend(struct store *store, const struct hub_keys *keys, int64_t record,
                   int64_t correction)
 {
@@ -272,7 +290,10 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
                        db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope'", "") != 0;
     json_decref(person);
     json_decref(changes);
-    return !is_arriving && (card[0] == '\0' || card_find_op(store, card) != 0);
+    if (card[0] != '\0' && card_find_op(store, card) == 0) {
+        lower_mark(store, META_AWAITS_CARD, correction);
+    }
+    return !is_arriving;
 }
 
 /* An offline kiosk may deliver a correction late, so the newer ones are written again after it. */
@@ -346,4 +367,4 @@ static const struct replica_row rows[] = {
     {0},
 };
 const struct mechanism mechanism_contact = {
-    .ops = ops, .typed = typed, .rows = rows, .ledger = &contact_page};
+    .ops = ops, .typed = typed, .rows = rows, .ledger = &contact_page, .heard = retry_with_card};

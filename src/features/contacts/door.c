@@ -144,7 +144,7 @@ const char *contact_ask_door(struct ledger_call *call, const char *ticket,
     json_object_set_new(changes, "shown",
                         json_pack("{s[ss]}", door->id, text_in(door->label, LANG_ZH),
                                   answers_say_filed(&reader, door, changes, door->id)));
-    bool sets_grid = estate != NULL; /* The form's first place decides it. */
+    bool sets_grid = estate != NULL && form->grid[0] == '\0'; /* The first place decides it. */
     for (const struct field *field = form->fields; field < door; field++) {
         sets_grid = sets_grid && field->kind != FIELD_PLACE;
     }

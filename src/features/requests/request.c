@@ -551,6 +551,8 @@ static void merge_request(struct store *store, const char *ticket, const struct 
             row_int(body,
                     json_object_get(body, "first_due_at") != NULL ? "first_due_at" : "due_at"));
         merge_kind_and_urgency(store, ticket, body);
+        db_run(store->db, "UPDATE request SET grid = ?2 WHERE ticket = ?1 AND ?2 NOT IN('', grid)",
+               "ss", ticket, row_text(body, "grid"));
         agreed_merge(store, ticket, body);
         forget_copy(store, ticket);
     }

@@ -198,7 +198,8 @@ static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_er
 
 static void take_errands(struct rider *rider, const json_t *answer)
 {
-    const json_t *bookings = json_object_get(answer, "bookings"),
+    const json_t *rows = json_object_get(answer, "booking_rows");
+    const json_t *bookings = rows != NULL ? rows : json_object_get(answer, "bookings"),
                  *again = json_object_get(answer, "again");
     rider->bookings_n = rider->repeats_n = 0;
     for (size_t i = 0; i < json_array_size(bookings) && i < CARD_BOOKINGS_MAX; i++) {

@@ -155,12 +155,14 @@ static size_t sort_bookings(struct store *store, struct card_errands errands, in
     return n;
 }
 
-static void put_bookings(struct store *store, struct card_errands errands, instant now,
-                         struct arena *arena, struct buf *out)
+/* Kiosks of release 8f451ba1 show every state but "waiting" as booked, so they have a list of their
+ * own. */
+static void put_bookings(struct store *store, struct card_errands errands, bool is_full,
+                         instant now, struct arena *arena, struct buf *out)
 {
     struct dated *sorted = arena_array(arena, errands.n + 1, sizeof *sorted);
     size_t found = sort_bookings(store, errands, now, sorted);
-    buf_puts(out, ",\"bookings\":[");
+    buf_puts(out, is_full ? ",\"booking_rows\":[" : ",\"bookings\":[");
     for (size_t i = 0, n = 0; i < found && n < CARD_BOOKINGS_MAX; i++) {
         struct query *query =
             db_query(store_db(store),
@@ -170,12 +172,15 @@ static void put_bookings(struct store *store, struct card_errands errands, insta
                      "i", sorted[i].op);
         while (query_next(query)) {
             enum booking_status status = booking_status_of(query_text(query, 2));
-            bool matters = booking_is_current(status) || status == BOOKING_STATUS_MISSED ||
-                           status == BOOKING_STATUS_CALLED_OFF;
+            bool is_lost = status == BOOKING_STATUS_MISSED || status == BOOKING_STATUS_CALLED_OFF;
+            bool matters = booking_is_current(status) || (is_full && is_lost);
             if (matters && find_open_series(store, query_text(query, 1)) != NULL) {
                 buf_puts(out, n++ > 0 ? ",{" : "{");
-                card_row_put(store, query_text(query, 4), false, now, out);
-                buf_puts(out, ",\"title\":");
+                if (is_full) {
+                    card_row_put(store, query_text(query, 4), false, now, out);
+                    buf_putc(out, ',');
+                }
+                buf_puts(out, "\"title\":");
                 query_title_json(store, query_text(query, 1), false, out);
                 put_text(out, "programme", query_text(query, 1));
                 put_text(out, "state", query_text(query, 2));
@@ -245,7 +250,8 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
     buf_printf(out, "{\"confirmed\":%s",
                card_is_confirmed(store, (const unsigned char *)card) ? "true" : "false");
     if (card_find_parts(store, card) != 0) {
-        put_bookings(store, errands, now, &arena, out);
+        put_bookings(store, errands, false, now, &arena, out);
+        put_bookings(store, errands, true, now, &arena, out);
         put_repeats(store, errands, out);
     }
     arena_fini(&arena);

@@ -19,6 +19,7 @@ enum { RIDER_REPORTS_MAX = 6, CARD_BOOKINGS_MAX = 6, CARD_REPEATS_MAX = 6 };
  * The rest of a status (core/store/request_status.h) follows each "state".
  * A card with saved details also gets its coming "bookings" [{"programme","title","state","at"}…],
  * except for children's, and "again" [{"programme","seats" or "fields"}…], the latest first.
+ * "booking_rows" has the same bookings with their words, and the missed and called-off ones.
  * card: its id (core/crypto/card.h), may be hostile. */
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
                        instant now, struct buf *out);
