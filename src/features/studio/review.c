@@ -98,7 +98,7 @@ static void put_clash(struct maker *maker, size_t i)
     bool is_whole = mine.thing.key[0] == '\0' && now != NULL && mine.was != NULL;
     bool is_own = !is_gone && str_equal(who, maker->studio->member.name);
     maker_put_heading(maker,
-                      is_own ? T(maker, MSG_STUDIO_CLASH_OWN)
+                      is_own ? TF(maker, MSG_STUDIO_CLASH_OWN, who)
                              : TF(maker, is_gone ? MSG_STUDIO_CLASH_GONE : MSG_STUDIO_CLASH, who));
     maker_put(maker, (struct outline_part){
                          .kind = OUTLINE_CHOICE,

@@ -283,7 +283,7 @@ static void test_two_drafts_of_one_name(struct office *office)
     editor_open(wang, &office->world, &office->clerks[1], AT_HUB);
     editor_do(wang, "@tiles/menu/resident/request rename =办事 review");
     CHECK(editor_reads(wang, "王写的") && editor_reads(wang, "李写的"));
-    CHECK(editor_reads(wang, arena_printf(&office->arena, "用%s的", li->clerk->member.name)));
+    CHECK(editor_reads(wang, arena_printf(&office->arena, "%s的另一次", li->clerk->member.name)));
     editor_do(wang, "theirs.* last week publish @review");
     CHECK(!editor_reads(wang, "已经有人发布了"));
     editor_do(li, "@review");

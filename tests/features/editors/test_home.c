@@ -124,7 +124,7 @@ static void test_a_clash_with_her_own_draft(struct office *office)
     struct editor *head = &office->head;
     editor_do(head,
               "@home more tile.book rename =先写的 @home tile.book rename =后写的 more review");
-    CHECK(editor_reads(head, "您改过两次") && editor_reads(head, "用这份草稿的"));
+    CHECK(editor_reads(head, "的另一次改动") && editor_reads(head, "用这份草稿的"));
 }
 
 int main(void)
