@@ -29,8 +29,22 @@ static const char *find_place(const struct walk *walk)
     return walk->changes & ELSEWHERE ? "Annexe" : "Foyer";
 }
 
+/* The place of each slip's session, which no longer changes once it has begun. */
+static const char *places[SLIPS];
+
+static const char *find_session_place(struct walk *walk, int slip)
+{
+    if (NOW < walk_read_slip(walk, walk->hub, slip).starts_at) {
+        places[slip] = find_place(walk);
+    }
+    return places[slip];
+}
+
 static const char *vary(struct walk *walk)
 {
+    for (int slip = 0; slip < walk->slips; slip++) {
+        (void)find_session_place(walk, slip);
+    }
     int minute = walk->changes & LATER ? 30 : 0;
     return walk->changes & STOPPED
                ? ""
@@ -55,7 +69,8 @@ static void learn(struct walk *walk, int slip)
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     known[slip].is_off = status_of(walk, &view) == BOOKING_STATUS_CALLED_OFF;
     if (!known[slip].is_off) {
-        known[slip] = (struct terms){view.starts_at, view.ends_at, .place = find_place(walk)};
+        known[slip] =
+            (struct terms){view.starts_at, view.ends_at, .place = find_session_place(walk, slip)};
     }
 }
 
@@ -265,7 +280,7 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
         walk_expect_in(walk, slip, "the phone", phone, start);
         walk_expect_in(walk, slip, "the desk's slip", walk_read(walk, ON_WEB, slip), start);
         walk_expect_int(walk, slip, "the place on the phone",
-                        strstr(phone, find_place(walk)) != NULL,
+                        strstr(phone, find_session_place(walk, slip)) != NULL,
                         !(walk->changes & (CONFIDENTIAL | STOPPED)));
     }
     if (status != BOOKING_STATUS_BOOKED) {
@@ -309,8 +324,8 @@ static void compare_news(struct walk *walk, int slip, const char *list)
         walk_expect_in(walk, slip, "the new end", line,
                        text_clock(&walk->phone.arena, view.ends_at));
     }
-    if (!str_equal(knows->place, find_place(walk))) {
-        walk_expect_in(walk, slip, "the new place", line, find_place(walk));
+    if (!str_equal(knows->place, find_session_place(walk, slip))) {
+        walk_expect_in(walk, slip, "the new place", line, find_session_place(walk, slip));
     }
 }
 
