@@ -215,8 +215,9 @@ static bool fold(const char *text, enum folding how, struct buf *out)
         if (is_digit(point)) {
             /* A record keeps the floor too, so that 5楼 still finds it. */
             const char *end = how != AS_SOUGHT || has_part ? fold_floor_and_room(text, out) : NULL;
-            text = end != NULL && how == AS_SOUGHT ? end : fold_number(text, out);
-            if (how != AS_WRITTEN && text != end) {
+            bool is_replaced = end != NULL && how == AS_SOUGHT;
+            text = is_replaced ? end : fold_number(text, out);
+            if (how != AS_WRITTEN && !is_replaced) {
                 (void)take_suffix(&text);
             }
             last = 0;
