@@ -46,7 +46,8 @@ class CrisisTest(ReportTest):
         browser.wait_for("form.scripted")
         for place in ("东门", ""):
             browser.run("""var place = document.querySelector("[name='f.a.place.words']");
-                place.value = %r; place.dispatchEvent(new Event("input", {bubbles: true}))""" % place)
+                place.value = %r;
+                place.dispatchEvent(new Event("input", {bubbles: true}))""" % place)
             self.assertEqual(browser.value("document.querySelector('.consent').checkVisibility()"),
                              place != "")
         browser.click("[value=other]")
