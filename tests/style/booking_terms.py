@@ -37,5 +37,6 @@ def booking_terms(tree):
     """No file groups, derives or words a booking's states by itself."""
     return [source.says(source.line_of(match.end()), what)
             for source in tree.c("src") if not re.match(EXEMPT, source.path)
-            for pattern, what in RULES + ([] if re.match(RULES_OF_BOOKINGS, source.path) else [STORED])
+            for pattern, what
+            in RULES + ([] if re.match(RULES_OF_BOOKINGS, source.path) else [STORED])
             for _, match in source.find(pattern, source.code)]
