@@ -6,6 +6,7 @@
 #include "features/residents/import_log.h"
 #include "features/residents/import_pages.h"
 #include "features/residents/quick_copy.h"
+#include "features/residents/sheet.h"
 
 static void accept_own(struct application *a)
 {
@@ -91,7 +92,9 @@ static const struct derived_row derived[] = {
 static const struct due_kind due[] = {{IMPORT_UNDO_DUE, import_undo_run_due, due_run_by},
                                       {QUICK_COPY_DUE, quick_copy_forget_marks, reset_marks},
                                       {0}};
+static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
 const struct mechanism mechanism_import = {.ops = ops,
+                                           .sheets = sheets,
                                            .derived = derived,
                                            .due = due,
                                            .ledger = &import_ledger,

@@ -15,7 +15,6 @@
 #include "features/residents/import_log.h"
 #include "features/residents/listing.h"
 #include "features/residents/merged.h"
-#include "features/residents/sheet.h"
 
 /* ---- judges ---- */
 
@@ -477,11 +476,9 @@ static const struct vault_table vault_tables[] = {
     {0},
 };
 static const struct vault_part vault = {vault_ops, vault_tables, NULL};
-static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
 const struct mechanism mechanism_people = {.schema = &residents_schema,
                                            .catalogue = &residents_catalogue,
                                            .ops = ops,
-                                           .sheets = sheets,
                                            .rows = rows,
                                            .derived = derived,
                                            .redirect = merged_redirect,
