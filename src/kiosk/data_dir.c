@@ -14,7 +14,7 @@
 #include "core/content/load/content.h"
 #include "core/crypto/ticket.h"
 #include "core/fleet/enrol_code.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "core/store/repair/examine.h"
 #include "core/store/repair/repair.h"
 

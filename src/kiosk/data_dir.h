@@ -10,7 +10,7 @@
 #include "base/arena.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/keys.h"
-#include "core/store/spare.h"
+#include "core/store/database/spare.h"
 #include "core/store/store.h"
 #include "kiosk/options.h"
 #include "service/engine/data.h"

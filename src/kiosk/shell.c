@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/crash.h"
 #include "base/service.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/inspect.h"
 #include "kiosk/state.h"

@@ -5,8 +5,8 @@
 
 #include "base/arena.h"
 #include "core/crypto/env_real.h"
-#include "core/store/fleet.h"
-#include "core/store/replica.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/ops/replica.h"
 #include "hub/process.h"
 #include "lib/sqlite/db.h"
 #include "system/recount/life.h"

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "core/crypto/enrolment.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "service/engine/step.h"
 #include "service/sync/client.h"
 

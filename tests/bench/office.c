@@ -10,7 +10,7 @@
 #include "base/arena.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "hub/process.h"
 #include "hub/web/sessions/session.h"
 #include "lib/sqlite/db.h"

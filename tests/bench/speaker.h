@@ -3,7 +3,7 @@
 #define BENCH_SPEAKER_H
 
 #include "core/crypto/session.h"
-#include "core/store/feed.h"
+#include "core/store/database/feed.h"
 #include "service/sync/wire.h"
 
 #include "world.h"

@@ -14,7 +14,7 @@
 #include "core/staff/access.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "lib/sqlite/db.h"
 #include "system/recount/story.h"
 

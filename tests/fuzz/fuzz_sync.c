@@ -10,7 +10,7 @@
 #include "base/log.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "service/sync/exchange.h"
 #include "service/sync/server.h"
 

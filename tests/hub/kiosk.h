@@ -4,7 +4,7 @@
 
 #include "client.h"
 #include "core/crypto/ticket.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "core/store/store.h"
 #include "service/sync/client.h"
 

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
-#include "core/store/open_envelope.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/repair/examine.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"

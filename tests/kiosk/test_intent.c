@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "kiosk/screens/world.h"
 #include "lib/sqlite/db.h"
 #include "service/intent/body.h"

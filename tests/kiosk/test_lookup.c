@@ -8,8 +8,8 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "core/store/fleet.h"
-#include "core/store/query.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/records/query.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/inspect.h"

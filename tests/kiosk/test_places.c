@@ -6,7 +6,7 @@
 
 #include "base/arena.h"
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/world.h"

@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/help_calls/call.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/screens.h"

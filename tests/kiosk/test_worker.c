@@ -11,7 +11,7 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "core/crypto/env_real.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/world.h"
 #include "kiosk/worker.h"

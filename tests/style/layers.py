@@ -106,7 +106,7 @@ LIBRARIES = [
     ("libpq", r"\bPG(?:conn|result)\b|<libpq[^>]*>", r"src/lib/postgres/\w+\.[ch]$"),
     ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(lib/render/\w+|kiosk/(audio/|window/)?\w+)\.[ch]$"),
     ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/lib/render/type\.c$"),
-    ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/ctl/glyphs\.c$"),
+    ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/ctl/content/glyphs\.c$"),
     ("libsodium", r"\b(?:sodium|crypto|randombytes)_\w+|<sodium[^>]*>",
      r"src/(core/crypto/\w+|base/wipe|lib/messaging/signature)\.[ch]$"),
     ("libmicrohttpd", r"\bMHD_\w+|<microhttpd[^>]*>", r"src/hub/http/\w+\.[ch]$"),
@@ -126,12 +126,12 @@ LIBRARIES = [
 
 
 @check("libraries",
-       bad=[{"src/core/store/apply.c": "static sqlite3_stmt *statement;\n"},
+       bad=[{"src/core/store/ops/apply.c": "static sqlite3_stmt *statement;\n"},
             {"src/hub/db.c": "#include <sqlite3.h>\n"},
             {"src/lib/ui/widget.c": "void f(void)\n{\n    SDL_Delay(1);\n}\n"},
             {"src/kiosk/screens/app.c": "#include <SDL2/SDL.h>\n"},
             {"src/service/sync/merge.c": "#include <sodium.h>\n"},
-            {"src/core/store/due.c": "void f(void)\n{\n    crypto_generichash(0);\n}\n"},
+            {"src/core/store/ops/due.c": "void f(void)\n{\n    crypto_generichash(0);\n}\n"},
             {"src/service/sync/client.c": "#include <curl/curl.h>\n"},
             {"src/kiosk/screens/form.c": "#include <pinyin.h>\n"},
             {"src/kiosk/screens/form.c": "zinnia_recognizer_t *recognizer;\n"},
@@ -140,7 +140,7 @@ LIBRARIES = [
             {"src/kiosk/screens/app.c": "#include <espeak-ng/speak_lib.h>\n"},
             {"src/kiosk/screens/note.c": "#include <opusenc.h>\n"}],
        good=[{"src/lib/sqlite/db.c": "#include <sqlite3.h>\nsqlite3 *db;\n",
-              "src/core/store/apply.c": "/* sqlite3 */ const char *a = \"sqlite3\";\n",
+              "src/core/store/ops/apply.c": "/* sqlite3 */ const char *a = \"sqlite3\";\n",
               "src/lib/render/text.c": "#include <SDL2/SDL.h>\n",
               "src/kiosk/shell.c": "SDL_Event event;\n",
               "src/core/crypto/keys.c": "#include <sodium.h>\n"}])

@@ -15,8 +15,8 @@
 
 #include "base/file.h"
 #include "core/crypto/env_real.h"
-#include "core/store/schema.h"
-#include "core/store/transfer.h"
+#include "core/store/database/schema.h"
+#include "core/store/database/transfer.h"
 #include "lib/sqlite/db.h"
 
 enum { EMPTY_DATABASE_MAX = 16 << 20 };

@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
 

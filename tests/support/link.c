@@ -10,8 +10,8 @@
 #include "core/crypto/enrolment.h"
 #include "core/crypto/personal.h"
 #include "core/domain/number.h"
-#include "core/store/fleet.h"
-#include "core/store/query.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/records/query.h"
 #include "core/store/vault.h"
 
 void link_hub_start(struct test_hub *hub, const char *folder, struct test_clock *clock)

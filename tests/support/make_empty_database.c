@@ -2,7 +2,7 @@
  * tests copy the file, because the migrations take longer than most tests. */
 #include <stdio.h>
 
-#include "core/store/schema.h"
+#include "core/store/database/schema.h"
 #include "lib/sqlite/db.h"
 
 int main(int argc, char **argv)

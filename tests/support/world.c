@@ -8,9 +8,9 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "core/store/feed.h"
-#include "core/store/location.h"
-#include "core/store/query.h"
+#include "core/store/database/feed.h"
+#include "core/store/disk/location.h"
+#include "core/store/records/query.h"
 #include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
 

@@ -36,17 +36,19 @@ struct mechanism {
     const struct schema *schema;            /* its content keys (core/content/load/check.h) */
     const struct catalogue_part *catalogue; /* … as structs (core/content/catalogue/part.h) */
     const struct op_row *ops;
-    const struct typed_row *typed; /* the texts that people type into them (core/store/typed.h) */
+    const struct typed_row
+        *typed; /* the texts that people type into them (core/store/envelopes/typed.h) */
     const struct replica_row *rows;
     const struct derived_row *derived;
     const struct due_kind *due;
     const struct ticket_row *ticket;
     const struct charge_row *charges;
     const struct vault_part *vault; /* what a kiosk stores encrypted (core/store/vault.h) */
-    /* How its live records refer to the content (core/store/reference.h). */
+    /* How its live records refer to the content (core/store/records/reference.h). */
     const struct reference_row *references;
     const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */
-    /* The spreadsheets that can be imported (features/residents/sheet.h); NULL ends the list. */
+    /* The spreadsheets that can be imported (features/residents/import/sheet.h); NULL ends the
+     * list. */
     const struct sheet_kind *const *sheets;
     /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
     void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);

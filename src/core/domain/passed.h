@@ -22,7 +22,7 @@
 
 enum passed { PASSED_NO, PASSED_ON, PASSED_ACCEPTED, PASSED_FINISHED };
 
-/* core/store/request_status.h reads it, and core/i18n/passed_words.h words it. */
+/* core/store/records/request_status.h reads it, and core/i18n/passed_words.h words it. */
 struct request_status {
     enum request_state state; /* REQUEST_STATE_COUNT: a newer hub has sent an unknown one */
     enum passed passed;

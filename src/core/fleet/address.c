@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 
 enum { HOST_MAX = 253 };
 

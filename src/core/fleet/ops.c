@@ -5,9 +5,9 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/fleet/name.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/typed.h"
 
 /* One that was retired, or moves, is enrolled again as who it was, by its key. */
 static void enroll_judge(struct application *a)

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/lock.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 
 bool restore_loss_read(struct store *store, instant now, struct restore_loss *out)
 {

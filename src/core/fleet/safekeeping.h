@@ -3,7 +3,7 @@
 #define CORE_FLEET_SAFEKEEPING_H
 
 #include "core/fleet/offsite.h"
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
 
 /* Its value is the members of struct restore_loss, as numbers with spaces between them. */
 #define META_RESTORE_LOSS "restore_loss"

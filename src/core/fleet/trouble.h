@@ -11,8 +11,8 @@
 #include "base/lang.h"
 #include "core/fleet/name.h"
 #include "core/fleet/vitals.h"
-#include "core/store/fleet.h"
-#include "core/store/repair_report.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/repair/repair_report.h"
 
 struct json_t;
 

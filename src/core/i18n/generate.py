@@ -2,7 +2,7 @@
 """Turns the .po files in assets/lang into the tables behind text_get.
 
 Usage: generate.py OUT_DIR FOLDER …   (each folder has a zh.po and an en.po)
-       generate.py --sentences OUT.c FILE.po   (the table of src/ctl/say.h)
+       generate.py --sentences OUT.c FILE.po   (the table of src/ctl/common/say.h)
        generate.py --phrases OUT.c FILE.tsv    (the table of phrase.h)
 Every catalogue must have the same identifiers, no empty text, and the same placeholders {1} … {9}
 in each, and all keys that begin with the same word must be in one folder. Anything else
@@ -117,7 +117,7 @@ def write_sentences(out, path):
             fail(path, line, 'the text is empty, or has other placeholders than the English one')
         if re.search(r'\{\+(?![1-9]\})', chinese) or not PLACEHOLDER.sub('', english).strip():
             fail(path, line, 'expected words, and placeholders such as {1} or {+1}')
-    source = ['/* Made from assets/lang; do not edit. */', '#include "ctl/say.h"', '',
+    source = ['/* Made from assets/lang; do not edit. */', '#include "ctl/common/say.h"', '',
               'const struct ctl_sentence ctl_sentences[] = {']
     source += [f'    {{{c_string(english)}, {c_string(entries[english][0])}}},'
                for english in sorted(entries, key=lambda text: -len(PLACEHOLDER.sub('', text)))]

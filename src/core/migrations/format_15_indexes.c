@@ -5,7 +5,7 @@ const char format_15_indexes[] =
     "CREATE INDEX envelope_kept ON envelope(op) WHERE box IS NOT NULL;"
 
     /* Hub: how often the counted records of a station's month have changed
-       (core/store/counted_changes.h). */
+       (core/store/records/counted_changes.h). */
     "CREATE TABLE counted_change("
     "  station TEXT NOT NULL,"
     "  month INTEGER NOT NULL," /* 12 * year + month; 0 stands for every month */

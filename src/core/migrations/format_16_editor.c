@@ -11,7 +11,8 @@ const char format_16_editor[] =
     "  bytes BLOB NOT NULL"
     ") STRICT;"
 
-    /* Hub: the last version of each object that a publication removed (core/store/retired.h). */
+    /* Hub: the last version of each object that a publication removed
+       (core/store/records/retired.h). */
     "CREATE TABLE retired_content("
     "  id TEXT NOT NULL,"
     "  kind TEXT NOT NULL,"

@@ -1,6 +1,6 @@
 #include "core/migrations/migrations.h"
 
-/* Hub: the ops that have typed texts or belong to a record (core/store/typed.h). */
+/* Hub: the ops that have typed texts or belong to a record (core/store/envelopes/typed.h). */
 const char format_26_texts[] =
     "CREATE TABLE typed_text("
     "  op INTEGER PRIMARY KEY,"

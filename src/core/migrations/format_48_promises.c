@@ -1,7 +1,8 @@
 #include "core/migrations/migrations.h"
 
 const char format_48_promises[] =
-    /* core/store/promised.h: an urgency of a form as it was before it was changed or removed. */
+    /* core/store/records/promised.h: an urgency of a form as it was before it was changed or
+       removed. */
     "CREATE TABLE former_urgency("
     " form TEXT NOT NULL,"
     " id TEXT NOT NULL,"

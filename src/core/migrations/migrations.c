@@ -210,7 +210,7 @@ static const char migration_1_hub[] =
     "CREATE INDEX feed_scope ON feed(scope, seq);"
 
     /* Pages of the feed a kiosk has received and not merged yet. On a hub: the envelopes that it
-       does not have whole (core/store/parts.c). */
+       does not have whole (core/store/ops/parts.c). */
     "CREATE TABLE stage("
     "  tbl TEXT NOT NULL,"
     "  key TEXT NOT NULL,"
@@ -443,7 +443,7 @@ static const char migration_6_things[] =
     ") STRICT, WITHOUT ROWID;";
 
 static const char migration_6_pictures[] =
-    /* Pictures that content names, by their hash, as PNG or JPEG (core/store/parts.h). */
+    /* Pictures that content names, by their hash, as PNG or JPEG (core/store/ops/parts.h). */
     "CREATE TABLE picture("
     "  hash TEXT PRIMARY KEY,"
     "  bytes BLOB NOT NULL"

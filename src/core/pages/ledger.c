@@ -8,8 +8,8 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
 #include "core/store/vault.h"
 
 /* ---- parts ---- */

@@ -9,8 +9,8 @@
 #include "core/staff/bare_number.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
+#include "core/store/records/query.h"
 
 enum { ACCESS_PERIOD_S = 30 * MINUTE_S, DENIED_PATH_SIZE = 96 };
 

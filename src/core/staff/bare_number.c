@@ -3,8 +3,8 @@
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
-#include "core/store/retired.h"
+#include "core/store/records/query.h"
+#include "core/store/records/retired.h"
 
 struct number_rights bare_number_rights_of(bool is_request, bool is_discreet)
 {

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 
 static bool hub_box_key(struct store *store, unsigned char out[KEY_SIZE])
 {

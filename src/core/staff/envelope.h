@@ -24,7 +24,7 @@ enum status envelope_seal(struct store *store, const struct env *env,
                           const char *phone, unsigned char **box, struct envelope *out) MUST_CHECK;
 
 /* For an op that has nothing else to seal: moves the typed texts of its unsigned body into an
- * envelope (core/store/typed.h). *box stays NULL if there are none. */
+ * envelope (core/store/envelopes/typed.h). *box stays NULL if there are none. */
 enum status envelope_seal_texts(struct store *store, const struct env *env, enum op_kind kind,
                                 struct buf *body, unsigned char **box,
                                 struct envelope *out) MUST_CHECK;

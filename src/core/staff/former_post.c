@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "core/store/colleagues.h"
+#include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 
 #define TABLE "former_post"

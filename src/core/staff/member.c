@@ -10,7 +10,7 @@
 #include "core/staff/standing.h"
 #include "core/staff/twin.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 
 /* ---- bodies ---- */
 

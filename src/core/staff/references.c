@@ -1,5 +1,5 @@
-/* How staff accounts and kiosks refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How staff accounts and kiosks refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 
 static const struct reference_row references[] = {
     {KIND(GRID),

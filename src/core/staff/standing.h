@@ -2,7 +2,7 @@
 #ifndef CORE_STAFF_STANDING_H
 #define CORE_STAFF_STANDING_H
 
-#include "core/store/request_status.h"
+#include "core/store/records/request_status.h"
 #include "core/store/store.h"
 
 /* How a request stands with what was done at this terminal and the hub has not heard. */

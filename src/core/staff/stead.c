@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "core/domain/number.h"
-#include "core/store/query.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
+#include "core/store/records/query.h"
 
 void stead_make_ids(struct store *store, const struct env *env, enum op_kind kind, const char *text,
                     struct op_id *op, char ticket[TICKET_SIZE])

@@ -4,7 +4,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 
 bool twin_is_confidential_for(struct store *store, enum member_role role, const char *kind,
                               const struct right_matter *request)

@@ -43,7 +43,7 @@ enum store_older {
 };
 
 struct store_options {
-    const char *path; /* a hub's may name PostgreSQL (core/store/location.h) */
+    const char *path; /* a hub's may name PostgreSQL (core/store/disk/location.h) */
     enum store_role role;
     enum store_access access;
     const struct env *env;                     /* outlives the store */
@@ -51,7 +51,7 @@ struct store_options {
     const char *vfs;                           /* NULL: the system's; outlives the store */
     enum store_older older;
     bool has_checksums; /* a new file gets page checksums */
-    bool notes_damage;  /* damage that this connection meets is noted (core/store/damage.h) */
+    bool notes_damage;  /* damage that this connection meets is noted (core/store/disk/damage.h) */
     bool leaves_log;    /* another store writes beside this one, and keeps the log short
                            (lib/sqlite/db.h) */
     /* The caller holds PATH.lock or the lease, as a running hub does. Otherwise an upgrade takes

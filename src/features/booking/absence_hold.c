@@ -1,7 +1,7 @@
 #include "features/booking/absence_hold.h"
 
 #include "base/str.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/places.h"
 
 #define META_WANTED_AT "contacts_wanted_at"

@@ -6,7 +6,7 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/turn.h"
 #include "core/staff/member.h"
-#include "core/store/repair_report.h"
+#include "core/store/repair/repair_report.h"
 #include "features/booking/by_phone.h"
 #include "features/booking/extent.h"
 #include "features/booking/places.h"

@@ -1,7 +1,7 @@
 /* Checking in: by a slip, by staff, or by a scan that an offline kiosk could only record. */
 #include "base/str.h"
 #include "core/staff/right.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/check_in_undo.h"
 #include "features/booking/collect.h"
 #include "features/booking/places.h"

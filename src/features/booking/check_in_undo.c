@@ -1,7 +1,7 @@
 #include "features/booking/check_in_undo.h"
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/collect.h"
 #include "features/booking/places.h"
 

@@ -2,7 +2,7 @@
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/staff/member.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/places.h"
 

@@ -12,7 +12,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/change.h"
 #include "features/booking/heard.h"

@@ -1,6 +1,6 @@
 /* Gives a booking another state or end. Every op about bookings uses these steps. */
-#include "core/store/counted_changes.h"
-#include "core/store/retired.h"
+#include "core/store/records/counted_changes.h"
+#include "core/store/records/retired.h"
 #include "features/booking/places.h"
 
 void booking_mark_figures(struct application *a, const struct booking_row *row)

@@ -7,9 +7,9 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/store/open_envelope.h"
-#include "core/store/query.h"
-#include "core/store/retired.h"
+#include "core/store/envelopes/open_envelope.h"
+#include "core/store/records/query.h"
+#include "core/store/records/retired.h"
 #include "features/booking/collect.h"
 #include "features/booking/places.h"
 

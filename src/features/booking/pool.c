@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/places.h"
 
 static void mark_pool(struct application *a, const char *session, const char *owner)

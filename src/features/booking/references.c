@@ -1,7 +1,7 @@
-/* How today's queue numbers refer to the content (core/store/reference.h). */
+/* How today's queue numbers refer to the content (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 
 static const char *find_queue(const struct reference_target *target)
 {

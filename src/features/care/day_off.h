@@ -4,7 +4,7 @@
 #ifndef FEATURES_CARE_DAY_OFF_H
 #define FEATURES_CARE_DAY_OFF_H
 
-#include "core/store/colleagues.h"
+#include "core/store/database/colleagues.h"
 #include "features/care/standing.h"
 
 enum { CARE_OFF_DAYS_AHEAD = 14 };

@@ -1,5 +1,5 @@
-/* How open care files refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How open care files refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 #include "features/care/content.h"
 
 static const char *find_kind(const struct reference_target *target)

@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 
 enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2, UNKEPT_VISIT_DAYS = 7 };
 

@@ -1,7 +1,7 @@
 #include "features/care/steward.h"
 
 #include "base/str.h"
-#include "core/store/colleagues.h"
+#include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 #include "features/care/file.h"
 

@@ -9,7 +9,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/api_keys/api_key.h"
 #include "features/consent/form.h"
 

@@ -5,7 +5,7 @@
 #include "core/domain/request_sql.h"
 #include "core/pages/form.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/requests/answers.h"
 
 /* No id in the content has a dot. */

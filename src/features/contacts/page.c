@@ -8,7 +8,7 @@
 #include "core/domain/phone.h"
 #include "core/pages/form.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/party.h"
 #include "features/contacts/contact.h"
 #include "features/contacts/door.h"

@@ -7,7 +7,7 @@
 #include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/check_in_undo.h"
 #include "features/booking/collect.h"
 #include "features/corrections/correction.h"

@@ -5,7 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "features/notifications/notification.h"
 #include "features/residents/enter.h"

@@ -6,7 +6,7 @@
 #include "core/domain/booking_status.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/care/standing.h"
 #include "lib/db/db.h"
 

@@ -3,7 +3,7 @@
  * Records are found from the envelopes, so a new feature is covered without being listed here. An
  * envelope begins a record if it has the person's contact key, or has no key and holds their
  * "phone" or "name". It belongs to a record if its op names that record as "ticket", "person",
- * "ref" or "op", or if its typed texts do (core/store/typed.h). Hub only. */
+ * "ref" or "op", or if its typed texts do (core/store/envelopes/typed.h). Hub only. */
 #ifndef FEATURES_DATA_RIGHTS_RECORDS_H
 #define FEATURES_DATA_RIGHTS_RECORDS_H
 

@@ -4,9 +4,9 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/right.h"
+#include "core/store/envelopes/search_block.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
-#include "core/store/search_block.h"
+#include "core/store/records/retired.h"
 #include "features/duplicates/merged.h"
 #include "features/duplicates/ties.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "features/emergency/content.h"
 
 enum { ROW_KEY_SIZE = ALARM_ID_SIZE + KIOSK_ID_SIZE };

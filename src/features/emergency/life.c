@@ -10,8 +10,8 @@
 #include "core/domain/request_sql.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
-#include "core/store/retired.h"
+#include "core/store/records/query.h"
+#include "core/store/records/retired.h"
 #include "features/emergency/alarm_row.h"
 #include "features/emergency/life_words.h"
 

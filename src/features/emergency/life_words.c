@@ -8,7 +8,7 @@
 #include "core/content/catalogue/building.h"
 #include "core/i18n/phrase.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 
 #define NEUTRAL_KIND "request"
 

@@ -1,5 +1,5 @@
-/* How emergency responses that are on refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How emergency responses that are on refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 #include "features/emergency/content.h"
 
 static const char *find_response(const struct reference_target *target)

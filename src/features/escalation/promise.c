@@ -1,7 +1,7 @@
 #include "features/escalation/promise.h"
 
 #include "core/content/catalogue/presence.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/escalation/reach.h"
 #include "features/requests/outside_ticket.h"
 

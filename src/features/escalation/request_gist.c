@@ -9,7 +9,7 @@
 #include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/emergency/alarm.h"
 #include "lib/messaging/variable.h"
 

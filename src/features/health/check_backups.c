@@ -3,8 +3,8 @@
 #include "base/file.h"
 #include "core/crypto/recovery.h"
 #include "core/fleet/safekeeping.h"
-#include "core/store/gauges.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
+#include "core/store/records/gauges.h"
 #include "features/health/checks.h"
 
 static void check_recovery_code(struct health *health)

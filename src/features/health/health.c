@@ -8,8 +8,8 @@
 #include "core/fleet/offsite.h"
 #include "core/fleet/safekeeping.h"
 #include "core/fleet/trouble.h"
-#include "core/store/gauges.h"
 #include "core/store/internal.h"
+#include "core/store/records/gauges.h"
 #include "features/health/checks.h"
 #include "lib/db/rehearsal.h"
 

@@ -6,7 +6,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 
 #define LOG_MODULE "health"
 #include "base/log.h"

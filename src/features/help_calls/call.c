@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/help_calls/rules.h"
 
 /* ---- facts ---- */

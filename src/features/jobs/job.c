@@ -8,7 +8,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/consent/agreement.h"
 #include "features/jobs/job_sql.h"
 #include "features/matching/content.h"

@@ -4,8 +4,8 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
-#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
+#include "core/store/records/counted_changes.h"
 #include "features/lending/away.h"
 #include "features/lending/due.h"
 #include "features/lending/loan_item.h"

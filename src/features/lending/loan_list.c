@@ -2,7 +2,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/lending/shelf_rows.h"
 
 #define LOAN_COLUMNS                                                                               \

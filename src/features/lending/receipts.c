@@ -9,7 +9,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
-#include "core/store/retired_read.h"
+#include "core/store/database/retired_read.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "lib/db/db.h"

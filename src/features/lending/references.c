@@ -1,5 +1,5 @@
-/* How open loans refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How open loans refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 #include "features/lending/content.h"
 
 static const char *find_item(const struct reference_target *target)

@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/lending/away.h"
 #include "features/lending/content.h"
 #include "features/lending/desk_loan.h"

@@ -89,7 +89,7 @@ const struct matching *catalogue_find_matching(const struct catalogue *catalogue
                                                const char *station);
 const struct help *catalogue_find_help(const struct catalogue *catalogue, const char *id);
 const struct partner *catalogue_find_partner(const struct catalogue *catalogue, const char *id);
-/* For records: these also find a retired object (core/store/retired.h). */
+/* For records: these also find a retired object (core/store/records/retired.h). */
 const struct matching *catalogue_recall_matching(const struct catalogue *catalogue,
                                                  const char *station);
 const struct help *catalogue_recall_help(const struct catalogue *catalogue, const char *id);

@@ -13,7 +13,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/matching/content.h"
 #include "features/matching/measure_sql.h"
 #include "features/requests/agreed.h"

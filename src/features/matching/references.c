@@ -1,7 +1,7 @@
-/* How assigned requests refer to the content (core/store/reference.h). */
+/* How assigned requests refer to the content (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 #include "features/matching/content.h"
 
 static const char *find_partner(const struct reference_target *target)

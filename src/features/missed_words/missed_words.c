@@ -2,9 +2,9 @@
 
 #include "base/str.h"
 #include "core/staff/right.h"
-#include "core/store/erasure.h"
+#include "core/store/database/spare.h"
+#include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
-#include "core/store/spare.h"
 #include "features/publishing/publication.h"
 
 /* An op may come without its envelope, which the kiosk has erased meanwhile. */

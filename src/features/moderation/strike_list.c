@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/typed.h"
 #include "features/moderation/strike.h"
 #include "features/wall/pages.h"
 #include "lib/db/rehearsal.h"

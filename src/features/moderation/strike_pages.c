@@ -5,8 +5,8 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/typed.h"
 #include "features/moderation/strike.h"
 #include "features/requests/photos.h"
 

@@ -3,8 +3,8 @@
 #define FEATURES_NOTIFICATIONS_SEALED_H
 
 #include "core/crypto/keys.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
 
 /* Decrypts the op's envelope and copies the named fields into the arena; a missing one is "". */
 enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, int64_t op,

@@ -8,7 +8,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/requests/outside_ticket.h"
 
 /* As long as a terminal keeps what is over. */

@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/order_slips/desk_order.h"
 
 /* As long as a terminal keeps what is over. */

@@ -1,5 +1,5 @@
-/* How posters refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How posters refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 #include "features/posters/poster.h"
 
 static const char *find_place(const struct reference_target *target)

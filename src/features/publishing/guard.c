@@ -7,8 +7,8 @@
 #include "core/content/diff/privacy.h"
 #include "core/domain/rules_version.h"
 #include "core/store/internal.h"
-#include "core/store/parts.h"
-#include "core/store/retired.h"
+#include "core/store/ops/parts.h"
+#include "core/store/records/retired.h"
 
 /* Records name a form or something bookable by its id alone, whichever kind of row it has. Returns
  * NULL for a kind that has nothing private. */

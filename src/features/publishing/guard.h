@@ -29,12 +29,12 @@ enum guard_mark {
 };
 bool guard_has_dates(const struct application *a);
 bool guard_merges(const struct application *a);
-/* Whether this op keeps a removed object of this kind (core/store/retired.h). */
+/* Whether this op keeps a removed object of this kind (core/store/records/retired.h). */
 bool guard_keeps(const struct application *a, const char *kind_word);
 /* Hub: keeps the thing's object, which is being removed from this copy, if guard_keeps. */
 void guard_keep_retired(struct application *a, const struct thing *thing, const json_t *before);
 /* Hub: records how private the thing's object is in both copies, and keeps an object that is
- * removed (core/store/retired.h). */
+ * removed (core/store/records/retired.h). */
 void guard_remember(struct application *a, const struct thing *thing, const json_t *before,
                     const json_t *after);
 

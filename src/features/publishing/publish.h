@@ -6,8 +6,8 @@
 #include "core/domain/calendar.h"
 #include "core/store/internal.h"
 
-/* Fills in the former urgencies (core/store/promised.h) from the loads and publications of earlier
- * releases. It does nothing unless an upgrade has asked for it. */
+/* Fills in the former urgencies (core/store/records/promised.h) from the loads and publications of
+ * earlier releases. It does nothing unless an upgrade has asked for it. */
 void publish_recover_promises(struct store *store);
 
 /* One row comes, changes or, with its json NULL, goes; `object` says whose it is. */

@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/domain/rules_version.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 

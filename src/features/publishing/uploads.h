@@ -1,6 +1,6 @@
 /* The pictures that staff have uploaded for information pages. They are too large for a
  * publication's op, so the hub stores them apart and an edit names one by its hash. Kiosks and
- * `export` read them like the pictures of a load (core/store/parts.h).
+ * `export` read them like the pictures of a load (core/store/ops/parts.h).
  *
  * The hub looks at them once a day while there are any. It deletes a picture that is not in the
  * content, in a draft, in a planned publication, or in what a take-back would restore. */

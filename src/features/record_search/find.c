@@ -9,7 +9,7 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/lending/content.h"
 #include "features/record_search/index.h"
 #include "features/record_search/steps.h"

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
+#include "core/store/envelopes/search_block.h"
 #include "core/store/internal.h"
-#include "core/store/search_block.h"
 #include "features/record_search/block.h"
 #include "features/record_search/terms.h"
 

@@ -2,8 +2,9 @@
  * search decrypts and reads them all. So the disk holds no hash of a name or word, and shows
  * neither how often one occurs nor which records share it.
  *
- * A block that is missing or was dropped (core/store/search_block.h) is made by the search itself,
- * as is the last one, which is not full yet. The results therefore do not wait for the writer. */
+ * A block that is missing or was dropped (core/store/envelopes/search_block.h) is made by the
+ * search itself, as is the last one, which is not full yet. The results therefore do not wait for
+ * the writer. */
 #ifndef FEATURES_RECORD_SEARCH_INDEX_H
 #define FEATURES_RECORD_SEARCH_INDEX_H
 

@@ -8,7 +8,7 @@
 #include "base/utf8.h"
 #include "core/fleet/vitals.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "lib/image/screenshot.h"
 
 #define LOG_MODULE "remote"

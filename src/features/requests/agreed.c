@@ -8,8 +8,8 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/phrase.h"
 #include "core/store/early_move.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/typed.h"
 
 static bool take(const json_t *body, struct agreed *out)
 {

@@ -22,7 +22,7 @@ struct json_t;
 
 struct agreed {
     instant at, until;         /* 0: nothing is agreed */
-    char word[DOOR_WORD_SIZE]; /* as it is stored (core/store/typed.h) */
+    char word[DOOR_WORD_SIZE]; /* as it is stored (core/store/envelopes/typed.h) */
 };
 
 /* Hub: when a party or system that could read the present word lost the work, or 0. The next
@@ -47,7 +47,7 @@ void agreed_put(const struct agreed *agreed, struct buf *out);
  * is_word_sealed. keys may be NULL. */
 void agreed_put_word(struct store *store, const struct hub_keys *keys, const struct agreed *agreed,
                      enum msg instead, struct buf *out);
-/* The hook `forget` of the op `agree` (core/store/typed.h). */
+/* The hook `forget` of the op `agree` (core/store/envelopes/typed.h). */
 void agreed_forget(struct store *store, int64_t op, const struct json_t *body);
 /* Kiosk: takes over what the hub tells of it. */
 void agreed_merge(struct store *store, const char *ticket, const struct json_t *body);

@@ -8,7 +8,7 @@
 #include "core/content/catalogue/building.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
 

@@ -4,10 +4,10 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
-#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
-#include "core/store/promised.h"
-#include "core/store/retired.h"
+#include "core/store/records/counted_changes.h"
+#include "core/store/records/promised.h"
+#include "core/store/records/retired.h"
 
 /* Returns the day for which the resident asked, such as that of a show, or 0. */
 static day_number find_chosen_day(struct store *store, const char *ticket)

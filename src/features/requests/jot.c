@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/member.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "lib/db/db.h"
 
 bool jot_find_kiosk(struct store *store, const char *station, char id[KIOSK_ID_SIZE])

@@ -4,8 +4,8 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
 
 /* Ops below this row are still to be looked at. The migration to format 12 sets it. */
 #define META_BELOW "jot_repair_below"

@@ -24,11 +24,11 @@ struct matters_left_out {
  * more than MATTERS_MAX the member's own and the earliest:
  *   ticket title{zh en} state urgency grid where where_en owner owner_name filed_at began_at
  *   due_at has_person (somebody can be called) is_own is_of_own_grid
- *   [passed is_referred …]     the rest of its status (core/store/request_status.h)
- *   [first_due_at]             by which it is on time, if it was put off (core/store/promised.h)
- *   [agreed_at agreed_until]   when somebody comes (features/requests/agreed.h)
- * Before them, at the hub, whom this member is to ring up about how it went: is_to_ring, closed_at,
- * and a state of done. Appends. */
+ *   [passed is_referred …]     the rest of its status (core/store/records/request_status.h)
+ *   [first_due_at]             by which it is on time, if it was put off
+ * (core/store/records/promised.h) [agreed_at agreed_until]   when somebody comes
+ * (features/requests/agreed.h) Before them, at the hub, whom this member is to ring up about how it
+ * went: is_to_ring, closed_at, and a state of done. Appends. */
 struct matters_left_out matter_put_open(struct store *store, const struct member *member,
                                         struct buf *out);
 /* How many requests are not settled at the station; "" means all stations. */
@@ -41,7 +41,7 @@ int64_t matter_count_open(struct store *store, const char *station);
 int64_t matter_count_bad_ratings(struct store *store, const struct member *member);
 /* The same as matter_put_open of one ticket, settled or not, and
  *   answers [[question answer]…]   features/requests/answers.h
- *   promise promise_en             as it was filed (core/store/promised.h)
+ *   promise promise_en             as it was filed (core/store/records/promised.h)
  *   events [{at kind note}…]
  *   [door_word]                    for those who may settle it
  *   is_to_ring                     as above, 0 or 1

@@ -4,9 +4,9 @@
 #include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/right.h"
-#include "core/store/erase_at_once.h"
+#include "core/store/envelopes/erase_at_once.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/requests/attachments.h"
 
 /* ---- reading ---- */

@@ -1,7 +1,7 @@
-/* How open requests refer to the content (core/store/reference.h). */
+/* How open requests refer to the content (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 
 static const char *find_kind(const struct reference_target *target)
 {

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
-#include "core/store/promised.h"
+#include "core/store/records/promised.h"
 
 static int compare_arrivals(const void *a, const void *b)
 {

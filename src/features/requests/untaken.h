@@ -7,7 +7,7 @@
 
 struct untaken {
     const char *ticket, *station, *kind, *urgency;
-    const char *former; /* core/store/promised.h */
+    const char *former; /* core/store/records/promised.h */
     instant arrived_at;
 };
 

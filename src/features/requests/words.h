@@ -1,10 +1,10 @@
 /* The words that staff type into the steps of a ticket. They are encrypted, and are erased with the
- * ticket's envelope (core/store/typed.h). */
+ * ticket's envelope (core/store/envelopes/typed.h). */
 #ifndef FEATURES_REQUESTS_WORDS_H
 #define FEATURES_REQUESTS_WORDS_H
 
 #include "core/domain/member.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 
 extern const struct typed_row request_words_rows[];
 /* The hook `kept_until` of a text about a request. */

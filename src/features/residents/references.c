@@ -1,8 +1,8 @@
-/* How residents refer to the content (core/store/reference.h). */
+/* How residents refer to the content (core/store/records/reference.h). */
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 #include "features/residents/content.h"
 
 /* The buildings of a removed estate count as found, because the estate itself is reported. */

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/i18n/text.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "features/residents/people.h"
 #include "features/residents/quick_copy.h"

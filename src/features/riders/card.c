@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/envelopes/stored_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/stored_envelope.h"
 
 enum { ID_LEN = 32, ID_SIZE = ID_LEN + 1 };
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
 #include "features/riders/card.h"
 
 json_t *card_open_details(struct store *store, const struct hub_keys *keys, int64_t op)

@@ -8,7 +8,7 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
-#include "core/store/request_status.h"
+#include "core/store/records/request_status.h"
 #include "features/riders/board.h"
 
 struct application;

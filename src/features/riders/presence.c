@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/erasure.h"
+#include "core/store/database/spare.h"
+#include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
-#include "core/store/spare.h"
 #include "features/riders/rules.h"
 
 enum { WHAT_SIZE = 24 };

@@ -1,6 +1,6 @@
-/* How open reports about amenities refer to the content (core/store/reference.h). */
+/* How open reports about amenities refer to the content (core/store/records/reference.h). */
 #include "core/domain/request_sql.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 #include "features/riders/amenity.h"
 
 static const char *find_amenity(const struct reference_target *target)

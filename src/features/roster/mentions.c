@@ -9,7 +9,7 @@
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
-#include "core/store/colleagues.h"
+#include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 #include "features/care/steward.h"
 #include "features/emergency/content.h"

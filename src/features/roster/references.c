@@ -1,5 +1,5 @@
-/* How the people in posts refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How the people in posts refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 #include "features/roster/content.h"
 
 static const char *find_post(const struct reference_target *target)

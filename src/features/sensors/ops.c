@@ -14,9 +14,9 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 #include "core/store/vault.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"

@@ -11,7 +11,7 @@
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/requests/jot.h"

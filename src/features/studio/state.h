@@ -3,7 +3,7 @@
 #define FEATURES_STUDIO_STATE_H
 
 #include "core/content/diff/edit.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 #include "features/booking/promise.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/publication_row.h"

@@ -53,7 +53,7 @@ struct broadcast {
 /* NULL: there is none. */
 const struct team *catalogue_find_team(const struct catalogue *catalogue, const char *id);
 const struct occasion *catalogue_find_occasion(const struct catalogue *catalogue, const char *id);
-/* For records: these also find a retired object (core/store/retired.h). */
+/* For records: these also find a retired object (core/store/records/retired.h). */
 const struct team *catalogue_recall_team(const struct catalogue *catalogue, const char *id);
 const struct occasion *catalogue_recall_occasion(const struct catalogue *catalogue, const char *id);
 /* The first that lists the series. */

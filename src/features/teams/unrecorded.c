@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/party.h"
 
 size_t unrecorded_list(struct store *store, const char *station, const char *programme,

@@ -7,7 +7,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/consent.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/teams/content.h"
 #include "features/teams/measure_sql.h"
 #include "features/teams/pages.h"

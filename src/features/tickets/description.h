@@ -5,7 +5,7 @@
 
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/text.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 
 /* Each audience is told all that the one before it is, and more. */
 enum ticket_audience {

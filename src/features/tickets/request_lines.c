@@ -3,7 +3,7 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/i18n/door.h"
 #include "core/i18n/passed_words.h"
-#include "core/store/promised.h"
+#include "core/store/records/promised.h"
 #include "features/tickets/builder.h"
 
 static const struct urgency *find_urgency(const struct ticket_builder *b)

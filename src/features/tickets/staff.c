@@ -4,7 +4,7 @@
 
 #include "core/i18n/door.h"
 #include "core/i18n/passed_words.h"
-#include "core/store/request_status.h"
+#include "core/store/records/request_status.h"
 
 static const char *pick(const struct staff_reading *reading, const json_t *words)
 {

@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/wall/posting.h"
 
 struct answered_posting answered_make(const struct catalogue *catalogue, const struct wall *wall,

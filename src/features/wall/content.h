@@ -61,7 +61,7 @@ const char *wall_translate(const struct catalogue *catalogue, struct arena *aren
                            const char *words);
 /* Separates a step's name from its words in a note. */
 #define WALL_NOTE_JOINT " · "
-/* For records: these also find a retired object (core/store/retired.h). */
+/* For records: these also find a retired object (core/store/records/retired.h). */
 const struct wall *catalogue_recall_wall(const struct catalogue *catalogue, const char *id);
 const struct page *wall_recall_page(const struct catalogue *catalogue, const struct wall *wall);
 /* -1: it has none such. */

@@ -1,5 +1,5 @@
-/* How open postings refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How open postings refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 #include "features/wall/content.h"
 
 static const char *find_wall(const struct reference_target *target)

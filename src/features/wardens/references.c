@@ -1,5 +1,5 @@
-/* How building heads refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How building heads refer to the content (core/store/records/reference.h). */
+#include "core/store/records/reference.h"
 
 static const struct reference_row references[] = {
     {KIND(ESTATE),

@@ -8,8 +8,8 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
 
 enum { CLOSED_SHOWN_S = 7 * DAY_S };
 

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
-#include "core/store/colleagues.h"
+#include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 #include "features/residents/merged.h"
 

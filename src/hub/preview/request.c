@@ -6,8 +6,8 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
 #include "core/fleet/vitals.h"
-#include "core/store/fleet.h"
-#include "core/store/parts.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/ops/parts.h"
 
 enum { USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20 };
 

@@ -83,7 +83,8 @@ struct route_service {
     /* A stored change counts as recorded even if the journal has failed. A person who is told to
      * try again may never do so, and would hold a place without a ticket. */
     bool outlasts_journal;
-    bool raises_alarms; /* Its changes are stored even on a full disk (core/store/reserve.h). */
+    bool
+        raises_alarms; /* Its changes are stored even on a full disk (core/store/disk/reserve.h). */
 };
 
 struct route {

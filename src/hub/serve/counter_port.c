@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/fleet/trouble.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 #include "hub/http/http_listen.h"
 #include "hub/public/frame/refusal.h"
 

@@ -10,7 +10,7 @@
 #include "base/crash.h"
 #include "base/str.h"
 #include "base/thread.h"
-#include "core/store/reserve.h"
+#include "core/store/disk/reserve.h"
 #include "hub/serve/asked.h"
 #include "hub/serve/metrics.h"
 #include "hub/serve/standby.h"

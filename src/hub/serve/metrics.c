@@ -6,8 +6,8 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/fleet/vitals.h"
-#include "core/store/fleet.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
+#include "core/store/ops/fleet.h"
 #include "features/health/health.h"
 #include "features/notifications/channel.h"
 

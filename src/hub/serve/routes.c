@@ -10,7 +10,7 @@
 #include "base/crash.h"
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
-#include "core/store/damage.h"
+#include "core/store/disk/damage.h"
 #include "hub/http/http_client.h"
 #include "hub/public/frame/visit.h"
 #include "hub/route/rate.h"

@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 
 #include "base/str.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 #include "hub/http/http_client.h"
 #include "lib/messaging/messaging.h"
 

@@ -5,7 +5,7 @@
 #define HUB_THREADS_OP_COUNT_H
 
 #include "base/status.h"
-#include "core/store/gauges.h"
+#include "core/store/records/gauges.h"
 #include "hub/threads/readers.h"
 
 /* One round counts at most this many ops. */

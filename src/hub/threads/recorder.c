@@ -8,9 +8,9 @@
 #include "base/lock.h"
 #include "base/thread.h"
 #include "core/fleet/safekeeping.h"
-#include "core/store/journal.h"
-#include "core/store/location.h"
-#include "core/store/reserve.h"
+#include "core/store/disk/location.h"
+#include "core/store/disk/reserve.h"
+#include "core/store/journal/journal.h"
 
 #define LOG_MODULE "journal"
 #include "base/log.h"

@@ -1,4 +1,4 @@
-/* The thread that writes the hub's journal (core/store/journal.h): twice a minute, whenever
+/* The thread that writes the hub's journal (core/store/journal/journal.h): twice a minute, whenever
  * somebody waits for it, and once more at the end. If the journal cannot be written, the log says
  * so once and the hub goes on. A damaged journal is set aside and written anew. On PostgreSQL the
  * thread only marks this machine as the leader's (core/fleet/safekeeping.h). */

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "base/thread.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 #include "features/notifications/notification.h"
 #include "lib/transport/transport.h"
 

@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
-#include "core/store/damage.h"
+#include "core/store/disk/damage.h"
 #include "hub/web/alerts.h"
 #include "hub/web/guide_link.h"
 #include "hub/web/outbox.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "hub/form/form.h"
 
 enum { NAME_BYTES = 16 };

@@ -16,7 +16,7 @@
 #include "core/crypto/card.h"
 #include "core/domain/booking_status.h"
 #include "core/fleet/enrol_code.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/queue.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/response.h"

@@ -1,7 +1,7 @@
 /* Says which ops the hub accepts, since it may be older than the kiosk. */
 #include "core/domain/booking.h"
 #include "core/domain/op.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "kiosk/app/screen.h"
 
 bool app_can_send(const struct app *app, enum op_kind kind)

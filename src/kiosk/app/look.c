@@ -1,7 +1,7 @@
 #include "kiosk/app/look.h"
 
 #include "core/content/catalogue/look.h"
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 
 static bool is_here(const struct app *app, const struct photo *photo)
 {

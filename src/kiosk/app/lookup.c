@@ -12,7 +12,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/staff/standing.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/riders/sighting.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/app/screen.h"

@@ -12,7 +12,7 @@
 #include "core/domain/phone.h"
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/party.h"
 #include "service/intent/intent.h"
 #include "service/sync/own_question.h"

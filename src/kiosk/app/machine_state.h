@@ -3,7 +3,7 @@
 #define KIOSK_APP_MACHINE_STATE_H
 
 #include "core/fleet/name.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "kiosk/app/event.h"
 
 /* What a code that was scanned to try the scanner is. */

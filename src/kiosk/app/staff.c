@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/crypto/badge.h"
 #include "core/staff/member.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/screen.h"
 

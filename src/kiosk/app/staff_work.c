@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/contacts/contact.h"
 #include "features/requests/times.h"
 #include "kiosk/app/screen.h"

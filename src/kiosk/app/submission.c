@@ -6,7 +6,7 @@
 #include "core/domain/booking_status.h"
 #include "core/domain/op.h"
 #include "core/domain/request.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/lending/hand_out.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"

@@ -1,7 +1,7 @@
 /* A picture of the content in a column. */
 #include "kiosk/layout/chrome.h"
 
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 #include "features/wall/content.h"
 
 enum { PHOTO_MOST_PX = 440 }; /* high, of a panel 1080 wide */

@@ -12,7 +12,7 @@
 #include "base/crash.h"
 #include "base/file.h"
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/updates/fetcher.h"
 #include "kiosk/link/link_line.h"
 #include "kiosk/link/link_route.h"

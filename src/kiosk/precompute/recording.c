@@ -1,6 +1,6 @@
 #include "kiosk/precompute/recording.h"
 
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 #include "lib/speech/wave.h"
 
 #define LOG_MODULE "speak"

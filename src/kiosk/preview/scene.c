@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/crypto/env_real.h"
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 #include "core/store/revision.h"
 #include "kiosk/preview/input.h"
 #include "kiosk/screens/forms/form.h"

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "lib/db/db.h"
 #include "service/api/cursor.h"
 #include "service/api/request.h"

@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "lib/db/db.h"
 #include "service/api/request.h"
 

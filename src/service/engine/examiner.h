@@ -1,5 +1,5 @@
 /* A thread that searches a hub's database for damage after the start and then once a day, and
- * writes the damage note (core/store/damage.h). A stand-alone kiosk has one too. */
+ * writes the damage note (core/store/disk/damage.h). A stand-alone kiosk has one too. */
 #ifndef SERVICE_ENGINE_EXAMINER_H
 #define SERVICE_ENGINE_EXAMINER_H
 

@@ -4,8 +4,8 @@
 
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
-#include "core/store/query.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
+#include "core/store/records/query.h"
 #include "service/intent/body.h"
 
 void outside_make_ids(const struct outside_source *source, const struct intent *intent,

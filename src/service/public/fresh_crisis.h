@@ -3,7 +3,7 @@
 #ifndef SERVICE_PUBLIC_FRESH_CRISIS_H
 #define SERVICE_PUBLIC_FRESH_CRISIS_H
 
-#include "core/store/open_envelope.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "service/search/crisis_form.h"
 
 struct fresh_crisis {

@@ -8,9 +8,9 @@
 #include "core/domain/calendar.h"
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/text.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/requests/answers.h"
 
 enum { TAIL_LEN = 3, HALF_HOUR_S = 30 * MINUTE_S, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };

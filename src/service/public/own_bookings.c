@@ -2,7 +2,7 @@
 
 #include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 
 struct own_booking *own_bookings_find(struct store *store, const unsigned char contact[HASH_SIZE],
                                       instant now, struct arena *arena)

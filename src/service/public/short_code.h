@@ -3,7 +3,7 @@
 #define SERVICE_PUBLIC_SHORT_CODE_H
 
 #include "base/lang.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 
 /* Finds the one current ticket with this code among those that the hub or the station's kiosks have
  * issued. A kiosk's store has only its own tickets. */

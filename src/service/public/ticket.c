@@ -6,7 +6,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/request.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/escalation/promise.h"
 #include "features/requests/outside_ticket.h"
 #include "features/wall/posting.h"

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/shared.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "service/setup/origin.h"
 #include "service/setup/tree.h"
 

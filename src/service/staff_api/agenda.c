@@ -7,7 +7,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/domain/session.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/by_phone.h"
 
 enum { NEXT_DAYS = 120 };

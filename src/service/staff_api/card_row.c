@@ -7,7 +7,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/escalation/promise.h"
 #include "features/tickets/description.h"
 

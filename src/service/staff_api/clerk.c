@@ -8,7 +8,7 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
-#include "core/store/event_kind.h"
+#include "core/store/records/event_kind.h"
 #include "features/requests/answers.h"
 #include "features/tickets/staff.h"
 #include "service/search/crisis_form.h"

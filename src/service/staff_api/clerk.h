@@ -12,7 +12,7 @@
 #include "core/pages/clerk.h"
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
-#include "core/store/request_status.h"
+#include "core/store/records/request_status.h"
 #include "features/booking/collect.h"
 #include "features/booking/party.h"
 #include "features/lending/receipts.h"

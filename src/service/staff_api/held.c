@@ -6,7 +6,7 @@
 #include "core/domain/booking_status.h"
 #include "core/domain/rebook.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/advice.h"
 #include "features/booking/guest.h"
 #include "service/staff_api/guests.h"

@@ -10,9 +10,9 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
-#include "core/store/open_envelope.h"
-#include "core/store/query.h"
-#include "core/store/retired.h"
+#include "core/store/envelopes/open_envelope.h"
+#include "core/store/records/query.h"
+#include "core/store/records/retired.h"
 #include "lib/db/db.h"
 #include "service/search/crisis_form.h"
 

@@ -3,8 +3,8 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
-#include "core/store/promised.h"
-#include "core/store/retired.h"
+#include "core/store/records/promised.h"
+#include "core/store/records/retired.h"
 #include "features/jobs/job_sql.h"
 #include "lib/db/db.h"
 

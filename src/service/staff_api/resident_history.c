@@ -14,7 +14,7 @@
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/lending/loan_item.h"
 #include "features/residents/merged.h"
 #include "service/staff_api/requests/request_summary.h"

@@ -16,7 +16,7 @@ enum { RIDER_REPORTS_MAX = 6, CARD_BOOKINGS_MAX = 6, CARD_REPEATS_MAX = 6 };
  * last is also at the top level. Every row has its words in "told" (card_row.h).
  * `more` counts those that are left out, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
- * The rest of a status (core/store/request_status.h) follows each "state".
+ * The rest of a status (core/store/records/request_status.h) follows each "state".
  * A card with saved details also gets its coming "bookings" [{"programme","title","state","at"}…],
  * except for children's, and "again" [{"programme","seats" or "fields"}…], the latest first.
  * "booking_rows" has the same bookings with their words, and the missed and called-off ones.

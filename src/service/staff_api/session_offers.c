@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "core/content/catalogue/timetable.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/by_phone.h"
 
 static void add_offer(struct store *store, const struct session_ref *ref, struct session_plan plan,

@@ -2,7 +2,7 @@
 
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/session_off.h"
 
 enum { SESSIONS_A_PAGE = 60 };

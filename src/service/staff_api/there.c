@@ -6,7 +6,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/extent.h"
 #include "features/booking/session_off.h"
 #include "lib/db/rehearsal.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 
 static bool hub_key(struct store *store, unsigned char out[KEY_SIZE])
 {

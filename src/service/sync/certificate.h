@@ -4,7 +4,7 @@
 #ifndef SERVICE_SYNC_CERTIFICATE_H
 #define SERVICE_SYNC_CERTIFICATE_H
 
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "service/sync/wire.h"
 
 /* Appends the JSON object; shorter than META_VALUE_MAX. at: the hub's clock. */

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
-#include "core/store/spare.h"
+#include "core/store/database/spare.h"
+#include "core/store/records/query.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/agent.h"
 #include "features/updates/fetcher.h"

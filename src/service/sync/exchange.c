@@ -7,9 +7,9 @@
 #include "base/base32.h"
 #include "base/str.h"
 #include "core/content/diff/later_keys.h"
-#include "core/store/query.h"
-#include "core/store/repair_report.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/query.h"
+#include "core/store/repair/repair_report.h"
 #include "features/updates/fetcher.h"
 #include "service/sync/standing.h"
 

@@ -4,8 +4,8 @@
 
 #include "core/crypto/enrolment.h"
 #include "core/crypto/session.h"
-#include "core/store/parts.h"
-#include "core/store/replica.h"
+#include "core/store/ops/parts.h"
+#include "core/store/ops/replica.h"
 #include "service/sync/client.h"
 #include "service/sync/wire.h"
 
@@ -18,7 +18,7 @@ enum exchange_kind {
     EXCHANGE_ASK,
     EXCHANGE_COPY,    /* a question of this kiosk's own (service/staff_api/copy.h) */
     EXCHANGE_REMOTE,  /* a report on a command (features/remote_help/agent.h) */
-    EXCHANGE_PICTURE, /* a part of a picture that content names (core/store/parts.h) */
+    EXCHANGE_PICTURE, /* a part of a picture that content names (core/store/ops/parts.h) */
     EXCHANGE_UPDATE,  /* a part of an update (features/updates/fetcher.h) */
 };
 

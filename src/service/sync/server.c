@@ -6,10 +6,10 @@
 #include "base/str.h"
 #include "core/fleet/known_keys.h"
 #include "core/fleet/vitals.h"
-#include "core/store/feed.h"
-#include "core/store/fleet.h"
-#include "core/store/query.h"
-#include "core/store/repair_report.h"
+#include "core/store/database/feed.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/records/query.h"
+#include "core/store/repair/repair_report.h"
 #include "core/store/vault.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/advice.h"
@@ -91,7 +91,8 @@ static bool authenticate(struct handling *h)
     }
     server_session_use(server, session, h->proof->counter);
     if (session->contact_at > server_now(h)) {
-        /* Heard while the clock was ahead; the database knows better since (core/store/due.c). */
+        /* Heard while the clock was ahead; the database knows better since (core/store/ops/due.c).
+         */
         session->contact_at = session->written_at = 0;
     }
     h->session = session;

@@ -1,8 +1,8 @@
 /* Sends a sync request's reads ahead, so that all kiosks of a batch share their round trips. */
 #include "base/str.h"
-#include "core/store/feed.h"
-#include "core/store/fleet.h"
-#include "core/store/parts.h"
+#include "core/store/database/feed.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/ops/parts.h"
 #include "features/remote_help/command.h"
 #include "lib/db/read_ahead.h"
 #include "service/sync/server_private.h"

@@ -1,6 +1,6 @@
-/* Which of a kiosk's ops a hub with a full disk still stores (core/store/reserve.h). */
+/* Which of a kiosk's ops a hub with a full disk still stores (core/store/disk/reserve.h). */
+#include "core/store/disk/reserve.h"
 #include "core/store/internal.h"
-#include "core/store/reserve.h"
 #include "features/escalation/content.h"
 #include "service/sync/server_private.h"
 

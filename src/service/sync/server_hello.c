@@ -5,7 +5,7 @@
 #include "base/base32.h"
 #include "base/str.h"
 #include "core/fleet/manage.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "service/sync/certificate.h"
 #include "service/sync/server_private.h"
 

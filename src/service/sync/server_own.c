@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/riders/confirmation.h"
 #include "service/public/own_bookings.h"
 #include "service/public/sent_codes.h"

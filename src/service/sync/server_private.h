@@ -5,7 +5,7 @@
 #include "core/crypto/session.h"
 #include "core/domain/op.h"
 #include "core/staff/access.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "service/sync/own_question.h"
 #include "service/sync/server.h"
 #include "service/sync/wire.h"

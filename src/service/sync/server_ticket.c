@@ -8,7 +8,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
 #include "core/store/body.h"
-#include "core/store/ticket_refusal.h"
+#include "core/store/records/ticket_refusal.h"
 #include "features/booking/party.h"
 #include "lib/db/db.h"
 #include "service/public/short_code.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "service/sync/certificate.h"
 
 #define LOG_MODULE "sync"

@@ -13,7 +13,7 @@
 #include "core/crypto/keys.h"
 #include "core/domain/op.h"
 #include "core/domain/verdict.h"
-#include "core/store/feed.h"
+#include "core/store/database/feed.h"
 
 enum {
     WIRE_VERSION = 1,

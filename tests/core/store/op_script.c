@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/mechanism.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 

@@ -5,7 +5,7 @@
 
 #include <sqlite3.h>
 
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

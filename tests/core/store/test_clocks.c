@@ -1,6 +1,6 @@
 /* Machines whose clock stands wrong, is set, or lost time: what the hub's clock is to theirs. */
-#include "core/store/query.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/query.h"
 #include "support/check.h"
 #include "support/world.h"
 

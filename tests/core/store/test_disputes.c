@@ -1,7 +1,7 @@
 /* What a kiosk has told somebody and the hub decided otherwise: staff there hear of it. */
 #include <string.h>
 
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "support/check.h"
 #include "support/world.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/file.h"
 #include "base/str.h"
-#include "core/store/erasure.h"
-#include "core/store/journal.h"
+#include "core/store/envelopes/erasure.h"
+#include "core/store/journal/journal.h"
 #include "features/riders/rules.h"
 #include "lib/sqlite/db.h"
 #include "service/staff_api/copy.h"

@@ -7,9 +7,9 @@
 
 #include "base/str.h"
 #include "core/domain/session.h"
-#include "core/store/feed.h"
-#include "core/store/query.h"
-#include "core/store/replica.h"
+#include "core/store/database/feed.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

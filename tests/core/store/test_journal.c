@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "core/domain/number.h"
-#include "core/store/fleet.h"
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
+#include "core/store/ops/fleet.h"
 #include "core/store/revision.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"

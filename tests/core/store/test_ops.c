@@ -5,9 +5,9 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
-#include "core/store/fleet.h"
-#include "core/store/query.h"
-#include "core/store/replica.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "service/sync/exchange.h"
 #include "support/check.h"

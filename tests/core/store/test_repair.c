@@ -13,7 +13,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "core/store/repair/examine.h"
 #include "core/store/repair/repair.h"
 #include "lib/sqlite/db.h"

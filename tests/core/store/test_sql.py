@@ -63,7 +63,7 @@ LITERAL = re.compile(r'"((?:[^"\\]|\\.)*)"')
 # A piece of SQL with a name.
 NAMED = re.compile(r'^#define (\w+)((?:[ \t]|\\\n|"(?:[^"\\]|\\.)*")+)$', re.M)
 REQUEST_SQL = Path(__file__).resolve().parents[3] / "src/core/domain/request_sql.h"
-STATUS_SQL = REQUEST_SQL.parents[1] / "store/request_status.h"
+STATUS_SQL = REQUEST_SQL.parents[1] / "store/records/request_status.h"
 # Headers whose macros use each other, or that lie outside the folders.
 TERMS = (REQUEST_SQL, STATUS_SQL, STATUS_SQL.with_name("promised.h"),
          REQUEST_SQL.parents[2] / "features/lending/loan_item.h",

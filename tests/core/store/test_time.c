@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/store/query.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

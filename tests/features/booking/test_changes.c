@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/change.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"

@@ -2,8 +2,8 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "core/store/fleet.h"
-#include "core/store/query.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/records/query.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/party.h"
 #include "features/teams/unrecorded.h"

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

@@ -2,7 +2,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/guest.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/session.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/change.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"

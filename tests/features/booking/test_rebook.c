@@ -5,8 +5,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

@@ -8,7 +8,7 @@
 #include "core/staff/access.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/care/care.h"
 #include "features/care/entry.h"
 #include "features/residents/enter.h"

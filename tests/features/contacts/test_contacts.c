@@ -4,9 +4,9 @@
 
 #include "base/str.h"
 #include "core/staff/envelope.h"
+#include "core/store/envelopes/search_block.h"
 #include "core/store/internal.h"
 #include "core/store/repair/examine.h"
-#include "core/store/search_block.h"
 #include "features/contacts/contact.h"
 #include "features/record_search/find.h"
 #include "service/staff_api/guests.h"

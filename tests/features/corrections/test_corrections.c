@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/corrections/correction.h"
 #include "features/lending/overdue.h"
 #include "features/lending/receipts.h"

@@ -1,5 +1,5 @@
 /* An erasure on request reaches the kiosk, and outlasts a restore. */
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
 #include "features/data_rights/erase.h"
 #include "lib/db/db.h"
 #include "support/check.h"

@@ -1,5 +1,5 @@
 /* What kiosks learn about reaching staff, and who counts as on duty. */
-#include "core/store/feed.h"
+#include "core/store/database/feed.h"
 #include "core/store/internal.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"

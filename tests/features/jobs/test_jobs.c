@@ -3,8 +3,8 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
-#include "core/store/query.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
+#include "core/store/records/query.h"
 #include "features/jobs/job.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/agreed.h"

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/matching/need.h"
 #include "features/stats/indicators/count.h"
 #include "lib/sqlite/db.h"

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/riders/concern.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "features/wall/posting.h"

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "core/store/revision.h"
 #include "features/objects/office.h"
 #include "features/record_search/find.h"

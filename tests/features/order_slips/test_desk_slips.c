@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/order_slips/desk_slip.h"
 #include "features/requests/matter.h"
 #include "lib/sqlite/db.h"

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
 #include "features/residents/enter.h"
 #include "features/residents/people.h"
 #include "features/studio/editor.h"

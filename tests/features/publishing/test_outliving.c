@@ -12,7 +12,7 @@
 #include "core/content/diff/copy.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/pages/ledger.h"
-#include "core/store/reference.h"
+#include "core/store/records/reference.h"
 #include "core/store/revision.h"
 #include "features/lending/receipts.h"
 #include "features/lending/thing.h"

@@ -8,7 +8,7 @@
 #include "core/domain/number.h"
 #include "core/staff/access.h"
 #include "core/staff/envelope.h"
-#include "core/store/search_block.h"
+#include "core/store/envelopes/search_block.h"
 #include "features/record_search/find.h"
 #include "features/record_search/terms.h"
 #include "lib/sqlite/db.h"

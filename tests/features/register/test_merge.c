@@ -4,7 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/care/standing.h"
 #include "features/residents/alike.h"
 #include "features/residents/enter.h"

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/ready.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/duplicates/merged.h"
 #include "features/jobs/job.h"
 #include "features/requests/matter.h"

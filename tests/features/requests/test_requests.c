@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"

@@ -7,8 +7,8 @@
 
 #include "base/str.h"
 #include "core/i18n/ready.h"
-#include "core/store/query.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
+#include "core/store/records/query.h"
 #include "features/requests/matter.h"
 #include "features/requests/notes.h"
 #include "lib/db/db.h"

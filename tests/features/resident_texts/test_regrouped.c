@@ -1,5 +1,5 @@
 /* The texts that residents get after staff have merged their requests, or changed the kind. */
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/jobs/job.h"
 #include "features/requests/agreed.h"
 #include "features/resident_texts/stage.h"

@@ -7,8 +7,8 @@
 
 #include "base/str.h"
 #include "core/pages/form.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/open_envelope.h"
 #include "core/store/repair/examine.h"
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"

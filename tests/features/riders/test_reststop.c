@@ -9,7 +9,7 @@
 #include "core/i18n/passed_words.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/lending/hand_out.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"

@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/roster/card.h"
 #include "features/wardens/warden.h"
 #include "lib/sqlite/db.h"

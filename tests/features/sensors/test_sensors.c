@@ -4,8 +4,8 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
-#include "core/store/query.h"
-#include "core/store/reference.h"
+#include "core/store/records/query.h"
+#include "core/store/records/reference.h"
 #include "core/store/revision.h"
 #include "features/care/concern.h"
 #include "features/emergency/alarm.h"

@@ -6,7 +6,7 @@
 #include "core/content/diff/edit.h"
 #include "core/content/export/export.h"
 #include "core/content/load/content.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "core/store/revision.h"
 #include "features/booking/guest.h"
 #include "features/publishing/unpublished.h"

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/stats/indicators/count.h"
 #include "features/teams/recap.h"
 #include "features/teams/volunteer.h"

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/parts.h"
-#include "core/store/query.h"
+#include "core/store/ops/parts.h"
+#include "core/store/records/query.h"
 #include "features/wall/posting.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"

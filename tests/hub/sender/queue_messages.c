@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
-#include "ctl/ctl.h"
+#include "ctl/common/ctl.h"
 #include "features/notifications/notification.h"
 
 enum { ARGUMENTS = 6, COUNT_MAX = 1000 };

@@ -8,7 +8,7 @@
 #include "core/migrations/migrations.h"
 #include "core/staff/envelope.h"
 #include "core/store/internal.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/requests/jot_repair.h"
 #include "hub/web/browser.h"
 #include "hub/web/front_desk/front_desk.h"

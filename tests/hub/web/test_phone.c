@@ -8,7 +8,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/requests/photos.h"
 #include "features/residents/enter.h"
 #include "features/residents/people.h"

@@ -13,7 +13,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/code.h"
 #include "core/domain/number.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "features/help_calls/call.h"
 #include "features/stats/snapshots/census.h"
 #include "kiosk/app/ring.h"

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/staff/envelope.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "features/api_keys/api_key.h"
 #include "features/notifications/channel.h"
 #include "features/residents/details.h"

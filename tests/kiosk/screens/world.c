@@ -14,7 +14,7 @@
 #include "base/utf8.h"
 #include "core/content/load/content.h"
 #include "core/crypto/env_real.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "core/store/revision.h"
 #include "features/booking/advice.h"
 #include "features/contacts/contact.h"

@@ -1,6 +1,6 @@
 #include "kiosk/screens/world.h"
 
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 
 bool world_read_picture(void *ctx, const char *hash, struct buf *out)
 {

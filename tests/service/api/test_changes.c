@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
 #include "features/jobs/job.h"
 #include "features/requests/agreed.h"
 #include "lib/sqlite/db.h"

@@ -1,6 +1,6 @@
 /* Filing and moving requests, and sending such a call twice. */
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/requests/agreed.h"
 #include "service/staff_api/requests/request_timeline.h"
 #include "support/hire.h"

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/staff/member.h"
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
 #include "features/requests/matter.h"
 #include "lib/sqlite/db.h"
 #include "service/staff_api/day.h"

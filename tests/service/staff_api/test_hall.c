@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
 #include "features/booking/queue.h"

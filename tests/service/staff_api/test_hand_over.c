@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/requests/matter.h"
 #include "support/check.h"
 #include "support/hire.h"

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/i18n/text.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "lib/db/db.h"
 #include "support/check.h"
 #include "support/hire.h"

@@ -10,7 +10,7 @@
 #include "core/domain/number.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "support/check.h"
 #include "support/world.h"
 

@@ -6,10 +6,10 @@
 #include <sqlite3.h>
 
 #include "core/crypto/ticket.h"
-#include "core/store/fleet.h"
-#include "core/store/gauges.h"
-#include "core/store/query.h"
-#include "core/store/replica.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/ops/replica.h"
+#include "core/store/records/gauges.h"
+#include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/link.h"

@@ -8,8 +8,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/internal.h"
-#include "core/store/parts.h"
-#include "core/store/query.h"
+#include "core/store/ops/parts.h"
+#include "core/store/records/query.h"
 #include "core/store/revision.h"
 #include "support/world.h"
 

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/store/fleet.h"
-#include "core/store/query.h"
+#include "core/store/ops/fleet.h"
+#include "core/store/records/query.h"
 #include "support/check.h"
 #include "support/world.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/buf.h"
 #include "core/crypto/session.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "service/sync/wire.h"
 #include "support/check.h"
 #include "support/world.h"

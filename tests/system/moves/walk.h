@@ -4,7 +4,7 @@
 #ifndef SYSTEM_MOVES_WALK_H
 #define SYSTEM_MOVES_WALK_H
 
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "hub/public/ticket/phone.h"
 #include "hub/web/browser.h"
 #include "service/intent/intent.h"

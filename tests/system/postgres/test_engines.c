@@ -3,7 +3,7 @@
 #include <assert.h>
 
 #include "base/buf.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 #include "lib/db/read_ahead.h"
 #include "lib/db/rehearsal.h"
 #include "lib/postgres/lease.h"

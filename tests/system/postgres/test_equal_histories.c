@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/log.h"
-#include "core/store/location.h"
-#include "core/store/transfer.h"
+#include "core/store/database/transfer.h"
+#include "core/store/disk/location.h"
 #include "lib/sqlite/db.h"
 #include "service/registry/features.h"
 #include "support/check.h"

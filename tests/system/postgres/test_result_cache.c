@@ -2,7 +2,7 @@
 #include <assert.h>
 
 #include "core/content/catalogue/catalogue.h"
-#include "core/store/location.h"
+#include "core/store/disk/location.h"
 #include "lib/db/rehearsal.h"
 #include "lib/postgres/lease.h"
 #include "lib/postgres/postgres.h"

@@ -12,8 +12,8 @@ ROOT = Path(__file__).resolve().parents[3]
 BIN = Path(os.environ["YIZHAN_BIN"])
 
 # These work on SQLite files of their own, or put their SQL together at run time.
-OTHER_FILES = re.compile(r"_sqlite\.c$|^lib/|^core/migrations/|^core/store/rebuild\.c$"
-                         r"|^core/store/transfer\.c$")
+OTHER_FILES = re.compile(r"_sqlite\.c$|^lib/|^core/migrations/|^core/store/ops/rebuild\.c$"
+                         r"|^core/store/database/transfer\.c$")
 # The types of statements that are written away from their call. In other files they take the time.
 TYPES_BY_FILE = {"measure.c": "sii", "pages.c": "sii", "correction.c": "b"}
 TYPES_BY_FILE_AND_COUNT = {("strike_list.c", 2): "si", ("strike_list.c", 4): "ssii",

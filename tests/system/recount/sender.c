@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 
 enum status sender_enrol(struct sender *sender, struct store *hub, const char *station,
                          const unsigned char key[HASH_SIZE], instant now)

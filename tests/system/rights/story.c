@@ -10,8 +10,8 @@
 #include "core/domain/number.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
-#include "core/store/fleet.h"
 #include "core/store/internal.h"
+#include "core/store/ops/fleet.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
 

@@ -3,8 +3,8 @@
 # It links the programs' own libraries, and before them those sources that have a place for a planted
 # bug, built once more with it: the linker then leaves out the libraries' own. test_sim_plants
 # notices one that is missing here.
-set(planted features/booking/pool.c service/engine/step.c core/store/apply.c core/store/feed.c core/store/outbox.c core/store/store.c
-  core/store/ticket.c features/notifications/claim.c features/notifications/settle.c
+set(planted features/booking/pool.c service/engine/step.c core/store/ops/apply.c core/store/database/feed.c core/store/ops/outbox.c core/store/database/store.c
+  core/store/records/ticket.c features/notifications/claim.c features/notifications/settle.c
   features/notifications/pace_phone.c service/sync/server_ops.c
   features/jobs/ops.c features/requests/request.c)
 list(TRANSFORM planted PREPEND ${PROJECT_SOURCE_DIR}/src/)

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 
 #include "kiosk_node.h"
 #include "trace.h"

@@ -7,7 +7,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 

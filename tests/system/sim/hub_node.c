@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "features/notifications/notification.h"
 #include "service/registry/features.h"
 

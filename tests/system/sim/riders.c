@@ -7,7 +7,7 @@
 #include "lib/sqlite/db.h"
 
 #include "core/store/body.h"
-#include "core/store/open_envelope.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "trace.h"
 
 void riders_say_card(struct rng *rng, struct buf *body)

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/crypto/session.h"
 #include "core/domain/number.h"
-#include "core/store/fleet.h"
+#include "core/store/ops/fleet.h"
 #include "service/staff_api/desk.h"
 #include "service/sync/wire.h"
 #include "support/check.h"

@@ -14,7 +14,7 @@
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/lock.h"
-#include "core/store/schema.h"
+#include "core/store/database/schema.h"
 #include "lib/sqlite/db.h"
 #include "service/registry/features.h"
 #include "support/check.h"

@@ -391,8 +391,8 @@ struct catalogue {
     size_t requests_len;
     const struct request_kind *retired_confidential; /* only in a hub's store */
     size_t retired_confidential_len;
-    /* The retired objects that records still name (core/store/retired.h). Only a hub's store has
-     * them, and it is NULL if there are none. */
+    /* The retired objects that records still name (core/store/records/retired.h). Only a hub's
+     * store has them, and it is NULL if there are none. */
     const struct catalogue *retired;
     const struct menu *menus;
     size_t menus_len;

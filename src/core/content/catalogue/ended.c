@@ -88,7 +88,7 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
 {
     const struct service *service =
         tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : NULL;
-    /* A kiosk gets the plan after the menu that leads to it (core/store/parts.h). */
+    /* A kiosk gets the plan after the menu that leads to it (core/store/ops/parts.h). */
     if ((service != NULL && !services_is_offered(catalogue, service, station)) ||
         (tile->target == MENU_PLAN && catalogue_find_plan(catalogue, station) == NULL)) {
         return TILE_NOT_OFFERED;

@@ -53,7 +53,7 @@ struct page {
 struct photo {
     const char *id, *station;
     struct text name;
-    const char *picture; /* its hash (core/store/parts.h) */
+    const char *picture; /* its hash (core/store/ops/parts.h) */
     int32_t width, height;
     bool is_used; /* another object of the content, such as a page, names it as its photo */
 };

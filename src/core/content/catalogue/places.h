@@ -71,7 +71,7 @@ struct ground_plan {
     const char *id, *station;
     struct text name, found_by;
     const char *grid;    /* of what is reported at its points, or "" */
-    const char *picture; /* its hash (core/store/parts.h), or "" */
+    const char *picture; /* its hash (core/store/ops/parts.h), or "" */
     int32_t width, height;
     const struct plan_point *points;
     size_t points_len;

@@ -87,7 +87,8 @@ static int compare_entries(const void *a, const void *b)
     return sign != 0 ? sign : strcmp(left->id, right->id);
 }
 
-/* Two sets of rows are the same by the measure of core/store/revision.c if their entries are. */
+/* Two sets of rows are the same by the measure of core/store/ops/revision.c if their entries are.
+ */
 static struct entries entries_make(struct job *job, const struct content_row *rows, size_t n)
 {
     struct entries entries = {arena_array(job->arena, n, sizeof *entries.list), 0};

@@ -5,11 +5,11 @@
 #include <sys/stat.h>
 
 #include "base/str.h"
+#include "core/store/database/schema.h"
+#include "core/store/disk/location.h"
+#include "core/store/envelopes/stored_envelope.h"
 #include "core/store/internal.h"
-#include "core/store/location.h"
-#include "core/store/replica.h"
-#include "core/store/schema.h"
-#include "core/store/stored_envelope.h"
+#include "core/store/ops/replica.h"
 #include "core/store/vault.h"
 #include "lib/sqlite/inspect.h"
 

@@ -4,7 +4,7 @@
 #ifndef CORE_STORE_REPAIR_EXAMINE_H
 #define CORE_STORE_REPAIR_EXAMINE_H
 
-#include "core/store/damage.h"
+#include "core/store/disk/damage.h"
 #include "core/store/store.h"
 
 /* Works on every format. ERR_PARSE means damage, which `reason` describes. Any other error means

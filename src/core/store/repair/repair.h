@@ -11,7 +11,7 @@
 #ifndef CORE_STORE_REPAIR_REPAIR_H
 #define CORE_STORE_REPAIR_REPAIR_H
 
-#include "core/store/spare.h"
+#include "core/store/database/spare.h"
 
 /* Like store_open, for the first connection of a kiosk; no other may be open. `key` is the kiosk's
  * public key. A database of an earlier release also gets page checksums here. */

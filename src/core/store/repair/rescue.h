@@ -2,7 +2,7 @@
 #ifndef CORE_STORE_REPAIR_RESCUE_H
 #define CORE_STORE_REPAIR_RESCUE_H
 
-#include "core/store/spare.h"
+#include "core/store/database/spare.h"
 
 /* `fresh` must be empty. The database at old_path may be unreadable or missing. `key` is the
  * kiosk's public key. An error means that `fresh` could not be written. */

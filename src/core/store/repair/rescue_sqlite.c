@@ -11,8 +11,8 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/repair_report.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
+#include "core/store/repair/repair_report.h"
 #include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 

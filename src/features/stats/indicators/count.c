@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/typed.h"
 #include "features/stats/indicators/measure.h"
 #include "features/stats/indicators/subjects.h"
 

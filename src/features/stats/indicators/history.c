@@ -1,8 +1,8 @@
 #include "features/stats/indicators/history.h"
 
 #include "base/str.h"
-#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
+#include "core/store/records/counted_changes.h"
 
 /* The facts must come out exactly as in format_12_figures.c, or a rebuild reports a difference. */
 static void record_content(struct application *a)

@@ -1,5 +1,6 @@
-/* How manual entries, snapshots and map pins refer to the content (core/store/reference.h). */
-#include "core/store/reference.h"
+/* How manual entries, snapshots and map pins refer to the content (core/store/records/reference.h).
+ */
+#include "core/store/records/reference.h"
 #include "features/stats/indicators/content.h"
 
 static const char *find_figure(const struct reference_target *target)

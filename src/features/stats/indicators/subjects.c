@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/stats/indicators/months.h"
 #include "features/teams/content.h"
 

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
+#include "core/store/records/counted_changes.h"
 
 /* In January the page offers last year, and compares it with the year before. */
 enum { REFRESHED_MONTHS = 2 * A_YEAR + 1 };

@@ -1,8 +1,8 @@
 /* Keeps the key figures of each station and month in memory, because counting a street's year
  * takes seconds. Kept sums are used only while they are still exact: a month is counted again when
- * its records have changed (core/store/counted_changes.h), when a due time in it has passed, or
- * when the station's content has changed. Nothing personal is kept. Any thread may call these
- * functions, with its own store. */
+ * its records have changed (core/store/records/counted_changes.h), when a due time in it has
+ * passed, or when the station's content has changed. Nothing personal is kept. Any thread may call
+ * these functions, with its own store. */
 #ifndef FEATURES_STATS_KEY_FIGURES_CACHE_H
 #define FEATURES_STATS_KEY_FIGURES_CACHE_H
 

@@ -1,5 +1,5 @@
 #include "features/stats/key_figures/summary.h"
-#include "core/store/counted_changes.h"
+#include "core/store/records/counted_changes.h"
 #include "lib/db/rehearsal.h"
 
 struct builder {

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/i18n/phrase.h"
 #include "core/pages/form.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/manual_entry/pages.h"

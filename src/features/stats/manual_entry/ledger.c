@@ -3,8 +3,8 @@
 
 #include "base/str.h"
 #include "core/pages/table.h"
+#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/typed.h"
 #include "features/residents/pages.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/manual_entry/pages.h"

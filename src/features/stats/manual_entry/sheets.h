@@ -1,9 +1,9 @@
-/* Past events and earlier years' figures as kinds of sheets (features/residents/sheet.h), and what
- * their files share. */
+/* Past events and earlier years' figures as kinds of sheets (features/residents/import/sheet.h),
+ * and what their files share. */
 #ifndef FEATURES_STATS_MANUAL_ENTRY_SHEETS_H
 #define FEATURES_STATS_MANUAL_ENTRY_SHEETS_H
 
-#include "features/residents/sheet.h"
+#include "features/residents/import/sheet.h"
 #include "features/stats/manual_entry/supplement.h"
 
 extern const struct sheet_kind sheet_of_events, sheet_of_figures;

@@ -1,6 +1,7 @@
 /* 补录: amounts of a figure that passed no terminal, entered by staff or imported from an office's
  * table. Only the hub keeps them, and features/stats/indicators/count.h adds them. A source that
- * staff type is encrypted (core/store/typed.h), and only those who may change the entry read it.
+ * staff type is encrypted (core/store/envelopes/typed.h), and only those who may change the entry
+ * read it.
  *
  *   supplement       {"station", "figure", "grid", "first", "last": "YYYY-MM-DD", "n", "words",
  *                     "by"}. By hand it is of one day, and of a flow. With "batch", which names an

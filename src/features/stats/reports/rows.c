@@ -1,7 +1,7 @@
 /* 明细: the rows behind a figure, with names beside their ids. A file is passed on, so a row has no
  * place finer than a grid, and one that is confidential only its day and amount. */
 #include "core/domain/number.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/stats/reports/making.h"
 #include "features/teams/content.h"
 

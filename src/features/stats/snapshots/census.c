@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "features/stats/indicators/count.h"
 #include "features/stats/snapshots/portrait.h"
 
@@ -313,7 +313,8 @@ static instant wanted_at(struct store *store, const struct census_pace *pace, in
     if (at > now && at <= next_month_at(now)) {
         return at;
     }
-    /* A leap that is not proved yet (core/store/due.c) has the store ask for a call when it is. */
+    /* A leap that is not proved yet (core/store/ops/due.c) has the store ask for a call when it is.
+     */
     if (now < EARLIEST_CLOCK || store_meta_int(store, "leapt", 0) != 0) {
         return 0;
     }

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/i18n/door.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 #include "features/requests/photos.h"
 #include "hub/public/files.h"
 #include "hub/public/job/parts.h"

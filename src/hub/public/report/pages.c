@@ -6,7 +6,7 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/body.h"
-#include "core/store/request_status.h"
+#include "core/store/records/request_status.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
 #include "hub/public/files.h"

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/notices.h"
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 #include "hub/public/station/station.h"
 #include "lib/image/picture.h"
 

@@ -1,6 +1,6 @@
 /* The pages for a ticket that the hub does not have. */
 #include "core/content/catalogue/presence.h"
-#include "core/store/ticket_refusal.h"
+#include "core/store/records/ticket_refusal.h"
 #include "hub/public/ticket/parts.h"
 #include "service/public/station_pages.h"
 

@@ -1,7 +1,7 @@
 /* Puts a ticket's page together. */
 #include "base/str.h"
 #include "base/url.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/requests/photos.h"
 #include "hub/public/confirm/confirm.h"
 #include "hub/public/files.h"

@@ -9,7 +9,7 @@
 #include "core/staff/access.h"
 #include "core/staff/audit.h"
 #include "core/staff/member.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 #include "features/residents/merged.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/ledger/ledger_private.h"

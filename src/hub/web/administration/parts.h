@@ -3,7 +3,7 @@
 #define HUB_WEB_ADMINISTRATION_PARTS_H
 
 #include "core/staff/account.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/remote_help/command.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"

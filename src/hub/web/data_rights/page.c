@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
 #include "hub/form/form.h"
 #include "hub/web/data_rights/parts.h"
 #include "hub/web/frame.h"

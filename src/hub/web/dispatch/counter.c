@@ -16,7 +16,7 @@
 #include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "features/requests/times.h"
 #include "features/stats/key_figures/cache.h"
 #include "hub/form/form.h"

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/body.h"
-#include "core/store/request_status.h"
+#include "core/store/records/request_status.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/sessions/session.h"
 

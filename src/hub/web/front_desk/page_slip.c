@@ -11,7 +11,7 @@
 #include "core/staff/administration.h"
 #include "core/staff/standing.h"
 #include "core/store/body.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "hub/form/told.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/front_desk/front_desk.h"

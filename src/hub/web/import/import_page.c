@@ -1,12 +1,12 @@
-/* The page that imports a table of residents (features/residents/import.h). A file is sent and
- * previewed, and waits in the login's memory, never on a disk, until it is confirmed or the login
- * ends. Both forms are multipart/form-data. */
+/* The page that imports a table of residents (features/residents/import/import.h). A file is sent
+ * and previewed, and waits in the login's memory, never on a disk, until it is confirmed or the
+ * login ends. Both forms are multipart/form-data. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "core/spreadsheet/spreadsheet.h"
-#include "features/residents/import.h"
+#include "features/residents/import/import.h"
 #include "features/residents/pages.h"
 #include "hub/form/upload.h"
 #include "hub/web/counter_private.h"

@@ -2,7 +2,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "core/staff/member.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "hub/form/told.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"

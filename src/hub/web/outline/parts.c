@@ -8,7 +8,7 @@
 #include "core/pages/labels.h"
 #include "core/pages/page.h"
 #include "core/pages/ringing.h"
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 #include "features/stats/map/picture.h"
 #include "hub/web/drafts/draft_forms.h"
 #include "hub/web/outline/outline_drawing.h"

@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/staff/envelope.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "features/requests/notes.h"
 #include "features/requests/photos.h"
 #include "hub/form/form.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/parts.h"
+#include "core/store/ops/parts.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/uploads.h"
 #include "hub/form/form.h"

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/i18n/passed_words.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 #include "features/duplicates/merged.h"
 #include "features/matching/content.h"
 #include "hub/web/requests/job_parts.h"

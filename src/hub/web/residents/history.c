@@ -2,7 +2,7 @@
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/i18n/booking_words.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/lending/content.h"
 #include "hub/web/requests/rows.h"
 #include "hub/web/residents/parts.h"

@@ -5,7 +5,7 @@
 
 #include "base/str.h"
 #include "core/staff/stead.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "hub/web/residents/parts.h"
 
 static void submit(struct counter_job *job, struct store *store)

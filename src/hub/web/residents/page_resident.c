@@ -1,7 +1,7 @@
 /* One resident: who they are and who lives with them. history.c has the other half of the page. */
 #include "base/str.h"
 #include "core/staff/administration.h"
-#include "core/store/erasure.h"
+#include "core/store/envelopes/erasure.h"
 #include "features/residents/details.h"
 #include "features/residents/merged.h"
 #include "features/residents/pages.h"

@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/i18n/booking_words.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/booking/change.h"
 #include "features/booking/session_off.h"
 #include "features/notifications/notification.h"

@@ -5,7 +5,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/name.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/booking/session_off.h"
 #include "features/escalation/on_duty.h"
 #include "features/publishing/publication.h"

@@ -1,7 +1,7 @@
 #include <string.h>
 
 #include "core/content/catalogue/look.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/requests/matter.h"
 #include "kiosk/app/look.h"
 #include "kiosk/app/scan.h"

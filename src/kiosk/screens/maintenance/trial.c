@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
-#include "core/store/replica.h"
+#include "core/store/ops/replica.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/app/visit.h"

@@ -8,7 +8,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/fleet/name.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/riders/content.h"
 #include "features/tickets/description.h"
 #include "kiosk/app/staff.h"

@@ -6,7 +6,7 @@
 #include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
-#include "core/store/ticket_refusal.h"
+#include "core/store/records/ticket_refusal.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 #include "kiosk/screens/tickets/ticket_asked.h"

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/roster/pages.h"
 #include "features/teams/pages.h"
 #include "features/wall/pages.h"

@@ -9,7 +9,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
-#include "core/store/typed.h"
+#include "core/store/envelopes/typed.h"
 #include "features/requests/notes.h"
 #include "lib/db/db.h"
 

@@ -10,7 +10,7 @@
 #include "core/pages/ledger.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "core/store/internal.h"
-#include "features/residents/import_writer.h"
+#include "features/residents/import_runs/import_writer.h"
 #include "features/residents/people.h"
 #include "service/engine/step.h"
 #include "service/registry/features.h"

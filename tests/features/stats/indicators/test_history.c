@@ -1,7 +1,7 @@
 /* Figures that must neither flatter nor change afterwards. */
 #include "core/migrations/migrations.h"
-#include "core/store/journal.h"
-#include "core/store/submit.h"
+#include "core/store/journal/journal.h"
+#include "core/store/ops/submit.h"
 #include "features/stats/indicators/count.h"
 #include "features/stats/indicators/subjects.h"
 #include "lib/sqlite/db.h"

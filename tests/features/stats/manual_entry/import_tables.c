@@ -10,7 +10,7 @@
 #include "core/crypto/env_real.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "core/store/internal.h"
-#include "features/residents/import_writer.h"
+#include "features/residents/import_runs/import_writer.h"
 #include "service/registry/features.h"
 
 static instant wall(void *ctx)

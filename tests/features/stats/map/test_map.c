@@ -8,7 +8,7 @@
 #include "core/pages/labels.h"
 #include "core/pages/ledger.h"
 #include "core/staff/access.h"
-#include "core/store/query.h"
+#include "core/store/records/query.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/map/pin.h"
 #include "support/check.h"

@@ -5,7 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/store/journal.h"
+#include "core/store/journal/journal.h"
 #include "features/residents/enter.h"
 #include "features/residents/people.h"
 #include "features/stats/indicators/count.h"

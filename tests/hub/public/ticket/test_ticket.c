@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
-#include "core/store/retired.h"
+#include "core/store/records/retired.h"
 #include "features/requests/photos.h"
 #include "hub/public/ticket/phone.h"
 #include "hub/web/browser.h"

@@ -2,7 +2,7 @@
 #include "hub/web/browser.h"
 
 #include "base/str.h"
-#include "core/store/submit.h"
+#include "core/store/ops/submit.h"
 #include "features/stats/key_figures/cache.h"
 #include "hub/web/counter_private.h"
 #include "lib/postgres/postgres.h"

@@ -1,0 +1,15 @@
+/* Keeps a store's catalogue in step with the staff accounts (core/content/catalogue/departed.h). */
+#ifndef CORE_STORE_DATABASE_COLLEAGUES_H
+#define CORE_STORE_DATABASE_COLLEAGUES_H
+
+#include "core/content/catalogue/departed.h"
+
+struct store;
+
+struct colleagues colleagues_read(struct store *store, struct arena *arena);
+/* Call it when the catalogue has been loaded. */
+void colleagues_apply(struct store *store, struct catalogue *catalogue);
+/* Whether this account is a warden's, and so no colleague's. `id` may be NULL. */
+bool colleagues_is_warden(struct store *store, const char *id);
+
+#endif

@@ -1,0 +1,18 @@
+/* Copies and compares all tables of two databases of the latest format, on either engine. The
+ * caller holds a transaction on each. */
+#ifndef CORE_STORE_DATABASE_TRANSFER_H
+#define CORE_STORE_DATABASE_TRANSFER_H
+
+#include "lib/db/db.h"
+
+struct transfer_count {
+    int64_t tables, rows;
+};
+
+/* The tables of `to` must be empty. */
+enum status transfer_copy(struct db *from, struct db *to, char *why, size_t why_size) MUST_CHECK;
+/* ERR_CONFLICT: they differ, and `why` names the tables. */
+enum status transfer_compare(struct db *one, struct db *other, struct transfer_count *count,
+                             char *why, size_t why_size) MUST_CHECK;
+
+#endif

@@ -1,0 +1,39 @@
+/* Disk space that a hub on SQLite keeps for alarms. It has two parts:
+ *
+ * - The file PATH.reserve. When the disk is full, a part of it is freed just before each write,
+ *   and whatever is still free afterwards goes back into it, so other programs cannot use it up.
+ * - Blocks beyond the end of the database's log. They also help when root has filled the disk so
+ *   far that freeing a file gives the hub's user nothing.
+ *
+ * Every function takes a NULL reserve, which is never short. Any thread may call. */
+#ifndef CORE_STORE_DISK_RESERVE_H
+#define CORE_STORE_DISK_RESERVE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/domain/op.h"
+
+struct reserve_state {
+    bool exists;
+    bool is_short; /* The disk has no room for the whole reserve and for ordinary work. */
+    int64_t held, whole;
+};
+/* For any program. On PostgreSQL there is no reserve. */
+struct reserve_state reserve_read(const char *db_path);
+/* Before the database is opened: frees enough of an existing reserve for the hub to start. */
+void reserve_make_room(const char *db_path);
+
+struct disk_reserve;
+/* Call it while holding the hub's lock. Returns NULL on PostgreSQL. */
+struct disk_reserve *reserve_open(const char *db_path);
+void reserve_close(struct disk_reserve *reserve);
+/* These two enclose a write. True: the disk is full, so only what alarms need may be written. */
+bool reserve_enter(struct disk_reserve *reserve);
+void reserve_leave(struct disk_reserve *reserve);
+
+/* Whether staff need this op to raise, take or settle an alarm, an urgent request or a care alert.
+ */
+bool reserve_covers(enum op_kind kind);
+
+#endif

@@ -1,0 +1,132 @@
+#include "core/store/envelopes/erasure.h"
+
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/store/envelopes/search_block.h"
+#include "core/store/internal.h"
+
+#define META_LOG_DUE "empty_log_at"
+/* Keys of meta, before the id of an op or a resident whose envelopes may not come any more. */
+#define META_BARRED_OP "erased_op."
+#define META_BARRED_PERSON "erased_person."
+
+/* A kiosk deletes an op by itself sooner than this after its subject is over. */
+enum { KIOSK_KEEPS_DAYS = 60 };
+
+void erasure_plan_to_empty_log(struct store *store)
+{
+    if (store_meta_int(store, META_LOG_DUE, 0) == 0) {
+        store_meta_int_set(store, META_LOG_DUE,
+                           store->env->wall(store->env->ctx) + ERASURE_LOG_DELAY_S);
+    }
+}
+
+void erasure_reach_copies(struct store *store, const struct op_id *op)
+{
+    char id[2 * OP_ID_SIZE + 1], scope[48];
+    erasure_plan_to_empty_log(store);
+    search_block_drop(store, op);
+    hex_encode(op->bytes, sizeof op->bytes, id);
+    /* A journal with a gap can hold the erasure of an op that its kiosk has yet to send again. */
+    db_run(store->db,
+           "INSERT INTO meta(key, value) SELECT '" META_BARRED_OP "' || ?1, '1'"
+           " WHERE NOT EXISTS (SELECT 1 FROM op WHERE id = ?2) ON CONFLICT DO NOTHING",
+           "sb", id, op->bytes, sizeof op->bytes);
+    /* A check-in holds only a contact key, which the kiosk has dropped with the verdict. A kiosk
+     * keeps a ticket of any age while it is open, so an early erasure must always reach it. */
+    struct query *query =
+        db_query(store->db,
+                 "SELECT o.kiosk FROM op o JOIN envelope e ON e.op = o.n WHERE o.id = ?1"
+                 " AND o.kiosk <> 'hub' AND o.kind <> 'present' AND (o.arrived_at > ?2 - ?3 * 86400"
+                 "  OR (o.ticket IS NOT NULL AND (e.erase_days < ?3"
+                 "   OR e.erase_at IS NULL OR e.erase_at > ?2)))",
+                 "bii", op->bytes, sizeof op->bytes, store->env->wall(store->env->ctx),
+                 (int64_t)KIOSK_KEEPS_DAYS);
+    if (query_next(query)) {
+        snprintf(scope, sizeof scope, "kiosk:%s", query_text(query, 0));
+        query_end(query);
+        feed_put(store, "erased", id, scope, "{}");
+    }
+}
+
+void erasure_bar_person(struct store *store, const char *person)
+{
+    db_run(store->db,
+           "INSERT INTO meta(key, value) VALUES('" META_BARRED_PERSON "' || ?1, '1')"
+           " ON CONFLICT DO NOTHING",
+           "s", person);
+}
+
+bool erasure_bars_person(struct store *store, const char *person)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM meta WHERE key = '" META_BARRED_PERSON "' || ?1",
+                  "s", person) != 0;
+}
+
+/* The envelope is also made due, because the op `erase` tells its kiosk. */
+void erasure_drop_barred(struct application *a)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    if (a->envelope == NULL || !is_hub(a->store)) {
+        return;
+    }
+    hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
+    db_run(a->store->db,
+           "UPDATE envelope SET box = NULL, contact = NULL, erase_at = ?2 WHERE op = ?1 AND EXISTS"
+           " (SELECT 1 FROM meta WHERE key IN('" META_BARRED_OP "' || ?3,"
+           " '" META_BARRED_PERSON "' || ?4))",
+           "iiss", a->n, a->context->arrived_at, id, row_text(a->body.json, "person"));
+}
+
+void erasure_empty_log(struct store *store, instant *next_at)
+{
+    instant now = store->env->wall(store->env->ctx);
+    instant due = store_meta_int(store, META_LOG_DUE, 0);
+    if (due == 0) {
+        return;
+    }
+    /* A time further ahead than the delay was written by a wrong clock. */
+    if (due <= now || due > now + ERASURE_LOG_DELAY_S) {
+        if (db_empty_log(store->db)) {
+            store_meta_int_set(store, META_LOG_DUE, 0);
+            return;
+        }
+        due = now + MINUTE_S;
+    }
+    *next_at = *next_at == 0 || due < *next_at ? due : *next_at;
+}
+
+static void merge_erased(struct store *store, const char *id, const char *text,
+                         const struct json_t *body)
+{
+    struct op_id op;
+    (void)text;
+    if (body == NULL || !hex_decode(id, op.bytes, sizeof op.bytes)) {
+        return;
+    }
+    /* An op without a final verdict may have to be sent again with its envelope. */
+    int64_t n = db_int(store->db, 0,
+                       "SELECT n FROM op WHERE id = ?1 AND acked = 1 AND code <> 'provisional'",
+                       "b", op.bytes, sizeof op.bytes);
+    db_run(store->db, "DELETE FROM desk_copy WHERE op = ?1", "i", n);
+    db_run(store->db, "DELETE FROM envelope WHERE op = ?1", "i", n);
+    if (db_changes(store->db) > 0) {
+        erasure_plan_to_empty_log(store);
+    }
+}
+
+/* The row may leave the feed as soon as it is old enough. */
+static bool erased_is_over(struct store *store, const char *id, instant before)
+{
+    (void)store;
+    (void)id;
+    (void)before;
+    return true;
+}
+
+static const struct replica_row rows[] = {
+    {"erased", PHASE_LAST, NULL, merge_erased, NULL, erased_is_over, NULL},
+    {0},
+};
+const struct mechanism mechanism_erasure = {.rows = rows};

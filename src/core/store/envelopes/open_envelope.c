@@ -1,0 +1,38 @@
+#include "core/store/envelopes/open_envelope.h"
+
+#include "core/crypto/personal.h"
+#include "core/store/internal.h"
+#include "lib/db/rehearsal.h"
+
+json_t *envelope_open_box(const struct hub_keys *keys, const unsigned char *box, size_t box_len)
+{
+    struct arena scratch = {0};
+    char *plain = NULL;
+    size_t len = 0;
+    bool is_open = keys != NULL && box != NULL &&
+                   personal_open(keys, &scratch, box, box_len, &plain, &len) == OK;
+    json_t *opened = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
+    arena_wipe(&scratch);
+    arena_fini(&scratch);
+    return opened;
+}
+
+json_t *envelope_open(struct store *store, const struct hub_keys *keys, int64_t op,
+                      enum sealed_state *state)
+{
+    json_t *opened = NULL;
+    enum sealed_state found = SEALED_ERASED;
+    struct query *query =
+        db_query(store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
+    if (query_next(query)) {
+        size_t len = 0;
+        const unsigned char *box = query_blob(query, 0, &len);
+        opened = db_is_rehearsing(store->db) ? NULL : envelope_open_box(keys, box, len);
+        found = opened != NULL ? SEALED_OPENED : len == 0 ? SEALED_INCOMPLETE : SEALED_UNREADABLE;
+        query_end(query);
+    }
+    if (state != NULL) {
+        *state = found;
+    }
+    return opened;
+}

@@ -1,0 +1,297 @@
+/* How long the hub keeps typed texts. Table typed_text says to which record each belongs. Like the
+ * envelopes, it is not made again by a rebuild. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/envelopes/erasure.h"
+#include "core/store/envelopes/search_block.h"
+#include "core/store/envelopes/typed.h"
+#include "core/store/internal.h"
+
+#define META_KINDS "typed_kinds"
+
+/* ---- erasing ---- */
+
+/* A row that has left the feed is so old that no kiosk has it. */
+static void forget_events(struct store *store, int64_t op)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT v.ticket FROM op o JOIN ticket_event v ON v.turn = o.turn"
+                 " JOIN feed f ON f.tbl = 'ticket' AND f.key = v.ticket"
+                 " WHERE o.n = ?1",
+                 "i", op);
+    while (query_next(query)) {
+        feed_mark_ticket(store, query_text(query, 0));
+    }
+    db_run(store->db,
+           "UPDATE ticket_event SET note = ?2"
+           " WHERE turn = (SELECT turn FROM op WHERE n = ?1) AND note <> ''",
+           "is", op, TYPED_ERASED_MARK);
+}
+
+static void forget(struct store *store, int64_t op)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT o.kind, o.body FROM typed_text t JOIN op o ON o.n = t.op"
+                                   " WHERE t.op = ?1 AND t.has_text = 1 AND t.is_erased = 1",
+                                   "i", op);
+    if (!query_next(query)) {
+        return;
+    }
+    const struct typed_row *row = typed_find_row(store, op_kind_parse(query_text(query, 0)));
+    json_t *body = json_loads(query_text(query, 1), 0, NULL);
+    query_end(query);
+    forget_events(store, op);
+    if (row != NULL && row->forget != NULL) {
+        row->forget(store, op, body);
+    }
+    json_decref(body);
+}
+
+static void erase_envelope(struct store *store, int64_t op)
+{
+    struct op_id id = {0};
+    size_t len = 0;
+    struct query *query = db_query(store->db,
+                                   "SELECT o.id FROM op o JOIN envelope e ON e.op = o.n"
+                                   " WHERE o.n = ?1 AND e.box IS NOT NULL",
+                                   "i", op);
+    if (!query_next(query)) {
+        return;
+    }
+    const void *bytes = query_blob(query, 0, &len);
+    memcpy(id.bytes, bytes, len < sizeof id.bytes ? len : sizeof id.bytes);
+    query_end(query);
+    erasure_reach_copies(store, &id);
+    db_run(store->db,
+           "UPDATE envelope SET box = NULL, contact = NULL, erase_at = NULL WHERE op = ?1", "i",
+           op);
+}
+
+/* Only what was stored before the row `before` belongs to the record. */
+static void erase_before(struct store *store, int64_t op, int64_t before)
+{
+    db_run(store->db,
+           "UPDATE typed_text SET is_erased = 1, look_at = NULL WHERE op = ?1 AND is_erased = 0",
+           "i", op);
+    if (db_changes(store->db) > 0) {
+        forget(store, op);
+        search_block_drop_texts(store, op);
+        erasure_plan_to_empty_log(store);
+    }
+    for (int64_t part = 0; (part = db_int(store->db, 0,
+                                          "SELECT min(op) FROM typed_text WHERE record = ?1"
+                                          " AND is_erased = 0 AND op > ?2 AND op < ?3",
+                                          "iii", op, part, before)) != 0;) {
+        erase_envelope(store, part);
+        erase_before(store, part, before);
+    }
+}
+
+void typed_erase(struct store *store, int64_t op)
+{
+    if (op != 0) {
+        erase_before(store, op, INT64_MAX);
+    }
+}
+
+void typed_replay(struct application *a)
+{
+    if (typed_find_row(a->store, (int)a->kind) != NULL) {
+        forget(a->store, a->n);
+    }
+}
+
+bool typed_is_kept(struct store *store, int64_t op)
+{
+    return op != 0 &&
+           db_int(store->db, 0, "SELECT 1 FROM typed_text WHERE op = ?1 OR record = ?1 LIMIT 1",
+                  "i", op) != 0;
+}
+
+/* ---- texts whose record has no envelope ---- */
+
+static instant find_end(struct store *store, const struct typed_row *row, int64_t record,
+                        instant written_at)
+{
+    return row != NULL && row->kept_until != NULL && record != 0
+               ? row->kept_until(store, record, written_at)
+               : written_at + TYPED_KEPT_DAYS * (instant)DAY_S;
+}
+
+/* The time is asked again whenever it comes, so a feature need not report that a record was closed
+ * or reopened. An open record is looked at daily. */
+int64_t typed_find_due(struct store *store, instant now, instant *at)
+{
+    while (db_status(store->db) == OK) {
+        struct query *query = db_query(
+            store->db,
+            "SELECT t.op, t.record, o.kind, o.judged_at FROM typed_text t"
+            " JOIN op o ON o.n = t.op WHERE t.look_at <= ?1 ORDER BY t.look_at, t.op LIMIT 1",
+            "i", now);
+        if (!query_next(query)) {
+            break;
+        }
+        int64_t op = query_int(query, 0), record = query_int(query, 1);
+        const struct typed_row *row = typed_find_row(store, op_kind_parse(query_text(query, 2)));
+        instant written_at = query_int(query, 3);
+        query_end(query);
+        *at = find_end(store, row, record, written_at);
+        if (*at != 0 && *at <= now) {
+            return op;
+        }
+        db_run(store->db, "UPDATE typed_text SET look_at = ?2 WHERE op = ?1", "ii", op,
+               *at != 0 ? *at : now + DAY_S);
+    }
+    return 0;
+}
+
+/* ---- entering them ---- */
+
+static bool has_text(const struct typed_row *row, const json_t *body)
+{
+    char name[TYPED_STORED_SIZE];
+    for (const char *members = row->members; typed_next_member(&members, name);) {
+        if (typed_is_text(row, row_text(body, name))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_box(struct store *store, int64_t op)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i",
+                  op) != 0;
+}
+
+/* Returns the record if it has no envelope now, and otherwise 0. */
+static int64_t enter(struct application *a, const struct typed_row *row)
+{
+    struct db *db = a->store->db;
+    bool is_typed = has_text(row, a->body.json);
+    if (!is_typed && !has_box(a->store, a->n)) {
+        return 0;
+    }
+    int64_t record =
+        row->record != NULL
+            ? row->record(a)
+            : db_int(db, 0, "SELECT min(op) FROM ticket WHERE number = ?1", "s", a->body.ticket);
+    /* An envelope that holds more than texts has a time of its own. */
+    bool is_only_texts = typed_is_all_of_envelope(a->body.json);
+    bool follows = (record != a->n || !is_only_texts) && has_box(a->store, record);
+    instant end = follows || !is_typed ? 0 : find_end(a->store, row, record, a->judged_at);
+    instant look_at = follows || !is_typed ? 0 : end != 0 ? end : a->judged_at + DAY_S;
+    db_run(db,
+           "INSERT INTO typed_text(op, record, has_text, is_erased, look_at)"
+           " VALUES(?1, ?2, ?3, 0, nullif(?4, 0)) ON CONFLICT(op) DO UPDATE"
+           " SET record = excluded.record, look_at = excluded.look_at"
+           " WHERE typed_text.is_erased = 0",
+           "iiii", a->n, record, (int64_t)is_typed, look_at);
+    search_block_drop_texts(a->store, a->n);
+    if (is_only_texts) {
+        db_run(db, "UPDATE envelope SET erase_at = NULL WHERE op = ?1", "i", a->n);
+    }
+    return follows ? 0 : record;
+}
+
+/* A kiosk may deliver a text after its record was erased, although it was written before. This
+ * reads the whole log, but only for such a late text. */
+static bool was_erased_since(struct application *a, int64_t record)
+{
+    return !str_equal(a->op->kiosk, "hub") &&
+           db_int(a->store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND box IS NULL", "i",
+                  record) != 0 &&
+           db_int(a->store->db, 0,
+                  "SELECT 1 FROM op WHERE kind = 'erase' AND judged_at >= ?2"
+                  " AND instr(body, (SELECT lower(hex(id)) FROM op WHERE n = ?1)) > 0 LIMIT 1",
+                  "ii", record, a->judged_at) != 0;
+}
+
+void typed_keep(struct application *a)
+{
+    bool is_read = is_hub(a->store) && a->body.json != NULL;
+    const struct typed_row *row = is_read ? typed_find_row(a->store, (int)a->kind) : NULL;
+    if (row == NULL) {
+        return;
+    }
+    int64_t bare = enter(a, row);
+    if (bare != 0 && was_erased_since(a, bare)) {
+        erase_envelope(a->store, a->n);
+        typed_erase(a->store, a->n);
+    } else {
+        forget(a->store, a->n); /* It may have been erased while it waited. */
+    }
+}
+
+/* ---- ops from before ---- */
+
+/* A letter for each kind of op, which says whether it has a row. */
+static void describe_kinds(const struct store *store, char out[OP_KIND_COUNT + 1])
+{
+    for (int kind = 0; kind < OP_KIND_COUNT; kind++) {
+        out[kind] = typed_find_row(store, kind) != NULL ? 'y' : 'n';
+    }
+    out[OP_KIND_COUNT] = '\0';
+}
+
+static void enter_old(struct store *store, struct query *query, struct arena *arena)
+{
+    struct op op = {.has_envelope = !query_is_null(query, 6)};
+    struct apply_context context = {.arrived_at = query_int(query, 5)};
+    struct application a = {.store = store, .op = &op, .context = &context};
+    int kind = op_kind_parse(query_text(query, 1));
+    const struct typed_row *row = typed_find_row(store, kind);
+    if (row == NULL && kind != OP_ERASE) {
+        return;
+    }
+    size_t len = 0;
+    const void *id = query_blob(query, 2, &len);
+    memcpy(op.id.bytes, id, len < OP_ID_SIZE ? len : OP_ID_SIZE);
+    str_copy(op.kiosk, sizeof op.kiosk, query_text(query, 3));
+    op.body = arena_strdup(arena, query_text(query, 4));
+    a.kind = (enum op_kind)kind;
+    a.n = query_int(query, 0);
+    a.judged_at = context.arrived_at;
+    if (body_parse("", op.body, &a.body) != OK) {
+        return;
+    }
+    if (row == NULL) {
+        int64_t erased = db_int(store->db, 0, "SELECT n FROM op WHERE id = ?1", "b",
+                                a.body.op.bytes, sizeof a.body.op.bytes);
+        if (erased != 0 && !has_box(store, erased)) {
+            erase_before(store, erased, a.n);
+        }
+    } else if (db_int(store->db, 0, "SELECT 1 FROM typed_text WHERE op = ?1", "i", a.n) == 0) {
+        (void)enter(&a, row);
+    }
+    body_fini(&a.body);
+}
+
+enum status typed_begin(struct store *store)
+{
+    _Static_assert((int)OP_KIND_COUNT < (int)META_VALUE_MAX, "a letter for each kind fits");
+    char kinds[OP_KIND_COUNT + 1], known[META_VALUE_MAX];
+    describe_kinds(store, kinds);
+    if (store_meta_get(store, META_KINDS, known, sizeof known) && str_equal(known, kinds)) {
+        return OK;
+    }
+    enum status status = store_begin(store);
+    if (status != OK) {
+        return status;
+    }
+    struct arena arena = {0};
+    struct query *query =
+        db_scan(store->db,
+                "SELECT n, kind, id, kiosk, body, judged_at, envelope_hash FROM op ORDER BY n", "");
+    while (query_next(query)) {
+        enter_old(store, query, &arena);
+        arena_reset(&arena);
+    }
+    query_end(query);
+    arena_fini(&arena);
+    return batch_end(store, true, store_meta_set(store, META_KINDS, kinds));
+}

@@ -1,0 +1,50 @@
+#include "core/store/records/request_status.h"
+
+#include "core/store/internal.h"
+#include "core/store/records/retired.h"
+
+#define FLAGS(X)                                                                                   \
+    X(is_referred) X(has_system) X(is_following) X(is_unrated) X(is_joined) X(is_claim_over)
+
+struct request_status request_status_read(struct store *store, struct query *row, int first)
+{
+    enum { STATE, PASSED, OWNER, KIND, IS_REFERRED, RATING, IS_WORK, SIGHTINGS, CLAIMS };
+    struct arena arena = {0};
+    const struct request_kind *kind =
+        retired_find_request(store, query_text(row, first + KIND), &arena);
+    struct request_status status = {.state = request_state_of(query_text(row, first + STATE)),
+                                    .passed = passed_of(query_text(row, first + PASSED)),
+                                    .is_referred = query_int(row, first + IS_REFERRED) != 0,
+                                    .is_rated = !query_is_null(row, first + RATING),
+                                    .is_following = query_int(row, first + IS_WORK) == 0,
+                                    .is_unrated =
+                                        wording_of(store_catalogue_locked(store), kind)->is_unrated,
+                                    .is_claim_over = query_int(row, first + CLAIMS) != 0,
+                                    .is_joined = query_int(row, first + SIGHTINGS) > 1};
+    arena_fini(&arena);
+    if (request_is_open(status.state) && status.passed != PASSED_FINISHED &&
+        passed_measure_system(query_text(row, first + OWNER)) > 0) {
+        status.has_system = true;
+        status.passed = request_is_in_hand(status.state) ? PASSED_ACCEPTED : PASSED_ON;
+    }
+    return status;
+}
+
+void request_status_put(const struct request_status *status, struct buf *out)
+{
+    put_text(out, "state", request_state_word(status->state));
+    if (status->passed != PASSED_NO) {
+        put_text(out, "passed", passed_word(status->passed));
+    }
+#define PUT(flag) buf_puts(out, status->flag ? ",\"" #flag "\":1" : "");
+    FLAGS(PUT)
+}
+
+struct request_status request_status_parse(const struct json_t *object)
+{
+#define PARSE(flag) .flag = row_int(object, #flag) != 0,
+    return (struct request_status){.state = request_state_of(row_text(object, "state")),
+                                   .passed = passed_of(row_text(object, "passed")),
+                                   .is_rated = row_int(object, "rating") != 0,
+                                   FLAGS(PARSE)};
+}

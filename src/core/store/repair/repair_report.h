@@ -1,0 +1,41 @@
+/* What a repaired kiosk tells its hub, and what the hub keeps of it for staff. The kiosk repeats
+ * the report in each session for 30 days, so that it also reaches a hub that was restored. */
+#ifndef CORE_STORE_REPAIR_REPAIR_REPORT_H
+#define CORE_STORE_REPAIR_REPAIR_REPORT_H
+
+#include "base/buf.h"
+#include "core/store/store.h"
+
+struct json_t;
+
+/* ---- on the kiosk ---- */
+
+/* The keys of `tickets` are the numbers whose ops may be lost. has_gaps says that other changes may
+ * be lost too. An earlier report that is still being sent is merged into this one. */
+enum status repair_report_begin(struct store *store, struct json_t *tickets,
+                                bool has_gaps) MUST_CHECK;
+/* True from a repair until the hub has all of the kiosk's ops and the kiosk has all of the hub's
+ * rows. Until then the kiosk does not know how many of its places are left. */
+bool repair_is_pending(struct store *store);
+/* After a rollback the disk is not at fault, so staff are told only if something may be lost. */
+void repair_report_drop_if_harmless(struct store *store);
+/* Call this when both sides have everything. It ends the pending state, and later the report. */
+enum status repair_note_synced(struct store *store, instant hub_now) MUST_CHECK;
+/* Appends ,"repair":{…} to a sync request, if there is a report. */
+void repair_report_put(struct store *store, struct buf *out);
+
+/* ---- on the hub ---- */
+
+/* Within the caller's batch. `report` may be NULL. */
+void repair_report_take(struct store *store, const char *kiosk, const struct json_t *report,
+                        instant now);
+
+enum { REPAIR_TICKETS_PER_LINE = 4 };
+enum { REPAIR_TICKETS_SIZE = REPAIR_TICKETS_PER_LINE * (NUMBER_SHOWN_SIZE + 1) };
+
+/* Calls back with the name of each trouble (core/fleet/trouble.h) that the kiosk's recent repairs
+ * have caused. For "lost_tickets", `tickets` has a few numbers as they are printed. */
+void repair_each_trouble(struct store *store, const char *kiosk, instant now,
+                         void (*each)(void *ctx, const char *name, const char *tickets), void *ctx);
+
+#endif

@@ -1,0 +1,354 @@
+/* A kiosk's sealed rows: storing them, and opening them into tables in memory. */
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/store/database/spare.h"
+#include "core/store/envelopes/erasure.h"
+#include "core/store/internal.h"
+#include "core/store/vault_private.h"
+
+/* Rises with every write; a row has the value of its write. */
+#define META_SEQ "vault_seq"
+/* Rises when a row is deleted, after which the tables in memory are filled anew. */
+#define META_EPOCH "vault_epoch"
+/* In place of a table's name, for the copy of an op's body. */
+#define OF_OPS "op"
+
+/* A text is filled up to a multiple of STEP, so that its length does not tell a state. */
+enum { STEP = 256, IDLE_S = 10 * MINUTE_S };
+
+/* ---- storing ---- */
+
+/* Equal texts of different rows get different boxes by this. */
+static int64_t bind_key(const char *key)
+{
+    return (int64_t)(hash_text(HASH_BEGIN, key) >> 1);
+}
+
+/* The caller frees the box. */
+static unsigned char *seal_text(struct store *store, const char *key, const char *text,
+                                size_t *box_len)
+{
+    size_t text_len = strlen(text), len = text_len / STEP * STEP + STEP;
+    char *padded = xalloc(len);
+    unsigned char *box = xalloc(len + COPY_OVERHEAD);
+    memcpy(padded, text, text_len + 1);
+    vault_key_make(store);
+    copy_key_seal(&store->vault->key, bind_key(key), padded, len, box);
+    keys_wipe(padded, len);
+    free(padded);
+    *box_len = len + COPY_OVERHEAD;
+    return box;
+}
+
+static instant find_over_at(const struct vault_table *table, const char *text)
+{
+    json_t *body = table->over_at != NULL ? json_loads(text, 0, NULL) : NULL;
+    instant at = body != NULL ? table->over_at(body) : 0;
+    json_decref(body);
+    return at > 0 ? at - at % DAY_S + DAY_S : 0;
+}
+
+static int64_t raise_counter(struct store *store, const char *key)
+{
+    int64_t value = store_meta_int(store, key, 0) + 1;
+    store_meta_int_set(store, key, value);
+    return value;
+}
+
+static void note_deletion(struct store *store)
+{
+    if (db_changes(store->db) > 0) {
+        (void)raise_counter(store, META_EPOCH);
+        erasure_plan_to_empty_log(store);
+    }
+}
+
+struct stored_row {
+    const char *feed, *key;
+    int64_t seq, op;
+    instant over_at;
+    unsigned char *box;
+    size_t box_len;
+};
+
+/* Frees the box. */
+static void write_row(struct store *store, struct stored_row *row)
+{
+    db_run(store->db,
+           "INSERT OR REPLACE INTO vault_row(tbl, key, seq, op, over_at, key_id, box)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+           "ssiiibb", row->feed, row->key, row->seq, row->op, row->over_at,
+           store->vault->key_id.bytes, (size_t)OP_ID_SIZE, row->box, row->box_len);
+    free(row->box);
+}
+
+/* A row that the hub has sent after a failed conversion is newer. */
+void vault_convert_row(struct store *store, const char *feed, const char *key, const char *text)
+{
+    if (db_int(store->db, 0, "SELECT 1 FROM vault_row WHERE tbl = ?1 AND key = ?2", "ss", feed,
+               key) == 0) {
+        struct stored_row row = {.feed = feed, .key = key};
+        row.over_at = find_over_at(vault_find_table(store, feed), text);
+        row.box = seal_text(store, key, text, &row.box_len);
+        write_row(store, &row);
+    }
+}
+
+void vault_keep_op(struct application *a)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    if (is_hub(a->store) || !vault_has_kind(a->store, a->op->kind)) {
+        return;
+    }
+    hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
+    struct stored_row row = {
+        .feed = OF_OPS, .key = id, .seq = raise_counter(a->store, META_SEQ), .op = a->n};
+    row.box = seal_text(a->store, id, a->op->body, &row.box_len);
+    write_row(a->store, &row);
+    vault_key_store(a->store);
+}
+
+void vault_stage(struct store *store, const struct vault_table *table, const char *key,
+                 const char *text, struct buf *out)
+{
+    size_t len = 0;
+    unsigned char *box = seal_text(store, key, text, &len);
+    buf_puts(out, "{\"box\":");
+    buf_put_json_hex(out, box, len);
+    put_int(out, "over_at", find_over_at(table, text));
+    buf_putc(out, '}');
+    free(box);
+}
+
+/* The rows that an op changes come with the answer after its verdict. */
+void vault_drop_answered(struct store *store)
+{
+    db_run(store->db,
+           "DELETE FROM vault_row WHERE tbl = '" OF_OPS "'"
+           " AND NOT EXISTS (SELECT 1 FROM op o WHERE o.n = vault_row.op AND o.acked = 0)",
+           "");
+}
+
+void vault_drop_refused(struct store *store)
+{
+    db_run(store->db,
+           "DELETE FROM vault_row WHERE tbl = '" OF_OPS "' AND EXISTS (SELECT 1 FROM op o"
+           " WHERE o.n = vault_row.op AND o.code IN('refused', 'parked'))",
+           "");
+    note_deletion(store);
+}
+
+/* Of a staged row: tbl, key, deleted, body. */
+static void merge_row(struct store *store, struct query *staged, int64_t seq)
+{
+    struct stored_row row = {
+        .feed = query_text(staged, 0), .key = query_text(staged, 1), .seq = seq};
+    if (query_int(staged, 2) != 0) {
+        db_run(store->db, "DELETE FROM vault_row WHERE tbl = ?1 AND key = ?2", "ss", row.feed,
+               row.key);
+        note_deletion(store);
+        return;
+    }
+    json_t *body = json_loads(query_text(staged, 3), 0, NULL);
+    row.over_at = row_int(body, "over_at");
+    row.box_len = strlen(row_text(body, "box")) / 2;
+    row.box = xalloc(row.box_len + 1);
+    (void)hex_decode(row_text(body, "box"), row.box, row.box_len);
+    write_row(store, &row);
+    json_decref(body);
+}
+
+void vault_merge(struct store *store, bool is_snapshot)
+{
+    int64_t seq = 0;
+    bool has_members = is_snapshot, has_ops = false;
+    if (is_snapshot) {
+        db_run(store->db, "DELETE FROM vault_row WHERE tbl <> '" OF_OPS "'", "");
+        note_deletion(store);
+    }
+    struct query *query = db_query(store->db, "SELECT tbl, key, deleted, body FROM stage", "");
+    while (query_next(query)) {
+        const char *feed = query_text(query, 0), *key = query_text(query, 1);
+        has_members = has_members || str_equal(feed, "member");
+        has_ops = has_ops || (str_equal(feed, "setting") && str_equal(key, "more_ops"));
+        if (vault_find_table(store, feed) != NULL) {
+            seq = seq != 0 ? seq : raise_counter(store, META_SEQ);
+            merge_row(store, query, seq);
+        }
+    }
+    /* An upgraded hub can do what it could not do before. */
+    if (has_members || has_ops) {
+        vault_keys_follow_members(store);
+    } else if (seq != 0) {
+        vault_key_store(store);
+    }
+    if (has_ops && vault_box_stored(store, store->db) > 0) {
+        erasure_plan_to_empty_log(store);
+        spare_note_erasure(store);
+        vault_purge_copies(store);
+    }
+}
+
+void vault_forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM vault_row WHERE over_at <> 0 AND over_at < ?1", "i", before);
+    note_deletion(store);
+    db_run(store->db, "DELETE FROM vault_key WHERE id NOT IN (SELECT key_id FROM vault_row)", "");
+    db_run(store->db, "DELETE FROM vault_reader WHERE key_id NOT IN (SELECT id FROM vault_key)",
+           "");
+}
+
+/* ---- opening ---- */
+
+/* A key as one member has it. */
+struct opened_key {
+    struct op_id id;
+    bool is_open;
+    struct copy_key key;
+};
+
+struct opening {
+    struct store *store;
+    const struct member_keys *keys;
+    struct buf opened; /* of struct opened_key */
+};
+
+static const struct opened_key *find_key(struct opening *opening, const struct op_id *id)
+{
+    struct opened_key one = {.id = *id};
+    size_t at = 0;
+    while (at < opening->opened.len && memcmp(opening->opened.data + at, id, sizeof *id) != 0) {
+        at += sizeof one;
+    }
+    if (at == opening->opened.len) {
+        one.is_open = vault_key_open(opening->store, id, opening->keys, &one.key);
+        buf_append(&opening->opened, &one, sizeof one);
+        keys_wipe(&one, sizeof one);
+    }
+    return (const struct opened_key *)(opening->opened.data + at);
+}
+
+static void repeat_op(struct store *store, int64_t n, const char *id, const char *body)
+{
+    struct query *query =
+        db_query(store->db, "SELECT kind, turn, judged_at FROM op WHERE n = ?1", "i", n);
+    if (!query_next(query)) {
+        return;
+    }
+    int kind = op_kind_parse(query_text(query, 0));
+    struct op op = {.body = body};
+    struct apply_context context = {.arrived_at = query_int(query, 2)};
+    struct application a = {.store = store,
+                            .op = &op,
+                            .kind = (enum op_kind)(kind < 0 ? 0 : kind),
+                            .context = &context,
+                            .n = n,
+                            .turn = query_int(query, 1),
+                            .judged_at = query_int(query, 2)};
+    query_end(query);
+    if (kind >= 0 && hex_decode(id, op.id.bytes, sizeof op.id.bytes) &&
+        body_parse(op_row_of(store, a.kind)->members, body, &a.body) == OK) {
+        op_row_of(store, a.kind)->effect(&a);
+        body_fini(&a.body);
+    }
+}
+
+static void repeat_row(struct store *store, const char *feed, const char *key, const char *text)
+{
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        const struct replica_row *row = (*one)->vault != NULL ? (*one)->rows : NULL;
+        for (; row != NULL && row->table != NULL; row++) {
+            if (str_equal(row->table, feed)) {
+                json_t *body = json_loads(text, 0, NULL);
+                row->merge(store, key, text, body);
+                json_decref(body);
+            }
+        }
+    }
+}
+
+/* Of a row: tbl, key, op, key_id, box. False: the member cannot open it. */
+static bool open_row(struct opening *opening, struct query *row)
+{
+    struct op_id id = {0};
+    size_t len = 0;
+    const void *bytes = query_blob(row, 3, &len);
+    memcpy(id.bytes, bytes, len < OP_ID_SIZE ? len : OP_ID_SIZE);
+    const struct opened_key *key = find_key(opening, &id);
+    const char *name = query_text(row, 1);
+    bytes = query_blob(row, 4, &len);
+    char *text = xalloc(len + 1);
+    bool is_open = key->is_open && copy_key_open(&key->key, bind_key(name), bytes, len, text);
+    if (is_open && query_int(row, 2) != 0) {
+        repeat_op(opening->store, query_int(row, 2), name, text);
+    } else if (is_open) {
+        repeat_row(opening->store, query_text(row, 0), name, text);
+    }
+    keys_wipe(text, len);
+    free(text);
+    return is_open;
+}
+
+void vault_open(struct store *store, const struct member_keys *keys)
+{
+    struct vault_state *state = store->vault;
+    struct opening opening = {.store = store, .keys = keys};
+    if (is_hub(store)) {
+        return;
+    }
+    int64_t failures = store_failures(store);
+    db_run(store->db, "SAVEPOINT vault", "");
+    int64_t epoch = store_meta_int(store, META_EPOCH, 0);
+    if (!state->is_open || state->has_gaps || state->epoch != epoch) {
+        vault_hide_tables(store); /* A connection that only reads has none yet. */
+        vault_empty_tables(store);
+        state->seq = -1;
+    }
+    bool is_whole = store_meta_int(store, META_PLAIN_ROWS, 0) == 0;
+    struct query *query = db_query(
+        store->db, "SELECT tbl, key, op, key_id, box FROM vault_row WHERE seq > ?1 ORDER BY seq",
+        "i", state->seq);
+    while (query_next(query)) {
+        is_whole = open_row(&opening, query) && is_whole;
+    }
+    state->seq = store_meta_int(store, META_SEQ, 0);
+    db_run(store->db, "RELEASE vault", "");
+    state->epoch = epoch;
+    state->is_open = true;
+    state->has_gaps = !is_whole || store_failures(store) != failures;
+    state->opened_at = store->env->wall(store->env->ctx);
+    db_clear(store->db);
+    if (opening.opened.len > 0) {
+        keys_wipe(opening.opened.data, opening.opened.len);
+    }
+    buf_fini(&opening.opened);
+}
+
+void vault_close(struct store *store)
+{
+    if (store->vault->is_open) {
+        vault_empty_tables(store);
+        store->vault->is_open = store->vault->has_gaps = false;
+    }
+}
+
+void vault_close_idle(struct store *store, instant *next_at)
+{
+    instant now = store->env->wall(store->env->ctx), end = store->vault->opened_at + IDLE_S;
+    if (now >= end || now < store->vault->opened_at) {
+        vault_close(store);
+    }
+    if (store->vault->is_open && (*next_at == 0 || end < *next_at)) {
+        *next_at = end;
+    }
+}
+
+bool vault_has_gaps(const struct store *store)
+{
+    return store->vault->has_gaps;
+}

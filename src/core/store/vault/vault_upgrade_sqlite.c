@@ -1,0 +1,161 @@
+/* An upgraded kiosk seals what an earlier release has stored in clear. It needs no hub for that. */
+#include <limits.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/str.h"
+#include "core/store/database/schema.h"
+#include "core/store/envelopes/erasure.h"
+#include "core/store/internal.h"
+#include "core/store/vault_private.h"
+#include "lib/sqlite/db.h"
+
+#define LOG_MODULE "store"
+#include "base/log.h"
+
+#define FORGET_CURSOR "UPDATE meta SET value = '' WHERE key = 'cursor_run'"
+
+/* The first format with residents. */
+enum { FIRST_FORMAT = 10 };
+
+/* Returns how many rows were changed. A copy of an old format may lack a table. */
+static int64_t empty_table(struct db *db, const char *name)
+{
+    char sql[64];
+    if (db_int(db, 0, "SELECT 1 FROM main.sqlite_schema WHERE name = ?1", "s", name) == 0) {
+        return 0;
+    }
+    (void)snprintf(sql, sizeof sql, "DELETE FROM main.%s", name);
+    db_script(db, sql);
+    return db_changes(db);
+}
+
+/* Returns how many rows and bodies were in clear. */
+static int64_t purge(struct store *store, struct db *db)
+{
+    int64_t n = vault_box_stored(store, db);
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        const struct vault_part *part = (*one)->vault;
+        for (size_t i = 0; part != NULL && part->tables[i].feed != NULL; i++) {
+            for (const char *const *name = part->tables[i].sql_tables; *name != NULL; name++) {
+                n += empty_table(db, *name);
+            }
+        }
+        if (part != NULL && part->purge_sql != NULL) {
+            db_script(db, part->purge_sql);
+        }
+    }
+    db_script(db, "DELETE FROM stage");
+    return n;
+}
+
+/* An update that is rolled back goes on with the copy, and then takes a snapshot. */
+static enum status purge_copy(struct store *store, const char *path)
+{
+    char why[256];
+    struct db *db = NULL;
+    enum status status =
+        db_open(&(struct db_options){.path = path, .synchronous = 2}, &db, why, sizeof why);
+    if (status != OK) {
+        return status;
+    }
+    db_set_batch(db, true);
+    db_script(db, "BEGIN IMMEDIATE");
+    if (purge(store, db) > 0) {
+        db_script(db, FORGET_CURSOR);
+    }
+    db_script(db, "COMMIT; PRAGMA journal_mode = DELETE");
+    status = db_status(db);
+    db_close(db);
+    return status;
+}
+
+void vault_purge_copies(struct store *store)
+{
+    static const char *const endings[] = {"", "-wal", "-shm"};
+    char path[PATH_MAX];
+    struct stat info;
+    for (int format = FIRST_FORMAT; store->vfs == NULL && format < schema_version_latest();
+         format++) {
+        (void)snprintf(path, sizeof path, "%s.v%d", store->path, format);
+        if (stat(path, &info) != 0) {
+            continue;
+        }
+        if (purge_copy(store, path) == OK) {
+            copy_date(path, info.st_mtime);
+            continue;
+        }
+        LOG_WARN("%s is deleted, because the residents cannot be removed from it", path);
+        for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
+            (void)snprintf(path, sizeof path, "%s.v%d%s", store->path, format, endings[i]);
+            unlink(path);
+        }
+    }
+}
+
+/* The feature's `put` makes each row as the hub had sent it. */
+static void convert_rows(struct store *store, const struct replica_row *row)
+{
+    const struct vault_table *table = vault_find_table(store, row->table);
+    if (table == NULL) {
+        return;
+    }
+    struct query *query = db_query(store->db, table->keys_sql, "");
+    while (query_next(query)) {
+        row->put(store, query_text(query, 0));
+    }
+}
+
+/* The rows include the effects of unanswered ops, and only a snapshot can take those back. */
+static bool has_unanswered_op(struct store *store)
+{
+    bool has_any = false;
+    struct query *query = db_query(store->db, "SELECT kind FROM op WHERE acked = 0", "");
+    while (query_next(query)) {
+        has_any = has_any || vault_has_kind(store, query_text(query, 0));
+    }
+    return has_any;
+}
+
+static enum status convert(struct store *store)
+{
+    enum status status = store_begin(store);
+    if (status != OK) {
+        return status;
+    }
+    store->vault->convert = vault_convert_row;
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        for (const struct replica_row *row = (*one)->rows; row != NULL && row->table != NULL;
+             row++) {
+            convert_rows(store, row);
+        }
+    }
+    store->vault->convert = NULL;
+    vault_key_store(store);
+    if (has_unanswered_op(store)) {
+        db_script(store->db, FORGET_CURSOR);
+    }
+    (void)purge(store, store->db);
+    db_run(store->db, "DELETE FROM meta WHERE key = '" META_PLAIN_ROWS "'", "");
+    status = store_commit(store);
+    if (status == OK && !db_empty_log(store->db)) {
+        erasure_plan_to_empty_log(store);
+    }
+    return status;
+}
+
+void vault_take_over(struct store *store)
+{
+    if (store_meta_int(store, META_PLAIN_ROWS, 0) == 0) {
+        return;
+    }
+    vault_purge_copies(store);
+    (void)vault_unhide_tables(store);
+    enum status status = convert(store);
+    if (status != OK) {
+        LOG_ERR("the residents in %s stay unencrypted until the next start: %s", store->path,
+                status_text(status));
+    }
+    vault_hide_tables(store);
+}

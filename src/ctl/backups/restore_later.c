@@ -1,0 +1,356 @@
+/* restore: replays what the hub did after the copy was made, and says what is lost all the same. */
+#include <fnmatch.h>
+#include <glob.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/str.h"
+#include "core/domain/op.h"
+#include "core/store/journal/journal_part.h"
+#include "core/store/records/gauges.h"
+#include "ctl/backups/offsite_steps.h"
+#include "ctl/backups/restoring.h"
+
+/* The facts about the time after the copy. */
+struct later {
+    instant whole_until;  /* Nothing that the hub did before then is missing. */
+    bool has_all_of_live; /* The replaced database continued the copy, and nothing else went on. */
+    bool has_journal;     /* The journal on this machine continued it. */
+    bool has_parts;       /* Files of the journal's off-site copy were beside it. */
+    bool undoes_restore;  /* The copy has all that the last restore counted as lost. */
+};
+
+static instant later_of(instant a, instant b)
+{
+    return a > b ? a : b;
+}
+
+/* ---- replaying ---- */
+
+static int replay(struct restoring *r, struct store *store, const char *path, const char *name,
+                  struct journal_replayed *out)
+{
+    char why[CTL_WHY_SIZE] = "";
+    if (journal_replay(store, path, out, why, sizeof why) != OK) {
+        return ctl_fail(r->place.program,
+                        "%s; move %s away to restore without it, or add --no-journal", why, name);
+    }
+    buf_printf(&r->said, "%zu later changes were replayed from %s\n", out->added, name);
+    if (out->parked > 0) {
+        buf_printf(&r->said,
+                   "%zu of them could not be applied and are listed for staff to review\n",
+                   out->parked);
+    }
+    return EXIT_SUCCESS;
+}
+
+static int replay_journal(struct restoring *r, struct store *store, const struct later *later)
+{
+    struct journal_replayed replayed = {0};
+    int exit_status = replay(r, store, r->journal, r->journal, &replayed);
+    if (replayed.has_gap && !later->undoes_restore) {
+        buf_puts(&r->said,
+                 "the journal starts after the copy was made: staff changes in between may be "
+                 "missing\n");
+    }
+    return exit_status;
+}
+
+/* Finds the files whose paths begin with the first `len` bytes of `path`. */
+static void find_files(const char *path, size_t len, const char *ending_pattern, glob_t *out)
+{
+    struct buf pattern = {0};
+    for (const char *at = path; at < path + len; at++) {
+        buf_puts(&pattern, strchr("\\*?[", *at) != NULL ? "\\" : "");
+        buf_putc(&pattern, *at);
+    }
+    buf_puts(&pattern, ending_pattern);
+    (void)glob(pattern.data, 0, NULL, out);
+    buf_fini(&pattern);
+}
+
+static void remove_joined(const char *path)
+{
+    static const char *const endings[] = {"-wal", "-shm", ""};
+    char file[PATH_MAX];
+    for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
+        place_name_file(file, path, endings[i]);
+        unlink(file);
+    }
+}
+
+static int replay_parts(struct restoring *r, struct store *store, const glob_t *parts,
+                        struct later *later)
+{
+    char why[CTL_WHY_SIZE] = "", path[PATH_MAX], name[PATH_MAX];
+    struct journal_joined joined = {0};
+    struct journal_replayed replayed = {0};
+    place_name_file(path, r->place.db, ".joining");
+    place_name_file(name, r->copy, JOURNAL_PART_INFIX "*");
+    remove_joined(path);
+    int exit_status = journal_join_parts(store, parts->gl_pathv, parts->gl_pathc, path, &joined,
+                                         why, sizeof why) == OK
+                          ? replay(r, store, path, name, &replayed)
+                          : ctl_fail(r->place.program, "%s; make room and try again", why);
+    remove_joined(path);
+    if (joined.unusable > 0) {
+        buf_printf(&r->said, "%zu of these %zu files were damaged or are another hub's\n",
+                   joined.unusable, (size_t)parts->gl_pathc);
+    }
+    if (joined.has_gap || joined.unusable > 0) {
+        buf_puts(&r->said, "the journal's copy is incomplete: fetch its files again, and restore "
+                           "again before you start the hub\n");
+    }
+    later->whole_until = later_of(later->whole_until, joined.whole_until);
+    later->has_all_of_live &= replayed.added == 0 || r->earlier_loss.restored_at != 0;
+    return exit_status;
+}
+
+/* The source that continues the copy comes first, so that ops are replayed in their order. */
+static int replay_all(struct restoring *r, struct store *store, struct later *later)
+{
+    glob_t parts = {0};
+    bool uses_journal = !r->is_old && !r->is_stranger && access(r->journal, F_OK) == 0;
+    int exit_status = EXIT_SUCCESS;
+    later->has_journal = uses_journal && journal_continues(store, r->journal);
+    if (later->has_journal) {
+        exit_status = replay_journal(r, store, later);
+    }
+    if (!r->skips_parts) {
+        find_files(r->copy, strlen(r->copy), RESTORING_PART_PATTERN, &parts);
+    }
+    later->has_parts = parts.gl_pathc > 0;
+    if (exit_status == EXIT_SUCCESS && parts.gl_pathc > 0) {
+        exit_status = replay_parts(r, store, &parts, later);
+    } else if (!later->has_journal && !later->has_all_of_live && !r->skips_parts) {
+        buf_printf(&r->said,
+                   "there are no files %s" JOURNAL_PART_INFIX "*; if the off-site place has them, "
+                   "fetch them, and restore again before you start the hub\n",
+                   r->copy);
+    }
+    globfree(&parts);
+    if (exit_status == EXIT_SUCCESS && uses_journal && !later->has_journal) {
+        later->has_journal = journal_continues(store, r->journal);
+        exit_status = replay_journal(r, store, later);
+    }
+    return exit_status;
+}
+
+/* ---- what is lost ---- */
+
+struct counting {
+    struct restore_loss loss;
+    struct buf lines;
+};
+
+/* Nobody entered these, and the hub makes them again when they are due. */
+static bool is_automatic(int kind)
+{
+    return kind == OP_GRANT || kind == OP_MISS || kind == OP_LAPSE || kind == OP_POSTING_LAPSE ||
+           kind == OP_ALARM_LINK_LAPSE || kind == OP_EDIT_BEGIN || kind == OP_EDIT_END;
+}
+
+static void count_lost(void *ctx, const struct journal_lost *lost)
+{
+    struct counting *counting = ctx;
+    struct restore_loss *loss = &counting->loss;
+    int kind = op_kind_parse(lost->kind);
+    if (is_automatic(kind)) {
+        return;
+    }
+    loss->bookings += kind == OP_BOOK ? lost->n : 0;
+    loss->requests += kind == OP_FILE ? lost->n : 0;
+    loss->others += kind != OP_BOOK && kind != OP_FILE ? lost->n : 0;
+    loss->from = loss->from == 0 || lost->first < loss->from ? lost->first : loss->from;
+    loss->to = later_of(loss->to, lost->last);
+    buf_printf(&counting->lines, "  %6" PRId64 " %s%s%s\n", lost->n,
+               kind == OP_BOOK   ? "bookings"
+               : kind == OP_FILE ? "requests"
+                                 : lost->kind,
+               lost->via[0] != '\0' ? " by " : "", lost->via);
+}
+
+static void put_hours(struct buf *out, const char *words, const struct restore_loss *loss)
+{
+    char from[CTL_TIME_SIZE], to[CTL_TIME_SIZE];
+    ctl_format_time(loss->from, from);
+    ctl_format_time(loss->to, to);
+    buf_printf(out, "%s between %s and %s:\n", words, loss->from != 0 ? from : "the start", to);
+}
+
+static void put_unknown(struct buf *out, const struct restore_loss *loss, bool has_journal,
+                        bool is_alone)
+{
+    put_hours(out, "MAY BE LOST, if it was entered", loss);
+    if (is_alone) {
+        buf_puts(out, "  everything that visitors and staff did on this kiosk, which has no hub\n");
+    } else {
+        buf_puts(
+            out,
+            "  bookings, requests, reports, cancellations and ratings from residents' "
+            "phones\n"
+            "  everything that staff did on the web page, including calls that they "
+            "took\n"
+            "  alarms and reports from sensors, and changes through the API\n"
+            "  changes made with yizhanctl, such as retired kiosks, replaced badges and revoked keys\n");
+    }
+    buf_puts(out, "nothing here can tell how many such entries there were, whose they were, or "
+                  "when the hub stopped\n");
+    if (has_journal) {
+        buf_puts(out, "if the journal was being written until then, it lacks only the last half "
+                      "minute, and nothing from phones, sensors or the API\n");
+    }
+}
+
+/* An earlier restore's loss is still a loss, unless this copy or its parts reach into its hours. */
+static void keep_earlier(struct restoring *r, instant whole_until, struct restore_loss *loss)
+{
+    struct restore_loss earlier = r->earlier_loss;
+    if (whole_until < earlier.restored_at && whole_until > earlier.from) {
+        earlier =
+            (struct restore_loss){earlier.restored_at, whole_until, earlier.to, false, 0, 0, 0};
+    }
+    if (earlier.restored_at == 0 || earlier.from > earlier.to) {
+        return;
+    }
+    put_hours(&r->said, "an earlier restore may have lost entries", &earlier);
+    buf_puts(&r->said, "  this one does not bring them back\n");
+    if (loss->restored_at == 0) {
+        *loss = earlier;
+        return;
+    }
+    loss->from = earlier.from < loss->from ? earlier.from : loss->from;
+    loss->to = later_of(loss->to, earlier.to);
+    loss->is_counted = false; /* The same entries may have been counted twice. */
+    loss->bookings = loss->requests = loss->others = 0;
+}
+
+static bool is_named_after_hour(const char *name, instant at)
+{
+    char when[CTL_TIME_SIZE], last[sizeof "hub-YYYY-MM-DD_HHMMSS.db"];
+    ctl_format_time(at, when);
+    snprintf(last, sizeof last, "hub-%.10s_%.2s5959.db", when, when + strlen("YYYY-MM-DDT"));
+    return strcmp(name, last) > 0;
+}
+
+/* The nightly backups' names sort by their age, unless a clock was ahead. A second backup on a day
+ * is easily overlooked. */
+static void name_newer_backup(struct restoring *r, instant now)
+{
+    static const char nightly[] = "hub-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*.db";
+    const char *slash = strrchr(r->copy, '/');
+    const char *name = slash != NULL ? slash + 1 : r->copy, *newest = r->copy, *ahead = NULL;
+    glob_t backups = {0};
+    if (fnmatch(nightly, name, 0) != 0) {
+        return;
+    }
+    find_files(r->copy, (size_t)(name - r->copy), nightly, &backups);
+    for (size_t i = 0; i < backups.gl_pathc; i++) {
+        const char *path = backups.gl_pathv[i];
+        if (is_named_after_hour(path + (name - r->copy), now + MINUTE_S)) {
+            ahead = path;
+        } else if (strcmp(path, newest) > 0) {
+            newest = path;
+        }
+    }
+    if (ahead != NULL) {
+        buf_printf(&r->said,
+                   "%s is dated in the FUTURE; check this machine's clock before you start the "
+                   "hub. If it is right, such a backup may be old: use the last one that is dated "
+                   "in the past, unless the hub's clock was wrong to the end\n",
+                   ahead);
+    }
+    if (newest != r->copy) {
+        buf_printf(&r->said,
+                   "%s is a NEWER backup, and may have these entries; unless you chose the older "
+                   "one on purpose, restore that one before you start the hub\n",
+                   newest);
+    }
+    globfree(&backups);
+}
+
+static enum status note_loss(struct restoring *r, struct store *store, const char *live,
+                             const struct later *later, instant now)
+{
+    struct counting counting = {.loss.is_counted = true};
+    struct restore_loss loss = {0};
+    bool is_alone = !store_meta_is_absent(store, "kiosk");
+    if (!later->has_all_of_live ||
+        journal_each_lost(store, live, is_alone, count_lost, &counting) != OK) {
+        instant from = later->has_journal ? later_of(later->whole_until, journal_last_at(store))
+                                          : later->whole_until;
+        loss = (struct restore_loss){.restored_at = now, .from = from, .to = later_of(from, now)};
+        put_unknown(&r->said, &loss, later->has_journal, is_alone);
+    } else if (counting.lines.len > 0) {
+        loss = counting.loss;
+        loss.restored_at = now;
+        put_hours(&r->said, "LOST: these changes were made", &loss);
+        buf_puts(&r->said, counting.lines.data);
+    }
+    buf_fini(&counting.lines);
+    if (loss.restored_at != 0) {
+        name_newer_backup(r, now);
+    }
+    keep_earlier(r, later->whole_until, &loss);
+    if (loss.restored_at != 0 && !is_alone) {
+        buf_puts(&r->said, "staff see these hours on their start page for a week; a resident whose "
+                           "ticket is gone is asked to book or report again when she opens it\n");
+    }
+    return restore_loss_write(store, &loss);
+}
+
+/* ---- the records of backups ---- */
+
+/* A backup holds the records of the one before it, which must not pass for the newest. The first
+ * off-site backup has no record of a place, but its parts show that one is in use. */
+static enum status end_copying(struct restoring *r, struct store *store, bool has_parts,
+                               instant now)
+{
+    struct offsite_report report = {.state = OFFSITE_FAILED,
+                                    .at = now,
+                                    .text =
+                                        "the hub was restored, and has no off-site backup since"};
+    enum status status = has_parts ? journal_copy_write(store, &report) : OK;
+    status = status == OK ? offsite_end_parts(store, now, report.text) : status;
+    if (status == OK &&
+        ((r->has_offsite && !r->is_stranger) || offsite_read(store, now).state != OFFSITE_UNUSED ||
+         journal_copy_read(store, now).state != OFFSITE_UNUSED)) {
+        report.state = OFFSITE_RESTORED;
+        status = offsite_write(store, &report);
+        buf_puts(&r->said, "no change is copied off site until the next backup; when the hub runs, "
+                           "make one: systemctl start yizhan-backup\n");
+    }
+    return status;
+}
+
+/* Only the journal on this machine knows when the last backup was made. */
+static enum status forget_last_backup(const struct restoring *r, struct store *store)
+{
+    bool has_journal = !r->is_old && !r->is_stranger && access(r->journal, F_OK) == 0;
+    return has_journal || gauges_backed_up_at(store) == 0 ? OK : gauges_note_backup(store, 0);
+}
+
+int restoring_replay_later(struct restoring *r, struct store *store, const char *live, instant now)
+{
+    struct later later = {.whole_until = journal_last_at(store),
+                          .has_all_of_live = live != NULL && journal_continues(store, live)};
+    /* Such a copy and the replaced database together have everything. */
+    later.undoes_restore = live != NULL && !later.has_all_of_live && r->earlier_loss.is_counted &&
+                           later.whole_until >= r->earlier_loss.to &&
+                           later.whole_until <= r->earlier_loss.restored_at;
+    later.has_all_of_live |= later.undoes_restore;
+    if (r->is_stranger || r->earlier_loss.restored_at == 0 || later.undoes_restore) {
+        struct restore_loss own;
+        r->earlier_loss = restore_loss_read(store, now, &own) ? own : (struct restore_loss){0};
+    }
+    int exit_status = replay_all(r, store, &later);
+    if (exit_status == EXIT_SUCCESS &&
+        (note_loss(r, store, live, &later, now) != OK || forget_last_backup(r, store) != OK ||
+         end_copying(r, store, later.has_parts, now) != OK)) {
+        return ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
+    }
+    return exit_status;
+}

@@ -1,0 +1,460 @@
+#include "ctl/common/sealed.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/str.h"
+#include "core/store/disk/location.h"
+
+enum { PART_MAX = 16 * 1024, SEALED_MAX = 8 * PART_MAX, LINE_SIZE = 256 };
+enum { PLAIN_MAX = SEALED_LOCK * (PART_MAX + 1) };
+
+/* The encrypted data holds the texts of the parts listed before the lock, each ending in NUL. Each
+ * former address of the staff web page adds three texts: the address, its key and certificate. */
+static const struct part {
+    bool is_by_key; /* its name begins with the key file's, else with the database's */
+    const char *ending, *aside;
+} parts[SEALED_PARTS] = {
+    [SEALED_KEYS] = {true, "", ".key"},
+    [SEALED_COUNTER_KEY] = {true, ".counter", ".key.counter"},
+    [SEALED_AUTHORITY] = {false, ".counter.crt", ".counter.crt"},
+    [SEALED_LOCK] = {false, ".recovery", ".recovery"},
+};
+
+static bool is_there(const char *path)
+{
+    return access(path, F_OK) == 0;
+}
+
+void place_name_file(char out[PATH_MAX], const char *path, const char *ending)
+{
+    location_name_file(out, path, ending);
+}
+
+static void name_part(const struct hub_place *place, int part, char out[PATH_MAX])
+{
+    place_name_file(out, parts[part].is_by_key ? place->key : place->db, parts[part].ending);
+}
+
+void place_name_recovery(const struct hub_place *place, char out[PATH_MAX])
+{
+    name_part(place, SEALED_LOCK, out);
+}
+
+static void name_staged(const struct hub_place *place, int part, char out[PATH_MAX])
+{
+    char path[PATH_MAX];
+    name_part(place, part, path);
+    place_name_file(out, path, ".restoring");
+}
+
+void place_give_file(const struct hub_place *place, int fd, const char *path)
+{
+    char db[PATH_MAX], folder[PATH_MAX + 1];
+    struct stat owner;
+    location_name_file(db, place->db, "");
+    const char *slash = strrchr(db, '/');
+    snprintf(folder, sizeof folder, "%.*s.", slash != NULL ? (int)(slash + 1 - db) : 0, db);
+    if (geteuid() == 0 && (stat(db, &owner) == 0 || stat(folder, &owner) == 0) &&
+        fchown(fd, owner.st_uid, owner.st_gid) != 0) {
+        ctl_tell("%s: warning: %s belongs to root, so a hub running as another user "
+                 "cannot open it; change its owner with chown\n",
+                 place->program->name, path);
+    }
+}
+
+int place_write_file(const struct hub_place *place, const char *path, const char *text)
+{
+    /* Anew, not through a link that the folder's owner may have left for root. */
+    unlink(path);
+    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    errno = fd < 0 ? errno : ENOSPC; /* what a short write means */
+    bool is_written =
+        fd >= 0 && write(fd, text, strlen(text)) == (ssize_t)strlen(text) && fsync(fd) == 0;
+    int error = errno;
+    if (fd >= 0) {
+        place_give_file(place, fd, path);
+        close(fd);
+    }
+    if (!is_written) {
+        unlink(path);
+        return ctl_fail(place->program, "%s cannot be written: %s; %s", path, strerror(error),
+                        ctl_advise_writing(error));
+    }
+    return EXIT_SUCCESS;
+}
+
+/* ---- backup ---- */
+
+/* Whether it can be an address. This keeps temporary files out, and paths too. */
+static bool is_address(const char *text)
+{
+    return text[0] != '\0' && text[strspn(text, "0123456789abcdefABCDEF.:[]")] == '\0';
+}
+
+/* The name under which the hub keeps this part for a former address (hub/tls/tls_counter.h). */
+static const char *name_former(const struct hub_place *place, int part, const char *address,
+                               struct arena *arena)
+{
+    char path[PATH_MAX];
+    name_part(place, part, path);
+    return arena_printf(arena, "%s-%s", path, address);
+}
+
+/* It uses only the room that `out` has, because growing would leave keys behind. */
+static void gather_former(const struct hub_place *place, const char *address, struct arena *arena,
+                          struct buf *out)
+{
+    char *key = NULL, *certificate = NULL;
+    size_t len = 0;
+    if (file_read(arena, name_former(place, SEALED_COUNTER_KEY, address, arena), PART_MAX, &key,
+                  &len) != OK ||
+        file_read(arena, name_former(place, SEALED_AUTHORITY, address, arena), PART_MAX,
+                  &certificate, &len) != OK ||
+        out->len + strlen(address) + strlen(key) + strlen(certificate) + 3 >= PLAIN_MAX) {
+        ctl_tell("%s: warning: the backup lacks the certificate of the staff web page's former "
+                 "address %s, because its files cannot be read or there are too many addresses\n",
+                 place->program->name, address);
+        return;
+    }
+    buf_append(out, address, strlen(address) + 1);
+    buf_append(out, key, strlen(key) + 1);
+    buf_append(out, certificate, strlen(certificate) + 1);
+}
+
+static void gather_formers(const struct hub_place *place, struct arena *arena, struct buf *out)
+{
+    const char *prefix = name_former(place, SEALED_COUNTER_KEY, "", arena);
+    struct buf pattern = {0};
+    glob_t found = {0};
+    for (const char *at = prefix; *at != '\0'; at++) {
+        buf_puts(&pattern, strchr("*?[\\", *at) != NULL ? "\\" : "");
+        buf_putc(&pattern, *at);
+    }
+    buf_putc(&pattern, '*');
+    size_t n = glob(pattern.data, 0, NULL, &found) == 0 ? found.gl_pathc : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (is_address(found.gl_pathv[i] + strlen(prefix))) {
+            gather_former(place, found.gl_pathv[i] + strlen(prefix), arena, out);
+        }
+    }
+    globfree(&found);
+    buf_fini(&pattern);
+}
+
+static int gather(const struct hub_place *place, struct ctl *ctl, const char *copy,
+                  struct arena *arena, struct buf *out)
+{
+    char why[CTL_WHY_SIZE] = "", recorded[META_VALUE_MAX], path[PATH_MAX];
+    struct hub_keys keys;
+    if (!store_meta_get(ctl->store, "hub_key", recorded, sizeof recorded) || recorded[0] == '\0') {
+        return ctl_fail(place->program,
+                        "%s was saved without keys, because the hub has none yet: "
+                        "start the hub once",
+                        copy);
+    }
+    enum status status = hub_data_keys(place->key, recorded, &ctl->env, &keys, why, sizeof why);
+    keys_wipe(&keys, sizeof keys);
+    if (status != OK) {
+        return ctl_fail(place->program, "%s was saved without the hub's keys: %s", copy, why);
+    }
+    buf_reserve(out, PLAIN_MAX); /* growing would leave keys behind */
+    for (int i = 0; i < SEALED_LOCK; i++) {
+        char *text = NULL;
+        size_t len = 0;
+        name_part(place, i, path);
+        status = file_read(arena, path, PART_MAX, &text, &len);
+        if (status != OK && (status != ERR_NOT_FOUND || i == SEALED_KEYS)) {
+            return ctl_fail(place->program,
+                            "%s was saved without the hub's keys: %s cannot be read; run the "
+                            "backup as the hub's user",
+                            copy, path);
+        }
+        buf_puts(out, status == OK ? text : "");
+        buf_putc(out, '\0');
+    }
+    gather_formers(place, arena, out);
+    return EXIT_SUCCESS;
+}
+
+static int seal(const struct hub_place *place, struct ctl *ctl, const char *copy,
+                const unsigned char lock[KEY_SIZE], struct arena *arena)
+{
+    char path[PATH_MAX];
+    struct buf plain = {0}, text = {0};
+    place_name_file(path, copy, ".key.sealed");
+    int exit_status = gather(place, ctl, copy, arena, &plain);
+    if (exit_status == EXIT_SUCCESS) {
+        recovery_seal(&ctl->env, lock, plain.data, plain.len, &text);
+        enum status status = file_replace(path, text.data, text.len, 0600);
+        if (status != OK) {
+            exit_status = ctl_fail(place->program,
+                                   "%s was saved without the hub's keys: %s cannot be written: "
+                                   "%s; make room and back up again",
+                                   copy, path, status_text(status));
+        } else {
+            ctl_say("%s has the hub's keys, sealed to the recovery code; keep both on another "
+                    "machine\n",
+                    path);
+        }
+    }
+    buf_wipe(&plain);
+    buf_fini(&text);
+    return exit_status;
+}
+
+int sealed_write(const struct hub_place *place, struct ctl *ctl, const char *copy)
+{
+    char path[PATH_MAX];
+    unsigned char lock[KEY_SIZE];
+    struct arena arena = {0};
+    char *text = NULL;
+    size_t len = 0;
+    int exit_status = EXIT_SUCCESS;
+    name_part(place, SEALED_LOCK, path);
+    enum status status = file_read(&arena, path, PART_MAX, &text, &len);
+    if (status == ERR_NOT_FOUND) {
+        ctl_say("the copy does not include the hub's keys, and a hub cannot start without them: "
+                "create a recovery code with yizhanctl recovery --db %s, or keep %s in a safe "
+                "place\n",
+                place->db, place->key);
+    } else if (status != OK || !recovery_parse_lock(text, lock)) {
+        exit_status = ctl_fail(place->program,
+                               "%s was saved without the hub's keys: %s is damaged or cannot be "
+                               "read; create a new code with yizhanctl recovery --anew",
+                               copy, path);
+    } else {
+        exit_status = seal(place, ctl, copy, lock, &arena);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return exit_status;
+}
+
+/* ---- restore ---- */
+
+static bool take_code(const char *code, struct recovery *out)
+{
+    char line[LINE_SIZE] = "";
+    if (!str_equal(code, "-")) {
+        return recovery_parse_code(code, out);
+    }
+    if (isatty(STDIN_FILENO)) {
+        ctl_tell("the recovery code: ");
+    }
+    bool is_good = fgets(line, sizeof line, stdin) != NULL && recovery_parse_code(line, out);
+    keys_wipe(line, sizeof line);
+    return is_good;
+}
+
+static enum status unseal(const struct recovery *recovery, struct sealed *out)
+{
+    char *text = NULL, *plain = NULL;
+    size_t len = 0, at = 0;
+    enum status status = file_read(&out->arena, out->path, SEALED_MAX, &text, &len);
+    if (status == OK) {
+        status = recovery_open(recovery, text, &out->arena, &plain, &len);
+    }
+    if (status != OK) {
+        return status;
+    }
+    for (int i = 0; i < SEALED_LOCK; i++) {
+        out->texts[i] = at < len ? plain + at : "";
+        at += strlen(out->texts[i]) + 1;
+    }
+    out->formers = at < len ? plain + at : "";
+    out->formers_len = at < len ? len - at : 0;
+    char *lock = arena_alloc(&out->arena, RECOVERY_LOCK_SIZE);
+    recovery_format_lock(recovery->public_key, lock);
+    out->texts[SEALED_LOCK] = lock;
+    return OK;
+}
+
+int sealed_open(const struct program *program, const char *copy, const char *code,
+                struct sealed *out)
+{
+    struct recovery recovery;
+    place_name_file(out->path, copy, ".key.sealed");
+    if (!take_code(code, &recovery)) {
+        return ctl_fail(program,
+                        "the recovery code is mistyped: compare it with the written code, which "
+                        "has eight groups of four characters");
+    }
+    enum status status = unseal(&recovery, out);
+    keys_wipe(&recovery, sizeof recovery);
+    switch (status) {
+    case OK:
+        return EXIT_SUCCESS;
+    case ERR_NOT_FOUND:
+        return ctl_fail(program,
+                        "%s is missing: fetch it from where the copy was kept, or give this name "
+                        "to the .key.sealed file of another backup of this hub",
+                        out->path);
+    case ERR_AUTH:
+        return ctl_fail(program,
+                        "%s is sealed to another recovery code: use the code that was valid for "
+                        "this hub when the copy was made",
+                        out->path);
+    case ERR_IO:
+        return ctl_fail(program, "%s cannot be read: restore as its owner, or as root", out->path);
+    default:
+        return ctl_fail(program,
+                        "%s is damaged: replace it with the .key.sealed file of another backup "
+                        "of this hub",
+                        out->path);
+    }
+}
+
+int sealed_stage(const struct hub_place *place, struct sealed *sealed)
+{
+    char path[PATH_MAX];
+    struct hub_keys keys;
+    if (sealed->texts[SEALED_KEYS] == NULL) {
+        return EXIT_SUCCESS;
+    }
+    for (int i = 0; i < SEALED_PARTS; i++) {
+        name_staged(place, i, path);
+        if (sealed->texts[i][0] != '\0' && place_write_file(place, path, sealed->texts[i]) != 0) {
+            return EXIT_FAILED;
+        }
+    }
+    name_staged(place, SEALED_KEYS, path);
+    if (hub_keys_load(path, &keys) != OK) {
+        return ctl_fail(place->program,
+                        "%s does not contain a hub's keys: replace it with the .key.sealed file "
+                        "of another backup",
+                        sealed->path);
+    }
+    hub_data_record(&keys, sealed->hub);
+    keys_wipe(&keys, sizeof keys);
+    return EXIT_SUCCESS;
+}
+
+static int move_aside(const struct hub_place *place, const char *from, const char *aside,
+                      const char *ending)
+{
+    char to[PATH_MAX];
+    place_name_file(to, aside, ending);
+    /* A key file that was named may lie on another disk. */
+    if (is_there(from) && rename(from, to) != 0) {
+        return ctl_fail(place->program,
+                        "%s cannot be set aside: %s; move it away and restore again", from,
+                        strerror(errno));
+    }
+    return EXIT_SUCCESS;
+}
+
+int sealed_set_aside(const struct hub_place *place, const char *aside, bool is_all)
+{
+    char path[PATH_MAX];
+    int exit_status = EXIT_SUCCESS;
+    for (int i = is_all ? SEALED_PARTS - 1 : SEALED_KEYS; i >= 0 && exit_status == EXIT_SUCCESS;
+         i--) {
+        name_part(place, i, path);
+        exit_status = move_aside(place, path, aside, parts[i].aside);
+    }
+    return exit_status;
+}
+
+static int restore_former(const struct hub_place *place, int part, const char *address,
+                          const char *text)
+{
+    struct arena arena = {0};
+    const char *path = name_former(place, part, address, &arena);
+    const char *staged = arena_printf(&arena, "%s.restoring", path);
+    bool is_missing = is_address(address) && text[0] != '\0' && !is_there(path);
+    int exit_status = is_missing ? place_write_file(place, staged, text) : EXIT_SUCCESS;
+    if (is_missing && exit_status == EXIT_SUCCESS && file_move(staged, path) != OK) {
+        exit_status = ctl_fail(place->program,
+                               "%s cannot be put in place: check the disk and restore again", path);
+    }
+    arena_fini(&arena);
+    return exit_status;
+}
+
+static int restore_formers(const struct hub_place *place, const struct sealed *sealed)
+{
+    int exit_status = EXIT_SUCCESS;
+    for (size_t at = 0; at < sealed->formers_len && exit_status == EXIT_SUCCESS;) {
+        const char *texts[3]; /* the address, the key and the certificate */
+        for (size_t i = 0; i < 3; i++) {
+            texts[i] = at < sealed->formers_len ? sealed->formers + at : "";
+            at += strlen(texts[i]) + 1;
+        }
+        exit_status = restore_former(place, SEALED_AUTHORITY, texts[0], texts[2]);
+        if (exit_status == EXIT_SUCCESS) {
+            exit_status = restore_former(place, SEALED_COUNTER_KEY, texts[0], texts[1]);
+        }
+    }
+    return exit_status;
+}
+
+static void say_which_code(const struct hub_place *place, const struct sealed *sealed)
+{
+    char path[PATH_MAX];
+    struct arena arena = {0};
+    char *lock = NULL;
+    size_t len = 0;
+    name_part(place, SEALED_LOCK, path);
+    if (file_read(&arena, path, PART_MAX, &lock, &len) == OK &&
+        str_equal(lock, sealed->texts[SEALED_LOCK])) {
+        ctl_say("later backups need the recovery code that you typed; if you had replaced it, "
+                "replace it again: yizhanctl recovery --anew\n");
+    } else {
+        ctl_say("later backups need this machine's recovery code, NOT the one that you typed; if "
+                "you do not have it, run: yizhanctl recovery --anew\n");
+    }
+    arena_fini(&arena);
+}
+
+/* The keys come last: until then no hub starts, and the same command goes on where this stopped. */
+int sealed_commit(const struct hub_place *place, const struct sealed *sealed)
+{
+    char from[PATH_MAX], to[PATH_MAX];
+    if (sealed->texts[SEALED_KEYS] == NULL) {
+        return EXIT_SUCCESS;
+    }
+    if (restore_formers(place, sealed) != EXIT_SUCCESS) {
+        return EXIT_FAILED;
+    }
+    bool had_keys = is_there(place->key);
+    if (!had_keys) {
+        place_name_file(from, place->key, ".tls");
+        unlink(from); /* terminals may know a later one */
+    }
+    for (int i = SEALED_PARTS - 1; i >= 0; i--) {
+        name_staged(place, i, from);
+        name_part(place, i, to);
+        bool is_wanted = !is_there(to) || (i == SEALED_LOCK && sealed->replaces_lock);
+        if (sealed->texts[i][0] != '\0' && is_wanted && file_move(from, to) != OK) {
+            return ctl_fail(place->program,
+                            "%s cannot be put in place: check the disk and restore again", to);
+        }
+    }
+    if (!had_keys) {
+        ctl_say("%s is restored from %s; the hub will create a new TLS key, which kiosks accept "
+                "automatically\n",
+                place->key, sealed->path);
+    }
+    say_which_code(place, sealed);
+    return EXIT_SUCCESS;
+}
+
+void sealed_close(const struct hub_place *place, struct sealed *sealed)
+{
+    char path[PATH_MAX];
+    for (int i = 0; i < SEALED_PARTS && place != NULL && sealed->texts[i] != NULL; i++) {
+        name_staged(place, i, path);
+        unlink(path);
+    }
+    arena_wipe(&sealed->arena);
+    arena_fini(&sealed->arena);
+    *sealed = (struct sealed){0};
+}

@@ -1,0 +1,64 @@
+/* A hub's keys beside a copy of its database, FILE.key.sealed: written by backup, put back by
+ * restore. With them goes the authority of the counter's page, which a PC has installed, and
+ * those of the page's former addresses.
+ *
+ * The key of the hub's own TLS stays behind. Terminals never take one again that was replaced, as
+ * it may have been since the copy was made; a new one they take by themselves (hub/tls/tls.h). */
+#ifndef CTL_COMMON_SEALED_H
+#define CTL_COMMON_SEALED_H
+
+#include <limits.h>
+#include <stdbool.h>
+
+#include "base/arena.h"
+#include "core/crypto/hub_data.h"
+#include "core/crypto/recovery.h"
+#include "ctl/common/ctl.h"
+
+/* Where a hub's files are, and who speaks of them. */
+struct hub_place {
+    const struct program *program;
+    const char *db, *key;
+};
+
+/* All that give an int: 0, or the exit status after a sentence was printed. */
+
+void place_name_file(char out[PATH_MAX], const char *path, const char *ending);
+/* The file with the public key of the recovery code. */
+void place_name_recovery(const struct hub_place *place, char out[PATH_MAX]);
+/* Who restores is often root, and the hub is not: what is made here belongs to whom the database
+ * belonged, or its folder. SQLite does the same for the logs that it makes. */
+void place_give_file(const struct hub_place *place, int fd, const char *path);
+/* Writes a whole file, 0600, and gives it so. */
+int place_write_file(const struct hub_place *place, const char *path, const char *text);
+
+/* Seals the keys of the hub whose database is open to its recovery code, and says so; without a
+ * code it says what is missing. */
+int sealed_write(const struct hub_place *place, struct ctl *ctl, const char *copy);
+
+enum { SEALED_KEYS, SEALED_COUNTER_KEY, SEALED_AUTHORITY, SEALED_LOCK, SEALED_PARTS };
+
+/* Zeroed: nothing was opened, and the others do nothing. */
+struct sealed {
+    struct arena arena;
+    char path[PATH_MAX];
+    const char *texts[SEALED_PARTS]; /* "": none */
+    const char *formers;             /* the texts of former addresses, as in sealed.c */
+    size_t formers_len;
+    char hub[HUB_KEY_HEX_SIZE]; /* whose they are, once they are staged */
+    bool replaces_lock; /* Nothing shows that the recovery code in use here is this hub's. */
+};
+
+/* code "-": the first line of stdin. Writes nothing. */
+int sealed_open(const struct program *program, const char *copy, const char *code,
+                struct sealed *out);
+/* Writes the files under other names, so that putting them in place needs no room. */
+int sealed_stage(const struct hub_place *place, struct sealed *sealed);
+/* Gives the key file that is in their place, or all these files, names that begin with `aside`. */
+int sealed_set_aside(const struct hub_place *place, const char *aside, bool is_all);
+/* Puts in place those that are not there, and says which code opens later backups. */
+int sealed_commit(const struct hub_place *place, const struct sealed *sealed);
+/* Wipes it, and removes what is still staged unless place is NULL. */
+void sealed_close(const struct hub_place *place, struct sealed *sealed);
+
+#endif

@@ -1,0 +1,15 @@
+/* What other commands use of yizhanctl channel. */
+#ifndef CTL_INTEGRATIONS_CHANNEL_H
+#define CTL_INTEGRATIONS_CHANNEL_H
+
+#include "ctl/common/ctl.h"
+
+int ctl_channel(int argc, char **argv);
+/* Prints every channel with its state, and the remedy if it is failing. It prints no secret. */
+void ctl_print_channels(struct ctl *ctl, bool with_templates);
+/* Sends a test message and prints the answer. `phone` and `template_name` may be NULL. Returns the
+ * exit status. */
+int ctl_test_channel(struct ctl *ctl, const struct program *program, const struct hub_keys *keys,
+                     const char *id, const char *phone, const char *template_name);
+
+#endif

@@ -1,0 +1,30 @@
+/* Reads and changes hub.conf, the environment file of the hub's systemd units. A change keeps all
+ * other lines as they are. */
+#ifndef CTL_MACHINE_HUB_CONF_H
+#define CTL_MACHINE_HUB_CONF_H
+
+#include <stdbool.h>
+
+#include "base/arena.h"
+#include "base/status.h"
+
+struct hub_conf {
+    struct arena *arena; /* holds the text and every result */
+    const char *text;
+};
+
+enum status hub_conf_read(struct arena *arena, const char *path, struct hub_conf *out) MUST_CHECK;
+/* The file keeps its owner and mode. */
+enum status hub_conf_write(const struct hub_conf *conf, const char *path) MUST_CHECK;
+
+/* Returns a variable's value, "" if it is missing, or NULL if it has several lines or an escape. */
+const char *hub_conf_get(const struct hub_conf *conf, const char *name);
+/* Returns the value of an option in OPTIONS, or NULL. */
+const char *hub_conf_get_option(const struct hub_conf *conf, const char *option);
+
+/* These two return false and change nothing if the variable's old or new value has more than one
+ * line or needs an escape. An option's value of NULL removes the option. */
+bool hub_conf_set(struct hub_conf *conf, const char *name, const char *value);
+bool hub_conf_set_option(struct hub_conf *conf, const char *option, const char *value);
+
+#endif

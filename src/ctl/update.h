@@ -1,7 +1,0 @@
-/* yizhanctl update: the updates that the hub offers to its kiosks. */
-#ifndef CTL_UPDATE_H
-#define CTL_UPDATE_H
-
-int ctl_update(int argc, char **argv);
-
-#endif

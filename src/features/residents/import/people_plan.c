@@ -1,0 +1,589 @@
+/* A listed person is the resident who has that name behind that door. Failing that, it is the
+ * resident with that name and the same date of birth or phone number, who has moved. The import
+ * never guesses between namesakes. A table only adds: an empty cell keeps what is known, classes
+ * are added to the existing ones, and a resident who is missing from the table stays. */
+#include "features/residents/import/people_plan.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/residents/content.h"
+#include "features/residents/details.h"
+#include "features/residents/lookup.h"
+#include "features/residents/merged.h"
+#include "features/residents/quick_copy.h"
+
+/* Somebody of the file, or of the register. */
+struct one {
+    const struct estate *estate;
+    int32_t building;
+    struct person_details details;
+    const char *household;       /* NULL: not known yet */
+    const struct sheet_row *row; /* of the file: the last that has them */
+    int name_column;
+    const char *doubt;
+    const struct person *person; /* of the register */
+    uint64_t name_hash;
+    bool is_unsure;         /* several could be meant */
+    struct one *match;      /* the same in the other */
+    const struct one *twin; /* an earlier row that only its phone tells apart */
+};
+
+/* The tables find people by the keys below, so that no row is compared with everybody. */
+struct planner {
+    struct import *import;
+    struct one *file;
+    size_t n;
+    struct lookup in_file, in_register;
+    struct lookup homes;  /* by door: people whose household a newcomer joins */
+    struct lookup gone;   /* by mark: residents who moved away or died, and were erased */
+    struct lookup merged; /* the entries that a merge has replaced */
+    struct quick_reader reader;
+    const struct op_id *new_households;
+    struct arena arena, scratch;
+};
+
+/* ---- keys ---- */
+
+static uint64_t building_key(const struct estate *estate, int32_t building)
+{
+    return hash_word(hash_part(HASH_BEGIN, estate != NULL ? estate->id : ""), (uint64_t)building);
+}
+
+static uint64_t namesake_key(const struct one *one)
+{
+    return hash_word(building_key(one->estate, one->building), one->name_hash);
+}
+
+static uint64_t room_key(const struct one *one, const char *room)
+{
+    return hash_part(building_key(one->estate, one->building), room);
+}
+
+/* Adds the keys under which a row looks for the resident, or the resident is found. */
+static void add_identity(struct lookup *lookup, struct one *one)
+{
+    lookup_add(lookup, namesake_key(one), one);
+    if (one->details.born[0] != '\0') {
+        lookup_add(lookup, hash_part(one->name_hash, one->details.born), one);
+    }
+    if (one->details.phone[0] != '\0') {
+        lookup_add(lookup, hash_part(one->name_hash, one->details.phone), one);
+    }
+}
+
+/* ---- the file ---- */
+
+static void add_details(struct import *import, struct person_details *to,
+                        const struct person_details *more)
+{
+    details_add(to, more, import->arena);
+    to->unit = more->unit[0] != '\0' ? more->unit : to->unit;
+    to->room = more->room[0] != '\0' ? more->room : to->room;
+}
+
+static bool shares_building(const struct one *a, const struct one *b)
+{
+    return a->building == b->building && a->estate == b->estate;
+}
+
+static bool is_at_door(const struct one *a, const struct one *b)
+{
+    return shares_building(a, b) && str_equal(a->details.name, b->details.name) &&
+           str_equal(a->details.room, b->details.room) &&
+           str_equal(a->details.unit, b->details.unit);
+}
+
+static bool agree(const char *a, const char *b)
+{
+    return a[0] == '\0' || b[0] == '\0' || str_equal(a, b);
+}
+
+/* One may lack the day, or all of it. */
+static bool births_agree(const struct one *a, const struct one *b)
+{
+    return str_starts(a->details.born, b->details.born) ||
+           str_starts(b->details.born, a->details.born);
+}
+
+static bool is_alike_at_door(const struct one *a, const struct one *b)
+{
+    return is_at_door(a, b) && births_agree(a, b);
+}
+
+static bool share(const char *a, const char *b)
+{
+    return a[0] != '\0' && str_equal(a, b);
+}
+
+/* Another date of birth puts the old one right only where more than a building is the same. */
+static bool is_corrected(const struct one *a, const struct one *b)
+{
+    return is_at_door(a, b) &&
+           (a->details.room[0] != '\0' || share(a->details.phone, b->details.phone));
+}
+
+/* One of the two does not say which door. */
+static bool is_in_building(const struct one *a, const struct one *b)
+{
+    return shares_building(a, b) && str_equal(a->details.name, b->details.name) &&
+           agree(a->details.room, b->details.room) && agree(a->details.unit, b->details.unit) &&
+           births_agree(a, b);
+}
+
+static bool has_moved(const struct one *a, const struct one *b)
+{
+    const struct person_details *x = &a->details, *y = &b->details;
+    return str_equal(x->name, y->name) &&
+           ((strlen(x->born) == DATE_TEXT_SIZE - 1 && str_equal(x->born, y->born)) ||
+            (share(x->phone, y->phone) && births_agree(a, b)));
+}
+
+enum { FOR_LIVING = 1, FOR_PHONE = 2, FOR_BIRTH = 4 };
+
+/* What speaks for `other` among namesakes. */
+static int weigh(const struct one *one, const struct one *other)
+{
+    return FOR_BIRTH *
+               (one->details.born[0] && other->details.born[0] && births_agree(one, other)) +
+           FOR_PHONE * share(one->details.phone, other->details.phone) +
+           FOR_LIVING * (other->person == NULL || !person_has_ended(other->person));
+}
+
+/* The surest first. */
+static const struct likeness {
+    bool (*holds)(const struct one *, const struct one *);
+    int least; /* of weigh */
+} likenesses[] = {{is_alike_at_door, FOR_PHONE}, {is_alike_at_door, 0},
+                  {is_in_building, FOR_PHONE},   {is_corrected, 0},
+                  {is_in_building, 0},           {has_moved, 0}};
+enum { LIKENESSES = sizeof likenesses / sizeof likenesses[0] };
+
+/* Among those who are not taken, and not of its sheet. NULL: none, or two as likely. */
+static struct one *find_like(struct one *one, const struct lookup *among,
+                             const struct likeness *likeness)
+{
+    const uint64_t keys[] = {namesake_key(one), hash_part(one->name_hash, one->details.born),
+                             hash_part(one->name_hash, one->details.phone)};
+    bool is_anywhere = likeness->holds == has_moved;
+    struct one *best = NULL;
+    int most = -1;
+    bool is_tied = false;
+    for (size_t i = is_anywhere ? 1 : 0; i < (is_anywhere ? 3U : 1U); i++) {
+        for (const struct lookup_link *at = NULL; (at = lookup_next(among, keys[i], at)) != NULL;) {
+            struct one *other = at->item;
+            if (other != best && other->match == NULL &&
+                (other->row == NULL || other->row->sheet != one->row->sheet) &&
+                likeness->holds(one, other)) {
+                int weight = weigh(one, other);
+                is_tied = weight == most || (weight < most && is_tied);
+                best = weight > most ? other : best;
+                most = weight > most ? weight : most;
+            }
+        }
+    }
+    is_tied = is_tied && (most & FOR_LIVING) != 0;
+    one->is_unsure = one->is_unsure || (is_tied && most >= likeness->least);
+    return most >= likeness->least && !is_tied ? best : NULL;
+}
+
+static void tell_unsure(const struct one *one)
+{
+    row_mistake(one->row, one->name_column, IT(one->row->import, MSG_CELL_NAMESAKES));
+}
+
+static void tell_differences(const struct one *first, const struct one *later)
+{
+    struct import *import = later->row->import;
+    for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
+        if (detail != DETAIL_CLASSES &&
+            !(detail == DETAIL_BORN ? births_agree(first, later)
+                                    : agree(detail_get(&first->details, detail),
+                                            detail_get(&later->details, detail)))) {
+            import_tell(import, IMPORT_REMARK, row_place(later->row, later->name_column),
+                        IF(import, MSG_CELL_SHEETS_DIFFER, later->details.name,
+                           row_place(first->row, first->name_column),
+                           detail_label(detail, import->lang)));
+        }
+    }
+}
+
+/* Only the latest row with that name and birth, or name and phone, is compared. */
+static void tell_two_doors(struct planner *p, struct one *one)
+{
+    const char *marks[] = {one->details.born, one->details.phone};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        const struct lookup_link *link =
+            lookup_next(&p->in_file, hash_part(one->name_hash, marks[i]), NULL);
+        const struct one *other = link != NULL ? link->item : NULL;
+        if (other != NULL && has_moved(one, other)) {
+            const char *place = row_place(other->row, other->name_column);
+            import_tell(p->import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                        IF(p->import, MSG_CELL_TWO_DOORS, one->details.name, place));
+            one->doubt = IF(p->import, MSG_CELL_DOUBT, place);
+            return;
+        }
+    }
+}
+
+static void tell_twice(const struct one *one, const struct one *first)
+{
+    struct import *import = one->row->import;
+    row_mistake(
+        one->row, one->name_column,
+        IF(import, MSG_CELL_TWICE, text_number(import->arena, (int64_t)first->row->row + 1)));
+}
+
+/* A person who is listed on several sheets becomes one resident. */
+static void add_to_file(struct planner *p, struct one one)
+{
+    struct import *import = p->import;
+    struct one *same = NULL;
+    for (const struct lookup_link *at = NULL;
+         (at = lookup_next(&p->in_file, namesake_key(&one), at)) != NULL;) {
+        const struct one *first = at->item;
+        if (first->row->sheet == one.row->sheet && is_alike_at_door(first, &one)) {
+            if (str_equal(first->details.phone, one.details.phone)) {
+                tell_twice(&one, first);
+                return;
+            }
+            one.twin = first;
+        }
+    }
+    for (size_t i = 0; same == NULL && i < LIKENESSES && likenesses[i].holds != has_moved; i++) {
+        same = one.twin == NULL ? find_like(&one, &p->in_file, &likenesses[i]) : NULL;
+    }
+    if (same != NULL) {
+        tell_differences(same, &one);
+        add_details(import, &same->details, &one.details);
+        same->doubt = one.doubt != NULL ? one.doubt : same->doubt;
+        same->row = one.row;
+        same->name_column = one.name_column;
+    } else if (one.is_unsure) {
+        tell_unsure(&one);
+    } else {
+        tell_two_doors(p, &one);
+        p->file[p->n] = one;
+        add_identity(&p->in_file, &p->file[p->n++]);
+    }
+}
+
+/* Those without a door come last, when all are there who could be meant. */
+static void merge_listed(struct planner *p, const struct listed_person *listed, size_t n)
+{
+    for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {
+        const struct listed_person *next = &listed[k < n ? k : k - n];
+        if ((next->details.room[0] == '\0') == (k >= n)) {
+            add_to_file(p,
+                        (struct one){next->estate, next->building, next->details, .row = next->row,
+                                     .name_column = next->name_column, .doubt = next->doubt,
+                                     .name_hash = hash_part(HASH_BEGIN, next->details.name)});
+        }
+    }
+}
+
+/* ---- the register ---- */
+
+static bool has_key(const struct lookup *lookup, uint64_t key)
+{
+    return lookup_next(lookup, key, NULL) != NULL;
+}
+
+static struct person *keep_person(struct planner *p, const struct person *person)
+{
+    return memcpy(arena_alloc(p->import->arena, sizeof *person), person, sizeof *person);
+}
+
+/* A resident without marks is found by the building alone. */
+static void note_gone(struct planner *p, const struct one *one)
+{
+    uint64_t building = building_key(one->estate, one->building);
+    struct person *person = keep_person(p, one->person);
+    struct person_marks marks;
+    if (quick_copy_find_marks(p->reader.store, person->op, &marks)) {
+        lookup_add(&p->gone, hash_word(building, marks.home), person);
+        if (marks.birth != 0) {
+            lookup_add(&p->gone, marks.birth, person);
+        }
+    } else if (p->import->today - day_of_instant(person->state_at) < QUICK_COPY_MARK_DAYS) {
+        lookup_add(&p->gone, building, person);
+    }
+}
+
+/* Keeps a resident of the importer's grids whom the file may mean, or who shares a door with
+ * somebody in it. */
+static void consider(void *ctx, const struct person *person, const struct person_details *details)
+{
+    struct planner *p = ctx;
+    if (!import_may(p->import, person->grid)) {
+        return;
+    }
+    struct one one = {.estate = catalogue_find_estate(p->import->catalogue, person->estate),
+                      .building = person->building,
+                      .person = person};
+    if (details == NULL) {
+        if (person_has_ended(person)) {
+            note_gone(p, &one);
+        }
+        return;
+    }
+    one.name_hash = hash_part(HASH_BEGIN, details->name);
+    const uint64_t keys[] = {namesake_key(&one), hash_part(one.name_hash, details->born),
+                             hash_part(one.name_hash, details->phone),
+                             room_key(&one, details->room), room_key(&one, "")};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (has_key(&p->in_file, keys[i])) {
+            struct one *kept = arena_alloc(&p->arena, sizeof *kept);
+            one.details = person_details_copy(details, p->import->arena);
+            *kept = one;
+            kept->person = keep_person(p, person);
+            kept->household = kept->person->household;
+            add_identity(&p->in_register, kept);
+            lookup_add(&p->homes, room_key(kept, details->room), kept);
+            return;
+        }
+    }
+}
+
+static void read_register(struct planner *p)
+{
+    const struct import_request *request = p->import->request;
+    p->in_file = lookup_make(&p->arena, 4 * p->n);
+    for (struct one *one = p->file; one < p->file + p->n; one++) {
+        add_identity(&p->in_file, one);
+        if (!has_key(&p->in_file, room_key(one, one->details.room))) {
+            lookup_add(&p->in_file, room_key(one, one->details.room), one);
+        }
+    }
+    people_each(request->store, request->keys,
+                &(struct people_filter){.station = request->station, .has_ended = true}, consider,
+                p);
+}
+
+static bool is_known_by_phone(const struct one *one)
+{
+    return one->match != NULL && str_equal(one->details.phone, one->match->details.phone);
+}
+
+/* Twins are two people only if the register already has both. */
+static void match(struct planner *p)
+{
+    for (size_t i = 0; i < LIKENESSES; i++) {
+        for (struct one *one = p->file; one < p->file + p->n; one++) {
+            if (one->match == NULL) {
+                one->match = find_like(one, &p->in_register, &likenesses[i]);
+            }
+            if (one->match != NULL) {
+                one->match->match = one;
+            }
+        }
+    }
+    for (const struct one *one = p->file; one < p->file + p->n; one++) {
+        if (one->twin != NULL && !(is_known_by_phone(one) && is_known_by_phone(one->twin))) {
+            tell_twice(one, one->twin);
+        }
+    }
+}
+
+/* From now on `one` is all that will be known of them. */
+static void complete(struct import *import, struct one *one)
+{
+    const struct one *was = one->match;
+    struct person_details details = was->details;
+    if (!shares_building(one, was)) {
+        details.unit = details.room = "";
+    }
+    add_details(import, &details, &one->details);
+    one->details = details;
+    one->household = is_at_door(one, was) ? was->household : NULL;
+}
+
+/* A resident whom the file lists counts at the door that the file gives. */
+static const char *find_household(struct planner *p, struct one *one)
+{
+    uint64_t key = room_key(one, one->details.room);
+    bool has_room = one->details.room[0] != '\0';
+    for (const struct lookup_link *at = NULL;
+         has_room && (at = lookup_next(&p->homes, key, at)) != NULL;) {
+        const struct one *other = at->item;
+        if (shares_building(one, other) && details_share_door(&one->details, &other->details) &&
+            (other->person == NULL || (other->match == NULL && !person_has_ended(other->person)))) {
+            return other->household;
+        }
+    }
+    char *household = arena_alloc(&p->arena, PERSON_ID_SIZE);
+    hex_encode((p->new_households++)->bytes, OP_ID_SIZE, household);
+    lookup_add(&p->homes, key, one);
+    return household;
+}
+
+/* ---- the plan ---- */
+
+static const char *address_words(struct planner *p, const struct one *one)
+{
+    const char *estate = one->estate != NULL ? one->estate->id : one->person->estate;
+    const char *door = people_door_words(&one->details, p->import->lang, &p->scratch);
+    return arena_printf(&p->scratch, "%s%s%s",
+                        people_building_words(p->import->catalogue, p->import->lang, estate,
+                                              one->building, &p->scratch),
+                        door[0] != '\0' ? " " : "", door);
+}
+
+/* Of somebody new, all that is known; "": nothing changes. */
+static const char *changes_of(struct planner *p, const struct one *one)
+{
+    const struct catalogue *catalogue = p->import->catalogue;
+    enum lang lang = p->import->lang;
+    struct arena *arena = &p->scratch;
+    const struct one *was = one->match;
+    const char *parts[DETAILS + 1];
+    size_t n = 0;
+    if (was == NULL) {
+        parts[n++] = address_words(p, one);
+    } else if (!is_at_door(one, was)) {
+        parts[n++] = text_fmt(arena, lang, MSG_IMPORT_CHANGE, text_get(lang, MSG_PEOPLE_ADDRESS),
+                              address_words(p, was), address_words(p, one));
+    }
+    for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
+        const struct person_details *before = was != NULL ? &was->details : &details_none;
+        const char *old = detail_words(before, detail, catalogue, lang, arena);
+        const char *now = detail_words(&one->details, detail, catalogue, lang, arena);
+        const char *label = detail_label(detail, lang);
+        if (!str_equal(old, now)) {
+            parts[n++] = old[0] != '\0' ? text_fmt(arena, lang, MSG_IMPORT_CHANGE, label, old, now)
+                                        : arena_printf(arena, "%s %s", label, now);
+        }
+    }
+    const char *text = n > 0 ? parts[0] : "";
+    for (size_t i = 1; i < n; i++) {
+        text = arena_printf(arena, "%s · %s", text, parts[i]);
+    }
+    return arena_strdup(p->import->arena, text);
+}
+
+/* Why staff should check this row before the others; NULL: it only adds something. */
+static const char *doubt_of(struct planner *p, const struct one *one)
+{
+    const struct one *was = one->match;
+    if (was == NULL) {
+        for (const struct lookup_link *at = NULL;
+             (at = lookup_next(&p->in_register, namesake_key(one), at)) != NULL;) {
+            if (((const struct one *)at->item)->match == NULL) {
+                return IT(p->import, MSG_IMPORT_DOUBT_NAMESAKE);
+            }
+        }
+        return has_key(&p->gone, building_key(one->estate, one->building))
+                   ? IT(p->import, MSG_IMPORT_DOUBT_GONE)
+                   : NULL;
+    }
+    if (!shares_building(one, was) || !agree(one->details.room, was->details.room) ||
+        !agree(one->details.unit, was->details.unit)) {
+        return IT(p->import, MSG_IMPORT_DOUBT_MOVED);
+    }
+    for (enum detail detail = DETAIL_PHONE; detail < DETAILS; detail++) {
+        if (detail != DETAIL_CLASSES &&
+            !str_starts(detail_get(&one->details, detail), detail_get(&was->details, detail))) {
+            return IT(p->import, MSG_IMPORT_DOUBT_REPLACED);
+        }
+    }
+    return NULL;
+}
+
+/* Says so, and returns true, if the row is a resident who moved away or died, or a duplicate
+ * that staff have merged. */
+static bool tell_if_gone(struct planner *p, const struct one *one)
+{
+    struct import *import = p->import;
+    const struct person *was = one->match != NULL ? one->match->person : NULL;
+    if (was != NULL) {
+        if (person_has_ended(was)) {
+            import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                        IF(import, MSG_IMPORT_ENDED, one->details.name,
+                           people_say_state(p->reader.store, was, import->lang)));
+        }
+        return person_has_ended(was);
+    }
+    if (has_key(&p->merged, merged_make_key(one->estate->id, one->building, &one->details))) {
+        import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                    IF(import, MSG_REGISTER_IMPORT_MERGED, one->details.name));
+        return true;
+    }
+    struct person_marks marks =
+        quick_copy_make_marks(&p->reader.key, one->estate->id, one->building, &one->details);
+    const struct lookup_link *found = lookup_next(&p->gone, marks.birth, NULL);
+    if (found == NULL) {
+        found = lookup_next(&p->gone,
+                            hash_word(building_key(one->estate, one->building), marks.home), NULL);
+    }
+    if (found != NULL) {
+        was = found->item;
+        import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                    IF(import, MSG_IMPORT_ENDED_ERASED, one->details.name,
+                       text_date_year(import->arena, import->lang, was->state_at),
+                       people_say_state(p->reader.store, was, import->lang)));
+    }
+    return found != NULL;
+}
+
+static void plan_one(struct planner *p, struct one *one)
+{
+    struct import *import = p->import;
+    const struct person *was = one->match != NULL ? one->match->person : NULL;
+    const char *changes = changes_of(p, one);
+    if (changes[0] == '\0') {
+        import->plan.same++;
+        import_tell(import, IMPORT_SAME, one->details.name,
+                    arena_strdup(import->arena, address_words(p, one)));
+        return;
+    }
+    enum import_news news = was != NULL ? IMPORT_CHANGED : IMPORT_NEW;
+    one->household = one->household != NULL ? one->household : find_household(p, one);
+    const char *doubt = doubt_of(p, one);
+    import_tell(import, news, one->details.name, changes);
+    import->plan.lines[news].last->doubt = doubt != NULL ? doubt : one->doubt;
+    import_step(import, OP_RESIDENT, resident_body(one->estate, one->building, one->household, was),
+                person_details_json(&one->details));
+    import->plan.last_step->details = &one->details;
+    import->plan.last_step->person = was != NULL ? was->id : NULL;
+}
+
+void people_plan(struct import *import, const struct listed_person *listed, size_t n)
+{
+    struct store *store = import->request->store;
+    struct planner p = {.import = import, .file = arena_array(import->arena, n, sizeof *p.file)};
+    p.in_file = lookup_make(&p.arena, 3 * n);
+    p.in_register = lookup_make(&p.arena, 3 * n);
+    p.homes = lookup_make(&p.arena, n);
+    p.gone = lookup_make(&p.arena, n);
+    p.merged = merged_index(store, import->request->keys, import->request->station, &p.arena);
+    quick_reader_init(&p.reader, store, import->request->keys);
+    merge_listed(&p, listed, n);
+    read_register(&p);
+    match(&p);
+    for (struct one *one = p.file; one < p.file + p.n; one++) {
+        if (one->match != NULL) {
+            complete(import, one);
+        } else if (one->is_unsure) {
+            tell_unsure(one);
+        }
+        if (one->match != NULL && one->household != NULL && !person_has_ended(one->match->person)) {
+            lookup_add(&p.homes, room_key(one, one->details.room), one);
+        }
+    }
+    p.new_households = import_make_ids(store->env, p.n, &p.arena);
+    bool is_wrong = import->plan.lines[IMPORT_MISTAKE].n > 0;
+    for (size_t i = 0; i < p.n && (is_wrong || !import_gives_up(import)); i++) {
+        if (!tell_if_gone(&p, &p.file[i]) && !is_wrong) {
+            plan_one(&p, &p.file[i]);
+        }
+        arena_wipe(&p.scratch);
+    }
+    quick_reader_fini(&p.reader);
+    arena_wipe(&p.arena);
+    arena_fini(&p.arena);
+    arena_fini(&p.scratch);
+}

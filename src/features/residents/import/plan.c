@@ -1,0 +1,205 @@
+/* The plan of an import: how it grows, and how it is shown. */
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/residents/import/sheet.h"
+
+/* Of mistakes, remarks and doubtful rows, so many are always shown. */
+enum { IMPORTANT_SHOWN = 500 };
+
+/* ---- for kinds of sheets ---- */
+
+void import_tell(struct import *import, enum import_news news, const char *label, const char *text)
+{
+    struct import_lines *lines = &import->plan.lines[news];
+    struct import_line *line = arena_alloc(import->arena, sizeof *line);
+    *line = (struct import_line){.label = label, .text = text};
+    *(lines->n++ > 0 ? &lines->last->next : &lines->first) = line;
+    lines->last = line;
+    import->plan.digest = hash_part(hash_part(import->plan.digest, label), text);
+}
+
+static const char *text_of(json_t *object, struct arena *arena)
+{
+    size_t len = json_dumpb(object, NULL, 0, JSON_COMPACT);
+    char *text = arena_alloc(arena, len + 1);
+    json_dumpb(object, text, len, JSON_COMPACT);
+    json_decref(object);
+    return text;
+}
+
+void import_step(struct import *import, enum op_kind kind, json_t *body, json_t *personal)
+{
+    struct import_plan *plan = &import->plan;
+    struct import_step *step = arena_alloc(import->arena, sizeof *step);
+    uint64_t subject = import_subject(body, row_text(personal, "name"));
+    if (row_text(body, "batch")[0] != '\0') {
+        plan->batch = arena_strdup(import->arena, row_text(body, "batch"));
+    }
+    *step = (struct import_step){.kind = kind,
+                                 .subject = subject,
+                                 .body = text_of(body, import->arena),
+                                 .personal = personal ? text_of(personal, import->arena) : NULL};
+    *(plan->steps != NULL ? &plan->last_step->next : &plan->steps) = step;
+    plan->last_step = step;
+    plan->steps_len++;
+}
+
+/* A file within all limits can still have texts so long that its plan would exhaust the arena. */
+static bool is_out_of_room(struct import *import)
+{
+    enum { POLLS_BETWEEN = 256, BLOCKS_MOST = 2400 };
+    size_t touched = 0;
+    if (!import->plan.is_too_large && ++import->plan.polls % POLLS_BETWEEN == 0 &&
+        arena_block(import->arena, BLOCKS_MOST, &touched) != NULL) {
+        import->plan.is_too_large = true;
+        import_tell(import, IMPORT_MISTAKE, "", IT(import, MSG_IMPORT_TOO_LARGE));
+    }
+    return import->plan.is_too_large;
+}
+
+bool import_gives_up(struct import *import)
+{
+    enum { MISTAKES_MOST = 500 };
+    bool is_hopeless = import->plan.lines[IMPORT_MISTAKE].n >= MISTAKES_MOST;
+    if (is_hopeless) {
+        import_tell(import, IMPORT_REMARK, "", IT(import, MSG_IMPORT_GIVEN_UP));
+    }
+    return is_hopeless || is_out_of_room(import);
+}
+
+bool import_may(const struct import *import, const char *grid)
+{
+    const struct member *member = import->request->member;
+    return member == NULL ||
+           member_may(member->role, RIGHT_CARE,
+                      &(struct right_matter){
+                          .is_of_station = member->station[0] == '\0' ||
+                                           str_equal(member->station, import->request->station),
+                          .is_of_own_grid = member_has_grid(member, grid)});
+}
+
+/* ---- for who imports ---- */
+
+bool import_is_due(const struct import_plan *plan)
+{
+    return plan->lines[IMPORT_MISTAKE].n == 0 && plan->steps != NULL;
+}
+
+static struct outline_part sum_up(const struct import_plan *plan, enum lang lang,
+                                  struct arena *arena)
+{
+    if (plan->lines[IMPORT_MISTAKE].n > 0) {
+        return (struct outline_part){.tone = OUTLINE_WRONG,
+                                     .label = text_get(lang, MSG_IMPORT_WRONG)};
+    }
+    return (struct outline_part){
+        .label = text_fmt(arena, lang, MSG_IMPORT_SUM,
+                          text_number(arena, (int64_t)plan->lines[IMPORT_NEW].n),
+                          text_number(arena, (int64_t)plan->lines[IMPORT_CHANGED].n),
+                          text_number(arena, (int64_t)plan->same)),
+        .line = plan->steps == NULL ? text_get(lang, MSG_IMPORT_NOTHING) : NULL};
+}
+
+struct section {
+    enum msg heading;
+    enum import_news first, last; /* the lists that its lines come from */
+    bool is_doubtful;
+};
+
+static size_t put_section(const struct import_plan *plan, const struct section *section,
+                          size_t most, enum lang lang, struct arena *arena,
+                          struct outline_part *parts)
+{
+    size_t n = 1, all = 0;
+    for (size_t news = section->first; news <= section->last; news++) {
+        for (const struct import_line *line = plan->lines[news].first; line; line = line->next) {
+            bool has_label = line->label[0] != '\0';
+            if ((line->doubt != NULL) == section->is_doubtful && all++ < most) {
+                parts[n++] = (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .label = has_label ? line->label : line->text,
+                                                   .line = has_label ? line->text : NULL,
+                                                   .tag = line->doubt,
+                                                   .tone = OUTLINE_CAUTION,
+                                                   .is_personal = true};
+            }
+        }
+    }
+    if (all == 0) {
+        return 0;
+    }
+    parts[0] = (struct outline_part){
+        .kind = OUTLINE_HEADING,
+        .label = text_fmt(arena, lang, section->heading, text_number(arena, (int64_t)all))};
+    if (all > most) {
+        parts[n++] =
+            (struct outline_part){.kind = OUTLINE_ROW,
+                                  .label = text_fmt(arena, lang, MSG_IMPORT_MORE,
+                                                    text_number(arena, (int64_t)(all - most)))};
+    }
+    return n;
+}
+
+struct outline import_outline(const struct import_plan *plan, enum lang lang, size_t most,
+                              struct arena *arena)
+{
+    static const struct section sections[] = {
+        {MSG_IMPORT_MISTAKES, IMPORT_MISTAKE, IMPORT_MISTAKE, false},
+        {MSG_IMPORT_REMARKS, IMPORT_REMARK, IMPORT_REMARK, false},
+        {MSG_IMPORT_DOUBTFUL, IMPORT_NEW, IMPORT_CHANGED, true},
+        {MSG_IMPORT_CHANGED, IMPORT_CHANGED, IMPORT_CHANGED, false},
+        {MSG_IMPORT_NEW, IMPORT_NEW, IMPORT_NEW, false},
+        {MSG_IMPORT_SAME, IMPORT_SAME, IMPORT_SAME, false}};
+    enum { SECTIONS = sizeof sections / sizeof sections[0] };
+    size_t room = 1 + 2 * SECTIONS, n = 0;
+    for (size_t news = 0; news < IMPORT_NEWS; news++) {
+        room += plan->lines[news].n;
+    }
+    struct outline_part *parts = arena_array(arena, room, sizeof *parts);
+    parts[n++] = sum_up(plan, lang, arena);
+    for (const struct section *section = sections; section < sections + SECTIONS; section++) {
+        bool is_important = section->first < IMPORT_NEW || section->is_doubtful;
+        if ((section->first >= IMPORT_NEW && plan->lines[IMPORT_MISTAKE].n > 0) ||
+            (section->first == IMPORT_SAME && most != SIZE_MAX)) {
+            break;
+        }
+        n += put_section(plan, section,
+                         is_important && most < IMPORTANT_SHOWN ? IMPORTANT_SHOWN : most, lang,
+                         arena, parts + n);
+    }
+    return (struct outline){.parts = parts, .n = n};
+}
+
+bool import_hides_rows(const struct import_plan *plan, size_t most)
+{
+    const struct import_lines *lines = plan->lines;
+    return most != SIZE_MAX &&
+           (lines[IMPORT_REMARK].n > IMPORTANT_SHOWN || lines[IMPORT_MISTAKE].n > IMPORTANT_SHOWN ||
+            (lines[IMPORT_MISTAKE].n == 0 &&
+             (lines[IMPORT_NEW].n > most || lines[IMPORT_CHANGED].n > most ||
+              lines[IMPORT_SAME].n > 0)));
+}
+
+uint64_t import_subject(const json_t *body, const char *name)
+{
+    return hash_word(hash_part(hash_part(HASH_BEGIN, name), row_text(body, "estate")),
+                     (uint64_t)row_int(body, "building"));
+}
+
+static int compare_ids(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct op_id));
+}
+
+const struct op_id *import_make_ids(const struct env *env, size_t n, struct arena *arena)
+{
+    struct op_id *ids = arena_array(arena, n, sizeof *ids);
+    env->random(env->ctx, ids, n * sizeof *ids);
+    qsort(ids, n, sizeof *ids, compare_ids);
+    return ids;
+}
