@@ -200,8 +200,8 @@ def purity(tree):
 
 # What stands beside the sources, and what git and the build keep there.
 TOP = set("""src assets fonts kiosk-config tests CMakeLists.txt README.md yizhan LICENSE
-    CMakePresets.json .gitignore .git-blame-ignore-revs .clang-format .clang-tidy .flake8 .ci build
-    .git""".split())
+    CMakePresets.json .gitignore .git-blame-ignore-revs .clang-format .clang-tidy .flake8 .ci .github
+    build .git""".split())
 
 
 @check("top",

@@ -14,7 +14,7 @@ SOURCE_PATH = re.compile(
 
 
 def pages(tree):
-    return tree.files("*.md", *(f"{folder}/**/*.md" for folder in
+    return tree.files("*.md", ".github/*.md", *(f"{folder}/**/*.md" for folder in
                                 ("src", "tests", "assets", "fonts", "kiosk-config")))
 
 
