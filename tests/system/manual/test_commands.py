@@ -9,6 +9,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
+import tutorial
+
 ROOT = Path(__file__).resolve().parents[3]
 BIN = Path(os.environ["YIZHAN_BIN"]).resolve()
 MANUAL = ROOT / "assets/manual"
@@ -32,19 +34,13 @@ def usage(command):
     return done.stdout if done.returncode == 0 else None
 
 
-def first_steps(page, heading):
-    """Returns the commands in the numbered steps under a heading."""
-    text = (MANUAL / page).read_text(encoding="utf-8")
-    return re.findall(r"^ {7}(\S.*)", text.split(f"\n## {heading}\n")[1].split("\n## ")[0],
-                      re.MULTILINE)
-
-
 class Commands(unittest.TestCase):
     def test_both_languages_install_with_the_same_commands(self):
-        """The fleet test runs only the English page's steps."""
-        english = first_steps("install.md", "From packages to the first booking")
-        self.assertIn("reboot", english)
-        self.assertEqual(first_steps("technicians/install.md", "从安装包到第一个预约"), english)
+        """The fleet test runs the English tutorial's commands."""
+        english, chinese = ([command for command, _ in tutorial.read_commands(lang)]
+                            for lang in ("en", "zh"))
+        self.assertEqual(english.count("reboot"), 2)
+        self.assertEqual(chinese, english)
 
     def test_both_languages_upgrade_the_hub_with_the_same_commands(self):
         english, chinese = (
