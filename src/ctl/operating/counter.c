@@ -15,7 +15,7 @@ static const struct program program = {
     .name = "yizhanctl counter",
     .translate = ctl_translate,
     .purpose = "Prints the address of the staff web page and the certificate to install once on "
-               "the counter's PC.",
+               "the desk PC.",
     .options = options,
     .options_len = LEN,
 };
@@ -48,10 +48,12 @@ static int tell(struct ctl *ctl)
     }
     ctl_say("the page for staff:\n"
             "    %s\n"
-            "install this certificate once on the counter's PC; it makes the browser trust this "
-            "page\n"
-            "and no other site:\n"
+            "install this certificate once on the desk PC, so that the browser trusts this "
+            "page:\n"
             "    %s\n"
+            "the certificate is limited to the hub's address, but a browser older than Chromium "
+            "112\n"
+            "may ignore that limit and trust the certificate's key for any site\n"
             "Windows: open it, Install Certificate, Local Machine, place it in “Trusted Root\n"
             "Certification Authorities”; then restart the browser\n"
             "to see who can sign in: yizhanctl staff\n",

@@ -1,30 +1,49 @@
-/* keys: the daily keys, in the words of the studio. */
+/* keys: the content keys that staff can edit, in the words of the editors. */
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "core/content/diff/editable.h"
+#include "core/content/load/check.h"
 #include "core/content/load/keys.h"
 #include "ctl/common/ctl.h"
 #include "service/registry/features.h"
 
-/* list: NULL, or that of the object whose entries are meant. */
-static void print_keys(enum content_kind kind, const char *list, enum lang lang)
+static void print_key(const char *name, const struct content_key *key, enum lang lang)
 {
     struct arena arena = {0};
-    struct content_key keys[CONTENT_KEYS_MAX];
-    size_t n = content_keys(mechanisms, kind, list, keys);
-    if (n > 0) {
-        printf("%s%s%s:\n", content_section(mechanisms, kind), list != NULL ? "." : "",
-               list != NULL ? list : "");
-    }
-    for (size_t i = 0; i < n; i++) {
-        const char *hint = content_key_hint(&keys[i], lang);
-        printf("  %-13s %s: %s\n", keys[i].name, content_key_label(&keys[i], lang),
-               content_key_expects(&keys[i], lang, &arena));
-        if (hint != NULL && hint[0] != '\0') {
-            printf("  %-13s %s\n", "", hint);
-        }
+    const char *hint = content_key_hint(key, lang);
+    printf("  %-13s %s: %s\n", name, content_key_label(key, lang),
+           content_key_expects(key, lang, &arena));
+    if (hint != NULL && hint[0] != '\0') {
+        printf("  %-13s %s\n", "", hint);
     }
     arena_fini(&arena);
+}
+
+/* Prints a kind's daily keys, and then the other keys that the web editor's forms have.
+ * list: NULL, or that of the object whose entries are meant. */
+static void print_keys(enum content_kind kind, const char *list, enum lang lang)
+{
+    struct content_key daily[CONTENT_KEYS_MAX], key;
+    struct editable_key others[EDITABLE_KEYS_MAX];
+    const char *section = content_section(mechanisms, kind);
+    bool has_form = list == NULL && section != NULL && kind != CONTENT_ORIGIN;
+    size_t daily_len = content_keys(mechanisms, kind, list, daily);
+    size_t others_len = has_form ? editable_keys(mechanisms, kind, others) : 0;
+    if (daily_len + others_len > 0) {
+        printf("%s%s%s:\n", section, list != NULL ? "." : "", list != NULL ? list : "");
+    }
+    for (size_t i = 0; i < daily_len; i++) {
+        print_key(daily[i].name, &daily[i], lang);
+    }
+    for (size_t i = 0; i < others_len; i++) {
+        /* A picture's size in pixels is stored with it, but is no key of a file. */
+        bool is_in_files = rule_find(others[i].shape, others[i].rule->key) != NULL;
+        if (is_in_files && !content_key_find(mechanisms, kind, NULL, others[i].name, &key)) {
+            key = content_key_of(others[i].shape, others[i].rule->key);
+            print_key(others[i].name, &key, lang);
+        }
+    }
 }
 
 int ctl_keys(int argc, char **argv)
