@@ -9,5 +9,10 @@ add_test(NAME manual_commands
 set_tests_properties(manual_commands PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-yizhan_long_tests(manual_editors manual_commands)
+add_test(NAME manual_reference
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_reference.py)
+set_tests_properties(manual_reference PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+yizhan_long_tests(manual_editors manual_commands manual_reference)
 yizhan_test_seconds(30 manual_editors)

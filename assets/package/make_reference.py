@@ -1,0 +1,99 @@
+"""Prints the manual's reference of commands and options, from the programs' --help.
+
+Usage: make_reference.py BIN_FOLDER >assets/manual/commands.md
+
+BIN_FOLDER holds yizhanctl, yizhan-hub and yizhan-kiosk. The scripts come from this checkout.
+"""
+import os
+import re
+import sys
+import textwrap
+from pathlib import Path
+
+from make_help import COMMAND, COMMON_OPTIONS, OPTION, run_help
+
+WIDTH = 110
+INTRODUCTION = """\
+<!-- assets/package/make_reference.py writes this page from the programs' --help. -->
+# Commands and options
+
+This page has the `--help` of every command in the two packages. The commands of a source checkout
+are listed by `./yizhan help`.
+
+本页是各个命令的 `--help`。要看中文的帮助，请运行 `YIZHAN_LANG=zh yizhanctl --help`。
+
+- Run the commands as root. Square brackets mark an optional part, and `|` separates choices.
+- **With the hub's package, leave out `--db PATH`.** The installed `yizhanctl` finds the database.
+- The options of `yizhan-hub` go into `OPTIONS` in `/etc/yizhan/hub.conf`, and those of
+  `yizhan-kiosk` into `OPTIONS` in `/etc/yizhan/kiosk.conf`. The systemd units already give `--db`,
+  `--data` and `--content`.
+- The tables leave out `--help`, which every command has, and `--version`."""
+
+
+def escape(text: str) -> str:
+    return re.sub(r"([|*<])", r"\\\1", text)
+
+
+def format_block(block: str) -> str:
+    """Turns a list of options into a table, and leaves a paragraph as it is."""
+    if not block.startswith("  --"):
+        return escape(block)
+    lines = re.sub(r"\n {4,}", " ", block).splitlines()
+    options = OPTION.findall("\n".join(lines))
+    if len(options) != len(lines):
+        sys.exit(f"expected an option and its description on each line of:\n{block}")
+    rows = ["| `{}` | {} |".format(f"{name} {value}".strip().replace("|", r"\|"), escape(meaning))
+            for name, value, meaning in options if name not in COMMON_OPTIONS]
+    return "\n".join(["| option | meaning |", "|---|---|", *rows]) if rows else ""
+
+
+def describe(level: str, program: Path, *command: str) -> list[str]:
+    usage, *blocks = run_help([str(program), *command]).strip().split("\n\n")
+    # A line may break only before an option.
+    joined = re.sub(r" (?!\[?--)", "\0", usage.removeprefix("Usage: "))
+    lines = textwrap.fill(joined, WIDTH, initial_indent=" " * 4, subsequent_indent=" " * 8,
+                          break_long_words=False, break_on_hyphens=False)
+    return [" ".join([level, program.name, *command]), lines.replace("\0", " "),
+            *filter(None, map(format_block, blocks))]
+
+
+def link(name: str) -> str:
+    return f"[`{name.split()[-1]}`](#{name.replace(' ', '-')})"
+
+
+def list_scripts(package: str) -> list[Path]:
+    """The files with a suffix are systemd units."""
+    files = Path(__file__).resolve().parent.glob(f"{package}/yizhan-*")
+    return sorted(file for file in files if not file.suffix)
+
+
+def make_page(folder: Path) -> str:
+    control = folder / "yizhanctl"
+    groups = {group.partition(":\n")[0]: COMMAND.findall(group)
+              for group in run_help([str(control)]).split("\n\n") if COMMAND.search(group)}
+    others = {package: [folder / f"yizhan-{package}", *list_scripts(package)]
+              for package in ("hub", "kiosk")}
+    index = ["| subject | commands |", "|---|---|"]
+    sections = []
+    for title, commands in groups.items():
+        links = ", ".join(link(f"yizhanctl {command}") for command in commands)
+        index.append(f"| {title} | `yizhanctl` {links} |")
+        sections.append(f"## {title}")
+        sections += [part for command in commands for part in describe("###", control, command)]
+    for package, programs in others.items():
+        title = f"The {package}'s programs"
+        index.append(f"| {title} | {', '.join(link(program.name) for program in programs)} |")
+        sections.append(f"## {title}")
+        sections += [part for program in programs for part in describe("###", program)]
+    return "\n\n".join([INTRODUCTION, "\n".join(index), *sections]) + "\n"
+
+
+def main() -> None:
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    os.environ.pop("YIZHAN_LANG", None)
+    sys.stdout.buffer.write(make_page(Path(sys.argv[1]).resolve()).encode())
+
+
+if __name__ == "__main__":
+    main()
