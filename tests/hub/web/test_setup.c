@@ -101,6 +101,7 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     begin(bench);
     refuse(head, "f.name=&" WIZARD_STATION, "f.name");
     CHECK(says(head, "value=\"1 Main Road\""));
+    CHECK(says(head, "10 programmes") && says(head, "and 4 more"));
     refuse(head, "f.name=A&f.phone=ask+us&" WIZARD_STATION, "f.phone");
     refuse(head, "f.name=A&f.phone=61234567&" WIZARD_STATION, "f.phone");
     refuse(head, "f.name=A&f.phone=000-0101&" WIZARD_STATION, "f.phone");

@@ -1,7 +1,7 @@
 /* The wizard's first step: the kind of station, and its name, place and phones. */
 #include "hub/web/setup/rows.h"
 
-enum { ROWS_SHOWN = 7 };
+enum { ROWS_SHOWN = 6 };
 
 static void put_kind(const struct wizard *wizard, struct html *html,
                      const struct station_kind *kind)
@@ -14,6 +14,9 @@ static void put_kind(const struct wizard *wizard, struct html *html,
         if (n++ < ROWS_SHOWN) {
             html_write(html, "<span>%s%s</span>", markup_icon(html, row->icon), row->name);
         }
+    }
+    if (n > ROWS_SHOWN) {
+        html_write(html, "<small>%s</small>", html_say(html, MSG_SPEAK_MORE, n - ROWS_SHOWN));
     }
     struct markup names = html_cut(html, mark);
     html_write(html,
