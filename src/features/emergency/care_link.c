@@ -21,6 +21,26 @@ static void submit(struct store *store, enum op_kind kind, const char *key, json
     json_decref(body);
 }
 
+/* The hub copies a taking within a minute of its arrival, which may itself be a minute late. */
+enum { COPIED_WITHIN_S = 2 * MINUTE_S };
+
+/* Plans to drop the whistles that the entry's member took with it, and not on their own before it
+ * or after the undo. A late undo counts too, because it only makes the calls resume. */
+static void hear_undo(struct application *a, const char *entry)
+{
+    struct query *alarms = db_query(
+        a->store->db,
+        "SELECT a.id FROM care_entry e JOIN care_event w ON w.person = e.person"
+        " JOIN alarm a ON a.id = w.ref WHERE e.id = ?1 AND e.result = 'going'"
+        " AND w.kind = 'whistle' AND a.taken_by = e.member AND a.taken_at <= ?2 AND EXISTS"
+        " (SELECT 1 FROM care_entry g WHERE g.person = e.person AND g.member = e.member"
+        " AND g.result = 'going' AND g.undone <> '' AND g.at <= a.taken_at + ?3) ORDER BY a.id",
+        "sii", entry, a->judged_at + COPIED_WITHIN_S, (int64_t)COPIED_WITHIN_S);
+    while (query_next(alarms)) {
+        due_set(a->store, CARE_LINK_UNDO_DUE, query_text(alarms, 0), a->context->arrived_at);
+    }
+}
+
 /* A taking that arrives late must not begin a new pause, and the hub's own is not passed back. */
 void care_link_hear(struct application *a)
 {
@@ -28,11 +48,18 @@ void care_link_hear(struct application *a)
     instant now = a->context->arrived_at;
     bool is_going = a->kind == OP_CARE_ENTER &&
                     care_result_parse(row_text(a->body.json, "result")) == CARE_GOING;
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    if (a->kind == OP_CARE_UNDO) {
+        hear_undo(a, id);
+    } else if (a->kind == OP_CARE_RESTORE) {
+        is_going =
+            db_int(a->store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND result = 'going'",
+                   "s", id) != 0;
+    }
     if ((!is_going && a->kind != OP_ALARM_TAKE) || a->judged_at < now - MINUTE_S ||
         json_object_get(a->body.json, "alarm") != NULL) {
         return;
     }
-    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
     struct query *alarms = db_query(
         a->store->db,
         "SELECT id FROM alarm WHERE closed_at = 0 AND kind = 'care' AND (id = ?1 OR id IN"
@@ -43,15 +70,43 @@ void care_link_hear(struct application *a)
     }
 }
 
+/* Removes the timer. Returns false if its whistle or the resident's file has been closed. */
+static bool find_linked(struct store *store, const struct due_row *due, struct alarm *alarm,
+                        struct care_file *file)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    return care_alarm_find_file(store, due->key, file) && alarm_find(store, due->key, alarm);
+}
+
+void care_link_drop_taking(struct store *store, const struct due_row *due, instant now)
+{
+    struct alarm alarm;
+    struct care_file file;
+    struct care_standing standing;
+    if (!find_linked(store, due, &alarm, &file) || alarm.taken_at == 0 || alarm.is_by_link ||
+        alarm.arrived_at != 0) {
+        return;
+    }
+    care_stand(store, &file, now, &standing);
+    if (standing.taken_until != 0 && str_equal(standing.taker, alarm.taken_by)) {
+        return;
+    }
+    alarm_drop_taking(store, &alarm, now);
+    /* The op's id is made of the time, so a second drop in one second has no effect. */
+    if (alarm_find(store, due->key, &alarm) && alarm.taken_at != 0) {
+        due_set(store, due->kind, due->key, now + 1);
+    } else {
+        due_set(store, CARE_LINK_DUE, due->key, now); /* A colleague may have the case. */
+    }
+}
+
 void care_link_share_taking(struct store *store, const struct due_row *due, instant now)
 {
     struct alarm alarm;
     struct care_file file;
     struct care_standing standing;
     struct member taker;
-    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
-    if (now > due->at + MINUTE_S || !care_alarm_find_file(store, due->key, &file) ||
-        !alarm_find(store, due->key, &alarm)) {
+    if (!find_linked(store, due, &alarm, &file) || now > due->at + MINUTE_S) {
         return;
     }
     care_stand(store, &file, now, &standing);

@@ -225,7 +225,9 @@ static const struct derived_row derived[] = {
     {"response_word", "station, topic, ref, word, at, member"},
     {0},
 };
-static const struct due_kind due[] = {{CARE_LINK_DUE, care_link_share_taking, due_run_by}, {0}};
+static const struct due_kind due[] = {{CARE_LINK_DUE, care_link_share_taking, due_run_by},
+                                      {CARE_LINK_UNDO_DUE, care_link_drop_taking, due_run_by},
+                                      {0}};
 const struct mechanism mechanism_response = {.ops = ops,
                                              .rows = rows,
                                              .derived = derived,

@@ -13,7 +13,18 @@
 #define LEN(array) (sizeof(array) / sizeof(array)[0])
 
 enum role { STEWARD, MANAGER, OTHER_GRID, ON_DUTY, GREETER, STRANGER, ROLES };
-enum opening { DOOR, WARDEN, WHISTLE, NO_REPLY, NOT_CALLED, CURTAIN, SENSOR, RESPONSE, OPENINGS };
+enum opening {
+    DOOR,
+    WARDEN,
+    WHISTLE,
+    NO_REPLY,
+    NOT_CALLED,
+    CURTAIN,
+    SENSOR,
+    RESPONSE,
+    WHISTLE_AND_CALL,
+    OPENINGS
+};
 enum state { ENDED, FOLLOWED, RINGING, TAKEN };
 
 static const struct {
@@ -28,6 +39,7 @@ static const struct {
     [CURTAIN] = {"blue", "Shut for two days", RINGING},
     [SENSOR] = {"week", "No sign of life from the sensors", RINGING},
     [RESPONSE] = {"week", "Not reached in an emergency", RINGING},
+    [WHISTLE_AND_CALL] = {"ring", "Call not answered", RINGING},
 };
 static const char *const endings[] = {"result.seen", "result.phoned", "result.hospital",
                                       "away",        "ward.reached",  "ward.moved"};
@@ -80,6 +92,11 @@ static void press_as(struct play *play, enum role role, const char *id)
           open_as(play, role, str_starts(id, "ward.") ? "response/one" : "care/enter"), id);
 }
 
+static bool has_whistle(const struct play *play)
+{
+    return play->opening == WHISTLE || play->opening == WHISTLE_AND_CALL;
+}
+
 /* With "", the care ladder must have sent nothing. */
 static void expect_event(struct play *play, int minutes, const char *event)
 {
@@ -87,7 +104,7 @@ static void expect_event(struct play *play, int minutes, const char *event)
     const char *routes = stage_take_routes(&play->scene.stage);
     bool has_rung = strstr(routes, "care.raised") != NULL ||
                     strstr(routes, "care.escalated") != NULL ||
-                    (play->opening != WHISTLE && strstr(routes, "call ") != NULL);
+                    (!has_whistle(play) && strstr(routes, "call ") != NULL);
     if (event[0] == '\0' ? has_rung : strstr(routes, event) == NULL) {
         check_fail("opening %d, taker %d: expected \"%s\", got %s", play->opening, play->taker,
                    event, routes);
@@ -185,6 +202,9 @@ static void open_case(struct play *play, enum opening opening)
         CHECK(says(follow(scene, &scene->stage.liu.member, open_as(play, STEWARD, "care/enter"),
                           "care.raise"),
                    openings[opening].cause));
+    } else if (opening == WHISTLE_AND_CALL) {
+        press_as(play, STEWARD, "care.raise");
+        enter(scene, "call", "unanswered");
     }
     expect_event(play, 1, openings[opening].state == RINGING ? "care.raised" : "");
 }
@@ -196,12 +216,48 @@ static void take(struct play *play, enum role role)
     expect_event(play, 0, "care.paused");
 }
 
+static const char *read_about_person(struct play *play, const char *sql)
+{
+    struct query *query = db_query(store_db(play->scene.hub), sql, "s", play->scene.person);
+    const char *text = query_next(query) ? TEXT("%s", query_text(query, 0)) : "no row";
+    query_end(query);
+    return text;
+}
+
+static const char *find_whistle_taker(struct play *play)
+{
+    return read_about_person(
+        play,
+        "SELECT a.taken_by FROM alarm a JOIN care_event e ON e.ref = a.id WHERE e.person = ?1");
+}
+
+/* With ROLES, nobody has the case or its whistle, and the calls of both have just resumed. */
+static void expect_taker(struct play *play, enum role taker)
+{
+    stage_pass(&play->scene.stage, 1);
+    const char *routes = stage_take_routes(&play->scene.stage);
+    CHECK_STR(find_whistle_taker(play), taker == ROLES ? "" : play->staff[taker].member.id);
+    CHECK_INT(stand(&play->scene).taken_until != 0, taker != ROLES);
+    if (taker == ROLES &&
+        (strstr(routes, "care.raised") == NULL || strstr(routes, "alarm.") == NULL)) {
+        check_fail("the calls did not resume for both the case and the whistle: %s", routes);
+    }
+}
+
 static void play_case(struct play *play, enum opening opening, enum role role, const char *ending)
 {
     struct scene *scene = &play->scene;
     bool rings = openings[opening].state == RINGING;
     open_case(play, opening);
     compare(play, openings[opening].state);
+    if (opening == WHISTLE_AND_CALL) {
+        take(play, role);
+        expect_taker(play, role);
+        press_as(play, role, "undo.1");
+        play->taker = ROLES;
+        expect_taker(play, ROLES);
+        compare(play, RINGING);
+    }
     if (rings) {
         take(play, role);
         expect_event(play, CARE_TAKEN_MINUTES - 1, "");
@@ -385,6 +441,65 @@ static void test_a_whistle_and_its_case_are_taken_together(struct play *play)
     }
 }
 
+static void test_a_whistle_follows_undone_and_restored_takings(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    const struct clerk *head = &play->staff[MANAGER];
+    open_case(play, WHISTLE_AND_CALL);
+    press(scene, head,
+          follow(scene, &head->member, open_as(play, MANAGER, "care/enter"), "care.raise"),
+          "alarm.take");
+    expect_taker(play, MANAGER);
+    stage_pass(&scene->stage, 3 * MINUTE_S);
+    press_as(play, MANAGER, "case.take");
+    press_as(play, MANAGER, "undo.1");
+    expect_taker(play, MANAGER);
+    press_as(play, MANAGER, "undo.1");
+    expect_taker(play, ROLES);
+
+    take(play, GREETER);
+    press_as(play, STEWARD, "case.take");
+    press_as(play, GREETER, "undo.1");
+    expect_taker(play, STEWARD);
+    const char *entry = read_about_person(
+        play, "SELECT id FROM care_entry WHERE person = ?1 ORDER BY turn DESC LIMIT 1");
+    press_as(play, STEWARD, "undo.1");
+    expect_taker(play, ROLES);
+    stage_pass(&scene->stage, 3 * MINUTE_S);
+    submit(scene, OP_CARE_RESTORE, json_pack("{ss ss}", "person", scene->person, "op", entry),
+           NULL);
+    expect_taker(play, STEWARD);
+
+    /* The undo was made at a kiosk without a network. */
+    char op[ALARM_ID_SIZE];
+    stage_sync(&scene->stage);
+    stage_make(&scene->stage, &scene->stage.liu, OP_CARE_UNDO,
+               TEXT("{'by':'liu','person':'%s','op':'%s'}", scene->person, entry), op);
+    stage_pass(&scene->stage, 3 * MINUTE_S);
+    expect_taker(play, STEWARD);
+    stage_sync(&scene->stage);
+    expect_taker(play, ROLES);
+}
+
+static void test_an_undo_leaves_a_whistle_that_was_taken_before(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    const struct clerk *head = &play->staff[MANAGER];
+    add_elder(scene, "ring");
+    press_as(play, STEWARD, "result.no_answer");
+    press_as(play, STEWARD, "care.raise");
+    press(scene, head,
+          follow(scene, &head->member, open_as(play, MANAGER, "care/enter"), "care.raise"),
+          "alarm.take");
+    stage_pass(&scene->stage, 3 * MINUTE_S);
+    enter(scene, "call", "unanswered");
+    take(play, MANAGER);
+    press_as(play, MANAGER, "undo.1");
+    expect_event(play, 0, "care.");
+    CHECK_INT(stand(scene).taken_until, 0);
+    CHECK_STR(find_whistle_taker(play), "head");
+}
+
 static enum reason accept_transfer(struct play *play)
 {
     struct verdict verdict;
@@ -514,6 +629,8 @@ int main(int argc, char **argv)
         test_a_taking_outlasts_a_building_heads_knock,
         test_a_greeter_undoes_her_result,
         test_a_whistle_and_its_case_are_taken_together,
+        test_a_whistle_follows_undone_and_restored_takings,
+        test_an_undo_leaves_a_whistle_that_was_taken_before,
         test_a_file_stays_until_she_is_reached,
         test_a_check_without_an_entry_opens_the_case,
         test_a_sensor_rings_at_both_stations_after_a_transfer,
