@@ -4,6 +4,9 @@
 
 #include "lib/image/picture.h"
 
+/* The greys on which a transparent picture is put if it has white parts. */
+enum { GROUND_DARK = 48, GROUND_GREY = 128, GROUND_LIGHT = 160 };
+
 /* Rows of blue, green, red, and, with step 4, a byte that does not count. */
 struct samples {
     uint8_t *bytes;
@@ -35,6 +38,8 @@ enum status picture_read_within(const void *bytes, size_t len, int side_px,
 /* Appends. quality: 1 to 100. */
 void picture_encode_jpeg(const struct picture *picture, int quality, struct buf *out);
 
+/* Returns how light a dot looks, from 0 to 255. */
+unsigned picture_light_of(uint32_t dot);
 void samples_scale(const struct samples *samples, int width_px, int height_px, struct picture *out);
 
 #endif

@@ -54,14 +54,58 @@ void picture_pack_file(const void *file, size_t len, const struct picture *pictu
     picture_pack(picture, out);
 }
 
-static unsigned light_of(uint32_t dot)
+unsigned picture_light_of(uint32_t dot)
 {
     return (299 * (dot >> 16 & 0xFF) + 587 * (dot >> 8 & 0xFF) + 114 * (dot & 0xFF)) / 1000;
+}
+
+static bool is_like_grey(uint32_t dot, int grey, int most)
+{
+    return abs((int)(dot >> 16 & 0xFF) - grey) <= most &&
+           abs((int)(dot >> 8 & 0xFF) - grey) <= most && abs((int)(dot & 0xFF) - grey) <= most;
+}
+
+/* Marks the dots of the grey ground that a logo with white parts was given, if three corners show
+ * one. Returns NULL otherwise. The caller frees the marks. */
+static bool *find_ground(const struct picture *picture)
+{
+    enum { SAME = 2, ALIKE = 24 };
+    size_t w = (size_t)picture->width_px, n = w * (size_t)picture->height_px;
+    const size_t corners[] = {0, w - 1, n - w, n - 1};
+    for (int grey = GROUND_GREY; grey <= GROUND_LIGHT; grey += GROUND_LIGHT - GROUND_GREY) {
+        int shown = 0;
+        for (size_t i = 0; i < 4; i++) {
+            shown += is_like_grey(picture->dots[corners[i]], grey, SAME);
+        }
+        if (shown >= 3) {
+            bool *is_ground = xalloc(n * sizeof *is_ground);
+            for (size_t i = 0; i < n; i++) {
+                is_ground[i] = is_like_grey(picture->dots[i], grey, ALIKE);
+            }
+            return is_ground;
+        }
+    }
+    return NULL;
+}
+
+/* Such a ground stays blank, and each part on it gets an outline, however little darker it is. */
+static void outline_parts(struct picture *picture, const bool *is_ground)
+{
+    size_t w = (size_t)picture->width_px, n = w * (size_t)picture->height_px;
+    for (size_t i = 0; i < n; i++) {
+        if (is_ground[i]) {
+            picture->dots[i] = 0xFFFFFFFF;
+        } else if ((i % w > 0 && is_ground[i - 1]) || (i % w < w - 1 && is_ground[i + 1]) ||
+                   (i >= w && is_ground[i - w]) || (i + w < n && is_ground[i + w])) {
+            picture->dots[i] = 0xFF000000;
+        }
+    }
 }
 
 void picture_ink(struct picture *picture)
 {
     enum { DARK = 64 }; /* is black whatever is around it */
+    bool *is_ground = find_ground(picture);
     int w = picture->width_px, h = picture->height_px;
     int reach = (w > h ? w : h) / 32 + 1;
     size_t row = (size_t)w + 1;
@@ -70,7 +114,7 @@ void picture_ink(struct picture *picture)
     for (int y = 0; y < h; y++) {
         uint32_t line = 0;
         for (int x = 0; x < w; x++) {
-            line += light_of(picture->dots[(size_t)y * (size_t)w + (size_t)x]);
+            line += picture_light_of(picture->dots[(size_t)y * (size_t)w + (size_t)x]);
             size_t at = ((size_t)y + 1) * row + (size_t)x + 1;
             sums[at] = sums[at - row] + line;
         }
@@ -85,10 +129,14 @@ void picture_ink(struct picture *picture)
             uint64_t n = (foot - top) / row * (right - left);
             uint64_t around =
                 sums[foot + right] - sums[foot + left] - sums[top + right] + sums[top + left];
-            unsigned light = light_of(*dot);
+            unsigned light = picture_light_of(*dot);
             bool is_dark = light < DARK || (uint64_t)light * n * 100 < around * 86;
             *dot = is_dark ? 0xFF000000 : 0xFFFFFFFF;
         }
     }
+    if (is_ground != NULL) {
+        outline_parts(picture, is_ground);
+    }
+    free(is_ground);
     free(sums);
 }

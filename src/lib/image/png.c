@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "lib/image/internal.h"
 
-enum { ALPHA = 3, OPAQUE = 255, WHITE = 255, GREY = 128, CHARCOAL = 48 };
+enum { ALPHA = 3, OPAQUE = 255, WHITE = 255 };
 
 /* libpng's simple reader does not report the eXIf chunk. */
 static int find_turn(const uint8_t *bytes, size_t len)
@@ -24,30 +24,79 @@ static int find_turn(const uint8_t *bytes, size_t len)
     return 1;
 }
 
-/* The ground is white unless most strokes would vanish on it. A stroke is a run of visible pixels
- * in a row, so white letters count, and white within a coloured badge does not. */
-static unsigned choose_ground(const struct samples *samples)
+enum shade { CLEAR, PALE, COLOURED, OUTSIDE };
+
+static const uint8_t *dot_at(const struct samples *samples, int x, int y)
 {
-    enum { VISIBLE = 32, PALE = 224, DARK = 80 };
-    size_t strokes = 0, pale = 0, dark = 0, row = 4 * (size_t)samples->width_px;
-    bool has_colour = false;
-    for (size_t y = 0; y < (size_t)samples->height_px; y++) {
-        const uint8_t *dots = samples->bytes + y * row;
-        for (size_t x = 0; x < row; x += 4) {
-            size_t first = x;
-            bool is_pale = true, is_dark = true;
-            for (; x < row && dots[x + ALPHA] >= VISIBLE; x += 4) {
-                is_pale = is_pale && dots[x] >= PALE && dots[x + 1] >= PALE && dots[x + 2] >= PALE;
-                is_dark = is_dark && dots[x] < DARK && dots[x + 1] < DARK && dots[x + 2] < DARK;
+    return samples->bytes + 4 * ((size_t)y * (size_t)samples->width_px + (size_t)x);
+}
+
+static enum shade shade_at(const struct samples *samples, int x, int y)
+{
+    enum { LEAST_ALPHA = 32, LEAST_PALE = 224 };
+    if (x < 0 || y < 0 || x >= samples->width_px || y >= samples->height_px) {
+        return OUTSIDE;
+    }
+    const uint8_t *dot = dot_at(samples, x, y);
+    bool is_pale = dot[0] >= LEAST_PALE && dot[1] >= LEAST_PALE && dot[2] >= LEAST_PALE;
+    return dot[ALPHA] < LEAST_ALPHA ? CLEAR : is_pale ? PALE : COLOURED;
+}
+
+/* Looks in eight directions, at doubling distances. */
+static bool is_near(const struct samples *samples, int x, int y, enum shade shade, int reach)
+{
+    for (int step = 1; step <= reach; step *= 2) {
+        for (int i = 0; i < 9; i++) {
+            if (shade_at(samples, x + (i % 3 - 1) * step, y + (i / 3 - 1) * step) == shade) {
+                return true;
             }
-            has_colour = has_colour || !is_pale;
-            strokes += x > first;
-            pale += x > first && x - first < row && is_pale;
-            dark += x > first && is_dark;
         }
     }
-    bool is_all_pale = pale > 0 && !has_colour;
-    return 2 * pale <= strokes && !is_all_pale ? WHITE : 8 * dark > pale ? GREY : CHARCOAL;
+    return false;
+}
+
+/* Returns the grey that is least like the pixels which border on it; `edges` counts them by light.
+ */
+static unsigned choose_grey(const size_t edges[WHITE + 1])
+{
+    enum { DISTINCT = 96 };
+    static const int greys[] = {GROUND_DARK, GROUND_GREY, GROUND_LIGHT};
+    uint64_t least = UINT64_MAX;
+    int best = 0;
+    for (size_t i = 0; i < sizeof greys / sizeof greys[0]; i++) {
+        uint64_t likeness = 0;
+        for (int light = 0; light <= WHITE; light++) {
+            int lack = DISTINCT - abs(light - greys[i]);
+            likeness += lack > 0 ? edges[light] * (uint64_t)(lack * lack) : 0;
+        }
+        best = likeness < least ? greys[i] : best;
+        least = likeness < least ? likeness : least;
+    }
+    return (unsigned)best;
+}
+
+/* The ground is white unless a white part would vanish on it. White within a colour does not, and
+ * neither a fringe along a colour, nor a speck, nor the paper behind a drawing is such a part. */
+static unsigned choose_ground(const struct samples *samples)
+{
+    int w = samples->width_px, h = samples->height_px, side = w > h ? w : h;
+    size_t all[OUTSIDE] = {0}, edges[WHITE + 1] = {0}, lost = 0, speck = (size_t)side / 16;
+    bool has_coloured_edge = false;
+    for (int y = 0; y < h; y++) {
+        for (int x = 0; x < w; x++) {
+            enum shade shade = shade_at(samples, x, y);
+            all[shade]++;
+            if (shade != CLEAR && is_near(samples, x, y, CLEAR, 1)) {
+                const uint8_t *dot = dot_at(samples, x, y);
+                edges[picture_light_of((uint32_t)(dot[2] << 16 | dot[1] << 8 | dot[0]))]++;
+                has_coloured_edge = has_coloured_edge || shade == COLOURED;
+                lost += lost <= speck && !is_near(samples, x, y, COLOURED, 1 + side / 64);
+            }
+        }
+    }
+    bool is_paper = !has_coloured_edge && 3 * all[CLEAR] <= all[PALE] + all[COLOURED];
+    bool would_vanish = all[COLOURED] == 0 ? lost > 0 : lost > speck && !is_paper;
+    return would_vanish ? choose_grey(edges) : WHITE;
 }
 
 /* Browsers and drawing programs mix the stored values. libpng would mix light, which is paler. */

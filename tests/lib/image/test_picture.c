@@ -322,6 +322,78 @@ static void test_transparent(void)
     check_transparent((uint32_t[]){0, white, white, red}, (uint32_t[]){white, white, white, red});
 }
 
+static void test_parts_on_a_grey_ground_are_outlined(void)
+{
+    enum { SIDE = 64, FIRST = 20, LAST = 40 };
+    static const uint32_t parts[] = {0xFFFFFFFF, 0xFF2E9E5B};
+    for (size_t n = 0; n < sizeof parts / sizeof parts[0]; n++) {
+        struct picture picture = quarters(SIDE, SIDE);
+        int outlined = 0, outside = 0;
+        for (int i = 0; i < SIDE * SIDE; i++) {
+            bool is_in =
+                i % SIDE >= FIRST && i % SIDE <= LAST && i / SIDE >= FIRST && i / SIDE <= LAST;
+            picture.dots[i] = is_in ? parts[n] : 0xFFA0A0A0;
+        }
+        picture_ink(&picture);
+        for (int x = FIRST; x <= LAST; x++) {
+            outlined += picture.dots[FIRST * SIDE + x] == 0xFF000000 &&
+                        picture.dots[LAST * SIDE + x] == 0xFF000000;
+            outside += picture.dots[(FIRST - 1) * SIDE + x] == 0xFF000000;
+        }
+        CHECK_INT(outlined, LAST - FIRST + 1);
+        CHECK_INT(outside, 0);
+        picture_fini(&picture);
+    }
+}
+
+struct patch {
+    int x, y, w, h;
+    uint32_t colour;
+};
+
+/* Returns the ground that a transparent picture gets once the patches are drawn on it. */
+static uint32_t find_ground(const struct patch *patch)
+{
+    enum { SIDE = 256, BYTES = 4 * SIDE * SIDE };
+    uint32_t *dots = xalloc(BYTES);
+    unsigned char *png = xalloc(BYTES);
+    png_alloc_size_t len = BYTES;
+    png_image image = {
+        .version = PNG_IMAGE_VERSION, .width = SIDE, .height = SIDE, .format = PNG_FORMAT_BGRA};
+    struct picture picture;
+    for (; patch->w > 0; patch++) {
+        for (int i = 0; i < patch->w * patch->h; i++) {
+            dots[(patch->y + i / patch->w) * SIDE + patch->x + i % patch->w] = patch->colour;
+        }
+    }
+    CHECK(png_image_write_to_memory(&image, png, &len, 0, dots, 0, NULL));
+    CHECK_INT(picture_read(png, len, SIDE, &picture), OK);
+    uint32_t ground = picture.dots[0];
+    picture_fini(&picture);
+    free(png);
+    free(dots);
+    return ground;
+}
+#define GROUND(...) find_ground((const struct patch[]){__VA_ARGS__, {0}})
+
+static void test_white_parts_stay_visible(void)
+{
+    const uint32_t white = 0xFFFFFFFF, light = 0xFFA0A0A0, dark = 0xFF303030;
+    const struct patch badge = {20, 20, 150, 200, 0xFFC01818};
+    const struct patch apart = {200, 30, 12, 12, white}, attached = {170, 30, 30, 12, white};
+    CHECK_INT(GROUND(badge, apart), light);
+    CHECK_INT(GROUND(badge, attached), light);
+    CHECK_INT(GROUND(badge, {20, 240, 150, 1, white}), light);
+    CHECK_INT(GROUND({20, 20, 150, 200, 0xFFF0C020}, apart), dark);
+    CHECK_INT(GROUND({200, 30, 2, 2, white}), dark);
+    /* White within the colour, a fringe left by cutting out, a speck, and paper without a corner.
+     */
+    CHECK_INT(GROUND(badge, {60, 60, 50, 50, white}), white);
+    CHECK_INT(GROUND({18, 18, 154, 204, white}, badge), white);
+    CHECK_INT(GROUND(badge, {200, 30, 2, 2, white}), white);
+    CHECK_INT(GROUND({0, 0, 256, 256, white}, {0, 0, 12, 12, 0}, badge), white);
+}
+
 /* Programs write the Exif chunk before the pixels or after them. */
 static void test_turned_png(void)
 {
@@ -357,7 +429,9 @@ int main(void)
     test_sixteen_bits();
     test_palette();
     test_transparent();
+    test_white_parts_stay_visible();
     test_turned_png();
     test_ink();
+    test_parts_on_a_grey_ground_are_outlined();
     return check_done();
 }
