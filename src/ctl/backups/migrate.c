@@ -20,6 +20,7 @@
 #include "ctl/backups/postgres_tools.h"
 #include "ctl/common/sealed.h"
 #include "features/health/health.h"
+#include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
 
 enum { OPTION_DB, OPTION_TO, OPTIONS_LEN };
@@ -112,6 +113,9 @@ static int copy_and_compare(struct migration *self, const char *last_sql)
     status = status == OK ? transfer_compare(source, self->target, &self->count, why, sizeof why)
                           : status;
     if (status == OK) {
+        if (postgres_is_engine_of(self->target)) {
+            (void)store_postgres_note_server(self->target);
+        }
         db_script(self->target, last_sql);
         db_script(self->target, "COMMIT");
         status = db_status(self->target);

@@ -167,6 +167,30 @@ class FailoverTest(FailoverScene):
         self.assert_all_once(hub)
         self.assertIn("asynchronous standby", Path(hub.log).read_text())
 
+    def test_a_failover_is_noticed_without_an_earlier_note(self):
+        """An earlier release made no note, and the first one may not have reached the standby."""
+        standby = self.start_server(standby_of=self.primary)
+        hub = self.start_hub([self.primary.port, standby.port])
+        psql(self.primary.url + "/hub", "DELETE FROM meta WHERE key = 'lone_timeline'")
+        self.wait_replayed(standby, psql(self.primary.admin, "SELECT pg_current_wal_flush_lsn()"))
+        self.promote(standby)
+        wait_until(lambda: self.health(hub) == "ok\n", "the hub to lead again")
+        self.assertEqual(Path(hub.log).read_text().count("has failed over"), 1)
+        self.stage.start_kiosk(content=self.content)
+        self.assertGreater(hub.rows("SELECT number FROM kiosk")[0]["number"], 100)
+
+        # A database that was made or migrated after the promotion has lost nothing.
+        psql(standby.url + "/postgres", "CREATE DATABASE made; CREATE DATABASE moved")
+        made, moved = (Hub(self.stage, name, content=self.content) for name in ("made", "moved"))
+        self.stage.hubs += [made, moved]
+        Path(made.db).write_text(standby.url + "/made\n")
+        moved.start().stop()
+        moved.ctl("migrate", "--to", standby.url + "/moved")
+        for other in made, moved:
+            other.start()
+            self.assertIn("leads now", Path(other.log).read_text())
+            self.assertNotIn("has failed over", Path(other.log).read_text())
+
     def test_a_form_whose_commit_was_not_confirmed_counts_once(self):
         relay = Relay(self.primary.port)
         self.addCleanup(relay.close)

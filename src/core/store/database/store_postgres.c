@@ -43,7 +43,9 @@ void store_postgres_grant_reports(struct db *db)
 bool store_postgres_note_server(struct db *db)
 {
     bool has_changed =
-        db_int(db, 0, "SELECT 1 FROM meta WHERE key = '" META_TIMELINE "' AND value <> " TIMELINE,
+        db_int(db, 0,
+               "SELECT 1 WHERE coalesce((SELECT value FROM meta WHERE key = '" META_TIMELINE
+               "'), '00000001') <> " TIMELINE,
                "") != 0;
     db_script(db, "DELETE FROM meta WHERE key = '" META_TIMELINE "';"
                   "INSERT INTO meta(key, value) SELECT '" META_TIMELINE "', " TIMELINE);

@@ -21,7 +21,9 @@ void store_postgres_create_like(struct db *db, struct db *model);
 /* Lets the role DATABASE_report read the report views, if the role exists. */
 void store_postgres_grant_reports(struct db *db);
 /* Records which server is the primary. Returns true if another one has taken over since the last
- * call. The last commits may then be lost: nothing tells whether the standby was synchronous. */
+ * call. The last commits may then be lost: nothing tells whether the standby was synchronous.
+ * A note can be lost too, so without one any promotion counts. The transaction that creates the
+ * tables therefore makes the first note. */
 bool store_postgres_note_server(struct db *db);
 
 #endif

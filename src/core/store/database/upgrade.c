@@ -10,9 +10,11 @@
 
 #include "base/lock.h"
 #include "core/store/database/schema.h"
+#include "core/store/database/store_postgres.h"
 #include "core/store/disk/location.h"
 #include "core/store/internal.h"
 #include "lib/postgres/lease.h"
+#include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
 
 #define LOG_MODULE "store"
@@ -142,6 +144,9 @@ static enum status migrate(struct store *store, bool wants_copy, char *why, size
     }
     if (status == OK) {
         schema_migrate(db);
+        if (version == 0 && postgres_is_engine_of(db)) {
+            (void)store_postgres_note_server(db);
+        }
         db_script(db, "COMMIT");
         status = db_status(db);
     }
