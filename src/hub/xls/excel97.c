@@ -342,7 +342,9 @@ static void read_layout(struct excel *x)
 }
 
 /* Each version of Excel numbered its cell records anew, by changing only two bits. Some programs
- * write a formula of Excel 97 under an older number. Any other such cell cannot be read. */
+ * write a formula of Excel 97 under an older number. Any other such cell cannot be read.
+ * The rule CELL of [MS-XLS] 2.1.7.20.6 lists all records of cells. Those with a value are read
+ * here, so a skipped record holds none. */
 static void read_sheet_record(struct excel *x)
 {
     enum { VERSION_BITS = 0x600, FIRST_CELL = 0x02 };

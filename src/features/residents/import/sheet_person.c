@@ -206,14 +206,30 @@ static const char *take_sex(const struct sheet_row *row)
     return "";
 }
 
-static const char *take_phone(const struct sheet_row *row)
+/* Names a value that was taken from a merged cell, because it may be another person's. A contact
+ * may be merged over the rows of a household without a remark, but not with the column beside it.
+ */
+static const char *tell_merged(const struct sheet_row *row, int field, const char *value,
+                               bool is_contact)
 {
-    const char *phone = row_phone(row, FIELD_PHONE);
+    struct cell cell = cell_at(row, row->at[field]);
+    if (value[0] != '\0' && cell.is_merged &&
+        (!is_contact || str_equal(cell.text, cell_at(row, row->at[field] - 1).text))) {
+        row_remark(row, field, MSG_CELL_SHARED);
+    }
+    return value;
+}
+
+static const char *take_phone(const struct sheet_row *row, bool is_contact)
+{
+    const char *phone = tell_merged(row, FIELD_PHONE, row_phone(row, FIELD_PHONE), is_contact);
     const char *spare = row_cell(row, FIELD_SPARE_PHONE);
     understand(row, FIELD_PHONE);
     if (phone[0] == '\0' || str_equal(spare, phone)) {
         understand(row, FIELD_SPARE_PHONE);
-        return phone[0] != '\0' ? phone : row_phone(row, FIELD_SPARE_PHONE);
+        return phone[0] != '\0' ? phone
+                                : tell_merged(row, FIELD_SPARE_PHONE,
+                                              row_phone(row, FIELD_SPARE_PHONE), is_contact);
     }
     if (spare[0] != '\0' && spare[strspn(spare, "0123456789- ")] == '\0') {
         row_remark(row, FIELD_SPARE_PHONE, MSG_CELL_SECOND_PHONE);
@@ -256,8 +272,8 @@ static void take_contact(const struct sheet_row *row, const struct people_table 
             sheet_is_among(name, MSG_CELL_DEPARTED) || sheet_is_among(name, MSG_CELL_NO_SPOUSE)) {
             row_remark(&view, FIELD_NAME, MSG_CELL_CONTACT_DEPARTED);
         } else {
-            out->contact = row_name(&view, FIELD_NAME);
-            out->contact_phone = take_phone(&view);
+            out->contact = tell_merged(&view, FIELD_NAME, row_name(&view, FIELD_NAME), true);
+            out->contact_phone = take_phone(&view, true);
             if (out->contact[0] != '\0' && !grammar_is_contact(row->import, name)) {
                 row_remark(&view, FIELD_NAME, MSG_CELL_ODD_NAME);
             }
@@ -545,10 +561,7 @@ void people_row_read(const struct sheet_row *row, const struct people_table *tab
         }
         is_placed = is_first ? row_address(row, &titles->place, &address) : is_placed;
         tell_struck(&view, table, is_first);
-        details.phone = take_phone(&view);
-        if (details.phone[0] != '\0' && cell_at(row, view.at[FIELD_PHONE]).is_merged) {
-            row_remark(&view, FIELD_PHONE, MSG_CELL_SHARED);
-        }
+        details.phone = take_phone(&view, false);
         take_birth_and_sex(&view, &details);
         details.classes = take_classes(&view);
         /* What the row says without naming anyone is about its first resident. */

@@ -142,6 +142,26 @@ class XlsTest(Importing):
             "<td>139", "<td colspan=2 style='MSO-IGNORE: colspan'>139")
         self.check(self.take(page + "<td>1941-03-08</table>")[0], [STORED + "|1941-03-08"])
 
+    def test_a_cell_that_is_merged_over_resident_and_contact_is_named(self):
+        tables, cells = [], []
+        for header, row, left, named in (
+                (["姓名", "住址", "电话", "联系人电话"], ZHAO + [""], 2, "D2"),
+                (["姓名", "住址", "联系人电话", "电话"], ZHAO + [""], 2, "D2"),
+                (["住址", "姓名", "紧急联系人", "电话"], [ZHAO[1], ZHAO[0], "", ZHAO[2]], 1, "C2")):
+            old, new = workbook(header), openpyxl.Workbook()
+            page = "<table><tr><th>" + "<th>".join(header) + "<tr>"
+            for x, value in enumerate(row):
+                if value:
+                    old.get_sheet(0).write_merge(1, 1, x, x + (x == left), value)
+                    page += f"<td colspan={1 + (x == left)}>{value}"
+            new.active.append(header)
+            new.active.append(row)
+            new.active.merge_cells(None, 2, left + 1, 2, left + 2)
+            tables += page + "</table>", saved(old), saved(new)
+            cells += 3 * [named]
+        for said, cell in zip(self.take(*tables), cells, strict=True):
+            self.assertRegex(said, cell + "\t.*合并")
+
     def test_a_web_page_has_the_full_value_of_a_number(self):
         page = PAGE.replace("&nbsp;", "<th>出生日期").replace("<td>13900000101", "")
         cases = (("1.39E+10", 15043, "1941年3月8日", "1941-03-08"),
@@ -172,6 +192,20 @@ class XlsTest(Importing):
             self.check(said, [STORED])
         for said in results[2:]:
             self.assertRegex(said, "mistakes\t.*另存为.*xlsx")
+
+    def test_every_cell_record_of_excel_97_is_read(self):
+        """Other tests read formulas and shared texts. No further record holds a cell's value."""
+        number, text = struct.pack("<d", ZHAO[2]), b"\x0b\0\0" + b"13900000101"
+        short = struct.pack("<I", 1941 << 2 | 2)
+        stream = workbook(HEADER, ZHAO[:2]).get_biff_data()
+        cases = ((0x203, number, "stored.*13900000101"), (0x204, text, "stored.*13900000101"),
+                 (0xD6, text + bytes(2), "stored.*13900000101"), (0x27E, short, "C2\t.*1941"),
+                 (0xBD, short + b"\2\0", "C2\t.*1941"), (0x205, b"\x2a\1", "C2\t.*#N/A"))
+        before = stream[:-4] + record(0x7FF0, bytes(9))
+        tables = (packed(before + record(kind, struct.pack("<3H", 1, 2, 15) + value) + stream[-4:])
+                  for kind, value, _ in cases)
+        for (*_, expected), said in zip(cases, self.take(*tables), strict=True):
+            self.assertRegex(said, expected)
 
     def test_the_stream_may_be_named_book(self):
         stream = workbook(HEADER, ZHAO).get_biff_data()
