@@ -18,16 +18,3 @@ void by_phone_gather(struct store *store, const struct bookable *bookable, const
     booking_facts_of_phone(bookable, bookable->kiosk_places > 0 ? count_seats(store, session) : 0,
                            facts);
 }
-
-int32_t by_phone_count_free(struct store *store, const char *session,
-                            const struct booking_facts *facts)
-{
-    int32_t places =
-        facts->pool_left +
-        (int32_t)db_int(store->db, 0,
-                        "SELECT coalesce(sum(p.granted - p.returned - p.drawn), 0)"
-                        " FROM pool p JOIN kiosk k ON k.id = p.owner WHERE p.session = ?1"
-                        " AND p.owner <> 'hub' AND p.recall = 0 AND k.state = 'active'",
-                        "s", session);
-    return facts->is_by_phone && facts->phone_left < places ? facts->phone_left : places;
-}

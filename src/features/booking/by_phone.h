@@ -9,10 +9,5 @@
 /* Adds to the facts that the visitor asks by phone. Only the hub knows what phones have booked. */
 void by_phone_gather(struct store *store, const struct bookable *bookable, const char *session,
                      struct booking_facts *facts);
-/* Returns the number of free places that a phone shows or a caller is told. It includes those lent
- * to kiosks, because the hub asks them back before its own run out, but not those that it has asked
- * for in vain. */
-int32_t by_phone_count_free(struct store *store, const char *session,
-                            const struct booking_facts *facts);
 
 #endif

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/store/records/retired.h"
+#include "features/booking/free_places.h"
 #include "features/booking/places.h"
 
 static void mark_pool(struct application *a, const char *session, const char *owner)
@@ -252,13 +253,14 @@ static void put_session(struct store *store, const char *id)
     char programme[CONTENT_ID_SIZE];
     char body[512];
     char scope[48] = "*";
+    int32_t lent = free_places_count_lent(store, id);
     str_copy(programme, sizeof programme, query_text(query, 0));
     snprintf(body, sizeof body,
              "{\"programme\":\"%s\",\"starts_at\":%lld,\"ends_at\":%lld,\"capacity\":%lld,"
-             "\"waiting_seats\":%lld,\"waiting_parties\":%lld,\"left\":%lld}",
+             "\"waiting_seats\":%lld,\"waiting_parties\":%lld,\"left\":%lld,\"lent\":%d}",
              programme, (long long)query_int(query, 1), (long long)query_int(query, 2),
              (long long)query_int(query, 3), (long long)query_int(query, 4),
-             (long long)query_int(query, 5), (long long)query_int(query, 6));
+             (long long)query_int(query, 5), (long long)query_int(query, 6), (int)lent);
     query_end(query);
     struct arena arena = {0};
     const struct series *series = retired_find_bookable(store, programme, &arena);
@@ -312,10 +314,10 @@ static void merge_session(struct store *store, const char *key, const char *text
            row_int(body, "ends_at"), row_int(body, "capacity"), row_int(body, "waiting_seats"),
            row_int(body, "waiting_parties"));
     db_run(store->db,
-           "INSERT INTO pool(session, owner, granted) VALUES(?1, 'hub', ?2)"
+           "INSERT INTO pool(session, owner, granted, recall) VALUES(?1, 'hub', ?2, ?3)"
            " ON CONFLICT(session, owner) DO UPDATE SET granted = excluded.granted, drawn = 0,"
-           " returned = 0",
-           "si", key, row_int(body, "left"));
+           " returned = 0, recall = excluded.recall",
+           "sii", key, row_int(body, "left"), row_int(body, "lent"));
 }
 
 /* What the hub granted in all; what this kiosk drew and gave back it knows itself, unless it was

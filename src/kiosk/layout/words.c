@@ -52,7 +52,6 @@ const char *session_words(const struct canvas *canvas, const struct session_info
     case SESSION_FREE_ENTRY:
         return T(canvas, MSG_SESSION_FREE_ENTRY);
     case SESSION_OPEN:
-        /* Not of how many: the others need not be taken, some are lent to terminals. */
         return TF(canvas, info->facts.is_drawn_on_hub ? MSG_SESSION_LEFT : MSG_SESSION_LEFT_HERE,
                   TN(canvas, info->left));
     case SESSION_WAITING:

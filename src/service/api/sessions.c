@@ -31,7 +31,9 @@ static json_t *make_session(const struct session_info *info)
     api_set_time(session, "moved_from", info->was_at);
     if (info->capacity > 0) {
         json_object_set_new(session, "capacity", json_integer(info->capacity));
-        json_object_set_new(session, "places_left", json_integer(info->left));
+        /* A client is told only what the hub would promise at once, without the lent places. */
+        json_object_set_new(session, "places_left",
+                            json_integer(info->left > 0 ? info->facts.pool_left : 0));
         json_object_set_new(session, "waiting", json_integer(info->facts.waiting_seats));
     }
     return session;

@@ -9,6 +9,7 @@
 #include "core/domain/session.h"
 #include "core/store/records/query.h"
 #include "features/booking/by_phone.h"
+#include "features/booking/free_places.h"
 
 enum { NEXT_DAYS = 120 };
 
@@ -102,7 +103,10 @@ static struct session_info describe(const struct agenda_source *source,
     info.facts.is_withdrawn = plan.is_withdrawn;
     gather_places(source, &info, &info.facts);
     struct booking_offer offer = booking_offer(&info.facts, source->now);
-    info.left = offer.left;
+    bool may_be_lent = offer.left > 0 && info.facts.pool_left < info.capacity;
+    info.left = may_be_lent && source->store != NULL
+                    ? free_places_count(source->store, info.id, &info.facts)
+                    : offer.left;
     info.party_most = offer.party_most;
     info.mark = mark_of(&info, &offer.verdict, source->now);
     return info;

@@ -5,7 +5,7 @@
 
 #include "core/content/catalogue/timetable.h"
 #include "core/store/records/query.h"
-#include "features/booking/by_phone.h"
+#include "features/booking/free_places.h"
 
 static void add_offer(struct store *store, const struct session_ref *ref, struct session_plan plan,
                       instant now, struct buf *offers)
@@ -28,7 +28,7 @@ static void add_offer(struct store *store, const struct session_ref *ref, struct
     booking_facts_of_session(&series->bookable, plan.starts_at, plan.ends_at, &facts);
     one.offer = booking_offer(&facts, now);
     if (one.offer.left > 0 && counts.left < counts.capacity) {
-        one.offer.left = by_phone_count_free(store, one.id, &facts);
+        one.offer.left = free_places_count(store, one.id, &facts);
     }
     if (one.offer.verdict.code != VERDICT_REFUSED || one.offer.verdict.reason == REASON_FULL) {
         buf_append(offers, &one, sizeof one);

@@ -8,6 +8,7 @@
 #include "core/store/body.h"
 #include "core/store/records/query.h"
 #include "features/booking/extent.h"
+#include "features/booking/free_places.h"
 #include "features/booking/session_off.h"
 #include "lib/db/rehearsal.h"
 
@@ -27,6 +28,9 @@ static struct booking_offer offer_of(const struct desk *desk, const struct serie
                                   .waiting_parties = counts.waiting_parties,
                                   .waiting_seats = counts.waiting_seats};
     booking_facts_of_session(&series->bookable, session->starts_at, session->ends_at, &facts);
+    if (counts.left >= facts.party_max) { /* Otherwise the hub has asked for its places back. */
+        facts.pool_left = free_places_count(desk->store, session->id, &facts);
+    }
     (void)extent_fit_walk_in(desk->store, session->id, &series->bookable, 1, desk->now, &facts);
     return booking_offer(&facts, desk->now);
 }

@@ -9,6 +9,7 @@
 #include "core/store/records/query.h"
 #include "features/booking/change.h"
 #include "lib/sqlite/db.h"
+#include "service/staff_api/agenda.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -64,6 +65,33 @@ static void test_recall_meets_promise(void)
     CHECK_INT(left_at_hub(&world, large, 12), 1);
     CHECK(world_agrees(&world, 0));
     CHECK(world_agrees(&world, 1));
+    world_stop(&world);
+}
+
+static int32_t count_shown(struct world *world, struct store *store, bool is_cut_off)
+{
+    const struct agenda_source source = {store_catalogue(store), "demo", store, is_cut_off,
+                                         .now = world->clock.wall};
+    struct session_info info = {0};
+    CHECK(agenda_find(&source, large, &info));
+    return info.left;
+}
+
+/* The hub and every online kiosk show the same number, whoever holds the places. */
+static void test_lent_places_are_shown_as_free(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    world_start(&world, 2);
+    CHECK_INT(count_shown(&world, world.kiosks[0].store, true), 2);
+    for (int booked = 0; booked <= 9; booked++) {
+        CHECK_INT(count_shown(&world, world.hub.store, false), 12 - booked);
+        CHECK_INT(count_shown(&world, world.kiosks[0].store, false), 12 - booked);
+        CHECK_INT(count_shown(&world, world.kiosks[1].store, false), 12 - booked);
+        link_book(&world.kiosks[booked % 2], large, 1, booked == 0 ? "demo-1" : "hub", booked + 1,
+                  ticket);
+        world_settle(&world);
+    }
     world_stop(&world);
 }
 
@@ -515,6 +543,7 @@ int main(void)
 {
     test_recall_promotes();
     test_recall_meets_promise();
+    test_lent_places_are_shown_as_free();
     test_recall_when_few_are_left();
     test_recall_when_content_has_fewer();
     test_next_is_free();

@@ -255,7 +255,7 @@ class BookingTest(StageTest):
                " AND owner <> 'hub') = 2"
         wait_until(lambda: self.hub.rows(lent), "places lent to both")
         for pair in range(5):
-            left = 8 - 2 * pair or 2  # the lent ones come back when there are no others
+            left = 10 - 2 * pair
             for kiosk in kiosks:
                 self.open_list(kiosk)
                 tree = kiosk.wait(lambda tree: "还有 %d 位" % left in self.words(tree),

@@ -145,11 +145,11 @@ class FleetTest(unittest.TestCase):
                 "SELECT ticket FROM report_booking WHERE state = 'booked'"))
 
         def left(session):
-            """Places that are lent to terminals are not shown."""
+            """Places that are lent to kiosks count as free."""
             free = {row["owner"]: row["free"] for row in self.hub.rows(
                 "SELECT owner, granted - returned - drawn AS free FROM pool WHERE session = ?", session)}
             taken = len(self.tickets) - 2  # without the room and the small table
-            return free["hub"] if sum(free.values()) == PLACES - taken else -1
+            return PLACES - taken if sum(free.values()) == PLACES - taken else -1
 
         for terminal in self.terminals:
             terminal.wait_handed_over()

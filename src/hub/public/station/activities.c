@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "features/booking/by_phone.h"
 #include "hub/public/station/station.h"
 
 #define LATER "later"
@@ -39,9 +38,7 @@ static const char *describe_places(const struct station_visit *page,
     case SESSION_FREE_ENTRY:
         return SAY(page, MSG_SESSION_FREE_ENTRY);
     case SESSION_OPEN:
-        return SAY_WITH(
-            page, MSG_SESSION_LEFT,
-            text_number(html->arena, by_phone_count_free(html->store, info->id, &info->facts)));
+        return SAY_WITH(page, MSG_SESSION_LEFT, text_number(html->arena, info->left));
     case SESSION_WAITING:
         return SAY(page, MSG_SESSION_FULL_WAIT);
     case SESSION_NOT_YET:

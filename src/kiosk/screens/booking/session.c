@@ -113,8 +113,7 @@ static int put_seats(const struct ui *ui, struct box box, int32_t left, int32_t 
     return rows * size + (rows - 1) * gap;
 }
 
-/* Nothing of how many there are in all: who subtracts would take those for booked that are lent to
- * terminals. */
+/* It names no total, because an offline kiosk counts only its own pool. */
 static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas,
                       bool has_picture)
 {

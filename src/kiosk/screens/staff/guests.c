@@ -231,8 +231,8 @@ static void body_there(const struct canvas *canvas, struct column *column)
         /* Only the hub knows which of the free turns are over. */
         bool has_count =
             info->series->bookable.turn_s == 0 || canvas->app->setup.now <= info->starts_at;
-        const char *left =
-            has_count ? TF(canvas, MSG_SESSION_LEFT, TN(canvas, verdict.left + 1)) : NULL;
+        int32_t places = info->left > verdict.left ? info->left : verdict.left + 1;
+        const char *left = has_count ? TF(canvas, MSG_SESSION_LEFT, TN(canvas, places)) : NULL;
         rows[n] = (struct row){.title = canvas_text(canvas, info->series->shown),
                                .line = text_clock(canvas->arena, info->starts_at),
                                .line2 = is_full ? NULL

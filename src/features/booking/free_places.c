@@ -1,0 +1,24 @@
+#include "features/booking/free_places.h"
+
+#include "core/store/internal.h"
+
+int32_t free_places_count_lent(struct store *store, const char *session)
+{
+    if (!is_hub(store)) {
+        return (int32_t)db_int(store->db, 0,
+                               "SELECT recall FROM pool WHERE session = ?1 AND owner = 'hub'", "s",
+                               session);
+    }
+    return (int32_t)db_int(store->db, 0,
+                           "SELECT coalesce(sum(granted - returned - drawn), 0) FROM pool"
+                           " WHERE session = ?1 AND owner <> 'hub' AND recall = 0",
+                           "s", session);
+}
+
+int32_t free_places_count(struct store *store, const char *session,
+                          const struct booking_facts *facts)
+{
+    int32_t places =
+        facts->pool_left + (facts->is_drawn_on_hub ? free_places_count_lent(store, session) : 0);
+    return facts->is_by_phone && facts->phone_left < places ? facts->phone_left : places;
+}
