@@ -161,7 +161,8 @@ static const char *whom_of(struct maker *maker, const struct edit *edit, bool af
     }
 }
 
-static void put_whom(struct maker *maker)
+/* Returns the row that says whom the draft concerns. */
+static struct outline_part make_whom(struct maker *maker)
 {
     enum { MOST = 8 };
     const char *parts[MOST];
@@ -181,10 +182,10 @@ static void put_whom(struct maker *maker)
                  is_for_all && edit_is_face(&edit) ? T(maker, MSG_STUDIO_WHOM_ALL)
                                                    : whom_of(maker, &edit, affects_bookings));
     }
-    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .icon = "users",
-                                           .label = T(maker, MSG_STUDIO_WHOM),
-                                           .line = text_join(maker->arena, maker->lang, parts, n)});
+    return (struct outline_part){.kind = OUTLINE_ROW,
+                                 .icon = "users",
+                                 .label = T(maker, MSG_STUDIO_WHOM),
+                                 .line = text_join(maker->arena, maker->lang, parts, n)};
 }
 
 /* ---- where and when ---- */
@@ -316,16 +317,22 @@ static void put_plan(struct maker *maker)
     const struct studio *studio = maker->studio;
     bool is_later = studio->first > studio_today(studio);
     maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
-    put_whom(maker);
+    struct outline_part whom = make_whom(maker);
+    const char *go = studio->member.station[0] == '\0' ? "where" : NULL;
     /* A kiosk that has not heard from its hub does not know how many stations there are. */
-    if (!studio->is_alone && json_object_size(studio->stations) != 1) {
-        maker_put(maker,
-                  (struct outline_part){.kind = OUTLINE_ROW,
-                                        .id = "where",
-                                        .icon = "pin",
-                                        .label = T(maker, MSG_STUDIO_WHERE),
-                                        .line = words_of_where(maker),
-                                        .go = studio->member.station[0] == '\0' ? "where" : NULL});
+    bool asks_where = !studio->is_alone && json_object_size(studio->stations) != 1;
+    if (!asks_where && studio->is_at_kiosk) {
+        whom.id = "where"; /* Scripts for earlier releases tap this inspection id. */
+        whom.go = go;
+    }
+    maker_put(maker, whom);
+    if (asks_where) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "where",
+                                               .icon = "pin",
+                                               .label = T(maker, MSG_STUDIO_WHERE),
+                                               .line = words_of_where(maker),
+                                               .go = go});
     }
     if (timetable_is_edited(studio)) {
         return; /* The dates were asked for at the top. */
