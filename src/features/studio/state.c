@@ -586,11 +586,17 @@ void studio_open(const struct studio_world *world, const struct member *member, 
     for (size_t i = 0; i < studio->drafts_n; i++) {
         if (str_equal(studio->drafts[i].id, member->id)) {
             json_t *draft = studio_draft(studio);
+            json_t *stored = json_loads(studio->drafts[i].edits, 0, NULL);
+            bool was_unkept = studio->is_unkept;
             add_edits(studio->features, draft, studio->drafts[i].edits);
             take_plan(studio, studio->drafts[i].plan);
             studio->was_published |= clashes_has_published(draft, studio->base);
             studio_step_to(studio, draft);
-            studio->is_unkept = true;
+            /* Storing it again takes a redirect, and two browsers that take the draft from each
+             * other would never get a page. */
+            studio->is_unkept =
+                was_unkept || !json_equal(stored, json_array_get(studio->history, studio->step));
+            json_decref(stored);
         }
     }
     read_references(studio, world->store);

@@ -233,12 +233,38 @@ static void test_two_tabs_and_two_browsers(void)
     press(&other, "zh=CC");
     go(&head, MENU);
     CHECK(says(&head, "<b>CC</b>") && strstr(head.html, "<b>AA") == NULL);
+
+    /* Each takes the draft from the other, and gets its page without a redirect. */
+    for (int i = 0; i < 4; i++) {
+        struct browser *one = i % 2 == 0 ? &other : &head;
+        look(one, MENU);
+        CHECK_INT(one->status, 200);
+        CHECK(says(one, "<b>CC</b>"));
+    }
     close_browser(&other);
+    end(&head);
+}
+
+#define CLASS(id, weekday)                                                                         \
+    ",[\"series\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"TAICHI\","         \
+    "\"repeat\":{\"every\":\"week\",\"weekdays\":[\"" weekday "\"]},"                              \
+    "\"starts\":\"09:00\",\"ends\":\"10:00\",\"capacity\":8}]"
+
+static void test_two_classes_of_one_name(void)
+{
+    struct browser head;
+    begin(&head);
+    fixture_publish_changed(home.world.hub.store, 3, NULL, NULL,
+                            CLASS("one", "fri") CLASS("two", "sat"));
+    go(&head, "/sessions");
+    CHECK(says(&head, "TAICHI · 11月27日 周五 9:00</option>"));
+    CHECK(says(&head, "TAICHI · 11月28日 周六 9:00</option>"));
     end(&head);
 }
 
 int main(void)
 {
+    test_two_classes_of_one_name();
     test_pasted();
     test_published_and_taken_back();
     test_rights();

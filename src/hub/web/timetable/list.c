@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/namesakes.h"
 #include "core/content/catalogue/timetable.h"
 #include "features/booking/session_off.h"
 #include "hub/web/frame.h"
@@ -290,7 +291,15 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
     for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != NULL; i++) {
         if (!series->is_room && catalogue_is_for(series->station, page->station) &&
             participants_may_read(&page->turn->member, series)) {
-            html_option(html, series->id, text_in(series->name, html->lang), series == view->of);
+            const char *name = text_in(series->name, html->lang);
+            instant next =
+                namesakes_find_start(page->catalogue, page->station, series->id, html->now);
+            html_option(html, series->id,
+                        next == 0
+                            ? name
+                            : arena_printf(html->arena, "%s · %s", name,
+                                           text_moment(html->arena, html->lang, next, html->now)),
+                        series == view->of);
         }
     }
     html_write(html, "</select>");
