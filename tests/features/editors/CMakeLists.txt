@@ -10,3 +10,7 @@ add_test(NAME editors_home_clicks COMMAND ${Python3_EXECUTABLE} -B test_home_cli
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(editors_home_clicks PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_extra_tests(editors_home_clicks)
+
+yizhan_test(test_editors_warnings REPEATS SOURCES test_warnings.c
+  LINKS screens_world PkgConfig::JANSSON)
+yizhan_long_tests(test_editors_warnings)
