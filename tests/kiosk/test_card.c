@@ -174,7 +174,7 @@ static void test_another_phone_gets_nothing_of_it(struct stage *s, const char *c
     come(s, card);
     go(s, RICE);
     app_go(&s->world.app, SCREEN_CONTACT, "");
-    go(s, "13900000001 " NAME " contact.agree submit");
+    go(s, "13900000001 " NAME " contact.agree");
     CHECK(shows(s, "#place.fangji") && !s->world.app.visit.rider.has_card);
 }
 
@@ -195,6 +195,18 @@ static void test_a_sharer_gives_his_own_name(struct stage *s, const char *card)
     }
     go(s, "limit.sharer submit field.name name.list key.李 name.done contact.next submit");
     CHECK(last_ticket_has(s, "李") && last_ticket_has(s, "13800000001"));
+}
+
+static void test_a_sharer_with_her_own_card_types_nothing(struct stage *s)
+{
+    come(s, NULL);
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book field.name name.list key.李"
+          " name.done 13800000061 contact.agree submit");
+    come(s, make_card(s, "13800000061"));
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit limit.holder submit");
+    CHECK(shows(s, "#result.done") && last_ticket_has(s, "王") &&
+          last_ticket_has(s, "13800000061"));
+    CHECK_INT(count(s, "SELECT is_sharer FROM booking ORDER BY op DESC LIMIT 1"), 1);
 }
 
 static void test_a_repeat_states_the_price(struct stage *s, const char *card)
@@ -368,14 +380,28 @@ static void test_staff_choose_only_if_it_may_be_anothers(struct stage *s)
 static void test_a_long_list_is_true(struct stage *s)
 {
     const char *card = make_full_card(s, "13800000053");
+    struct rider *rider = &s->world.app.visit.rider;
+    come(s, card);
+    go(s, "menu.request item.home-repair item.go field.what.light field.when.2 form.next");
+    go(s, shows(s, "#sharing.no") ? "sharing.no submit" : "submit");
     for (int i = 0; i < RIDER_REPORTS_MAX; i++) {
         come(s, card);
-        CHECK(shows(s, arena_printf(&s->arena, "您有 %d 件事", i + 1)));
+        CHECK_INT(shows(s, arena_printf(&s->arena, "您有 %d 件事", i + 2)),
+                  i + 2 <= RIDER_REPORTS_MAX);
         go(s, "again.errand-shop field.when.morning submit");
     }
     CHECK(works(s, card) && shows(s, "#home.card") && !shows(s, "您有 6 件事"));
+    CHECK_STR(rider->reports[1].programme, "home-repair");
+    go(s, "home.card list.next");
+    CHECK(rider->reports_n == 2 && shows(s, "等待接单") && !shows(s, "#list.next"));
+    go(s, "list.previous list.next nav.home");
+    CHECK_INT(rider->reports_n, RIDER_REPORTS_MAX);
+    struct buf all = {0};
+    rider_put_reports(s->world.store, &s->world.hub_keys, rider->card, RIDER_ALL_OPEN, s->world.now,
+                      &all);
+    CHECK(strstr(all.data, "\"more\":0") != NULL);
+    buf_fini(&all);
 
-    struct rider *rider = &s->world.app.visit.rider;
     const char *answer = arena_printf(
         &s->arena, "{\"programme\":\"errand-shop\",\"told\":{\"note\":{\"zh\":\"%0150d\"}}}", 0);
     rider->ask_id = 1;
@@ -401,7 +427,13 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
     CHECK_INT(count(s, kept), before + 2);
     CHECK_INT(take_share(s, card), REASON_NONE);
     come(s, card);
-    go(s, "home.card card.end submit");
+    go(s, "home.card card.end submit 13700000000 submit");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_OTHER_NUMBER)) && works(s, card));
+    go(s, "home.card card.end submit 13700000000 submit submit 13800000003 submit");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_SCAN_REPLACED_TITLE)) && shows(s, "#card.done"));
+    CHECK_INT(count(s, "SELECT count(e.contact) FROM envelope e JOIN op o ON o.n = e.op"
+                       " WHERE o.kind = 'card_end'"),
+              0);
     CHECK(link_settle(&s->other, &s->hub) && !works(s, card));
     CHECK_INT(count(s, kept), before);
     CHECK_INT(take_share(s, make_card(s, "13800000003")), REASON_QUOTA);
@@ -414,6 +446,29 @@ static struct intent_answer submit_at(struct test_kiosk *kiosk, const struct int
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
     return answer;
+}
+
+static void test_a_landline_proves_its_holder(struct stage *s)
+{
+    const char *card = make_full_card(s, "057188880000");
+    come(s, card);
+    go(s, "home.card card.end submit 057188880000 submit");
+    CHECK(!works(s, card));
+}
+
+static void test_an_offline_kiosk_leaves_erasing_to_the_hub(struct stage *s)
+{
+    static struct intent end = {.kind = OP_CARD_END, .person.json = "{}"};
+    const char *card = make_card(s, "13800000062");
+    CHECK(works(s, card) && link_settle(&s->other, &s->hub));
+    memcpy(end.card.id, s->world.app.visit.rider.card, sizeof end.card.id);
+    for (int is_holder = 0; is_holder <= 1; is_holder++) {
+        CHECK(str_copy(end.person.phone, PHONE_SIZE, is_holder ? "13800000062" : "13700000000"));
+        CHECK_INT(submit_at(&s->other, &end).verdict.code, VERDICT_PROVISIONAL);
+        CHECK(link_settle(&s->other, &s->hub));
+        CHECK_INT(card_find(s->other.store, end.card.id, s->world.now),
+                  is_holder ? CARD_REPLACED : CARD_IN_FORCE);
+    }
 }
 
 static void test_a_card_that_ends_elsewhere_is_dropped(struct stage *s)
@@ -476,7 +531,7 @@ static void test_a_late_envelope_is_filled_unless_the_card_has_ended(struct stag
     CHECK_INT(count(s, "SELECT count(*) FROM request WHERE grid = ''"), 0);
     send_long_order(s, card);
     come(s, card);
-    go(s, "home.card card.end submit");
+    go(s, "home.card card.end submit 13800000005 submit");
     CHECK(link_settle(&s->other, &s->hub));
     CHECK(last_ticket_has(s, "AAAAAAAA") && !last_ticket_has(s, "13800000005"));
     CHECK_INT(count(s, "SELECT count(*) FROM stage"), 0);
@@ -720,7 +775,7 @@ static void test_open_errands_come_first(struct stage *s)
     go(s, "home.card");
     CHECK(shows(s, "办好了，等您确认") && shows(s, "最晚给您回音") && shows(s, "扫小票"));
     struct buf sent = {0};
-    rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card,
+    rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                       s->world.now, &sent);
     CHECK(strstr(sent.data, "\"more\":1") && !strstr(sent.data, number) &&
           !strstr(sent.data, "the mat"));
@@ -752,11 +807,9 @@ static void test_the_banner_means_that_it_is_listed(struct stage *s)
     come(s, card);
     go(s, RICE " " DOOR);
     app_go(&s->world.app, SCREEN_CONTACT, "");
-    go(s, "contact.none submit field.agree");
-    for (int i = 0; i < PAGES_MAX && !shows(s, "#submit"); i++) {
-        go(s, shows(s, "#form.next") ? "form.next" : "contact.next");
-    }
-    go(s, "submit");
+    go(s, "contact.none");
+    CHECK(shows(s, "#field.agree") && !shows(s, "#submit"));
+    go(s, "field.agree submit");
     CHECK(last_ticket_has(s, "301") && !last_ticket_has(s, "13800000051"));
     CHECK(works(s, card) && shows(s, "等待接单"));
     world_publish(&s->world, "kiosk-config");
@@ -791,7 +844,7 @@ static void test_an_older_kiosk_gets_no_missed_booking(struct stage *s)
     CHECK(works(s, card));
     for (int is_off = 0; is_off <= 1; is_off++) {
         struct buf sent = {0};
-        rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card,
+        rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                           s->world.now, &sent);
         CHECK(strstr(sent.data, "\"booking_rows\":[{") != NULL);
         CHECK_INT(strstr(sent.data, "\"bookings\":[]") != NULL, is_off);
@@ -831,8 +884,11 @@ int main(void)
     test_an_old_cards_link_is_explained(&s);
     test_a_scan_replaces_a_begun_number(&s, card);
     test_a_sharer_gives_his_own_name(&s, card);
+    test_a_sharer_with_her_own_card_types_nothing(&s);
     test_a_repeat_states_the_price(&s, card);
     test_staff_correct_its_door(&s, make_full_card(&s, "13800000041"));
+    test_a_landline_proves_its_holder(&s);
+    test_an_offline_kiosk_leaves_erasing_to_the_hub(&s);
     test_a_card_that_ends_elsewhere_is_dropped(&s);
     test_an_errand_can_be_for_another_door(&s, make_full_card(&s, "13800000009"));
     test_a_confidential_request_never_meets_it(&s, make_full_card(&s, "13800000011"));

@@ -42,6 +42,15 @@ void card_id(const struct code *code, char out[CARD_ID_SIZE])
     hex_encode(id, sizeof id, out);
 }
 
+_Static_assert(CARD_ID_SIZE - 1 == HASH_SIZE, "a card's id stands for a contact key");
+
+bool card_is_key(const unsigned char contact[HASH_SIZE])
+{
+    char id[CARD_ID_SIZE] = "";
+    memcpy(id, contact, HASH_SIZE);
+    return strspn(id, "0123456789abcdef") == HASH_SIZE;
+}
+
 void card_presence(const struct code *code, unsigned char out[HASH_SIZE])
 {
     hash(tag_presence, code, out, HASH_SIZE);

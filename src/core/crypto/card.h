@@ -15,6 +15,9 @@ enum { CARD_CODE_LEN = 16, CARD_ID_SIZE = 33 };
 void card_make(const struct env *env, struct code *out);
 /* 32 characters of hex. */
 void card_id(const struct code *code, char out[CARD_ID_SIZE]);
+/* What is done with a card has the card's id, its 32 characters, where an envelope has the contact
+ * key of a phone number, and is erased like one. */
+bool card_is_key(const unsigned char contact[HASH_SIZE]);
 void card_presence(const struct code *code, unsigned char out[HASH_SIZE]);
 
 #endif

@@ -200,10 +200,12 @@ static void move_card(struct store *store, int64_t op, int64_t correction, json_
     if (card_read_contact(store, op, key)) {
         hex_encode(key, sizeof key, hex);
         json_object_set_new(links, hex, json_true());
+        card_mark_holder(store, key);
     }
     if (card_read_contact(store, correction, key)) {
         db_run(store->db, "UPDATE envelope SET contact = ?2 WHERE op = ?1", "ib", op, key,
                sizeof key);
+        card_mark_holder(store, key);
     }
 }
 

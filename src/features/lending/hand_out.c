@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/envelopes/erase_at_once.h"
 #include "core/store/internal.h"
 #include "features/lending/content.h"
 #include "features/lending/thing.h"
@@ -173,6 +174,9 @@ static void effect(struct application *a)
     }
     if (is_hub(a->store) && asked.supply != NULL) {
         tell_excess(a, &asked);
+        if (is_named(a) && card_is_key(a->envelope->contact)) {
+            card_mark_holder(a->store, a->envelope->contact); /* Earlier releases sent no links. */
+        }
         /* By this clock, whatever the terminal's made of the period. */
         a->over_at = period_end(asked.supply, a->judged_at) -
                      (a->envelope != NULL ? a->envelope->erase_days * (instant)DAY_S : 0);
@@ -190,7 +194,8 @@ void hand_out_take_back(struct application *a, int64_t op)
 {
     if (is_hub(a->store)) {
         stock_change_again(a, op, 0);
-    } else { /* a kiosk adds its unanswered ops to the hub's number */
+        erase_at_once(a, op); /* Its kiosk then stops counting it for the card. */
+    } else {                  /* a kiosk adds its unanswered ops to the hub's number */
         db_run(a->store->db,
                "INSERT INTO thing_act(op, station, grp, thing, act, at, delta)"
                " SELECT ?2, station, grp, '', 'given', ?3, n FROM hand_out h WHERE op = ?1"
@@ -201,6 +206,29 @@ void hand_out_take_back(struct application *a, int64_t op)
     db_run(a->store->db, "DELETE FROM hand_out WHERE op = ?1", "i", op);
 }
 
+/* Kiosk: remembers a hand-out that the hub has allowed, to count it if the network fails later. */
+static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    struct op_id id = {{0}};
+    size_t len = 0;
+    struct query *query = db_query(store->db, "SELECT id FROM op WHERE n = ?1", "i", op);
+    const void *bytes = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    if (bytes != NULL && len == sizeof id.bytes) {
+        memcpy(id.bytes, bytes, len);
+    }
+    query_end(query);
+    if (verdict->code == VERDICT_ACCEPTED) {
+        db_run(store->db,
+               "INSERT INTO hand_out(op, station, item, grp, n, at, number, is_for_other)"
+               " SELECT o.n, k.station, o.body ->> 'item', o.body ->> 'group', o.body ->> 'n',"
+               " o.judged_at, ?2, coalesce(o.body ->> 'for_other', 0)"
+               " FROM op o JOIN kiosk k ON k.id = o.kiosk"
+               " WHERE o.n = ?1 AND coalesce(o.body ->> 'is_given', 0) = 0"
+               " ON CONFLICT DO NOTHING",
+               "ii", op, (int64_t)supply_number(&id));
+    }
+}
+
 static const struct op_row ops[] = {
     {OP_HAND_OUT, BY_KIOSK, "item group n", judge, effect},
     {0},
@@ -209,4 +237,5 @@ static const struct derived_row derived[] = {
     {"hand_out", "op, station, item, grp, n, at, number, is_for_other"},
     {0},
 };
-const struct mechanism mechanism_hand_out = {.ops = ops, .derived = derived, .heard = heard};
+const struct mechanism mechanism_hand_out = {
+    .ops = ops, .derived = derived, .follow = follow_verdict, .heard = heard};

@@ -3,7 +3,8 @@
  * With a line the hub decides, so the last pair of gloves goes to one of two who ask at once.
  * Without one the terminal gives by what it knows, and that is final: where it turns out to be one
  * too many, of the stock or for that person, staff are told (features/lending/shelf.h). A quota
- * counts by group, over all stations. */
+ * counts by group, over all stations. A kiosk knows its own hand-outs to the cards that share a
+ * quota, and those to a phone number until the hub has them. */
 #ifndef FEATURES_LENDING_HAND_OUT_H
 #define FEATURES_LENDING_HAND_OUT_H
 

@@ -133,14 +133,31 @@ static void card_effect(struct application *a)
     /* The phone number is kept as long as the card is in force. */
     a->over_at = a->judged_at + (is_ended ? 0 : CARD_DAYS * (int64_t)DAY_S);
     feed_mark(a->store, "card", id);
+    if (a->envelope != NULL && a->envelope->has_contact) {
+        card_mark_holder(a->store, a->envelope->contact);
+    }
 }
 
+bool card_has_other_phone(struct application *a)
+{
+    unsigned char own[HASH_SIZE];
+    int64_t op = card_find_op(a->store, row_text(a->body.json, "card"));
+    return is_hub(a->store) && a->envelope != NULL && a->envelope->has_contact &&
+           (!card_read_contact(a->store, op, own) ||
+            memcmp(own, a->envelope->contact, sizeof own) != 0);
+}
+
+/* A visitor's wish comes with a phone number, which only the hub can check. */
 static void end_judge(struct application *a)
 {
     char id[ID_SIZE];
-    bool is_valid = take_id(a, id);
-    verdict_set(a, is_valid ? VERDICT_ACCEPTED : VERDICT_REFUSED,
-                is_valid ? REASON_NONE : REASON_BAD_BODY);
+    if (!take_id(a, id)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (a->envelope == NULL) {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    } else {
+        verdict_set_by_hub(a, card_has_other_phone(a) ? REASON_NO_CARD : REASON_NONE);
+    }
 }
 
 /* No later card can be linked to one whose phone number is erased. The hand-outs are therefore
@@ -194,6 +211,7 @@ void card_replace(struct application *a, const char *old, const char *id)
                " || ?2, ?1)"
                " ON CONFLICT(key) DO UPDATE SET value = meta.value || excluded.value",
                "ss", old, id);
+        card_mark_holder(a->store, id);
     }
 }
 
@@ -232,7 +250,7 @@ void card_end_all(struct application *a, const char *id, const char *kept)
 static void end_effect(struct application *a)
 {
     char id[ID_SIZE];
-    if (take_id(a, id)) {
+    if (take_id(a, id) && a->verdict.code == VERDICT_ACCEPTED) {
         card_end_one(a, id);
     }
 }
@@ -286,15 +304,6 @@ bool card_find_newest(struct store *store, const unsigned char contact[HASH_SIZE
                             " WHERE e.contact = ?1" NEWEST_FIRST " LIMIT 1",
                             "b", contact, (size_t)HASH_SIZE),
                    id);
-}
-
-_Static_assert((int)ID_LEN == (int)HASH_SIZE, "a card's id stands for a contact key");
-
-bool card_is_key(const unsigned char contact[HASH_SIZE])
-{
-    char id[ID_SIZE] = "";
-    memcpy(id, contact, ID_LEN);
-    return strspn(id, "0123456789abcdef") == ID_LEN;
 }
 
 bool card_read_contact(struct store *store, int64_t op, unsigned char out[HASH_SIZE])
@@ -386,14 +395,15 @@ int64_t card_find_links_op(struct store *store, const char *id)
                   last);
 }
 
-/* An ended card has lost its phone number, but a linked card may still have it. */
+/* An ended card has lost its phone number. Its successor, the op that stopped it or a linked card
+ * may still have it. */
 static bool find_phone(struct store *store, const unsigned char key[HASH_SIZE],
                        unsigned char out[HASH_SIZE])
 {
     char id[ID_SIZE] = "";
     memcpy(id, key, ID_LEN);
     memcpy(out, key, HASH_SIZE);
-    return !card_is_key(key) ||
+    return !card_is_key(key) || card_read_contact(store, card_find_links_op(store, id), out) ||
            (read_id(db_query(store->db,
                              LINKED_CARDS
                              " WHERE e.contact IS NOT NULL ORDER BY c.id <> ?1, c.op LIMIT 1",
@@ -423,14 +433,51 @@ void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE
                                 " ORDER BY o.n DESC",
                                 "b", phone, sizeof phone));
     }
-    for (size_t i = 0; i < out->n; i++) {
-        if (card_is_key(out->keys[i])) {
-            memcpy(id, out->keys[i], ID_LEN);
+    for (size_t i = 0, found = out->n; i < out->n; i++) {
+        if (!card_is_key(out->keys[i])) {
+            continue;
+        }
+        memcpy(id, out->keys[i], ID_LEN);
+        if (is_hub(store)) {
             add_replaced(store, id, out);
             add_cards(out, db_query(store->db, LINKED_CARDS " WHERE e.contact IS NULL" NEWEST_FIRST,
                                     "s", id));
+        } else if (i < found) { /* At a kiosk, `kin` has the hub's whole list. */
+            add_cards(out, db_query(store->db, "SELECT coalesce(kin, '') FROM card WHERE id = ?1",
+                                    "s", id));
         }
     }
+}
+
+/* Appends the ids of the holder's cards, except for the key itself. */
+static void put_kin(struct store *store, const void *key, struct buf *out)
+{
+    struct holder holder;
+    card_find_holder(store, key, &holder);
+    for (size_t i = 1; i < holder.n; i++) {
+        if (card_is_key(holder.keys[i])) {
+            buf_append(out, holder.keys[i], ID_LEN);
+        }
+    }
+}
+
+void card_mark_holder(struct store *store, const void *key)
+{
+    struct buf ids = {0};
+    char id[ID_SIZE] = "";
+    if (store->role == STORE_HUB && !store->is_rebuilding) {
+        put_kin(store, key, &ids);
+    }
+    if (ids.len > 0 && card_is_key(key)) {
+        buf_append(&ids, key, ID_LEN);
+    }
+    for (size_t at = 0; at < ids.len; at += ID_LEN) {
+        memcpy(id, ids.data + at, ID_LEN);
+        if (card_find(store, id, 0) == CARD_IN_FORCE) {
+            feed_mark(store, "card", id);
+        }
+    }
+    buf_fini(&ids);
 }
 
 /* ---- replication ---- */
@@ -442,10 +489,15 @@ static void put_row(struct store *store, const char *id)
     if (!query_next(query)) {
         return;
     }
-    struct buf body = {0};
+    struct buf body = {0}, kin = {0};
     buf_printf(&body, "{\"made_at\":%lld", (long long)query_int(query, 0));
     if (query_int(query, 1) != 0) {
         put_int(&body, "ended_at", query_int(query, 1));
+    } else {
+        put_kin(store, id, &kin);
+    }
+    if (kin.len > 0) {
+        put_text(&body, "kin", kin.data);
     }
     int parts = card_find_parts(store, id);
     if (parts != 0) {
@@ -455,6 +507,7 @@ static void put_row(struct store *store, const char *id)
     query_end(query);
     feed_put(store, "card", id, "*", body.data);
     buf_fini(&body);
+    buf_fini(&kin);
 }
 
 /* One that is over here stays so, whatever a hub says that was set back. */
@@ -464,11 +517,12 @@ static void merge_row(struct store *store, const char *id, const char *text,
     (void)text;
     if (body != NULL) {
         db_run(store->db,
-               "INSERT INTO card(id, made_at, ended_at, parts) VALUES(?1, ?2, nullif(?3, 0), ?4)"
+               "INSERT INTO card(id, made_at, ended_at, parts, kin)"
+               " VALUES(?1, ?2, nullif(?3, 0), ?4, nullif(?5, ''))"
                " ON CONFLICT(id) DO UPDATE SET made_at = excluded.made_at, parts = excluded.parts,"
-               " ended_at = coalesce(excluded.ended_at, card.ended_at)",
-               "siii", id, row_int(body, "made_at"), row_int(body, "ended_at"),
-               row_int(body, "parts") & CARD_PARTS_ALL);
+               " ended_at = coalesce(excluded.ended_at, card.ended_at), kin = excluded.kin",
+               "siiis", id, row_int(body, "made_at"), row_int(body, "ended_at"),
+               row_int(body, "parts") & CARD_PARTS_ALL, row_text(body, "kin"));
     }
 }
 

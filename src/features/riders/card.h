@@ -6,6 +6,7 @@
 
 #include <stdint.h>
 
+#include "core/crypto/card.h"
 #include "core/store/store.h"
 #include "features/riders/rules.h"
 
@@ -24,6 +25,10 @@ bool card_find_newest(struct store *store, const unsigned char contact[HASH_SIZE
 /* Reads the contact key in the envelope of this op, and returns false if it has none. */
 bool card_read_contact(struct store *store, int64_t op, unsigned char out[HASH_SIZE]);
 
+/* Hub: whether the op's envelope has another phone number than the card that its body names. A
+ * finder does not know that number. Kiosks of release 8f451ba1 send none, and pass. */
+bool card_has_other_phone(struct application *a);
+
 /* These four are for effects. */
 void card_end_one(struct application *a, const char *id);
 /* Ends the old card, whose errands the new one lists from now on. */
@@ -34,10 +39,6 @@ void card_replace_plain(struct application *a, const char *id);
  * replaces them. */
 void card_end_all(struct application *a, const char *id, const char *kept);
 
-/* What is done with a card has the card's id, its 32 characters, where an envelope has the contact
- * key of a phone number, and is erased like one. */
-bool card_is_key(const unsigned char contact[HASH_SIZE]);
-
 /* The keys that share a quota: a phone number's, and those of its cards. A new card neither renews
  * a quota nor loses what was counted. */
 enum { HOLDER_KEYS_MAX = 64 };
@@ -45,9 +46,12 @@ struct holder {
     unsigned char keys[HOLDER_KEYS_MAX][HASH_SIZE];
     size_t n;
 };
-/* By any one of them, which comes first. Only a hub knows all. */
+/* By any one of them, which comes first. A kiosk knows the cards that its hub has linked, and a
+ * phone number's only until the hub has them. */
 void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE],
                       struct holder *out);
+/* Hub: tells the kiosks again which cards share a quota with this key, after that has changed. */
+void card_mark_holder(struct store *store, const void *key);
 /* The card itself, and then all that it has replaced, directly or not. `id` needs no terminator. */
 void card_find_replaced(struct store *store, const void *id, struct holder *out);
 bool card_has_successor(struct store *store, const char *id);

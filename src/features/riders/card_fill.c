@@ -275,15 +275,6 @@ static int64_t find_card(struct application *a)
     return card_find_op(a->store, row_text(a->body.json, "card"));
 }
 
-/* A finder does not know the card's phone number. Kiosks of release 8f451ba1 do not ask for it. */
-static bool has_other_phone(struct application *a)
-{
-    unsigned char own[HASH_SIZE];
-    return is_hub(a->store) && a->envelope->has_contact &&
-           (!card_read_contact(a->store, find_card(a), own) ||
-            memcmp(own, a->envelope->contact, sizeof own) != 0);
-}
-
 static void decide_addition(struct application *a)
 {
     const char *card = row_text(a->body.json, "card");
@@ -294,7 +285,7 @@ static void decide_addition(struct application *a)
     } else if (card_find(a->store, card, a->judged_at) != CARD_IN_FORCE ||
                (added & ~card_lacks(card_find_parts(a->store, card))) != 0) {
         reason = REASON_NOT_ALLOWED_NOW;
-    } else if (has_other_phone(a)) {
+    } else if (card_has_other_phone(a)) {
         reason = REASON_NO_CARD;
     }
     verdict_set_by_hub(a, reason);

@@ -256,7 +256,7 @@ struct rider {
     unsigned char who[HASH_SIZE]; /* card_presence */
     char phone[PHONE_SIZE];       /* as typed so far, for a new card or a hand-out */
     int64_t ask_id; /* of the question about their requests; 0: no answer is awaited */
-    char question[CARD_ID_SIZE + 32];
+    char question[CARD_ID_SIZE + 48];
     bool has_answer;                /* the hub has answered it */
     bool is_confirmed, can_confirm; /* its phone number; an older hub says neither */
     struct card_errand {
@@ -271,6 +271,8 @@ struct rider {
     } bookings[CARD_BOOKINGS_MAX], reports[RIDER_REPORTS_MAX], latest;
     size_t reports_n;
     int64_t reports_more;
+    int64_t page;      /* of these lists, from 0 */
+    int64_t next;      /* the rows on later pages; an older hub has none */
     int64_t accepted;  /* of what they reported on the way */
     int parts;         /* enum card_part */
     bool has_asked;    /* for the lists, since the last errand */

@@ -228,6 +228,7 @@ static void take_reports(struct rider *rider, const char *text)
     rider->can_confirm = json_is_false(json_object_get(answer, "confirmed"));
     rider->reports_n = 0;
     rider->reports_more = row_int(answer, "more");
+    rider->next = row_int(answer, "next");
     rider->accepted = row_int(answer, "accepted");
     if (take_errand(answer, TICKET_REQUEST, &rider->latest) && reports == NULL) {
         rider->reports[rider->reports_n++] = rider->latest;
@@ -248,17 +249,30 @@ void rider_ask_reports(struct app *app, struct effects *effects)
         return;
     }
     if (app->link.state == LINK_NONE && app->setup.store && app->setup.hub_keys) {
-        rider_put_reports(app->setup.store, app->setup.hub_keys, rider->card, app->setup.now, &out);
+        rider_put_reports(app->setup.store, app->setup.hub_keys, rider->card, rider->page,
+                          app->setup.now, &out);
         take_reports(rider, out.data);
         buf_fini(&out);
     } else if (app->link.state == LINK_ONLINE) {
         rider->ask_id = app_number(app);
         (void)snprintf(rider->question, sizeof rider->question,
-                       "{\"ask\":\"card\",\"card\":\"%s\"}", rider->card);
+                       "{\"ask\":\"card\",\"card\":\"%s\",\"page\":%d}", rider->card,
+                       (int)rider->page);
         effects_add(
             effects,
             &(struct effect){.kind = EFFECT_ASK, .arg = rider->ask_id, .text = rider->question});
     }
+}
+
+void rider_turn_page(struct app *app, int64_t page, struct effects *effects)
+{
+    struct rider *rider = &app->visit.rider;
+    rider->page = page;
+    rider->reports_n = rider->bookings_n = 0;
+    rider->reports_more = rider->next = rider->ask_id = 0;
+    rider->has_answer = false;
+    rider_ask_reports(app, effects);
+    app_load(app);
 }
 
 bool rider_answered(struct app *app, const struct event *event)
@@ -302,6 +316,9 @@ void card_follow(struct app *app, struct effects *effects)
     }
     if (!rider->has_card && app_location(app)->screen == SCREEN_REPORTS) {
         app_home(app);
+    }
+    if (rider->page != 0 && app_location(app)->screen != SCREEN_REPORTS) {
+        rider_turn_page(app, 0, effects); /* The other screens show the first rows. */
     }
     if (is_home && rider->parts != 0 && !rider->has_asked && app->link.state != LINK_OFFLINE) {
         rider->has_asked = true;

@@ -29,8 +29,13 @@ void card_offer_draft(struct app *app);
 /* Saves visit.offer on a new card, or on the one in use. It ends on the screen `card_made`. */
 void card_save_offer(struct app *app, struct effects *effects);
 
-/* Asks the hub for the errands that were done with the card. */
+/* Asks the hub to erase the card in use, if visit.rider.phone is its number. */
+void card_erase(struct app *app, struct effects *effects);
+
+/* Asks the hub for the page visit.rider.page of the errands that were done with the card. */
 void rider_ask_reports(struct app *app, struct effects *effects);
+/* Forgets the rows of the last page, and asks for these. */
+void rider_turn_page(struct app *app, int64_t page, struct effects *effects);
 /* The hub's answer came; false: it is not for this. */
 bool rider_answered(struct app *app, const struct event *event);
 

@@ -1,4 +1,4 @@
-/* Saves a visitor's details on a new card, or adds them to the card in use. */
+/* Saves a visitor's details on a new card, adds them to the card in use, or erases that card. */
 #include <stdio.h>
 #include <string.h>
 
@@ -54,6 +54,17 @@ void card_save_offer(struct app *app, struct effects *effects)
         }
         app_go_final(app, SCREEN_CARD_OFFER); /* The result shows the last submission. */
     }
+    app_send(app, &intent, effects);
+    wipe_memory(&intent.person, sizeof intent.person);
+}
+
+void card_erase(struct app *app, struct effects *effects)
+{
+    struct rider *rider = &app->visit.rider;
+    struct intent intent = {.kind = OP_CARD_END, .person.json = "{}"};
+    (void)str_copy(intent.card.id, sizeof intent.card.id, rider->card);
+    (void)str_copy(intent.person.phone, sizeof intent.person.phone, rider->phone);
+    wipe_memory(rider->phone, sizeof rider->phone);
     app_send(app, &intent, effects);
     wipe_memory(&intent.person, sizeof intent.person);
 }

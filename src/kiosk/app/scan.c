@@ -93,11 +93,17 @@ void rider_submitted(struct app *app, const struct event *event, struct effects 
     const struct submission *submission = &app->visit.submission;
     struct code code;
     enum op_kind kind = submission->intent.kind;
-    if ((kind != OP_CARD && kind != OP_CARD_ADD) || submission->state != SUBMISSION_ANSWERED ||
-        submission->intent.id != event->answer->id) {
+    if ((kind != OP_CARD && kind != OP_CARD_ADD && kind != OP_CARD_END) ||
+        submission->state != SUBMISSION_ANSWERED || submission->intent.id != event->answer->id) {
         return;
     }
-    if (submission_gives_slip(submission) && code_parse(submission->answer.qr, &code)) {
+    if (kind == OP_CARD_END) {
+        if (submission->answer.status == OK && submission->answer.verdict.code != VERDICT_REFUSED) {
+            card_drop(app);
+        }
+        app_go_final(app, SCREEN_CARD_END);
+        app_location_mutable(app)->arg = 1;
+    } else if (submission_gives_slip(submission) && code_parse(submission->answer.qr, &code)) {
         card_drop(app);
         app_drop_page_slip(app, effects);
         draft_wipe(&app->visit.draft);

@@ -251,6 +251,7 @@ void column_words(struct column *column, const struct word_key *words, size_t n,
 struct phone_page {
     enum msg title, hint, go;
     struct consent_facts consent;
+    const char *terms; /* instead of the consent's words, or NULL */
 };
 void chrome_phone_page(struct canvas *canvas, const struct phone_page *page);
 bool chrome_phone_key(struct app *app, uint32_t key);

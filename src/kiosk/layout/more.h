@@ -8,7 +8,7 @@
  * how to reach them. */
 void more_put_note(const struct canvas *canvas, struct column *column, enum msg words,
                    int64_t more);
-/* The rows that lead to the previous and to the next page of a staff list, where there is one.
+/* The rows that lead to the previous and to the next page of a list, where there is one.
  * Their action is ACT_SHOW with the index of the page. */
 void more_put_previous(const struct canvas *canvas, struct column *column, struct list_page page);
 void more_put_next(const struct canvas *canvas, struct column *column, struct list_page page);

@@ -71,10 +71,10 @@ void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int 
     }
     int door = (parts & CARD_DOOR) != 0 ? find_door(draft, find_kind(draft, catalogue)) : -1;
     bool is_for_children = draft_is_for_children(draft, catalogue);
-    /* Somebody who shares the number has another name. So has a further child, but not its parent.
-     */
-    bool is_holder =
-        uses && contact->name[0] == '\0' && (is_for_children || !draft->extras.is_sharer);
+    /* A sharer has another name, unless the card is hers or she books for a further child. */
+    bool is_holder = uses && contact->name[0] == '\0' &&
+                     (is_for_children || !draft->extras.is_sharer || draft->is_holders);
+    draft->is_holders = draft->is_holders && uses;
     contact->card_name = is_holder ? choose_name(draft_asks(draft, catalogue)->name, parts) : 0;
     draft->card = (struct draft_card){
         .is_used = uses,

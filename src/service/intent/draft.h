@@ -130,6 +130,7 @@ struct draft {
     struct booking_extras extras;
     /* One name for each place, where children are signed in and out. */
     char children[DRAFT_CHILDREN_MAX][DRAFT_NAME_SIZE];
+    bool is_holders;  /* a sharer's booking is for the holder of the card in use */
     bool was_open;    /* the visitor has read that there is room for them */
     bool has_shrunk;  /* places or hours that they had chosen are gone */
     uint64_t advised; /* phone number and session that the hub was asked about, hashed */

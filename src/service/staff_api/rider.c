@@ -22,39 +22,40 @@
 struct report {
     char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], ticket[TICKET_SIZE];
     bool is_joined;
+    enum { GROUP_FIRST_OF_KIND, GROUP_OPEN, GROUP_CLOSED } group;
     int64_t turn; /* when something happened to it last */
     instant at;
     struct request_status status;
 };
 
 struct told {
-    struct report reports[RIDER_REPORTS_MAX + 1]; /* The last place is scratch. */
+    struct report *reports; /* with room for every errand */
     struct report latest;
     size_t n;
-    int64_t more, accepted;
+    int64_t accepted;
 };
 
-static bool comes_before(const struct report *one, const struct report *other)
+static int compare_reports(const void *a, const void *b)
 {
-    bool is_open = request_is_open(one->status.state);
-    return is_open != request_is_open(other->status.state) ? is_open : one->turn > other->turn;
+    const struct report *one = a, *other = b;
+    return one->group != other->group ? (int)one->group - (int)other->group
+                                      : (one->turn < other->turn) - (one->turn > other->turn);
 }
 
-static void insert(struct told *told, const struct report *report)
+/* Many orders of one kind must not push another open request off the first page. */
+static void sort_reports(struct told *told)
 {
-    size_t i = told->n;
-    if (i == 0 || report->turn > told->latest.turn) {
-        told->latest = *report;
+    json_t *kinds = json_object();
+    qsort(told->reports, told->n, sizeof *told->reports, compare_reports);
+    for (struct report *one = told->reports; one < told->reports + told->n; one++) {
+        if (one->group == GROUP_OPEN && json_object_get(kinds, one->programme) == NULL) {
+            json_object_set_new(kinds, one->programme, json_true());
+            one->group = GROUP_FIRST_OF_KIND;
+        }
+        told->latest = one->turn >= told->latest.turn ? *one : told->latest;
     }
-    for (; i > 0 && comes_before(report, &told->reports[i - 1]); i--) {
-        told->reports[i] = told->reports[i - 1];
-    }
-    told->reports[i] = *report;
-    if (told->n < RIDER_REPORTS_MAX) {
-        told->n++;
-    } else {
-        told->more++;
-    }
+    qsort(told->reports, told->n, sizeof *told->reports, compare_reports);
+    json_decref(kinds);
 }
 
 /* `seen` has the requests so far, because a card and its successor may both have joined one. */
@@ -82,7 +83,8 @@ static void gather(struct store *store, int64_t op, json_t *seen, struct told *t
             (void)str_copy(report.programme, sizeof report.programme, query_text(query, 0));
             (void)str_copy(report.what, sizeof report.what, query_text(query, 5));
             (void)str_copy(report.ticket, sizeof report.ticket, query_text(query, 6));
-            insert(told, &report);
+            report.group = request_is_open(report.status.state) ? GROUP_OPEN : GROUP_CLOSED;
+            told->reports[told->n++] = report;
         }
     }
     query_end(query);
@@ -156,14 +158,15 @@ static size_t sort_bookings(struct store *store, struct card_errands errands, in
 }
 
 /* Kiosks of release 8f451ba1 show every state but "waiting" as booked, so they have a list of their
- * own. */
-static void put_bookings(struct store *store, struct card_errands errands, bool is_full,
-                         instant now, struct arena *arena, struct buf *out)
+ * own. Returns how many bookings the later pages have. */
+static int64_t put_bookings(struct store *store, struct card_errands errands, bool is_full,
+                            int64_t page, instant now, struct arena *arena, struct buf *out)
 {
+    int64_t n = -page * CARD_BOOKINGS_MAX; /* counts the rows from this page's first */
     struct dated *sorted = arena_array(arena, errands.n + 1, sizeof *sorted);
     size_t found = sort_bookings(store, errands, now, sorted);
     buf_puts(out, is_full ? ",\"booking_rows\":[" : ",\"bookings\":[");
-    for (size_t i = 0, n = 0; i < found && n < CARD_BOOKINGS_MAX; i++) {
+    for (size_t i = 0; i < found; i++) {
         struct query *query =
             db_query(store_db(store),
                      "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
@@ -174,8 +177,10 @@ static void put_bookings(struct store *store, struct card_errands errands, bool 
             enum booking_status status = booking_status_of(query_text(query, 2));
             bool is_lost = status == BOOKING_STATUS_MISSED || status == BOOKING_STATUS_CALLED_OFF;
             bool matters = booking_is_current(status) || (is_full && is_lost);
-            if (matters && find_open_series(store, query_text(query, 1)) != NULL) {
-                buf_puts(out, n++ > 0 ? ",{" : "{");
+            bool is_listed = matters && find_open_series(store, query_text(query, 1)) != NULL;
+            n += is_listed;
+            if (is_listed && n > 0 && n <= CARD_BOOKINGS_MAX) {
+                buf_puts(out, n > 1 ? ",{" : "{");
                 if (is_full) {
                     card_row_put(store, query_text(query, 4), false, now, out);
                     buf_putc(out, ',');
@@ -190,6 +195,7 @@ static void put_bookings(struct store *store, struct card_errands errands, bool 
         }
     }
     buf_putc(out, ']');
+    return n > CARD_BOOKINGS_MAX ? n - CARD_BOOKINGS_MAX : 0;
 }
 
 /* A request has no seats. Returns NULL if the errand is not to be repeated. */
@@ -232,40 +238,63 @@ static void put_repeats(struct store *store, struct card_errands errands, struct
     json_decref(seen);
 }
 
-void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
-                       instant now, struct buf *out)
+/* Returns how many requests the later pages have. */
+static int64_t put_requests(struct store *store, const struct told *told, int64_t page, instant now,
+                            struct buf *out)
 {
-    struct told told = {0};
+    size_t from = page > 0 ? (size_t)page * RIDER_REPORTS_MAX : 0, i = from;
+    if (told->n == 0) {
+        return 0;
+    }
+    size_t until = from + RIDER_REPORTS_MAX;
+    while (page == RIDER_ALL_OPEN && until < told->n &&
+           told->reports[until].group != GROUP_CLOSED) {
+        until++;
+    }
+    int64_t more = until < told->n ? (int64_t)(told->n - until) : 0;
+    buf_putc(out, ',');
+    put_members(store, &told->latest, now, out);
+    put_int(out, "accepted", told->accepted);
+    put_int(out, "more", more);
+    buf_puts(out, ",\"reports\":[");
+    for (; i < until && i < told->n; i++) {
+        buf_puts(out, i == from ? "{" : ",{");
+        put_members(store, &told->reports[i], now, out);
+        buf_putc(out, '}');
+    }
+    buf_putc(out, ']');
+    return more;
+}
+
+void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
+                       int64_t page, instant now, struct buf *out)
+{
     struct arena arena = {0};
+    int64_t next = 0;
     if (strlen(card) != HASH_SIZE || card_find(store, card, now) != CARD_IN_FORCE) {
         buf_puts(out, "{}");
         return;
     }
     struct card_errands errands = card_find_errands(store, keys, card, &arena);
+    struct told told = {.reports = arena_array(&arena, errands.n + 1, sizeof *told.reports)};
     json_t *seen = json_object();
     for (size_t i = errands.n; i > 0; i--) {
         gather(store, errands.ops[i - 1], seen, &told);
     }
     json_decref(seen);
+    sort_reports(&told);
+    page = page < (int64_t)errands.n ? page : (int64_t)errands.n;
     buf_printf(out, "{\"confirmed\":%s",
                card_is_confirmed(store, (const unsigned char *)card) ? "true" : "false");
     if (card_find_parts(store, card) != 0) {
-        put_bookings(store, errands, false, now, &arena, out);
-        put_bookings(store, errands, true, now, &arena, out);
+        (void)put_bookings(store, errands, false, 0, now, &arena, out);
+        next = put_bookings(store, errands, true, page > 0 ? page : 0, now, &arena, out);
         put_repeats(store, errands, out);
     }
-    arena_fini(&arena);
-    if (told.n > 0) {
-        buf_putc(out, ',');
-        put_members(store, &told.latest, now, out);
-        put_int(out, "accepted", told.accepted);
-        put_int(out, "more", told.more);
-        for (size_t i = 0; i < told.n; i++) {
-            buf_puts(out, i == 0 ? ",\"reports\":[{" : ",{");
-            put_members(store, &told.reports[i], now, out);
-            buf_puts(out, "}");
-        }
-        buf_puts(out, "]");
+    next += put_requests(store, &told, page, now, out);
+    if (next > 0) {
+        put_int(out, "next", next);
     }
-    buf_puts(out, "}");
+    buf_putc(out, '}');
+    arena_fini(&arena);
 }

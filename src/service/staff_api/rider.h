@@ -7,21 +7,24 @@
 #include "core/store/store.h"
 
 enum { RIDER_REPORTS_MAX = 6, CARD_BOOKINGS_MAX = 6, CARD_REPEATS_MAX = 6 };
+/* Instead of a page's number: the first page, and every further open request. */
+enum { RIDER_ALL_OPEN = -1 };
 
 /* Hub: appends the requests that were made with the card, for as long as their envelopes exist:
  * {"confirmed":…,"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,
  * "accepted":…}. With `confirmed` (features/riders/confirmation.h) those of its predecessors are
  * included. It is the only member if there is no request, and a card that is not in force gets {}.
- * Open requests come first, and then the later changed before the earlier. The one that changed
- * last is also at the top level. Every row has its words in "told" (card_row.h).
- * `more` counts those that are left out, and
+ * One open request of each kind comes first, then the other open ones, and within each group the
+ * later changed before the earlier. The one that changed last is also at the top level. Every row
+ * has its words in "told" (card_row.h). `more` counts the requests after this page, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * The rest of a status (core/store/records/request_status.h) follows each "state".
  * A card with saved details also gets its coming "bookings" [{"programme","title","state","at"}…],
  * except for children's, and "again" [{"programme","seats" or "fields"}…], the latest first.
  * "booking_rows" has the same bookings with their words, and the missed and called-off ones.
+ * `page` counts from 0 in both lists. "next" counts the rows of both that later pages have, if any.
  * card: its id (core/crypto/card.h), may be hostile. */
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
-                       instant now, struct buf *out);
+                       int64_t page, instant now, struct buf *out);
 
 #endif

@@ -293,7 +293,7 @@ static void handle_ask(struct handling *h)
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "card")) {
         rider_put_reports(h->server->store, h->server->keys, wire_text(h->body, "card"),
-                          server_now(h), &out);
+                          row_int(h->body, "page"), server_now(h), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "elsewhere")) {
         advice_put_elsewhere(h->server->store, wire_text(h->body, "session"), server_now(h), &out);

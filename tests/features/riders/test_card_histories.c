@@ -1,5 +1,6 @@
 /* Random histories of a couple who share a phone number, and of whoever finds their cards. After
- * each step, the hub must agree with a model of what every card lists and fills in.
+ * each step, the hub must agree with a model of what every card lists and fills in, and
+ * hub and kiosks must count a hand-out as far as each can know of the earlier ones.
  *
  *     test_card_histories [SEED COUNT] */
 #include <stdio.h>
@@ -10,6 +11,7 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 #include "core/store/repair/examine.h"
+#include "features/lending/hand_out.h"
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
 #include "service/staff_api/rider.h"
@@ -21,13 +23,18 @@
 #define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
 #define DOOR "\"fields\":{\"door\":{\"words\":\"%s\"}},\"shown\":{\"door\":[\"Where\",\"%s\"]}"
 
-enum { STEPS = 50, RECORDS_MAX = STEPS + 4, ONLINE = 0, OFFLINE = 1 };
+#define SUPPLY(id)                                                                                 \
+    ",[\"supply\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"group\":\"" id "\","        \
+    "\"name\":\"S\",\"count\":90,\"quota\":{\"times\":1,\"per\":\"day\"}}]"
+
+enum { STEPS = 60, RECORDS_MAX = STEPS + 12, ONLINE = 0, OFFLINE = 1 };
 
 static const char content[] =
     "[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"L\","
     "\"urgencies\":[{\"id\":\"usual\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":48}}],"
     "\"fields\":[{\"id\":\"door\",\"kind\":\"place\",\"place\":\"door\",\"class\":\"personal\","
-    "\"label\":\"Where\"}],\"contact\":{\"phone\":\"required\"}}]";
+    "\"label\":\"Where\"}],\"contact\":{\"phone\":\"required\"}}]" SUPPLY("tea") SUPPLY("soap")
+        SUPPLY("rice") SUPPLY("salt");
 
 /* A lost card is in the finder's hands, and works until it is stopped or replaced. */
 enum fate { HELD, LOST, STOPPED, REPLACED, ERASED };
@@ -38,6 +45,17 @@ struct card_model {
     enum fate fate;
     bool has_full_name;
     struct card_model *successor;
+    const char *synced_phone; /* while it worked, when the offline kiosk last synced */
+};
+
+struct share_model {
+    const char *item;
+    const struct card_model *card;
+    const char *phone; /* NULL: a correction or an erasure has made it unclear whose it is */
+    int kiosk;
+    day_number day;
+    struct op_id op;
+    bool is_unsent;
 };
 
 struct errand_model {
@@ -55,7 +73,8 @@ struct stage {
     int step;
     struct card_model cards[RECORDS_MAX];
     struct errand_model errands[RECORDS_MAX];
-    size_t cards_n, errands_n;
+    struct share_model shares[RECORDS_MAX];
+    size_t cards_n, errands_n, shares_n;
 };
 
 static size_t draw(struct stage *s, size_t n)
@@ -94,7 +113,7 @@ static struct intent_answer submit(struct stage *s, int kiosk, struct intent *in
     CHECK(str_copy(intent->person.json, sizeof intent->person.json, personal));
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
-    if (kiosk == ONLINE) {
+    if (kiosk == ONLINE || intent->link == INTENT_LINK_ONLINE) {
         CHECK(link_settle(&s->world.kiosks[kiosk], &s->world.hub));
         CHECK(intent_read_verdict(maker.store, &answer));
     }
@@ -221,6 +240,9 @@ static void correct(struct stage *s, struct errand_model *errand)
                               agrees ? "yes" : "no")));
     *(is_door ? &errand->door : &errand->phone) = value;
     if (agrees && works(card)) {
+        for (size_t i = 0; !is_door && i < s->shares_n; i++) {
+            s->shares[i].phone = NULL;
+        }
         *(is_door ? &card->door : &card->phone) = value;
     }
 }
@@ -235,6 +257,21 @@ static void add_full_name(struct stage *s, struct card_model *card, const char *
     card->has_full_name = card->has_full_name || is_allowed;
 }
 
+static void erase(struct stage *s, struct card_model *card, const char *phone)
+{
+    struct intent intent = {.kind = OP_CARD_END};
+    if (!works(card)) {
+        return;
+    }
+    bool is_allowed = str_equal(phone, card->phone);
+    memcpy(intent.card.id, card->id, sizeof card->id);
+    CHECK_INT(submit(s, ONLINE, &intent, phone, "{}").verdict.code,
+              is_allowed ? VERDICT_ACCEPTED : VERDICT_REFUSED);
+    CHECK_INT(card_find(s->world.kiosks[ONLINE].store, card->id, s->world.clock.wall),
+              is_allowed ? CARD_REPLACED : CARD_IN_FORCE);
+    card->fate = is_allowed ? ERASED : card->fate;
+}
+
 static void try_to_change_as_finder(struct stage *s, struct card_model *card)
 {
     struct intent intent = {.kind = OP_CARD_ADD, .card.parts = draw(s, 2) ? CARD_DOOR : CARD_PHONE};
@@ -245,15 +282,88 @@ static void try_to_change_as_finder(struct stage *s, struct card_model *card)
             .verdict.code,
         VERDICT_REFUSED);
     add_full_name(s, card, "13700000000");
+    erase(s, card, "13700000000");
 }
 
-static void erase(struct stage *s, struct card_model *card)
+/* What the model demands of a verdict. After corrections, it leaves some cases open. */
+enum demand { MUST_GIVE, MAY_REFUSE, MUST_REFUSE };
+
+static enum demand find_demand(const struct stage *s, const struct share_model *share)
 {
-    struct intent intent = {.kind = OP_CARD_END};
-    if (works(card)) {
-        memcpy(intent.card.id, card->id, sizeof card->id);
-        CHECK_INT(submit(s, ONLINE, &intent, "", "").verdict.code, VERDICT_ACCEPTED);
-        card->fate = ERASED;
+    enum demand demand = MUST_GIVE;
+    const struct card_model *card = share->card;
+    for (const struct share_model *one = s->shares; one < s->shares + s->shares_n; one++) {
+        if (one == share || one->day != share->day || !str_equal(one->item, share->item)) {
+            continue;
+        }
+        bool is_same =
+            one->phone != NULL && share->phone != NULL && str_equal(one->phone, share->phone);
+        bool is_at_hub = !one->is_unsent && (is_same || (works(one->card) && works(card) &&
+                                                         str_equal(one->card->phone, card->phone)));
+        bool is_at_kiosk = one->kiosk == OFFLINE && one->card->synced_phone != NULL &&
+                           str_equal(one->card->synced_phone,
+                                     card->synced_phone != NULL ? card->synced_phone : "");
+        if (share->is_unsent ? is_at_kiosk : is_at_hub) {
+            return MUST_REFUSE;
+        }
+        demand = is_same || one->phone == NULL || share->phone == NULL ? MAY_REFUSE : demand;
+    }
+    return demand;
+}
+
+static void check_demand(const struct stage *s, const struct share_model *share, bool is_refused)
+{
+    enum demand demand = find_demand(s, share);
+    if (demand != MAY_REFUSE) {
+        CHECK_INT(is_refused, demand == MUST_REFUSE);
+    }
+}
+
+static void take_share(struct stage *s, const struct card_model *card, const char *item, int kiosk,
+                       enum intent_link link)
+{
+    struct intent intent = {
+        .kind = OP_HAND_OUT, .link = link, .hand_out.n = 1, .person.erase_days = 1};
+    bool is_offline = link == INTENT_LINK_OFFLINE;
+    if (card_find(s->world.kiosks[kiosk].store, card->id, s->world.clock.wall) != CARD_IN_FORCE) {
+        return;
+    }
+    CHECK(str_copy(intent.hand_out.item, sizeof intent.hand_out.item, item));
+    CHECK(str_copy(intent.hand_out.group, sizeof intent.hand_out.group, item));
+    memcpy(intent.person.card, card->id, sizeof card->id);
+    struct intent_answer answer = submit(s, kiosk, &intent, "", "{}");
+    struct share_model share = {.item = item,
+                                .card = card,
+                                .phone = is_offline ? card->synced_phone : card->phone,
+                                .kiosk = kiosk,
+                                .day = day_of_instant(s->world.clock.wall),
+                                .op = answer.op,
+                                .is_unsent = is_offline};
+    CHECK(hand_out_is_given(&answer.verdict) || answer.verdict.reason == REASON_QUOTA);
+    check_demand(s, &share, answer.verdict.reason == REASON_QUOTA);
+    if (hand_out_is_given(&answer.verdict)) {
+        s->shares[s->shares_n++] = share;
+    }
+}
+
+/* Staff must learn of a share too many, also if its card was stopped or replaced meanwhile. */
+static void count_late_shares(struct stage *s)
+{
+    for (struct share_model *one = s->shares; one < s->shares + s->shares_n; one++) {
+        if (!one->is_unsent) {
+            continue;
+        }
+        const struct card_model *last = find_last(one->card);
+        one->is_unsent = false;
+        one->phone = last->fate == ERASED ? NULL : last->phone;
+        if (one->day == day_of_instant(s->world.clock.wall) && one->phone != NULL) {
+            check_demand(
+                s, one,
+                db_int(s->world.hub.store->db, 0,
+                       "SELECT 1 FROM staff_item i JOIN op o ON i.detail = CAST(o.n AS TEXT)"
+                       " WHERE i.kind = ?1 AND o.id = ?2",
+                       "sb", HAND_OUT_OVER_QUOTA, one->op.bytes, sizeof one->op.bytes) != 0);
+        }
     }
 }
 
@@ -261,6 +371,10 @@ static void erase(struct stage *s, struct card_model *card)
 static void reconnect(struct stage *s)
 {
     world_settle(&s->world);
+    count_late_shares(s);
+    for (struct card_model *card = s->cards; card < s->cards + s->cards_n; card++) {
+        card->synced_phone = works(card) ? card->phone : NULL;
+    }
     for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
         if (one->is_unsent) {
             one->card = works(one->card) ? one->card : NULL;
@@ -273,7 +387,7 @@ static void reconnect(struct stage *s)
 
 static void act(struct stage *s)
 {
-    size_t roll = s->step < 2 ? 0 : draw(s, 22);
+    size_t roll = s->step < 2 ? 0 : draw(s, 28);
     if (roll < 2) {
         (void)make_card(s, s->cards_n % 2 ? "Husband" : "Wife", "13800000000", true);
         return;
@@ -297,8 +411,11 @@ static void act(struct stage *s)
         try_to_change_as_finder(s, card);
     } else if (roll < 20) {
         add_full_name(s, card, card->phone);
+    } else if (roll < 22) {
+        erase(s, card, card->phone);
     } else {
-        erase(s, card);
+        take_share(s, card, draw(s, 2) ? "tea" : "soap", roll < 24 ? ONLINE : OFFLINE,
+                   roll < 24 ? INTENT_LINK_ONLINE : INTENT_LINK_OFFLINE);
     }
 }
 
@@ -327,6 +444,23 @@ static void check_details(struct stage *s, int64_t op, const char *phone, const 
     json_decref(details);
 }
 
+/* Counts the rows on all pages that the list leads to. */
+static size_t count_rows(struct stage *s, const struct card_model *card)
+{
+    size_t n = 0;
+    for (int64_t page = 0, next = 1; next > 0 && page < RECORDS_MAX; page++) {
+        struct buf text = {0};
+        rider_put_reports(s->world.hub.store, &s->world.hub.keys, card->id, page,
+                          s->world.clock.wall, &text);
+        json_t *answer = json_loads(text.data, 0, NULL);
+        n += json_array_size(json_object_get(answer, "reports"));
+        next = row_int(answer, "next");
+        json_decref(answer);
+        buf_fini(&text);
+    }
+    return n;
+}
+
 static void check_list(struct stage *s, const struct card_model *card, const char *seen)
 {
     struct card_errands listed =
@@ -342,12 +476,8 @@ static void check_list(struct stage *s, const struct card_model *card, const cha
         CHECK(strstr(seen, one->ticket) == NULL);
         expected += is_own;
     }
-    json_t *answer = json_loads(seen, 0, NULL);
-
-    CHECK_INT(json_array_size(json_object_get(answer, "reports")) + (size_t)row_int(answer, "more"),
-              expected);
+    CHECK_INT(count_rows(s, card), expected);
     CHECK(!strstr(seen, card->phone) && !strstr(seen, "Flat") && !strstr(seen, card->name));
-    json_decref(answer);
 }
 
 static void check_quota(struct stage *s, const struct card_model *card)
@@ -369,7 +499,7 @@ static void check_model(struct stage *s)
     struct store *hub = s->world.hub.store;
     for (const struct card_model *card = s->cards; card < s->cards + s->cards_n; card++) {
         struct buf seen = {0};
-        rider_put_reports(hub, &s->world.hub.keys, card->id, s->world.clock.wall, &seen);
+        rider_put_reports(hub, &s->world.hub.keys, card->id, 0, s->world.clock.wall, &seen);
         if (works(card)) {
             check_details(s, card_find_op(hub, card->id), card->phone, card->door);
             check_list(s, card, seen.data);
@@ -406,11 +536,34 @@ static void lose_to_a_meddler(struct stage *s, bool is_before_upgrade)
     struct card_model *card = make_card(s, "Wife", "13800000000", true);
     (void)file_leak(s, card, ONLINE, false);
     try_to_change_as_finder(s, card);
-    (is_before_upgrade ? stop_as_released : erase)(s, card);
+    if (is_before_upgrade) {
+        stop_as_released(s, card);
+    } else {
+        erase(s, card, card->phone); /* He knows her number. */
+    }
     world_hub_time(&s->world);
     replace(s, card, make_card(s, "Finder", "13700000001", false));
     replace(s, card, make_card(s, card->name, card->phone, false));
     CHECK_INT(card->fate, REPLACED);
+}
+
+/* The offline kiosk gives rice while it has a network, and salt to a card that was stopped. */
+static void try_to_double_a_quota(struct stage *s)
+{
+    struct card_model *first = make_card(s, "Rider", "13600000000", false);
+    struct card_model *only = make_card(s, "Other", "13600000001", false);
+    reconnect(s);
+    take_share(s, first, "rice", OFFLINE, INTENT_LINK_ONLINE);
+    struct card_model *second = make_card(s, "Rider", first->phone, false);
+    reconnect(s);
+    take_share(s, first, "rice", OFFLINE, INTENT_LINK_OFFLINE);
+    take_share(s, second, "rice", OFFLINE, INTENT_LINK_OFFLINE);
+    take_share(s, only, "salt", ONLINE, INTENT_LINK_ONLINE);
+    stop(s, only);
+    world_hub_time(&s->world);
+    take_share(s, only, "salt", OFFLINE, INTENT_LINK_OFFLINE);
+    reconnect(s);
+    CHECK_INT(s->shares_n, 3);
 }
 
 static void play(struct stage *s, int64_t seed)
@@ -420,6 +573,7 @@ static void play(struct stage *s, int64_t seed)
     world_start_with(&s->world, 2, content);
     hire(&s->world, "li", MEMBER_HEAD, "demo", &s->clerk);
     lose_to_a_meddler(s, seed % 2 == 0);
+    try_to_double_a_quota(s);
     for (; s->step < STEPS && check_failures == 0; s->step++) {
         size_t roll = draw(s, 10);
         s->world.clock.wall += 11 * (instant)MINUTE_S;

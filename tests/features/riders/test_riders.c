@@ -76,7 +76,7 @@ static void file_with(struct test_kiosk *kiosk, const char *card, char ticket[TI
 
 static void put_reports(struct world *world, const char *card, struct buf *out)
 {
-    rider_put_reports(world->hub.store, &world->hub.keys, card, world->clock.wall, out);
+    rider_put_reports(world->hub.store, &world->hub.keys, card, 0, world->clock.wall, out);
 }
 
 static void test_known_everywhere(void)

@@ -83,7 +83,9 @@ static void look_at_present(struct walk *walk)
     app_go(app, SCREEN_REPORTS, "");
     app_location_mutable(app)->arg = 1; /* The hub was asked, and these reports are its answer. */
     rider->can_confirm = true;
+    rider->page = rider->next = 1;
     look(walk, "the reports of a card");
+    rider->page = 0;
     app_back(app);
 }
 
@@ -161,6 +163,8 @@ static void look_at_saved_card(struct walk *walk)
     card_begin(app);
     (void)str_copy(app->visit.draft.contact.name, DRAFT_NAME_SIZE, "Wang");
     walk_type_new_phone(walk);
+    char phone[PHONE_SIZE];
+    (void)str_copy(phone, sizeof phone, app->visit.draft.contact.phone);
     look(walk, "a new card");
     card_offer_draft(app);
     look(walk, "the offer of a card");
@@ -169,6 +173,15 @@ static void look_at_saved_card(struct walk *walk)
     (void)code_parse(app->visit.submission.answer.qr, &card);
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
         look_along(walk, &card, ways[i]);
+    }
+    for (int is_holder = 0; is_holder <= 1; is_holder++) {
+        world_type(walk->world, is_holder ? phone : "13700000000", 100);
+        world_wait(walk->world, 100);
+        walk_find(walk, "#submit");
+        look(walk, "the end of a card");
+        if (!is_holder) {
+            walk_find(walk, "#submit");
+        }
     }
 }
 

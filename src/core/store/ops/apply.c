@@ -156,8 +156,8 @@ static void envelope_insert(struct application *a)
     if (e == NULL) {
         return;
     }
-    /* An addition's key only proves the card's phone number, which staff may correct later. */
-    bool drops_key = is_hub(a->store) && a->kind == OP_CARD_ADD;
+    /* These keys only prove a card's phone number, which may be corrected or erased. */
+    bool drops_key = is_hub(a->store) && (a->kind == OP_CARD_ADD || a->kind == OP_CARD_END);
     instant over_at = a->over_at != 0 ? a->over_at : a->judged_at;
     int64_t erase_at =
         is_hub(a->store) && !a->stays_open ? over_at + e->erase_days * (int64_t)DAY_S : 0;

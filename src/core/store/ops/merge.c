@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/crypto/card.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/ops/replica.h"
@@ -92,6 +93,21 @@ static void note_dispute(struct store *store, const char *id_hex, struct query *
     }
 }
 
+/* A card's id gives no phone number away, and an offline kiosk counts the quota by it. */
+static bool keeps_key(struct store *store, int64_t op, int kind, const struct verdict *verdict)
+{
+    if (kind != OP_HAND_OUT || verdict->code != VERDICT_ACCEPTED) {
+        return false;
+    }
+    size_t len = 0;
+    struct query *query =
+        db_query(store->db, "SELECT contact FROM envelope WHERE op = ?1", "i", op);
+    const unsigned char *key = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    bool is_card = key != NULL && len == HASH_SIZE && card_is_key(key);
+    query_end(query);
+    return is_card;
+}
+
 static void take_verdict(struct store *store, const char *id_hex, const json_t *object)
 {
     struct op_id id;
@@ -121,7 +137,7 @@ static void take_verdict(struct store *store, const char *id_hex, const json_t *
            " WHERE n = ?1",
            "isssi", n, verdict_code_word(verdict.code), reason_word(verdict.reason), data.data,
            verdict.judged_at);
-    if (verdict.code != VERDICT_PROVISIONAL) {
+    if (verdict.code != VERDICT_PROVISIONAL && !keeps_key(store, n, kind, &verdict)) {
         /* The contact key may lie here only as long as the op waits for the hub: beside
          * a masked number it would give the whole one away. */
         db_run(store->db,

@@ -82,7 +82,7 @@ static void put_own_reports(struct report *report)
     struct html *html = &report->visit.html;
     struct buf text = {0};
     rider_put_reports(html->store, report->visit.call->host->keys, report->origin.code.id,
-                      html->now, &text);
+                      RIDER_ALL_OPEN, html->now, &text);
     json_t *answer = json_loads(text.data, 0, NULL);
     const json_t *rows = json_object_get(answer, "reports");
     html_card_begin(html, (struct web_card){html_say(html, MSG_REPORTS_TITLE), .id = "own"});

@@ -1,7 +1,10 @@
 /* What one phone number may book, said when it has been typed and not after the last page. */
 #include "base/hash.h"
 #include "core/content/catalogue/phone_lookup.h"
+#include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"
+
+enum { FOR_HOLDER = 1 }; /* ACT_SHARE's arg: the second person holds the card in use */
 
 static bool is_filling_in(const struct app *app)
 {
@@ -43,13 +46,21 @@ static struct row way(const struct canvas *canvas, const char *id, struct action
 void limit_put_ways(const struct canvas *canvas, struct column *column, enum reason reason,
                     int32_t limit)
 {
-    struct row rows[2];
+    const struct draft *draft = &canvas->app->visit.draft;
+    struct row rows[3];
     size_t n = 0;
     if (reason != REASON_ALREADY_BOOKED && reason != REASON_TOO_MANY_BOOKINGS) {
         return;
     }
     if (reason == REASON_ALREADY_BOOKED && limit == 1 && app_can_book_more(canvas->app) &&
-        canvas->app->visit.draft.kind == DRAFT_BOOKING) {
+        draft->kind == DRAFT_BOOKING) {
+        if (draft->contact.card_name != 0 &&
+            !draft_is_for_children(draft, canvas->app->setup.catalogue)) {
+            rows[n] = way(canvas, "limit.holder", (struct action){ACT_SHARE, FOR_HOLDER, NULL},
+                          "scan", MSG_LIMIT_HOLDER, MSG_COUNT);
+            rows[n++].line = TF(canvas, MSG_LIMIT_HOLDER_LINE,
+                                card_part_words(canvas, draft->contact.card_name));
+        }
         rows[n++] = way(canvas, "limit.sharer", (struct action){.kind = ACT_SHARE}, "users",
                         MSG_LIMIT_SHARER, MSG_LIMIT_SHARER_LINE);
     }
@@ -64,6 +75,7 @@ bool limit_act(struct app *app, const struct action *action)
 {
     if (action->kind == ACT_SHARE) {
         app->visit.draft.extras.is_sharer = true;
+        app->visit.draft.is_holders = action->arg == FOR_HOLDER;
         app_back(app);
     }
     return action->kind == ACT_SHARE;

@@ -2,6 +2,7 @@
 
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
+#include "kiosk/screens/forms/form.h"
 
 /* location.arg: the form's page, and whether the review opened it. */
 enum { EDIT_BIT = 0x100, PAGE_MASK = 0xff };
@@ -71,6 +72,37 @@ void flow_to_review(struct app *app)
     }
 }
 
+bool flow_ask_for_missing(struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
+                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
+                                          : NULL;
+    int child = draft_is_for_children(draft, app->setup.catalogue) && !draft->card.has_children
+                    ? draft_find_unnamed_child(draft)
+                    : -1;
+    if (child >= 0) {
+        flow_edit(app, FLOW_CHILDREN, child);
+        return true;
+    }
+    for (size_t i = 0; kind && i < form_fields_len(kind); i++) {
+        if (draft_is_missing(draft, kind, i)) {
+            flow_edit(app, FLOW_FORM, form_page_arg((struct form_page){PAGE_QUESTION, i}));
+            return true;
+        }
+    }
+    if (kind && !draft->contact.has_agreed && draft_has_sealed(draft, kind)) {
+        flow_edit(app, FLOW_FORM,
+                  form_page_arg((struct form_page){PAGE_CONSENT, form_fields_len(kind)}));
+        return true;
+    }
+    if (!draft_contact_is_complete(&draft->contact, draft_policy(app))) {
+        flow_edit(app, FLOW_CONTACT, 0);
+        return true;
+    }
+    return false;
+}
+
 void flow_next(struct app *app, enum flow_step from)
 {
     card_fill_draft(app);
@@ -80,6 +112,10 @@ void flow_next(struct app *app, enum flow_step from)
     }
     if (app->visit.draft.kind == DRAFT_LOAN || app->visit.draft.kind == DRAFT_NAMING) {
         app_back(app); /* the page before says what there is to check */
+        return;
+    }
+    /* With another phone number or none, the card no longer answers for the door and consent. */
+    if (from == FLOW_CONTACT && flow_ask_for_missing(app)) {
         return;
     }
     /* After 不用卡, the contact is missing too. */

@@ -16,6 +16,9 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
 void flow_next(struct app *app, enum flow_step from);
 /* Goes to the review, after the questions about outside readers that are still open. */
 void flow_to_review(struct app *app);
+/* A page that was opened from the review can be left by its back button, and new content may ask
+ * for more. This opens the first page that still needs something; false: there is none. */
+bool flow_ask_for_missing(struct app *app);
 /* Opens a step from the review: its “next” leads back there. */
 void flow_edit(struct app *app, enum flow_step step, int page);
 /* Whether this place was opened by flow_edit, and which page of the form or which child it shows.

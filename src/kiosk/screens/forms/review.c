@@ -494,37 +494,6 @@ static void view(const struct app *app, struct canvas *canvas)
                          can_submit(app) || app->model.has_session ? 1 : 0);
 }
 
-/* A page that was opened from here can be left by its back button, and new content may ask for
- * more. This opens the first page that still needs something; false: there is none. */
-static bool ask_for_missing(struct app *app)
-{
-    const struct draft *draft = &app->visit.draft;
-    const struct request_kind *kind = kind_of(app);
-    int child = draft_is_for_children(draft, app->setup.catalogue) && !draft->card.has_children
-                    ? draft_find_unnamed_child(draft)
-                    : -1;
-    if (child >= 0) {
-        flow_edit(app, FLOW_CHILDREN, child);
-        return true;
-    }
-    for (size_t i = 0; kind && i < form_fields_len(kind); i++) {
-        if (draft_is_missing(draft, kind, i)) {
-            flow_edit(app, FLOW_FORM, form_page_arg((struct form_page){PAGE_QUESTION, i}));
-            return true;
-        }
-    }
-    if (kind && !draft->contact.has_agreed && draft_has_sealed(draft, kind)) {
-        flow_edit(app, FLOW_FORM,
-                  form_page_arg((struct form_page){PAGE_CONSENT, form_fields_len(kind)}));
-        return true;
-    }
-    if (!draft_contact_is_complete(&draft->contact, draft_policy(app))) {
-        flow_edit(app, FLOW_CONTACT, 0);
-        return true;
-    }
-    return false;
-}
-
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     /* While an intent is on its way nothing may change under it; one may leave, though. */
@@ -550,10 +519,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return true;
     case ACT_CARD_DROP:
         card_drop(app);
-        (void)ask_for_missing(app);
+        (void)flow_ask_for_missing(app);
         return true;
     case ACT_SUBMIT:
-        if (!ask_for_missing(app)) {
+        if (!flow_ask_for_missing(app)) {
             answers_send(app, effects);
         }
         return true;

@@ -277,7 +277,8 @@ static void view_phone(const struct app *app, struct canvas *canvas)
                                   is_for_other ? MSG_SUPPLY_FOR_OTHER_LINE : MSG_SUPPLY_PHONE_HINT,
                                   MSG_SUPPLY_GO,
                                   {.subject = CONSENT_HAND_OUT,
-                                   .erase_days = count_days_kept(app, supply_of(app))}});
+                                   .erase_days = count_days_kept(app, supply_of(app))},
+                                  NULL});
 }
 
 static void key_phone(struct app *app, uint32_t key, struct effects *effects)

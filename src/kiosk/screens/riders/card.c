@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "base/str.h"
+#include "base/wipe.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/slip_state.h"
@@ -11,34 +13,49 @@
 
 /* A rider's card for a phone number, and the pages that tell of any card's beginning and end. */
 
-/* The same page asks for the card's number before a detail is added, which keeps a finder out. */
+/* The same page asks for the card's number before a detail is added or the card is erased, which
+ * keeps a finder out. The location's ref says which. */
 static bool is_adding(const struct app *app)
 {
-    return app_location(app)->ref[0] != '\0';
+    return str_equal(app_location(app)->ref, "add");
+}
+
+static bool is_ending(const struct app *app)
+{
+    return str_equal(app_location(app)->ref, "end");
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    bool adds = is_adding(app);
-    chrome_phone_page(canvas,
-                      &(struct phone_page){adds ? MSG_CARDS_PHONE : MSG_CARD_TITLE,
-                                           adds ? MSG_CARD_ADD_WHY : MSG_CARD_HINT,
-                                           adds ? MSG_CARD_ADD : MSG_CARD_GO,
-                                           {.subject = CONSENT_CARD, .erase_days = CARD_DAYS}});
+    struct phone_page page = {.title = MSG_CARD_TITLE,
+                              .hint = MSG_CARD_HINT,
+                              .go = MSG_CARD_GO,
+                              .consent = {.subject = CONSENT_CARD, .erase_days = CARD_DAYS}};
+    if (is_adding(app) || is_ending(app)) {
+        page.title = MSG_CARDS_PHONE;
+        page.hint = MSG_CARD_ADD_WHY;
+        page.go = is_ending(app) ? MSG_CARD_END : MSG_CARD_ADD;
+        page.terms = is_ending(app) ? T(canvas, MSG_CARD_PROOF_ONLY) : NULL;
+    }
+    chrome_phone_page(canvas, &page);
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     if (chrome_phone_key(app, code)) {
-        (is_adding(app) ? card_save_offer : rider_make_card)(app, effects);
+        (is_adding(app)   ? card_save_offer
+         : is_ending(app) ? card_erase
+                          : rider_make_card)(app, effects);
     }
 }
 
 static void follow(struct app *app, struct effects *effects)
 {
+    const struct visit *visit = &app->visit;
     (void)effects;
-    if (is_adding(app) && app->visit.offer.parts == 0) { /* The card was dropped. */
-        app_home(app);
+    if ((is_adding(app) && visit->offer.parts == 0) ||
+        (is_ending(app) && !visit->rider.has_card && visit->submission.state != SUBMISSION_SENT)) {
+        app_home(app); /* The card was dropped. */
     }
 }
 
@@ -165,7 +182,7 @@ static void body_made(const struct canvas *canvas, struct column *column)
         return;
     }
     if (!is_made(app)) {
-        column_title(column, T(canvas, MSG_RESULT_FAILED),
+        column_title(column, T(canvas, MSG_RESULT_REFUSED),
                      T(canvas, has_other_phone(app) ? MSG_CARDS_OTHER_NUMBER : MSG_CARD_FAILED));
         return;
     }
@@ -252,21 +269,27 @@ static bool act_made(struct app *app, const struct action *action, struct effect
 const struct screen screen_card_made = {
     .name = "card_made", .prints = fill_link_slip, .view = view_made, .act = act_made};
 
-/* ---- its holder ends it; the location's arg is 1 once that is sent ---- */
+/* ---- its holder ends it; the location's arg is 1 once that is answered ---- */
 
 static void body_end(const struct canvas *canvas, struct column *column)
 {
-    const struct submission *submission = &canvas->app->visit.submission;
-    bool is_answered =
-        app_location(canvas->app)->arg != 0 && submission->state == SUBMISSION_ANSWERED;
-    if (is_answered && submission->answer.status != OK) {
-        column_title(column, T(canvas, MSG_RESULT_FAILED), T(canvas, MSG_CARD_FAILED));
+    const struct intent_answer *answer = &canvas->app->visit.submission.answer;
+    bool is_answered = app_location(canvas->app)->arg != 0;
+    if (is_answered && (answer->status != OK || answer->verdict.code == VERDICT_REFUSED)) {
+        column_title(
+            column, T(canvas, MSG_RESULT_REFUSED),
+            T(canvas, has_other_phone(canvas->app) ? MSG_CARDS_OTHER_NUMBER : MSG_CARD_FAILED));
+        return;
+    }
+    if (is_answered && answer->verdict.code != VERDICT_ACCEPTED) {
+        column_title(column, T(canvas, MSG_CARD_ADD_WAITS), T(canvas, MSG_CARD_END_WAITS_LINE));
         return;
     }
     const char *lines[] = {T(canvas, MSG_CARD_END_ERASES), T(canvas, MSG_CARD_END_KEEPS),
-                           T(canvas, MSG_CARD_END_ANEW)};
+                           T(canvas, MSG_CARD_END_ANEW), T(canvas, MSG_CARD_END_PROOF)};
     column_title(column, T(canvas, is_answered ? MSG_SCAN_REPLACED_TITLE : MSG_CARD_END), NULL);
-    column_points(column, &(struct points){.lines = lines, .n = sizeof lines / sizeof lines[0]});
+    column_points(column, &(struct points){.lines = lines,
+                                           .n = sizeof lines / sizeof lines[0] - is_answered});
 }
 
 static void view_end(const struct app *app, struct canvas *canvas)
@@ -274,7 +297,7 @@ static void view_end(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     struct button next = {
         .tap = {.id = "submit", .action = {.kind = ACT_SUBMIT}, .is_submit = true},
-        .label = T(canvas, MSG_CARD_END),
+        .label = T(canvas, app_location(app)->arg != 0 ? MSG_CARD_AGAIN : MSG_CARD_END),
         .kind = BUTTON_FILLED};
     if (!app->visit.rider.has_card) {
         next = done_button(canvas);
@@ -285,12 +308,11 @@ static void view_end(const struct app *app, struct canvas *canvas)
 
 static bool act_end(struct app *app, const struct action *action, struct effects *effects)
 {
+    (void)effects;
     if (action->kind == ACT_SUBMIT) {
-        struct intent intent = {.kind = OP_CARD_END};
-        memcpy(intent.card.id, app->visit.rider.card, sizeof intent.card.id);
-        app_location_mutable(app)->arg = 1;
-        app_send(app, &intent, effects);
-        card_drop(app);
+        app_location_mutable(app)->arg = 0;
+        wipe_memory(app->visit.rider.phone, sizeof app->visit.rider.phone);
+        app_go(app, SCREEN_CARD, "end");
     }
     return action->kind == ACT_SUBMIT;
 }

@@ -61,7 +61,8 @@ const char *rider_greeting(const struct canvas *canvas)
     }
     if (canvas->app->visit.visitor != VISITOR_RIDER && rider->parts != 0) {
         size_t n = reports_list(canvas, CARD_LIST_OPEN, NULL, 0);
-        bool is_cut = rider->reports_more > 0 && rider->reports[RIDER_REPORTS_MAX - 1].is_open;
+        bool is_cut = rider->next > rider->reports_more ||
+                      (rider->reports_more > 0 && rider->reports[RIDER_REPORTS_MAX - 1].is_open);
         return n > 0 && !is_cut ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, (int64_t)n))
                                 : T(canvas, MSG_CARD_WELCOME);
     }

@@ -129,12 +129,15 @@ static void body(const struct canvas *canvas, struct column *column)
                  : rider->is_confirmed ? T(canvas, MSG_REPORTS_CONFIRMED)
                                        : NULL);
     column_content(column);
+    struct list_page page = {rider->page, rider->next};
+    more_put_previous(canvas, column, page);
     if (n > 0) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "ticket", NULL, T(canvas, MSG_REPORTS_USE_SLIP)});
         column_rows(column, rows, n);
-        more_put_note(canvas, column, MSG_LIST_FOUND_MORE, rider->reports_more);
-    } else {
+        more_put_next(canvas, column, page);
+        more_put_note(canvas, column, MSG_LIST_FOUND_MORE, page.more > 0 ? 0 : rider->reports_more);
+    } else if (page.index == 0 || !rider->has_answer) {
         struct banner banner = without_reports(canvas);
         column_banner(column, &banner);
     }
@@ -169,5 +172,14 @@ static void follow(struct app *app, struct effects *effects)
     }
 }
 
+static bool act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (action->kind == ACT_SHOW) {
+        app_location_mutable(app)->page = 0;
+        rider_turn_page(app, action->arg, effects);
+    }
+    return action->kind == ACT_SHOW;
+}
+
 const struct screen screen_reports = {
-    .name = "reports", .load = own_lookup_load, .view = view, .follow = follow};
+    .name = "reports", .load = own_lookup_load, .view = view, .act = act, .follow = follow};

@@ -15,7 +15,7 @@ from plain_client import Page
 from stage import PATIENCE_S, ROOT, free_port, wait_until
 from hub.web.test_drafts import Tab
 from hub.web.test_officer import magick, make_photo
-from system.e2e.test_riders import Rider
+from system.e2e.test_riders import PHONE as RIDER_PHONE, Rider
 
 MARKUP = '"><img src=x onerror=a=1>'
 HOLE = {"f.a.place.at": "road/river-road/swap", "f.a.what": "hole", "f.a.passable": "yes"}
@@ -393,7 +393,8 @@ class KioskTest(ReportTest):
         newer = self.print_card(kiosk)[len(self.url):]
         self.assertEqual((self.ask(path).status, self.ask(newer).status), (200, 200))
         kiosk.scan(*kiosk.slips()[-4].qr_texts())
-        for what in ("rider.reports", "card.end", "submit"):
+        for what in ("rider.reports", "card.end", "submit", *(f"key.{one}" for one in RIDER_PHONE),
+                     "submit"):
             kiosk.tap(what)
         kiosk.wait_handed_over()
         self.assertEqual((self.ask(path).status, self.ask(newer).status), (410, 200))
