@@ -574,6 +574,7 @@ const struct catalogue *store_catalogue(struct store *store)
 
 void due_set(struct store *store, const char *kind, const char *key, instant at)
 {
+    assert(strlen(kind) < sizeof(struct due_row){0}.kind);
     if (store->is_rebuilding) {
         return;
     }
