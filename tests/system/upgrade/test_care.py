@@ -73,7 +73,9 @@ class CareTest(KeptTest):
         self.assertEqual(shown, recorded[os.path.basename(KEPT)])
         self.assertEqual(hub.stop(), 0)
         self.assertIn("equal to the live tables", hub.ctl("rebuild"))
-        self.assertEqual((hub.rows(ENTRIES), hub.rows(SNAPSHOTS)), (entries, snapshots))
+        # A hub that has run long enough has also entered the release's last 没联系上 in the care file.
+        kept = [entry for entry in hub.rows(ENTRIES) if entry["result"] != "unreached"]
+        self.assertEqual((kept, hub.rows(SNAPSHOTS)), (entries, snapshots))
 
     def test_every_alert_is_followed_to_its_end(self):
         hub = self.bring_hub().start()
