@@ -259,7 +259,8 @@ static void step_once(struct shell *shell, const struct job_list *fresh, bool is
         .requests = arena_array(&shell->arena, max, sizeof *batch.requests),
         .answers = arena_array(&shell->arena, max, sizeof *batch.answers),
     };
-    if (shell->held.len > 0) {
+    bool knows_version = shell->held.len > 0;
+    if (knows_version) {
         look_at_version(shell);
     }
     /* The held come last, so that they see what this batch changes. */
@@ -276,12 +277,13 @@ static void step_once(struct shell *shell, const struct job_list *fresh, bool is
              &next_due);
     shell->step_began_ms = NEVER;
     int64_t took_us = clock_us() - before_us;
-    if (shell->observe != NULL) {
+    bool was_idle = hub_was_idle(shell->hub);
+    if (shell->observe != NULL && !was_idle) {
         shell->observe(shell->observe_ctx, shell->store);
     }
     int64_t now = mono_ms(shell);
     bool has_failed = batch_finish(shell, &batch, now);
-    if (shell->held.len > 0) {
+    if (shell->held.len > 0 && !(knows_version && was_idle)) {
         shell->seen_version = store_data_version(shell->store);
     }
     /* A poll that is held since this batch may stand before what changed in it. */

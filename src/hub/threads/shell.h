@@ -68,8 +68,9 @@ struct shell_figures {
 /* hub and store are the writer thread's alone from shell_start until shell_join. */
 void shell_init(struct hub *hub, struct store *store, const struct env *env,
                 const struct shell_limits *limits, struct shell **out);
-/* Before shell_start: observe is called on the writer thread after each step, outside its
- * transaction and before its jobs are done. It must be quick, and may only read. */
+/* Before shell_start: observe is called on the writer thread after each step that was not idle
+ * (hub_was_idle), outside its transaction and before its jobs are done. It must be quick, and may
+ * only read. */
 void shell_set_observer(struct shell *shell, void (*observe)(void *ctx, struct store *store),
                         void *ctx);
 enum status shell_start(struct shell *shell) MUST_CHECK;

@@ -18,6 +18,7 @@
 #include "features/residents/quick_copy.h"
 #include "features/riders/card_fill.h"
 #include "features/stats/snapshots/census.h"
+#include "lib/db/db.h"
 #include "service/sync/identity.h"
 #include "service/sync/server.h"
 
@@ -35,6 +36,10 @@ struct hub {
     int64_t commit_ms;
     struct disk_reserve *reserve; /* may be NULL */
     bool is_disk_full;            /* in this step */
+    /* The database's version and the time when keep_house last ran, and when it is due again. */
+    int64_t kept_version;
+    instant kept_at, house_due;
+    bool was_idle;
 };
 
 static enum status set_setting(struct store *store, const char *key, const char *value)
@@ -108,6 +113,7 @@ enum status hub_open(struct store *store, const struct hub_keys *keys, const str
     hub->keys = keys;
     hub->env = env;
     hub->head = feed_head(store);
+    hub->kept_version = -1;
     sync_server_open(store, keys, env, &hub->server);
     *out = hub;
     return OK;
@@ -233,17 +239,39 @@ static bool catch_up(struct hub *hub, bool is_idle)
 }
 
 /* Emptying the log would give its reserved blocks away, so a full disk puts that off. */
-static void keep_house(struct hub *hub, instant *due)
+static instant keep_house(struct hub *hub, instant now)
 {
     enum { RECHECK_S = 5 };
-    instant now = hub->env->wall(hub->env->ctx);
+    instant due = 0;
     if (hub->is_disk_full) {
-        *due = *due == 0 || *due > now + RECHECK_S ? now + RECHECK_S : *due;
-        return;
+        return now + RECHECK_S;
     }
-    erasure_empty_log(hub->store, due);
+    erasure_empty_log(hub->store, &due);
     store_cut_log(hub->store); /* yizhanctl import fills it */
-    census_run(hub->store, hub->keys, &hub->census, now, due);
+    census_run(hub->store, hub->keys, &hub->census, now, &due);
+    return due;
+}
+
+/* Outside a transaction, each read costs a round trip to a database server. So the reads are
+ * repeated only after a change or in another second. `foreign_version` counts other programs'
+ * commits. */
+static void follow_commit(struct hub *hub, int64_t foreign_version, instant *due)
+{
+    instant now = hub->env->wall(hub->env->ctx);
+    int64_t version = foreign_version + db_own_changes(store_db(hub->store));
+    int64_t errors = db_errors(store_db(hub->store));
+    hub->was_idle = version == hub->kept_version && now == hub->kept_at &&
+                    !hub->census.is_counting && !hub->is_disk_full;
+    if (!hub->was_idle) {
+        hub->house_due = keep_house(hub, now);
+        hub->head = feed_head(hub->store);
+        hub->kept_version =
+            hub->is_disk_full || db_errors(store_db(hub->store)) > errors ? -1 : version;
+        hub->kept_at = now;
+    }
+    if (*due == 0 || (hub->house_due != 0 && hub->house_due < *due)) {
+        *due = hub->house_due;
+    }
 }
 
 void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *requests, size_t n,
@@ -252,7 +280,9 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
     instant due = 0;
     int64_t head = hub->head;
     hub->is_disk_full = reserve_enter(hub->reserve);
+    hub->was_idle = false;
     enum status status = store_begin(hub->store);
+    int64_t foreign_version = status == OK ? db_data_version(store_db(hub->store)) : 0;
     if (status == OK) {
         status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         for (size_t i = 0; i < n; i++) {
@@ -288,13 +318,16 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
                    status == ERR_IO && location_is_postgres(store_path(hub->store)));
         due = hub->env->wall(hub->env->ctx) + 1;
     } else {
-        keep_house(hub, &due);
-        head = feed_head(hub->store);
+        follow_commit(hub, foreign_version, &due);
     }
     reserve_leave(hub->reserve);
     *changed = head != hub->head;
     *next_due = due;
-    hub->head = head;
+}
+
+bool hub_was_idle(const struct hub *hub)
+{
+    return hub->was_idle;
 }
 
 int64_t hub_commit_ms(const struct hub *hub)

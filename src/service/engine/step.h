@@ -83,6 +83,8 @@ void hub_count_census(struct hub *hub, struct store *reader);
 void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *requests, size_t n,
               struct hub_answer *answers, bool *changed, instant *next_due);
 
+/* Whether the last step left the database as the step before did, in the same second. */
+bool hub_was_idle(const struct hub *hub);
 /* How long the last step's commit took. */
 int64_t hub_commit_ms(const struct hub *hub);
 

@@ -11,7 +11,7 @@ function(add_postgres_test name seconds)
   yizhan_test_seconds(${seconds} postgres_${name})
 endfunction()
 
-foreach(name prepare_statements test_engines test_result_cache)
+foreach(name prepare_statements test_engines test_result_cache test_step_costs)
   add_executable(${name} ${name}.c)
   target_link_libraries(${name} PRIVATE flags store_fixture)
 endforeach()
@@ -22,6 +22,7 @@ add_postgres_test(engines 5 ${with_server} $<TARGET_FILE:test_engines>)
 add_postgres_test(statements 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
   ${with_server} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_statements.py)
 add_postgres_test(result_cache 5 ${with_server} $<TARGET_FILE:test_result_cache>)
+add_postgres_test(step_costs 5 ${with_server} $<TARGET_FILE:test_step_costs>)
 add_postgres_test(frame 10 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_frame.py)
 add_postgres_test(histories 40 ${with_server} ${YIZHAN_JOURNEYS}/test_equal_histories 20 12)
 add_dependencies(optimised-for-tests test_equal_histories)
@@ -47,7 +48,8 @@ endforeach()
 add_postgres_test(counter_intake 40 ${with_server} ${python} ${tests}/hub/web/test_intake.py)
 add_postgres_test(new_station 10 ${with_server} ${python} ${tests}/system/stations/test_first_week.py
   FirstWeek.test_new_hours_name_the_requests_that_they_strand)
-yizhan_long_programs(prepare_statements test_engines test_result_cache test_equal_histories)
+yizhan_long_programs(prepare_statements test_engines test_result_cache test_equal_histories
+  test_step_costs)
 
 # CI has restores and the intake on SQLite, and standbys in the test of a failover.
 yizhan_extra_tests(postgres_restore postgres_counter_intake postgres_standbys)
