@@ -317,7 +317,7 @@ void card_follow(struct app *app, struct effects *effects)
     if (!rider->has_card && app_location(app)->screen == SCREEN_REPORTS) {
         app_home(app);
     }
-    if (rider->page != 0 && app_location(app)->screen != SCREEN_REPORTS) {
+    if (rider->page != 0 && !app_is_on_trail(app, SCREEN_REPORTS)) {
         rider_turn_page(app, 0, effects); /* The other screens show the first rows. */
     }
     if (is_home && rider->parts != 0 && !rider->has_asked && app->link.state != LINK_OFFLINE) {
