@@ -158,7 +158,10 @@ static enum reason judge_whole(struct application *a, const struct member *membe
                              ? REASON_UNSOUND
                              : guard_judge(a->store, edits, copy, after);
     if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= edit_op_now(a)) {
-        reason = live_guard_judge(a->store, edits, edit_op_now(a));
+        /* For shared edits, edit_op_read_content has read all stations. */
+        reason = edits_touch_shared(copy, wanted)
+                     ? live_guard_judge_content(a->store, edits, after, edit_op_now(a))
+                     : live_guard_judge(a->store, edits, edit_op_now(a));
     }
     json_decref(after);
     json_decref(edits);

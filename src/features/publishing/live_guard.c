@@ -18,33 +18,41 @@ static bool can_matter(const json_t *edits)
     return false;
 }
 
-static enum reason judge(struct store *store, const json_t *edits, enum merge_rule rule,
-                         instant now)
+enum reason live_guard_judge_content(struct store *store, const json_t *edits, const json_t *after,
+                                     instant now)
 {
     if (!is_hub(store) || !can_matter(edits)) {
         return REASON_NONE;
     }
     struct arena arena = {0};
-    struct content_row *rows = NULL;
     struct catalogue next;
     struct application trial = {.store = store, .judged_at = now};
-    size_t n = store_content(store, "", &arena, &rows);
-    json_t *before = copy_of_rows(rows, n);
-    struct edit_outcome outcome =
-        outcome_work_out((struct outcome_rules){store->mechanisms, store, day_of_instant(now), rule,
-                                                rule != MERGE_UNDO},
-                         before, edits);
-    bool loads = copy_load_catalogue(store->mechanisms, outcome.copy, 0, &arena, &next) == OK;
+    bool loads = copy_load_catalogue(store->mechanisms, after, 0, &arena, &next) == OK;
     trial.verdict.reason = loads ? REASON_NONE : REASON_UNSOUND;
     for (size_t m = 0; trial.verdict.reason == REASON_NONE && store->mechanisms[m] != NULL; m++) {
         if (store->mechanisms[m]->judge_load != NULL) {
             store->mechanisms[m]->judge_load(&trial, &next);
         }
     }
-    outcome_fini(&outcome);
-    json_decref(before);
     arena_fini(&arena);
     return trial.verdict.reason;
+}
+
+static enum reason judge(struct store *store, const json_t *edits, enum merge_rule rule,
+                         instant now)
+{
+    if (!is_hub(store) || !can_matter(edits)) {
+        return REASON_NONE;
+    }
+    json_t *before = publication_read_all_content(store, NULL);
+    struct edit_outcome outcome =
+        outcome_work_out((struct outcome_rules){store->mechanisms, store, day_of_instant(now), rule,
+                                                rule != MERGE_UNDO},
+                         before, edits);
+    enum reason reason = live_guard_judge_content(store, edits, outcome.copy, now);
+    outcome_fini(&outcome);
+    json_decref(before);
+    return reason;
 }
 
 enum reason live_guard_judge(struct store *store, const json_t *edits, instant now)

@@ -10,6 +10,9 @@
 
 /* Returns why these edits may not take effect now, or REASON_NONE. */
 enum reason live_guard_judge(struct store *store, const json_t *edits, instant now);
+/* The same if the caller already has all stations' content with these edits. */
+enum reason live_guard_judge_content(struct store *store, const json_t *edits, const json_t *after,
+                                     instant now);
 /* The same for the next step of a stored publication: its end, or else its beginning. */
 enum reason live_guard_judge_turn(struct store *store, const char *id, bool ends, instant now);
 

@@ -18,8 +18,10 @@ struct listing {
     const struct adoption *adoption;
     struct arena *arena;
     struct installed_list list;
-    json_t *listed;  /* the set of the names of all objects that a row has */
-    json_t *origins; /* from origin_gather */
+    json_t *listed; /* the set of the names of all objects that a row has */
+    /* These spare each row a search of all content and of all examples. */
+    json_t *few;      /* the content's records of programmes, and its forms that replace one */
+    json_t *examples; /* the set of the ids of the objects that come from an example */
 };
 
 static const char *name_example(const struct adoption *adoption, const struct example *example)
@@ -50,13 +52,41 @@ static json_t *name_objects(const struct adoption *adoption, const struct node *
     return names;
 }
 
-static struct installed_object describe_object(const struct adoption *adoption, const char *name)
+static struct listing begin_listing(const struct adoption *adoption)
 {
+    struct listing listing = {adoption, adoption->examples->arena, .listed = json_object(),
+                              .few = origin_gather(adoption->content), .examples = json_object()};
+    const char *name;
+    json_t *object;
+    json_object_foreach((json_t *)adoption->content, name, object)
+    {
+        if (json_object_get(object, "replaces") != NULL) {
+            json_object_set(listing.few, name, object);
+        }
+    }
+    for (const struct example *one = adoption->examples->all; one != NULL; one = one->next) {
+        if (one->own != NULL) {
+            json_object_set_new(listing.examples, one->own, json_true());
+        }
+    }
+    return listing;
+}
+
+static void end_listing(struct listing *listing)
+{
+    json_decref(listing->listed);
+    json_decref(listing->few);
+    json_decref(listing->examples);
+}
+
+static struct installed_object describe_object(const struct listing *listing, const char *name)
+{
+    const struct adoption *adoption = listing->adoption;
     const struct examples *examples = adoption->examples;
     const struct section *section = section_of_name(&examples->sections, name);
     const json_t *json = json_object_get(adoption->content, name);
     const char *id = json_word(json, "id");
-    struct example *example = examples->all;
+    struct example *example = json_object_get(listing->examples, id) != NULL ? examples->all : NULL;
     while (example != NULL &&
            !(example->section == section && example->own != NULL && str_equal(example->own, id))) {
         example = example->next;
@@ -67,20 +97,21 @@ static struct installed_object describe_object(const struct adoption *adoption, 
 }
 
 /* Whether it is a shared form of which the station has its own version. */
-static bool is_replaced(const struct adoption *adoption, const char *name)
+static bool is_replaced(const struct listing *listing, const char *name)
 {
+    const struct adoption *adoption = listing->adoption;
     const json_t *form = json_object_get(adoption->content, name);
     return copy_is_of_kind(name, "request") && json_word(form, "station")[0] == '\0' &&
-           shared_find_own(adoption->content, adoption->station, json_word(form, "id")) != NULL;
+           shared_find_own(listing->few, adoption->station, json_word(form, "id")) != NULL;
 }
 
 /* Takes `names`, and adds those in the programme's record. */
-static struct installed describe(const struct adoption *adoption, const json_t *origins,
-                                 const char *key, json_t *names)
+static struct installed describe(const struct listing *listing, const char *key, json_t *names)
 {
+    const struct adoption *adoption = listing->adoption;
     struct installed row = {.key = key,
                             .programme = examples_find_programme(adoption->examples, key),
-                            .origin = origin_find(origins, adoption->station, key)};
+                            .origin = origin_find(listing->few, adoption->station, key)};
     const json_t *recorded = json_object_get(row.origin, "objects");
     for (size_t i = 0; i < json_array_size(recorded); i++) {
         add_name(names, json_string_value(json_array_get(recorded, i)));
@@ -89,8 +120,8 @@ static struct installed describe(const struct adoption *adoption, const json_t *
         arena_array(adoption->examples->arena, json_array_size(names), sizeof *row.objects);
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
-        if (json_object_get(adoption->content, name) != NULL && !is_replaced(adoption, name)) {
-            row.objects[row.objects_len++] = describe_object(adoption, name);
+        if (json_object_get(adoption->content, name) != NULL && !is_replaced(listing, name)) {
+            row.objects[row.objects_len++] = describe_object(listing, name);
         }
     }
     row.is_own = str_starts(key, "own.") && (row.objects_len == 0 || !row.objects[0].example);
@@ -101,16 +132,20 @@ static struct installed describe(const struct adoption *adoption, const json_t *
 struct installed installed_describe(const struct adoption *adoption,
                                     const struct programme *programme)
 {
-    return describe(adoption, adoption->content,
-                    programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
-                    name_objects(adoption, programme->takes));
+    struct listing listing = begin_listing(adoption);
+    struct installed row =
+        describe(&listing, programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
+                 name_objects(adoption, programme->takes));
+    end_listing(&listing);
+    return row;
 }
 
 /* The first object of a programme decides whether it runs, whatever its record says. */
-static bool is_offered(const struct adoption *adoption, const char *name)
+static bool is_offered(const struct listing *listing, const char *name)
 {
+    const struct adoption *adoption = listing->adoption;
     const json_t *object = name != NULL ? json_object_get(adoption->content, name) : NULL;
-    return object != NULL && !is_replaced(adoption, name) &&
+    return object != NULL && !is_replaced(listing, name) &&
            !(copy_is_of_kind(name, "request") &&
              shared_is_declined(adoption->content, adoption->station, json_word(object, "id")));
 }
@@ -120,7 +155,7 @@ static void add_row(struct listing *listing, struct installed row, bool is_stopp
     row.is_stopped = is_stopped;
     for (size_t i = 0; i < row.objects_len; i++) {
         /* What a stopped programme has left behind is still on the screens, so it needs a row. */
-        if (!is_stopped || !is_offered(listing->adoption, row.objects[i].name)) {
+        if (!is_stopped || !is_offered(listing, row.objects[i].name)) {
             json_object_set_new(listing->listed, row.objects[i].name, json_true());
         }
     }
@@ -138,7 +173,7 @@ static void add_always(struct listing *listing)
             add_name(names, name_example(adoption, one));
         }
     }
-    add_row(listing, describe(adoption, listing->origins, ORIGIN_ALWAYS, names), false);
+    add_row(listing, describe(listing, ORIGIN_ALWAYS, names), false);
 }
 
 static void add_programme(struct listing *listing, const struct programme *programme)
@@ -146,8 +181,9 @@ static void add_programme(struct listing *listing, const struct programme *progr
     const struct adoption *adoption = listing->adoption;
     const struct example *first =
         examples_find(adoption->examples, examples_first(programme->takes)->text, NULL);
-    if (is_offered(adoption, name_example(adoption, first))) {
-        add_row(listing, installed_describe(adoption, programme), false);
+    if (is_offered(listing, name_example(adoption, first))) {
+        add_row(listing,
+                describe(listing, programme->key, name_objects(adoption, programme->takes)), false);
     }
 }
 
@@ -155,16 +191,16 @@ static void add_programme(struct listing *listing, const struct programme *progr
 static void add_recorded(struct listing *listing)
 {
     const struct adoption *adoption = listing->adoption;
-    json_t *records = copy_list(adoption->content, content_kind_word(CONTENT_ORIGIN));
+    json_t *records = copy_list(listing->few, content_kind_word(CONTENT_ORIGIN));
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
         const char *key = arena_strdup(listing->arena, json_word(record, "programme"));
-        bool runs = is_offered(adoption, origin_find_first(record));
+        bool runs = is_offered(listing, origin_find_first(record));
         if (!str_starts(key, "update.") &&
             str_equal(json_word(record, "station"), adoption->station) &&
             installed_find(listing->list, key) == NULL &&
             (runs || json_object_get(record, "stopped") != NULL)) {
-            add_row(listing, describe(adoption, listing->origins, key, json_array()), !runs);
+            add_row(listing, describe(listing, key, json_array()), !runs);
         }
     }
     json_decref(records);
@@ -179,17 +215,16 @@ static void add_unlisted(struct listing *listing, const char *kind)
         const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
         /* A declined form that the product ships comes back with a programme on offer. */
         if (json_object_get(listing->listed, name) == NULL &&
-            (is_offered(listing->adoption, name) ||
-             (!is_replaced(listing->adoption, name) &&
+            (is_offered(listing, name) ||
+             (!is_replaced(listing, name) &&
               !examples_find(listing->adoption->examples, arena_printf(arena, "requests/%s", id),
                              NULL)))) {
             const char *action =
                 arena_printf(arena, "%s/%s", json_word(object, "target"), json_word(object, "ref"));
             add_row(listing,
-                    describe(listing->adoption, listing->origins,
-                             arena_printf(arena, "own.%s.%s", kind, id),
+                    describe(listing, arena_printf(arena, "own.%s.%s", kind, id),
                              json_pack("[s, s]", name, action)),
-                    !is_offered(listing->adoption, name));
+                    !is_offered(listing, name));
         }
     }
     json_decref(all);
@@ -199,11 +234,8 @@ struct installed_list installed_list(const struct adoption *adoption)
 {
     const struct examples *examples = adoption->examples;
     size_t most = 1 + examples->programmes_len + json_object_size(adoption->content);
-    struct listing listing = {adoption,
-                              examples->arena,
-                              {arena_array(examples->arena, most, sizeof(struct installed)), 0},
-                              json_object(),
-                              origin_gather(adoption->content)};
+    struct listing listing = begin_listing(adoption);
+    listing.list.all = arena_array(examples->arena, most, sizeof(struct installed));
     add_always(&listing);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         add_programme(&listing, &examples->programmes[i]);
@@ -212,8 +244,7 @@ struct installed_list installed_list(const struct adoption *adoption)
     for (size_t i = 0; i < sizeof offered_kinds / sizeof offered_kinds[0]; i++) {
         add_unlisted(&listing, content_kind_word(offered_kinds[i]));
     }
-    json_decref(listing.listed);
-    json_decref(listing.origins);
+    end_listing(&listing);
     return listing.list;
 }
 

@@ -38,6 +38,15 @@ static json_t *open_object(const struct examples *examples, const struct example
     return object;
 }
 
+/* The same for a caller that only reads it. */
+static json_t *view_object(const struct examples *examples, const struct example *example,
+                           const json_t *content)
+{
+    return content != NULL && example->section->kind != CONTENT_SERVICE
+               ? json_incref((json_t *)find_object(content, example))
+               : open_object(examples, example, content);
+}
+
 /* Takes the object. */
 static void store_object(json_t *content, const struct example *example, json_t *object)
 {
@@ -157,15 +166,21 @@ struct questions questions_list(const struct examples *examples, const struct pr
 void questions_read(struct questions *questions, const json_t *content)
 {
     size_t kept = 0;
+    const struct example *opened = NULL;
+    json_t *object = NULL;
     for (size_t i = 0; i < questions->n; i++) {
         struct question question = questions->all[i];
-        json_t *object = open_object(questions->examples, question.example, content);
+        if (question.example != opened) {
+            json_decref(object);
+            opened = question.example;
+            object = view_object(questions->examples, opened, content);
+        }
         if (question_read(&question, object, LANG_ZH) != NULL) {
             take_answer(&question, object);
             questions->all[kept++] = question;
         }
-        json_decref(object);
     }
+    json_decref(object);
     questions->n = kept;
 }
 
@@ -355,7 +370,7 @@ static const char *say_answer(const struct question *question, const json_t *con
         return "";
     }
     json_t *before =
-        json_pack("{s:o*}", "any/", open_object(question->examples, question->example, content));
+        json_pack("{s:o*}", "any/", view_object(question->examples, question->example, content));
     json_t *after = content != NULL ? json_incref(before) : json_deep_copy(before);
     bool is_answered = true;
     if (content == NULL) {

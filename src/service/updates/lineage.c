@@ -112,28 +112,33 @@ static json_t *make_version(const struct lineage *lineage, const struct descenda
     return lineage_hold(lineage, object);
 }
 
-/* Returns whether the object is as the current edition has it. */
-static bool score_current(const struct lineage *lineage, struct descendant *one)
+/* Returns whether the object is as that edition has it. `earlier` is as for make_version. */
+static bool score_version(const struct lineage *lineage, struct descendant *one, int edition,
+                          struct node *earlier)
 {
-    int current = lineage->editions->current;
-    one->versions[current] = make_version(lineage, one, NULL);
+    one->versions[edition] = make_version(lineage, one, earlier);
     const json_t *own = strip(lineage, one, one->own);
-    one->scores[current] = score_value(own, one->versions[current], false);
-    return json_equal(own, strip(lineage, one, one->versions[current]));
+    one->scores[edition] = score_value(own, one->versions[edition], false);
+    return json_equal(own, strip(lineage, one, one->versions[edition]));
 }
 
+static bool score_current(const struct lineage *lineage, struct descendant *one)
+{
+    return score_version(lineage, one, lineage->editions->current, NULL);
+}
+
+/* Making a version is slow, so it stops at the newest one that the object equals. */
 static void score_earlier(const struct lineage *lineage, struct descendant *one)
 {
     struct node *trees[EDITIONS_MAX];
-    const json_t *own = strip(lineage, one, one->own);
+    bool is_found = false;
     editions_find_earlier(lineage->editions, one->way, one->example, trees);
-    for (int n = 1; n < lineage->editions->current; n++) {
-        if (trees[n] == trees[n - 1]) {
-            one->versions[n] = one->versions[n - 1];
-            one->scores[n] = one->scores[n - 1];
-        } else if (trees[n] != NULL) {
-            one->versions[n] = make_version(lineage, one, trees[n]);
-            one->scores[n] = score_value(own, one->versions[n], false);
+    for (int n = lineage->editions->current - 1; n > 0; n--) {
+        if (trees[n] != NULL && trees[n] == trees[n + 1]) {
+            one->versions[n] = one->versions[n + 1];
+            one->scores[n] = one->scores[n + 1];
+        } else if (trees[n] != NULL && !is_found) {
+            is_found = score_version(lineage, one, n, trees[n]);
         }
     }
 }

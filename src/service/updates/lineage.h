@@ -4,7 +4,8 @@
  * several have as much, it is the oldest that the station can have had: a key that only later
  * editions have is then a correction, and not something that staff removed. Records of the kind
  * `origin` say how old the station's content is, and which updates it has taken. Without records,
- * wording that later editions replaced shows its age. */
+ * wording that later editions replaced shows its age. An object that equals an edition is not
+ * compared with older ones. */
 #ifndef SERVICE_UPDATES_LINEAGE_H
 #define SERVICE_UPDATES_LINEAGE_H
 

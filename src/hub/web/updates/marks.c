@@ -128,8 +128,8 @@ int64_t updates_count(const struct turn *turn, const json_t *marks)
 
 void updates_put_reminders(const struct turn *turn, struct html *html)
 {
-    /* On a hub with many stations, a click waits only for the first few. Each refresh of the open
-     * page looks at a few more. */
+    /* On a hub with many stations, a click waits only for one of the first few. Each refresh of
+     * the open page looks at a few more. */
     enum { STATIONS_MAX = 3 };
     const struct catalogue *catalogue = store_catalogue(turn->store);
     if (catalogue == NULL || turn->member.role != MEMBER_HEAD) {
@@ -144,7 +144,7 @@ void updates_put_reminders(const struct turn *turn, struct html *html)
         if (!publication_may(turn->store, &turn->member, station->id)) {
             continue;
         }
-        bool may_wait = seen++ < STATIONS_MAX || turn->request->is_by_itself;
+        bool may_wait = (seen++ < STATIONS_MAX && made == 0) || turn->request->is_by_itself;
         json_t *marks = read_cached(turn, station->id);
         if (row_int(marks, "revision") != revision) {
             json_decref(marks);
