@@ -1,5 +1,6 @@
 yizhan_test(test_content_updates SOURCES test_updates.c LINKS store_fixture)
 yizhan_long_tests(test_content_updates)
+add_dependencies(optimised-for-tests test_content_updates) # kept_all_updates runs it
 
 add_test(NAME editions COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editions.py)
 yizhan_long_tests(editions)

@@ -4,7 +4,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/export/export.h"
 #include "core/content/load/key_forms.h"
+#include "core/content/load/menu_limits.h"
 #include "features/publishing/outcome.h"
 #include "service/registry/features.h"
 #include "service/setup/question.h"
@@ -405,10 +407,32 @@ static void test_what_the_api_would_refuse(void)
     json_decref(was);
 }
 
-int main(void)
+static void write_old_station(const char *folder)
 {
-    read_editions();
-    read_demo();
+    struct export_result result;
+    size_t n = 0;
+    make_old_station(SECOND_WIZARD, NULL);
+    /* The wizard leaves out the tiles that do not fit. */
+    json_t *tiles = get("menu/s1-resident", "items");
+    for (size_t i = 0, normal = 0; i < json_array_size(tiles); i++) {
+        if (json_object_get(json_array_get(tiles, i), "size") == NULL &&
+            ++normal > MENU_NORMAL_MAX) {
+            json_array_remove(tiles, i--);
+        }
+    }
+    const struct content_row *rows = copy_to_rows(content, &arena, &n);
+    CHECK_INT(
+        export_prepare(mechanisms, folder, rows, n, day_of_instant(TEST_NOW), &arena, &result), OK);
+    for (size_t i = 0; i < result.problems.len; i++) {
+        check_fail("%s", result.problems.list[i]);
+    }
+    for (size_t i = 0; i < result.changes_len; i++) {
+        CHECK_INT(export_write(&result.changes[i]), OK);
+    }
+}
+
+static void run_tests(void)
+{
     test_own_changes_are_no_updates();
     test_a_decision_lasts_until_the_next_change();
     test_facts_stay();
@@ -419,6 +443,18 @@ int main(void)
     test_a_station_of_the_first_wizard();
     test_every_programme_is_one_publication();
     test_what_the_api_would_refuse();
+}
+
+/* With a folder as its argument, it only writes a station of the second wizard there. */
+int main(int argc, char **argv)
+{
+    read_editions();
+    read_demo();
+    if (argc > 1) {
+        write_old_station(argv[1]);
+    } else {
+        run_tests();
+    }
     updates_fini(&updates);
     editions_fini(&editions);
     json_decref(content);

@@ -1,11 +1,14 @@
 """`test_all_updates.py FOLDER`: counts the clicks with which a manager takes all updates of a
 station that has every programme."""
 
+import os
+import subprocess
+
 from kept import KeptTest
 
 import ending  # kept knows where these are
 from pages import Clerk, PageTest
-from stage import wait_until
+from stage import BIN, ROOT, wait_until
 from system.upgrade.updating import Manager
 from system.upgrade.users import submit
 
@@ -17,16 +20,23 @@ class AllUpdatesTest(KeptTest, PageTest):
         return {row["op"] for row in self.hub.rows("SELECT op FROM publication")}
 
     def open_updates(self, browser):
-        browser.follow("#reminders .updates a[href$='=demo']")
+        browser.follow(f"#reminders .updates a[href$='={self.station}']")
 
     def go_to_review(self, browser):
+        """She types each place that an update asks for, and ticks a day where it asks for days."""
+        browser.run("""for (const one of document.querySelectorAll("[name$='.where']"))
+                           one.value ||= '活动室'""")
+        for name in browser.value("""[...document.querySelectorAll("[name$='.days.3']")]
+                                     .map(one => one.name)"""):
+            browser.click(f"label:has([name='{name}'])")
         browser.click("[name=approved]")
         browser.follow(".proposal .primary")
 
-    def test_ten_clicks_and_one_publication(self):
-        self.hub = self.bring_hub(counter=True).start()
+    def take_all(self, station, form):
+        """Returns the browser, on the record of the publication, and that publication."""
+        self.station = station
         clerk = Clerk(self.hub, "qin", "head", None)
-        manager = Manager(self.hub, (clerk.badge, clerk.pin), "demo")
+        manager = Manager(self.hub, (clerk.badge, clerk.pin), station)
         browser = self.open_browser()
         PageTest.sign_in(self, browser, clerk)
         browser.clicks = 0
@@ -36,7 +46,7 @@ class AllUpdatesTest(KeptTest, PageTest):
         browser.follow("[data-part=publish]")
         after_calendar = self.list_publications()
 
-        page = manager.client.get("/counter/content/request/edit/come-by?station=demo")
+        page = manager.client.get(f"/counter/content/request/edit/{form}?station={station}")
         submit(manager.client, page, 'id="editor"', {"f.line": OWN_LINE, "do": "publish"})
         browser.go("")
         self.open_updates(browser)
@@ -49,11 +59,22 @@ class AllUpdatesTest(KeptTest, PageTest):
         self.assertIn(OWN_LINE, browser.text())
         self.assertNotIn("分类名称", browser.text())
         browser.follow("[data-part=publish]")
-        print(browser.clicks, "clicks")
+        print(station, browser.clicks, "clicks")
         self.assertLessEqual(browser.clicks, 10)
         made, = self.list_publications() - after_calendar
         self.assertEqual(manager.list_waiting(), set())
+        return browser, made
 
+    def test_a_station_of_the_wizard(self):
+        """Its content is made from what the wizard of 110ee341 shipped."""
+        folder = os.path.join(self.stage.folder, "wizard")
+        subprocess.run([os.path.join(BIN, "test_content_updates"), folder], check=True, cwd=ROOT)
+        self.hub = self.stage.start_hub(content=folder, counter=True)
+        self.take_all("s1", "s1-come-by")
+
+    def test_the_example_station(self):
+        self.hub = self.bring_hub(counter=True).start()
+        browser, made = self.take_all("demo", "come-by")
         self.assertNotIn("分类名称", browser.text())
         browser.follow("[data-part=unfold]")
         self.assertIn("分类名称", browser.text())
