@@ -14,6 +14,11 @@ if(CMAKE_BUILD_TYPE MATCHES "Rel")
   if(CAN_PACK_RELOCATIONS)
     target_link_options(yizhan-kiosk PRIVATE LINKER:-z,pack-relative-relocs)
   endif()
+  # The loader looks for each of 8,000 symbols in one library after another, in this order.
+  if(NOT YIZHAN_SANITIZE)
+    target_link_options(yizhan-kiosk PRIVATE
+      LINKER:--push-state,--no-as-needed,-lc,-lsqlite3,-lSDL2,--pop-state)
+  endif()
 endif()
 
 # The hub runs this program to draw the content editor's previews.

@@ -168,6 +168,12 @@ static enum status open_alone(const struct kiosk_options *options, const struct 
         damage_note(db, "it is missing or empty; to start without data, move hub.key away");
         return wait_for_restore(db, env, data, why, why_size);
     }
+    /* Every connection parses the whole schema, so the writer waits for the first screen. */
+    if (hub_data_open_reader(db, env, &data->hub_data)) {
+        data->is_alone = true;
+        data->reader = data->hub_data.reader;
+        return OK;
+    }
     enum status status = hub_data_open(db, key, env, &data->hub_data, why, why_size);
     /* Somebody may have put a good copy in its place by hand. */
     if (status == OK && damage_is_noted(db)) {
@@ -190,10 +196,16 @@ static enum status open_alone(const struct kiosk_options *options, const struct 
 static enum status settle_alone(const struct kiosk_options *options, const struct env *env,
                                 struct kiosk_data *data, char *why, size_t why_size)
 {
-    char db[PATH_MAX];
+    char db[PATH_MAX], key[PATH_MAX];
     path_in(options->data, "yizhan.db", db);
-    enum status status =
-        hub_data_content(&data->hub_data, options->content, db, env, why, why_size);
+    path_in(options->data, "hub.key", key);
+    enum status status = data->writer != NULL
+                             ? OK
+                             : hub_data_open_rest(db, key, env, &data->hub_data, why, why_size);
+    if (status == OK) {
+        data->writer = data->hub_data.store;
+        status = hub_data_content(&data->hub_data, options->content, db, env, why, why_size);
+    }
     if (status == OK) {
         status = hub_open(data->writer, &data->hub_data.keys, env, public_url_none, &data->hub, why,
                           why_size);
@@ -211,10 +223,18 @@ static enum status settle_alone(const struct kiosk_options *options, const struc
 enum status kiosk_data_settle(const struct kiosk_options *options, const struct env *env,
                               struct kiosk_data *data, char *why, size_t why_size)
 {
-    if (!data->is_alone || data->hub || data->needs_restore) {
-        return OK;
+    if (data->is_alone) {
+        return data->hub || data->needs_restore ? OK
+                                                : settle_alone(options, env, data, why, why_size);
     }
-    return settle_alone(options, env, data, why, why_size);
+    struct store_options store = kiosk_data_store(data, env);
+    store.access = STORE_READ_WRITE;
+    store.leaves_log = true;
+    enum status status = store_open(&store, &data->linked, why, why_size);
+    if (status == OK) {
+        spare_attach(data->spare, data->linked);
+    }
+    return status;
 }
 
 /* ---- with a hub ---- */
@@ -232,13 +252,9 @@ static enum status open_replica(const struct kiosk_options *options, const struc
                                   .env = env};
     enum status status = repair_open_store(&store, data->keys.sign_public, &data->writer,
                                            &data->spare, why, why_size);
-    if (status == OK) {
-        store.leaves_log = true;
-        status = store_open(&store, &data->linked, why, why_size);
-    }
+    store.leaves_log = true;
     store.access = STORE_READ_ONLY;
     if (status == OK) {
-        spare_attach(data->spare, data->linked);
         status = store_open(&store, &data->reader, why, why_size);
     }
     return status;

@@ -43,8 +43,9 @@ void kiosk_data_name_crash_file(const struct kiosk_options *options, char out[PA
  * `why` has one sentence for the operator. */
 enum status kiosk_data_open(const struct kiosk_options *options, const struct env *env,
                             struct kiosk_data *out, char *why, size_t why_size) MUST_CHECK;
-/* The rest, which can wait until the first screen is shown: alone, the hub's part and whether
- * --content differs from what is in force. Once, before the writer is handed to its thread. */
+/* The rest, which can wait until the first screen is shown: the link's connection, or alone the
+ * writer, the hub's part and whether --content differs from what is in force. Call it once, before
+ * the other threads start. */
 enum status kiosk_data_settle(const struct kiosk_options *options, const struct env *env,
                               struct kiosk_data *data, char *why, size_t why_size) MUST_CHECK;
 void kiosk_data_close(struct kiosk_data *data);

@@ -17,7 +17,9 @@ from stage import Stage, wait_until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 BUDGET = os.path.join(HERE, "instructions.json")
-MARGIN = 0.15
+FIRST_SCREEN = "start, up to the first screen"
+# Three per cent more before the first screen cost about a millisecond.
+MARGIN, FIRST_SCREEN_MARGIN = 0.15, 0.03
 SKIPPED = 77
 TAPS = 3
 RECORD = "YIZHAN_BIN=build/release/bin python3 -B tests/bench/instructions.py --record"
@@ -75,7 +77,7 @@ def count_start(counter):
     parts = counter.parts()
     marks = [mark for mark, _ in parts]
     shown, end = marks.index(SHOWN) + 1, marks.index(SEARCH_READY) + 1
-    return {"start, up to the first screen": sum(count for _, count in parts[:shown]),
+    return {FIRST_SCREEN: sum(count for _, count in parts[:shown]),
             "start, after the first screen": sum(count for _, count in parts[shown:end])}
 
 
@@ -131,7 +133,8 @@ def compare(counts, recorded):
     for name, count in counts.items():
         change = count / recorded[name] - 1
         # A count that has halved no longer measures the same thing, or leaves too much room.
-        verdict = "TOO MANY" if change > MARGIN else "TOO FEW" if change < -0.5 else "ok"
+        margin = FIRST_SCREEN_MARGIN if name == FIRST_SCREEN else MARGIN
+        verdict = "TOO MANY" if change > margin else "TOO FEW" if change < -0.5 else "ok"
         print(f"{name:30} {count:12,} of {recorded[name]:12,} {change:+7.1%}  {verdict}")
         is_within = is_within and verdict == "ok"
     return is_within
@@ -155,7 +158,8 @@ def main(arguments):
         return SKIPPED
     if compare(measure(), budgets[system]):
         return 0
-    print(f"A count may be {MARGIN:.0%} above its record, or half of it. Find the cause with "
+    print(f"A count may be {MARGIN:.0%} above its record ({FIRST_SCREEN_MARGIN:.0%} up to the "
+          "first screen), or half of it. Find the cause with "
           f"callgrind. If the change is intended, record the budget again with\n    {RECORD}")
     return 1
 

@@ -2,6 +2,7 @@
 
     screen.py screen|tap|idle|publish     prints {"text": tables in Markdown, "figures": {...}}
     screen.py against CHECKOUT            the same for our kiosk, that checkout's and the floors
+    screen.py starts CHECKOUT             the same with more starts, fewer taps and no tour
 
 Screen and tap are measured from outside by the harness in uibench/, which is built when it is
 needed: start to content, button release to changed pixels, CPU and memory. Tap stands beside the
@@ -36,9 +37,11 @@ IDLE_TABLE_S = 20
 OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect", "sdl2")
 SDL_FLOOR = "sdl2"
 # The start in times SDL_FLOOR, the tap in times FLOOR, and the memory after the taps.
-START_GOAL, TAP_GOAL, PSS_GOAL_MB = 1.5, 1.15, 38
+START_GOAL, TAP_GOAL, PSS_GOAL_MB = 1.4, 1.15, 38
 OTHER = "other"
 AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S = 5, 50, 10
+# One start varies by a fifth, so a small difference needs more rounds.
+STARTS_ROUNDS, STARTS_TAPS = 7, 6
 ITEMS_FEWEST = 4  # what a list has at least
 REGION = (120, 24)
 # From home to a text that is written, in the demo content.
@@ -320,7 +323,7 @@ def find_in(checkout, what, *paths):
         checkout, what, " or ".join(paths)))
 
 
-def against(checkout):
+def against(checkout, rounds=AGAINST_ROUNDS, taps=AGAINST_TAPS, has_tour=True):
     """Each kiosk shows the content of its own checkout."""
     program = find_in(checkout, "kiosk", "build/release/bin/yizhan-kiosk", "build/bin/yizhan-kiosk")
     content = find_in(checkout, "test station", "tests/support/station", "tests/station")
@@ -329,13 +332,13 @@ def against(checkout):
         commands = {OURS: bench.ours,
                     OTHER: bench.add_kiosk(OTHER, os.path.dirname(program), content),
                     FLOOR: bench.peers[FLOOR], SDL_FLOOR: bench.peers[SDL_FLOOR]}
-        runs = rounds_of(bench, commands, AGAINST_ROUNDS, taps=AGAINST_TAPS, cpu_taps=0)
+        runs = rounds_of(bench, commands, rounds, taps=taps, cpu_taps=0)
         idle_of = bench.idle(commands, AGAINST_IDLE_S)
     text = ("\n## Screen: ours, the kiosk of %s and the floors at %d×%d under Xvfb\n\n"
             "Medians of %d rounds with %d taps each. Ratios are taken within a round.\n\n"
             "| | start, ms | ÷ xshm | ÷ sdl2 | tap p50, ms | ÷ xshm | missed | PSS at start, MB |"
             " after the taps | idle: CPU s in %d s | wake-ups |\n|---|%s\n" % (
-                checkout, *SIZE, AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S, "---:|" * 10))
+                checkout, *SIZE, rounds, taps, AGAINST_IDLE_S, "---:|" * 10))
     found = {}
     for name in commands:
         of = found[name] = {**medians(runs[name]), "idle": idle_of[name],
@@ -350,6 +353,8 @@ def against(checkout):
             of["idle"]["cpu_s"], of["idle"]["wakeups"])
     text += "| goal | | | ≤ %g | | ≤ %g | 0 | | ≤ %g | 0 | 0 |\n" % (
         START_GOAL, TAP_GOAL, PSS_GOAL_MB)
+    if not has_tour:
+        return text, found
     tours = run_tours({OURS: (BIN, ROOT), OTHER: (os.path.dirname(program), checkout)})
     return text + tour_table(tours, found[FLOOR]["p50_ms"]), {**found, "tour": tours}
 
@@ -470,10 +475,13 @@ def main(arguments):
     parts = {"screen": screen, "tap": tap, "idle": idle, "publish": publish}
     if len(arguments) == 2 and arguments[0] == "against":
         text, figures = against(arguments[1])
+    elif len(arguments) == 2 and arguments[0] == "starts":
+        text, figures = against(arguments[1], STARTS_ROUNDS, STARTS_TAPS, has_tour=False)
     elif len(arguments) == 1 and arguments[0] in parts:
         text, figures = parts[arguments[0]]()
     else:
-        raise SystemExit("usage: screen.py screen|tap|idle|publish, or screen.py against CHECKOUT")
+        raise SystemExit("usage: screen.py screen|tap|idle|publish, "
+                         "or screen.py against|starts CHECKOUT")
     json.dump({"text": text, "figures": figures}, sys.stdout, ensure_ascii=False)
 
 

@@ -117,42 +117,72 @@ enum status hub_data_open(const char *db_path, const char *key_path, const struc
     return hub_data_open_leased(db_path, key_path, NULL, env, out, why, why_size);
 }
 
-enum status hub_data_open_leased(const char *db_path, const char *key_path, struct lease *lease,
-                                 const struct env *env, struct hub_data *out, char *why,
-                                 size_t why_size)
+static struct store_options describe_store(const char *db_path, enum store_access access,
+                                           struct lease *lease, const struct env *env)
+{
+    return (struct store_options){.mechanisms = mechanisms,
+                                  .path = db_path,
+                                  .role = STORE_HUB,
+                                  .access = access,
+                                  .env = env,
+                                  .notes_damage = true,
+                                  .is_locked = true,
+                                  .lease = lease};
+}
+
+bool hub_data_open_reader(const char *db_path, const struct env *env, struct hub_data *out)
+{
+    char why[256];
+    struct store_options options = describe_store(db_path, STORE_READ_ONLY, NULL, env);
+    *out = (struct hub_data){.lock = -1};
+    bool is_open = access(db_path, F_OK) == 0 && !damage_is_noted(db_path) &&
+                   take_lock(db_path, &out->lock, why, sizeof why) == OK &&
+                   store_open(&options, &out->reader, why, sizeof why) == OK &&
+                   revision_in_force(out->reader) > 0;
+    if (!is_open) {
+        hub_data_close(out);
+    }
+    return is_open;
+}
+
+enum status hub_data_open_rest(const char *db_path, const char *key_path, const struct env *env,
+                               struct hub_data *data, char *why, size_t why_size)
 {
     char beside[PATH_MAX], reason[DAMAGE_REASON_SIZE];
-    struct hub_data data = {.lock = -1, .lease = lease};
-    struct store_options options = {.mechanisms = mechanisms,
-                                    .path = db_path,
-                                    .role = STORE_HUB,
-                                    .access = STORE_READ_WRITE,
-                                    .env = env,
-                                    .notes_damage = true,
-                                    .is_locked = true,
-                                    .lease = lease};
+    struct store_options options = describe_store(db_path, STORE_READ_WRITE, data->lease, env);
     location_name_file(beside, db_path, ".key");
     key_path = key_path != NULL ? key_path : beside;
     /* A hub that has keys has had data. An empty database is then a wrong one, or awaits a restore.
      */
     options.must_exist = access(key_path, F_OK) == 0;
-    enum status status = lease != NULL ? OK : take_lock(db_path, &data.lock, why, why_size);
+    enum status status = data->lease != NULL || data->lock >= 0
+                             ? OK
+                             : take_lock(db_path, &data->lock, why, why_size);
     if (status == OK) {
-        status = store_open(&options, &data.store, why, why_size);
+        status = store_open(&options, &data->store, why, why_size);
     }
     if (status == OK) {
-        status = open_keys(data.store, key_path, env, &data.keys, why, why_size);
+        status = open_keys(data->store, key_path, env, &data->keys, why, why_size);
     }
-    if (status == OK) {
+    if (status == OK && data->reader == NULL) {
         options.access = STORE_READ_ONLY;
-        status = store_open(&options, &data.reader, why, why_size);
+        status = store_open(&options, &data->reader, why, why_size);
     }
-    if (status == OK && lease != NULL) {
-        status = begin_leading(data.store, env, why, why_size);
+    if (status == OK && data->lease != NULL) {
+        status = begin_leading(data->store, env, why, why_size);
     }
     if (status == ERR_PARSE && damage_read(db_path, reason)) {
         damage_advise(db_path, reason, why, why_size);
     }
+    return status;
+}
+
+enum status hub_data_open_leased(const char *db_path, const char *key_path, struct lease *lease,
+                                 const struct env *env, struct hub_data *out, char *why,
+                                 size_t why_size)
+{
+    struct hub_data data = {.lock = -1, .lease = lease};
+    enum status status = hub_data_open_rest(db_path, key_path, env, &data, why, why_size);
     if (status != OK) {
         hub_data_close(&data);
         return status;

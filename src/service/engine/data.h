@@ -26,6 +26,12 @@ enum status hub_data_open(const char *db_path, const char *key_path, const struc
 enum status hub_data_open_leased(const char *db_path, const char *key_path, struct lease *lease,
                                  const struct env *env, struct hub_data *out, char *why,
                                  size_t why_size) MUST_CHECK;
+/* hub_data_open in two steps, for a kiosk that shows its first screen in between. The first opens
+ * only the reader. It returns false, with nothing open, unless the database is sound, has the
+ * latest format and has content. The caller closes the data even if the second step fails. */
+bool hub_data_open_reader(const char *db_path, const struct env *env, struct hub_data *out);
+enum status hub_data_open_rest(const char *db_path, const char *key_path, const struct env *env,
+                               struct hub_data *data, char *why, size_t why_size) MUST_CHECK;
 /* Checks the format and the key file, so that a standby does not fail only when it is needed. */
 enum status hub_data_check_standby(const char *db_path, const char *key_path, const struct env *env,
                                    char *why, size_t why_size) MUST_CHECK;
