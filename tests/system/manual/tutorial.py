@@ -5,8 +5,9 @@ import re
 
 MANUAL = pathlib.Path(__file__).resolve().parents[3] / "assets/manual"
 PAGES = {"en": MANUAL / "tutorial.md", "zh": MANUAL / "technicians/tutorial.md"}
-# These differ on every run: a badge, a recovery code, a station's id, a key, and any other number.
-VARYING = re.compile(r"YZB-\S+|(?:\w{4}-){7}\w{4}|\bs[0-9a-f]{4}\b|^[\w+/]{64}$|[-+]?\d+", re.ASCII)
+# These differ on every run: a badge, a recovery code, a station's id, and any other number.
+VARYING = re.compile(r"YZB-\S+|(?:\w{4}-){7}\w{4}|\bs[0-9a-f]{4}\b|[-+]?\d+", re.ASCII)
+ESCAPE = re.compile(r"\x1b(?:\[[\d;?]*[A-Za-z]|[78])")  # apt draws a progress bar with these.
 
 
 def read_commands(lang):
@@ -28,5 +29,5 @@ def mask(line):
 def find_missing(shown, printed):
     """Returns the first shown line that was not printed in its order, or None. A line with only an
     ellipsis marks an omission."""
-    rest = map(mask, printed.splitlines())
+    rest = map(mask, ESCAPE.sub("", printed).splitlines())
     return next((line for line in shown if line not in ("", "…") and mask(line) not in rest), None)
