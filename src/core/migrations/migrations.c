@@ -595,6 +595,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_46_hours},
     {format_47_cases},
     {format_48_promises},
+    {format_49_indexes},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

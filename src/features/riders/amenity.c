@@ -101,13 +101,12 @@ static json_t *make_unmended(struct store *store, const char *station)
     json_t *all = json_object();
     struct query *query = db_query(
         store->db,
-        "SELECT s.spot FROM kiosk k CROSS JOIN request q ON q.kiosk = k.id"
-        " CROSS JOIN sighting s ON s.ticket = q.ticket"
-        " WHERE k.station = ?1 AND q.state = 'refused' AND s.spot LIKE ?2 || '%'"
+        "SELECT s.spot FROM sighting s CROSS JOIN request q ON q.ticket = s.ticket"
+        " WHERE s.station = ?1 AND q.state = 'refused' AND s.spot LIKE '" AMENITY_SPOT "%'"
         " AND NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1"
         "  AND ?2 || w.amenity = s.spot AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op))"
-        " AND NOT EXISTS (SELECT 1 FROM request r CROSS JOIN sighting d ON d.op = r.op"
-        "  WHERE r.closed_at >= s.at AND " REQUEST_IS_COMPLETED
+        " AND NOT EXISTS (SELECT 1 FROM sighting d CROSS JOIN request r ON r.op = d.op"
+        "  WHERE d.spot LIKE '" AMENITY_SPOT "%' AND r.closed_at >= s.at AND " REQUEST_IS_COMPLETED
         "  AND d.station = ?1 AND d.spot = s.spot) ORDER BY s.at, s.op",
         "ss", station, AMENITY_SPOT);
     while (query_next(query)) {
