@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "features/emergency/alarm.h"
+#include "features/emergency/alarm_current.h"
 #include "features/sensors/device.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/world.h"
@@ -164,6 +164,22 @@ static void test_a_forgotten_alarm(struct world *world, struct arena *arena)
     CHECK(shows(world, MSG_ALARM_BAR) && !shows(world, MSG_DANGER_LEAVE));
 }
 
+/* Every screen reads the alarms, so of those that staff have left open it reads only the newest. */
+static void test_many_forgotten_alarms(struct world *world, struct arena *arena)
+{
+    const char *newest = NULL;
+    for (int i = 0; i < 3; i++) {
+        world->now += MINUTE_S;
+        newest = set_off(world, "Button", "", arena);
+    }
+    CHECK_INT((int64_t)alarm_list_current(world->reader, "demo", world->now, arena).n, 3);
+    world->now += DAY_S;
+    world_wait(world, 61000);
+    CHECK_INT((int64_t)alarm_list_current(world->reader, "demo", world->now, arena).n, 1);
+    const struct alarm *ringing = world->app.model.alert.ringing;
+    CHECK_STR(ringing != NULL ? ringing->id : "", newest);
+}
+
 int main(void)
 {
     struct world *world = xalloc(sizeof *world);
@@ -176,6 +192,7 @@ int main(void)
     test_other_alarms_only_ring(world, &arena);
     test_smoke_inside(world, &arena);
     test_a_forgotten_alarm(world, &arena);
+    test_many_forgotten_alarms(world, &arena);
     arena_fini(&arena);
     world_close(world);
     free(world);

@@ -13,6 +13,7 @@
 #include "core/store/internal.h"
 #include "core/store/ops/replica.h"
 #include "core/store/records/query.h"
+#include "features/emergency/alarm_current.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/alarm_row.h"
 #include "features/emergency/content.h"
@@ -52,6 +53,9 @@ static struct buf list_origins(struct store *store, const char *station)
     return origins;
 }
 
+/* ?3 is the list of origins, or "" at a kiosk, which is told of no other alarms. */
+#define IS_LISTED "(?3 = '' OR instr(?3, ' ' || station || ' ') > 0) AND raised_at <> 0"
+
 size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
                   size_t max)
 {
@@ -60,8 +64,7 @@ size_t alarm_list(struct store *store, const char *station, instant since, struc
     struct query *query =
         db_query(store->db,
                  "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at BETWEEN ?1 AND ?2"
-                 " AND (?3 = '' OR instr(?3, ' ' || station || ' ') > 0)"
-                 " AND raised_at <> 0 ORDER BY raised_at DESC, id",
+                 " AND " IS_LISTED " ORDER BY raised_at DESC, id",
                  "iis", since, since != 0 ? INT64_MAX : 0, is_hub(store) ? origins.data : "");
     while (n < max && query_next(query)) {
         alarm_row_read(query, &out[n]);
@@ -70,6 +73,33 @@ size_t alarm_list(struct store *store, const char *station, instant since, struc
     query_end(query);
     buf_fini(&origins);
     return n;
+}
+
+struct current_alarms alarm_list_current(struct store *store, const char *station, instant now,
+                                         struct arena *arena)
+{
+#define IS_SHOWN_AND_OPEN "closed_at = 0 AND is_discreet = 0 AND " IS_LISTED
+    struct buf origins = list_origins(store, station), found = {0};
+    struct query *query = db_query(
+        store->db,
+        "SELECT " ALARM_COLUMNS " FROM alarm WHERE CASE WHEN taken_at <> 0 THEN taken_at > ?1"
+        " ELSE raised_at > ?2 OR kind = '' OR id = (SELECT id FROM alarm WHERE taken_at = 0"
+        "  AND " IS_SHOWN_AND_OPEN " ORDER BY raised_at DESC, id LIMIT 1) END"
+        " AND " IS_SHOWN_AND_OPEN " ORDER BY raised_at DESC, id",
+        "iis", now - ALARM_TAKEN_SHOWN_S, now - ALARM_UNTAKEN_SHOWN_S,
+        is_hub(store) ? origins.data : "");
+    while (query_next(query)) {
+        struct alarm alarm;
+        alarm_row_read(query, &alarm);
+        buf_append(&found, &alarm, sizeof alarm);
+    }
+    struct current_alarms alarms = {.n = found.len / sizeof *alarms.all};
+    if (alarms.n > 0) {
+        alarms.all = memcpy(arena_alloc(arena, found.len), found.data, found.len);
+    }
+    buf_fini(&found);
+    buf_fini(&origins);
+    return alarms;
 }
 
 /* ---- as JSON ---- */

@@ -2,13 +2,14 @@
 
 #include "base/str.h"
 #include "features/emergency/alarm_names.h"
-#include "features/emergency/pages.h"
+#include "kiosk/app/evacuation.h"
 
 /* An alarm that staff took and forgot to close must not say for days that they are on their way.
  * Once they have arrived, nobody waits, and the next visitor must not take that for an answer. */
 static bool is_current(const struct alarm *alarm, instant now)
 {
-    return alarm->taken_at == 0 || (alarm->arrived_at == 0 && now < alarm->taken_at + HOUR_S);
+    return alarm->taken_at == 0 ||
+           (alarm->arrived_at == 0 && now < alarm->taken_at + ALARM_TAKEN_SHOWN_S);
 }
 
 /* The visitor's own alarm, even when it is closed; otherwise the newest open one of this kiosk. */
@@ -37,9 +38,11 @@ void alert_load(struct app *app)
 {
     struct alert *alert = &app->model.alert;
     struct store *store = app->setup.store;
-    struct alarm *open = NULL;
-    size_t len = alarm_list_all(store, app->setup.station, 0, &app->model.arena, &open);
-    for (size_t i = 0; i < len && alert->ringing == NULL; i++) {
+    struct current_alarms alarms =
+        alarm_list_current(store, app->setup.station, app->setup.now, &app->model.arena);
+    const struct alarm *open = alarms.all;
+    evacuation_load(app, alarms);
+    for (size_t i = 0; i < alarms.n && alert->ringing == NULL; i++) {
         alert->ringing = open[i].taken_at == 0 ? &open[i] : NULL;
     }
     if (alert->ringing != NULL) {
@@ -49,7 +52,7 @@ void alert_load(struct app *app)
         alert->origin = origin;
     }
     alert->response = response_find_on(store, app->setup.catalogue, app->setup.station);
-    alert->own = find_own(app, open, len);
+    alert->own = find_own(app, open, alarms.n);
     if (alert->own != NULL) {
         alert->is_told = alarm_is_told(store, alert->own) && app->link.state != LINK_NONE;
         reach_find(store, REACH_ALARM, alert->own->id, &alert->reach);

@@ -4,7 +4,8 @@
 
 #include "kiosk/app/app.h"
 
-/* Fills model.alert, which is empty. It is called whenever a kiosk in use loads a screen. */
+/* Fills model.alert and model.evacuation, which are empty. It is called whenever a kiosk in use
+ * loads a screen. */
 void alert_load(struct app *app);
 /* Whether an alarm that was raised at this kiosk is open, so that somebody may be waiting here. */
 bool alert_is_waited_for(const struct app *app);

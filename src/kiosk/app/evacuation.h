@@ -2,9 +2,10 @@
 #ifndef KIOSK_APP_EVACUATION_H
 #define KIOSK_APP_EVACUATION_H
 
+#include "features/emergency/alarm_current.h"
 #include "kiosk/app/app.h"
 
 /* Sets model.evacuation. It is called whenever a kiosk in use loads a screen. */
-void evacuation_load(struct app *app);
+void evacuation_load(struct app *app, struct current_alarms alarms);
 
 #endif

@@ -6,7 +6,6 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "kiosk/app/alert.h"
-#include "kiosk/app/evacuation.h"
 #include "kiosk/app/look.h"
 #include "kiosk/app/promise.h"
 #include "service/sync/client.h"
@@ -29,7 +28,6 @@ void app_load(struct app *app)
     app->model.can_reach_staff = false;
     if (app->setup.store != NULL && app_offers_help(app)) {
         alert_load(app);
-        evacuation_load(app);
         promise_load(app);
     }
     app->model.outsiders = (struct outsiders){.providers = 0};

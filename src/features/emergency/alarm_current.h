@@ -1,0 +1,21 @@
+/* The open alarms that a kiosk's screens can show. Alarms that staff never close pile up, and a
+ * kiosk reads this list for every screen, so the list leaves them out. */
+#ifndef FEATURES_EMERGENCY_ALARM_CURRENT_H
+#define FEATURES_EMERGENCY_ALARM_CURRENT_H
+
+#include "features/emergency/alarm.h"
+
+/* How long a screen speaks of an open alarm that staff have taken, or of a fire that nobody has. */
+enum { ALARM_TAKEN_SHOWN_S = HOUR_S, ALARM_UNTAKEN_SHOWN_S = DAY_S };
+
+struct current_alarms {
+    const struct alarm *all; /* the newest first */
+    size_t n;
+};
+
+/* Of the alarms that alarm_list finds open, returns those within the times above, the visitors'
+ * untaken ones, and the newest untaken one. */
+struct current_alarms alarm_list_current(struct store *store, const char *station, instant now,
+                                         struct arena *arena);
+
+#endif
