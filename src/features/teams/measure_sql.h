@@ -4,8 +4,8 @@
 
 #include "core/store/measure_sql.h"
 
-#define EVENTS(n)                                                                                  \
-    "SELECT day, " n ", grid, programme, event, title, '', 0, is_imported"                         \
+#define EVENTS                                                                                     \
+    "SELECT day, came, grid, programme, event, title, '', 0, is_imported"                          \
     " FROM recap WHERE station = ?1" ON_DAYS("day") " AND minutes > 0"
 
 #define HOURS                                                                                                             \

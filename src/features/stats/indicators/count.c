@@ -189,21 +189,51 @@ static bool is_selected(struct count *count, const struct figure *figure, const 
 
 /* An office's sum is imported only for months without recorded events. It includes the events at
  * which people only checked in. */
-static bool is_in_imported_sum(const struct count *count, const struct figure *figure,
-                               const struct counted *row)
+struct imported_sum {
+    struct months days;
+    const char *grid; /* "": the whole station */
+    const struct imported_sum *next;
+};
+
+static const struct imported_sum *
+read_imported_sums(const struct count *count, const struct figure *figure, struct months months)
 {
-    return (row->traits & COUNTED_BY_CHECK_INS) != 0 &&
-           db_int(
-               count->store->db, 0,
-               "SELECT 1 FROM supplement WHERE station = ?1 AND last_day >= ?2"
-               " AND first_day <= ?2 AND figure = ?3 AND batch <> '' AND grid IN('', ?4) LIMIT 1",
-               "siss", count->station, (int64_t)row->day, figure->id, row->grid) != 0;
+    const struct imported_sum *all = NULL;
+    if (figure->measure != MEASURE_EVENTS && figure->measure != MEASURE_ATTENDANCE) {
+        return NULL;
+    }
+    struct query *query =
+        db_query(count->store->db,
+                 "SELECT first_day, last_day, grid FROM supplement WHERE station = ?1"
+                 " AND last_day >= ?2 AND first_day <= ?3 AND figure = ?4 AND batch <> ''",
+                 "siis", count->station, (int64_t)months.first, (int64_t)months.last, figure->id);
+    while (query_next(query)) {
+        struct imported_sum *one = arena_alloc(count->arena, sizeof *one);
+        *one = (struct imported_sum){
+            {(day_number)query_int(query, 0), (day_number)query_int(query, 1)},
+            arena_strdup(count->arena, query_text(query, 2)),
+            all};
+        all = one;
+    }
+    return all;
+}
+
+static bool is_in_imported_sum(const struct imported_sum *sum, const struct counted *row)
+{
+    for (; sum != NULL && (row->traits & COUNTED_BY_CHECK_INS) != 0; sum = sum->next) {
+        if (row->day >= sum->days.first && row->day <= sum->days.last &&
+            (sum->grid[0] == '\0' || str_equal(sum->grid, row->grid))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void choose_rows(struct count *count, const struct figure *figure,
                         const struct reading *reading, struct sum *sum)
 {
     struct selection *selections = NULL;
+    const struct imported_sum *imported = read_imported_sums(count, figure, sum->months);
     const char *household = "";
     for (size_t i = 0; i < reading->n; i++) {
         const struct counted *row = &reading->rows[i];
@@ -213,7 +243,7 @@ static void choose_rows(struct count *count, const struct figure *figure,
             (figure->sex[0] != '\0' && row->sex != figure->sex[0]) ||
             (figure->of.len > 0 && !is_selected(count, figure, row, &selections)) ||
             (figure->measure == MEASURE_HOUSEHOLDS && str_equal(row->household, household)) ||
-            is_in_imported_sum(count, figure, row)) {
+            is_in_imported_sum(imported, row)) {
             continue;
         }
         household = row->household;

@@ -123,22 +123,21 @@ static void read_plain(struct reading *reading)
 static void read_requests(struct reading *reading)
 {
     read_plain(reading);
-    json_t *hidden = json_object(), *claims = json_object(); /* by kind */
+    enum { IS_HIDDEN = 1, IS_CLAIM = 2 };
+    json_t *kinds = json_object();
     for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
          row++) {
-        if (json_object_get(hidden, row->subject) == NULL) {
-            json_object_set_new(
-                hidden, row->subject,
-                json_boolean(retired_is_discreet(reading->count->store, true, row->subject)));
-            json_object_set_new(
-                claims, row->subject,
-                json_boolean(wall_is_claimed_by(reading->count->catalogue, row->subject)));
+        const json_t *known = json_object_get(kinds, row->subject);
+        json_int_t is = json_integer_value(known);
+        if (known == NULL) {
+            is = (retired_is_discreet(reading->count->store, true, row->subject) ? IS_HIDDEN : 0) |
+                 (wall_is_claimed_by(reading->count->catalogue, row->subject) ? IS_CLAIM : 0);
+            json_object_set_new(kinds, row->subject, json_integer(is));
         }
-        row->traits |= json_is_true(json_object_get(claims, row->subject)) ? COUNTED_CLAIM : 0;
-        row->ref = json_is_false(json_object_get(hidden, row->subject)) ? row->ref : "";
+        row->traits |= (is & IS_CLAIM) != 0 ? COUNTED_CLAIM : 0;
+        row->ref = (is & IS_HIDDEN) != 0 ? "" : row->ref;
     }
-    json_decref(hidden);
-    json_decref(claims);
+    json_decref(kinds);
 }
 
 /* A table has several of these, and a year's matters are read once for all. */
@@ -319,7 +318,7 @@ static void add_unrecorded(struct reading *reading, const char *programme)
                                reading->months.last, count->arena, &all);
     for (size_t i = 0; i < n && !db_is_rehearsing(count->store->db); i++) {
         struct counted row = {.day = all[i].day,
-                              .n = reading->measure == MEASURE_EVENTS ? 1 : all[i].came,
+                              .n = all[i].came,
                               .grid = "",
                               .subject = "",
                               .ref = all[i].event,
@@ -329,10 +328,20 @@ static void add_unrecorded(struct reading *reading, const char *programme)
     }
 }
 
-static void read_held(struct reading *reading)
+static void read_attendance(struct reading *reading)
 {
     read_events(reading);
     read_programmes(reading, KIND(SERIES), add_unrecorded);
+}
+
+static void read_held(struct reading *reading)
+{
+    const struct reading *all = measure_read(reading->count, MEASURE_ATTENDANCE, reading->months);
+    for (size_t i = 0; i < all->n; i++) {
+        struct counted row = all->rows[i];
+        row.n = 1;
+        reading_add(reading, row);
+    }
 }
 
 /* ---- of content and cards ---- */
@@ -447,8 +456,8 @@ const struct measure_row *measure_row(enum measure measure)
                             false},
         [MEASURE_ARRIVED] = {read_bookings, BOOKINGS(PARTY_CAME_SQL, "b.state = 'checked_in'"),
                              IN_GRIDS, NULL, false},
-        [MEASURE_EVENTS] = {read_held, EVENTS("1"), IN_GRIDS, "events/one/", false},
-        [MEASURE_ATTENDANCE] = {read_held, EVENTS("came"), IN_GRIDS, "events/one/", false},
+        [MEASURE_EVENTS] = {read_held, NULL, IN_GRIDS, "events/one/", false},
+        [MEASURE_ATTENDANCE] = {read_attendance, EVENTS, IN_GRIDS, "events/one/", false},
         [MEASURE_VOLUNTEER_HOURS] = {read_events, HOURS, IN_GRIDS, NULL, false},
         [MEASURE_CHECK_INS] = {.read = read_plain, .sql = CHECK_INS, .lies = IN_GRIDS},
         [MEASURE_LOANS] = {.read = read_plain, .sql = LOANS},
