@@ -43,12 +43,12 @@ static void choose(struct pressing *pressing, const struct request_list *list, s
     }
 }
 
-/* `handler` may be NULL. */
-static struct request_list list_open(const struct pressing *pressing, enum request_tab tab,
-                                     const char *handler)
+static struct request_list list_open(const struct pressing *pressing,
+                                     const struct request_list *open, enum request_tab tab,
+                                     bool is_own)
 {
-    struct request_filter filter = {.handler = handler, .skips_settled = true, .skips_calls = true};
-    struct request_list list = request_list_find(&pressing->reader, &filter, tab, 0, PRESSING_MAX);
+    struct request_list list =
+        request_list_choose(&pressing->reader, open, tab, is_own, PRESSING_MAX);
     request_summary_rehearse(&pressing->reader, list.tickets, list.n);
     return list;
 }
@@ -56,9 +56,8 @@ static struct request_list list_open(const struct pressing *pressing, enum reque
 /* The jobs that have come back, the member's own first. */
 static void choose_jobs(struct pressing *pressing, const struct request_list *open, size_t most)
 {
-    const char *const handlers[] = {pressing->reader.member->id, NULL};
     for (size_t i = 0; i < 2 && open->counts[REQUEST_TAB_BACK].n > 0 && pressing->n < most; i++) {
-        struct request_list back = list_open(pressing, REQUEST_TAB_BACK, handlers[i]);
+        struct request_list back = list_open(pressing, open, REQUEST_TAB_BACK, i == 0);
         choose(pressing, &back, most, NULL);
     }
 }
@@ -94,7 +93,7 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     request_summary_rehearse(&pressing.reader, open.tickets, open.n);
     struct request_list waiting = {.n = 0};
     if (open.counts[REQUEST_TAB_WAITING].n > 0) {
-        waiting = list_open(&pressing, REQUEST_TAB_WAITING, NULL);
+        waiting = list_open(&pressing, &open, REQUEST_TAB_WAITING, false);
     }
     /* Old requests that colleagues have taken must not push every new one off the card. */
     choose(&pressing, &waiting, PRESSING_MAX, is_urgent);
@@ -106,7 +105,7 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     choose(&pressing, &open, PRESSING_MAX, request_row_is_pressing);
     choose_jobs(&pressing, &open, PRESSING_MAX);
     if (pressing.n < PRESSING_MAX && open.counts[REQUEST_TAB_MINE].n > 0) {
-        struct request_list own = list_open(&pressing, REQUEST_TAB_MINE, NULL);
+        struct request_list own = list_open(&pressing, &open, REQUEST_TAB_MINE, false);
         choose(&pressing, &own, PRESSING_MAX, is_undone);
     }
     put_header(html, &open);

@@ -49,7 +49,7 @@ struct entry {
     instant filed_at; /* only of an open request */
 };
 
-struct entries {
+struct request_entries {
     struct entry *items;
     size_t n, room;
 };
@@ -77,7 +77,7 @@ int request_tab_parse(const char *word)
     return -1;
 }
 
-static void add_entry(struct arena *arena, struct entries *entries, struct entry entry)
+static void add_entry(struct arena *arena, struct request_entries *entries, struct entry entry)
 {
     if (entries->n == entries->room) {
         entries->room = entries->room > 0 ? 4 * entries->room : 64;
@@ -226,10 +226,10 @@ static bool is_back(const struct search *search, int64_t op, int64_t ends)
            (ends == 1 && db_int(search->db, 0, sql, "ii", op, search->reader->now) != 0);
 }
 
-static struct entries find_open(const struct search *search)
+static struct request_entries find_open(const struct search *search)
 {
     const struct request_reader *reader = search->reader;
-    struct entries found = {.n = 0};
+    struct request_entries found = {.n = 0};
     struct urgency_memo *memos = arena_array(reader->arena, MEMOS, sizeof *memos);
     struct query *query = db_query(
         search->db,
@@ -304,7 +304,7 @@ static void count_settled(const struct search *search, struct request_list *list
 
 /* The latest ones. SQLite leaves each kiosk's part of the index as soon as it is too old. */
 static void find_latest_settled(const struct search *search, bool is_done_only, size_t most,
-                                bool is_part, struct entries *found)
+                                bool is_part, struct request_entries *found)
 {
     struct query *query = db_query(
         search->db,
@@ -344,7 +344,7 @@ static bool may_ring(const struct search *search, const char *ticket, const char
 }
 
 /* Nobody can be called back who left no details, or whose details have been erased. */
-static void find_bad_ratings(const struct search *search, struct entries *found)
+static void find_bad_ratings(const struct search *search, struct request_entries *found)
 {
     size_t most = found->n + REQUEST_COUNT_MAX + 1;
     struct query *query =
@@ -367,7 +367,7 @@ static void find_bad_ratings(const struct search *search, struct entries *found)
 }
 
 static void find_follow_ups(const struct search *search, const struct request_kind *kind,
-                            struct entries *found)
+                            struct request_entries *found)
 {
     const struct request_reader *reader = search->reader;
     instant until = reader->now - kind->follow_up_days * (instant)DAY_S;
@@ -398,13 +398,13 @@ static void find_follow_ups(const struct search *search, const struct request_ki
     }
 }
 
-static void find_calls(const struct search *search, struct entries *found)
+static void find_calls(const struct search *search, struct request_entries *found)
 {
     find_bad_ratings(search, found);
     if (search->catalogue == NULL) {
         return;
     }
-    struct entries unused = {.n = 0};
+    struct request_entries unused = {.n = 0};
     for (struct rehearsal r = db_rehearse(search->db, search->catalogue->requests_len);
          rehearsal_next(&r);) {
         if (search->catalogue->requests[r.i].follow_up_days > 0) {
@@ -422,10 +422,10 @@ static void find_calls(const struct search *search, struct entries *found)
 
 /* Drops the entries of other tickets, and adds the settled ones of these. */
 static void keep_tickets(const struct search *search, const struct request_filter *filter,
-                         struct entries *entries)
+                         struct request_entries *entries)
 {
     struct arena *arena = search->reader->arena;
-    struct entries kept = {.n = 0};
+    struct request_entries kept = {.n = 0};
     const char *unrated = list_unrated_kinds(search);
     for (size_t i = 0; i < filter->tickets_len; i++) {
         struct query *query =
@@ -454,7 +454,7 @@ static void keep_tickets(const struct search *search, const struct request_filte
 
 /* ---- the list ---- */
 
-static void count_tabs(const struct entries *entries, struct request_list *list)
+static void count_tabs(const struct request_entries *entries, struct request_list *list)
 {
     for (size_t i = 0; i < entries->n; i++) {
         for (int tab = 0; tab < REQUEST_TAB_COUNT; tab++) {
@@ -470,34 +470,35 @@ static void count_tabs(const struct entries *entries, struct request_list *list)
     }
 }
 
-static struct query *select_ticket(const struct search *search, const struct entry *entry)
+static struct query *select_ticket(struct db *db, const struct entry *entry)
 {
-    return db_query(search->db, "SELECT ticket FROM request WHERE op = ?1", "i", entry->op);
+    return db_query(db, "SELECT ticket FROM request WHERE op = ?1", "i", entry->op);
 }
 
-static void cut_page(const struct search *search, struct entries *entries, enum request_tab tab,
-                     size_t offset, size_t limit, struct request_list *list)
+/* Lists the entries that are in all these tabs. */
+static void cut_page(const struct request_reader *reader, const struct request_entries *entries,
+                     unsigned tabs, size_t offset, size_t limit, struct request_list *list)
 {
+    struct db *db = store_db(reader->store);
+    struct entry *items = arena_array(reader->arena, entries->n + 1, sizeof *items);
     size_t n = 0;
     for (size_t i = 0; i < entries->n; i++) {
-        if ((entries->items[i].tabs >> tab) & 1U) {
-            entries->items[n++] = entries->items[i];
+        if ((entries->items[i].tabs & tabs) == tabs) {
+            items[n++] = entries->items[i];
         }
     }
-    if (n > 0) {
-        qsort(entries->items, n, sizeof *entries->items, compare_entries);
-    }
-    list->tickets = arena_array(search->reader->arena, n + 1, sizeof *list->tickets);
+    qsort(items, n, sizeof *items, compare_entries);
+    list->tickets = arena_array(reader->arena, n + 1, sizeof *list->tickets);
     list->has_next = n > offset + limit;
     size_t rest = n > offset ? n - offset : 0;
-    for (struct rehearsal r = db_rehearse(search->db, rest < limit ? rest : limit);
+    for (struct rehearsal r = db_rehearse(db, rest < limit ? rest : limit);
          rest > 0 && rehearsal_next(&r);) {
-        query_end(select_ticket(search, &entries->items[offset + r.i]));
+        query_end(select_ticket(db, &items[offset + r.i]));
     }
     for (size_t i = offset; i < n && list->n < limit; i++) {
-        struct query *query = select_ticket(search, &entries->items[i]);
+        struct query *query = select_ticket(db, &items[i]);
         if (query_next(query)) {
-            list->tickets[list->n++] = arena_strdup(search->reader->arena, query_text(query, 0));
+            list->tickets[list->n++] = arena_strdup(reader->arena, query_text(query, 0));
             query_end(query);
         }
     }
@@ -509,17 +510,16 @@ struct request_list request_list_find(const struct request_reader *reader,
 {
     struct request_list list = {.n = 0};
     struct search search = begin_search(reader, filter);
-    struct entries entries = find_open(&search);
+    struct request_entries entries = find_open(&search);
     if (filter->tickets == NULL && !filter->skips_settled) {
         count_settled(&search, &list);
     }
-    if (!filter->skips_calls) {
-        find_calls(&search, &entries);
-    }
+    find_calls(&search, &entries);
     if (filter->tickets != NULL) {
         keep_tickets(&search, filter, &entries);
     }
     count_tabs(&entries, &list);
+    list.entries = memcpy(arena_alloc(reader->arena, sizeof entries), &entries, sizeof entries);
     if (limit == 0) {
         return list;
     }
@@ -529,7 +529,16 @@ struct request_list request_list_find(const struct request_reader *reader,
         find_latest_settled(&search, tab == REQUEST_TAB_UNCONFIRMED,
                             is_part ? offset + limit + 1 : REQUEST_COUNT_MAX, is_part, &entries);
     }
-    cut_page(&search, &entries, tab, offset, limit, &list);
+    cut_page(reader, &entries, 1U << tab, offset, limit, &list);
+    return list;
+}
+
+struct request_list request_list_choose(const struct request_reader *reader,
+                                        const struct request_list *found, enum request_tab tab,
+                                        bool is_own, size_t limit)
+{
+    struct request_list list = {.entries = found->entries};
+    cut_page(reader, found->entries, 1U << tab | (is_own ? TAB(MINE) : 0), 0, limit, &list);
     return list;
 }
 
@@ -537,7 +546,7 @@ struct request_overdue request_list_find_overdue(const struct request_reader *re
                                                  const struct request_filter *filter)
 {
     struct search search = begin_search(reader, filter);
-    struct entries open = find_open(&search);
+    struct request_entries open = find_open(&search);
     struct request_overdue overdue = {0};
     for (size_t i = 0; i < open.n; i++) {
         if ((open.items[i].tabs & TAB(OVERDUE)) != 0) {

@@ -35,8 +35,7 @@ struct request_filter {
     /* What a search has found, at most REQUEST_COUNT_MAX tickets. NULL: any request. */
     const char *const *tickets;
     size_t tickets_len;
-    /* For a caller that does not show them: the settled requests, and the tab CALL. */
-    bool skips_settled, skips_calls;
+    bool skips_settled; /* for a caller that does not show them */
 };
 
 struct request_count {
@@ -48,13 +47,20 @@ struct request_list {
     struct request_count counts[REQUEST_TAB_COUNT];
     const char **tickets; /* for request_summary_read */
     size_t n;
-    bool has_next; /* The tab has more after these. */
+    bool has_next;                         /* The tab has more after these. */
+    const struct request_entries *entries; /* for request_list_choose */
 };
 
 /* Counts every tab, and lists at most `limit` requests of one, after the first `offset`. */
 struct request_list request_list_find(const struct request_reader *reader,
                                       const struct request_filter *filter, enum request_tab tab,
                                       size_t offset, size_t limit);
+
+/* The first requests of another tab of open requests, without reading them all again. With `is_own`
+ * only those that the member has. Nothing is counted. */
+struct request_list request_list_choose(const struct request_reader *reader,
+                                        const struct request_list *found, enum request_tab tab,
+                                        bool is_own, size_t limit);
 
 /* What the tab of overdue requests holds. */
 struct request_overdue {
