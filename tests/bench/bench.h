@@ -66,5 +66,7 @@ json_t *bench_badge(void);
 json_t *bench_growth(void);
 /* Its second half alone: what figures take to show and to print as the log grows. */
 json_t *bench_figures(void);
+/* The same with the databases that are in this folder, or are made there and kept. */
+json_t *bench_figures_in(const char *kept);
 
 #endif

@@ -16,22 +16,28 @@ struct portrait_terminal {
     struct app app;
 };
 
-struct portrait_terminal *portrait_terminal_start(struct life *life, const char *folder)
+void portrait_terminal_enrol(struct life *life, const char *folder)
 {
     char token[96];
+    struct test_clock clock = {.wall = life_now(life), .random = 7};
+    struct test_kiosk kiosk = {0};
+    link_token(life_hub(life), token);
+    link_kiosk_start(&kiosk, folder, "kiosk.db", &clock, token);
+    if (!link_exchange(&kiosk, life_hub(life), false) || !link_settle(&kiosk, life_hub(life))) {
+        bench_fail("the terminal does not get through to the hub");
+    }
+    link_kiosk_stop(&kiosk);
+}
+
+struct portrait_terminal *portrait_terminal_start(struct life *life, const char *folder)
+{
     struct render_options fonts = {BENCH_FACES, BENCH_PROGRAMS "/icons.bin", 0};
     struct portrait_terminal *terminal = calloc(1, sizeof *terminal);
     if (terminal == NULL || render_create(&fonts, &terminal->render) != OK) {
         bench_fail("a terminal has no memory or no fonts");
     }
     terminal->clock = (struct test_clock){.wall = life_now(life), .random = 7};
-    link_token(life_hub(life), token);
-    link_kiosk_start(&terminal->kiosk, folder, "kiosk.db", &terminal->clock, token);
-    if (!link_exchange(&terminal->kiosk, life_hub(life), false) ||
-        !link_settle(&terminal->kiosk, life_hub(life))) {
-        bench_fail("the terminal does not get through to the hub");
-    }
-    link_kiosk_stop(&terminal->kiosk);
+    terminal->kiosk.env = fixture_env(&terminal->clock);
     terminal->kiosk.store = fixture_open(folder, "kiosk.db", STORE_KIOSK, &terminal->kiosk.env);
     app_init(&terminal->app,
              &(struct app_setup){.screens = &all_screens,

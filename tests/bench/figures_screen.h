@@ -5,7 +5,9 @@
 #include "system/recount/life.h"
 
 struct portrait_terminal;
-/* Enrols it; its database lies in the folder. It has shown its first screen. */
+/* Makes its database in the folder, and syncs it with the hub. */
+void portrait_terminal_enrol(struct life *life, const char *folder);
+/* Opens that database. It has shown its first screen. */
 struct portrait_terminal *portrait_terminal_start(struct life *life, const char *folder);
 /* Reads the page anew and lays it out with the real fonts. Painting is `bench screen`'s. */
 void portrait_terminal_show(struct portrait_terminal *terminal);

@@ -30,7 +30,7 @@ static const struct program_option options[] = {
      OPTION_OPTIONAL},
     {"--against", "CHECKOUT",
      "screen compares with the kiosk built there, not with Qt and Chromium", OPTION_OPTIONAL},
-    {"--keep", "FOLDER", "office makes its database there, or uses the one that it made before",
+    {"--keep", "FOLDER", "office or figures makes its data there, or uses what it made before",
      OPTION_OPTIONAL},
 };
 
@@ -81,14 +81,18 @@ static int compare_screens(const char *const *names, const char *checkout, const
     return failed == 0 ? EXIT_SUCCESS : EXIT_FAILED;
 }
 
-static int keep_office(const char *const *names, const char *folder, const char *json_path)
+static int keep_data(const char *const *names, const char *folder, const char *json_path)
 {
     bool is_on_postgres = names[0] != NULL && strcmp(names[0], "office-postgres") == 0;
-    if (names[0] == NULL || (strcmp(names[0], "office") != 0 && !is_on_postgres) ||
+    bool is_figures = names[0] != NULL && strcmp(names[0], "figures") == 0;
+    if (names[0] == NULL || (strcmp(names[0], "office") != 0 && !is_on_postgres && !is_figures) ||
         names[1] != NULL) {
-        return options_complain(&program, "--keep goes with office or office-postgres alone");
+        return options_complain(&program,
+                                "--keep goes with office, office-postgres or figures alone");
     }
-    json_t *figures = json_pack("{s:o}", names[0], bench_office_in(folder, is_on_postgres));
+    json_t *figures =
+        json_pack("{s:o}", names[0],
+                  is_figures ? bench_figures_in(folder) : bench_office_in(folder, is_on_postgres));
     int failed = json_path != NULL ? write_figures(json_path, figures) : 0;
     json_decref(figures);
     return failed == 0 ? EXIT_SUCCESS : EXIT_FAILED;
@@ -112,7 +116,7 @@ int main(int argc, char **argv)
         }
     }
     if (values[2] != NULL) {
-        return keep_office(names, values[2], values[0]);
+        return keep_data(names, values[2], values[0]);
     }
     if (values[1] != NULL) {
         return compare_screens(names, values[1], values[0]);

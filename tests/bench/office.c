@@ -21,7 +21,9 @@
 #include "street.h"
 
 /* SYNCS_PER_OP has no factor in common with the number of stations, so that they take turns. */
-enum { SYNCS_PER_OP = 49, MEMORY_MB_MOST = 500, LOGINS_MOST = 900 };
+enum { SYNCS_PER_OP = 49, MEMORY_MB_MOST = 500, LOGINS_MOST = 700 };
+/* Further logins at the demo station, whose pages are opened last to be refreshed by one op. */
+enum { CROWD = 200 };
 
 static const char *const phase_names[] = {"no open pages", "open pages and clicks",
                                           "open pages and searches"};
@@ -100,11 +102,15 @@ static void sign_in_all(struct office *office, struct hub_data *data)
     struct sessions *sessions = xalloc(sizeof *sessions);
     struct buf cookies = {0};
     sessions_init(sessions, &office->world.env, &data->keys);
-    for (size_t i = 0; i < (size_t)office->logins + PROBES; i++) {
+    for (size_t i = 0; i < (size_t)office->logins + PROBES + CROWD; i++) {
         struct member member = probes[i % PROBES];
         struct login_secrets secrets = {.badge = ""};
         char cookie[COOKIE_SIZE];
-        if (i >= PROBES) {
+        if (i >= PROBES + (size_t)office->logins) {
+            member = probes[i % (PROBES - 1)];
+            (void)snprintf(member.id, sizeof member.id, "crowd-%zu",
+                           i - PROBES - (size_t)office->logins);
+        } else if (i >= PROBES) {
             size_t rank = (i - PROBES) / STREET_STATIONS;
             member.role = rank < sizeof roles / sizeof roles[0] ? roles[rank] : MEMBER_OFFICER;
             street_name_station((i - PROBES) % STREET_STATIONS, member.station);

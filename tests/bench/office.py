@@ -5,6 +5,8 @@
                                         publishes a copy with ten times the demo station's objects
     office.py work FOLDER PORT          keeps the pages open, times clicks and searches, prints a
                                         letter as each phase begins, and writes FOLDER/pages.json
+
+YIZHAN_BENCH_ONLY is a regular expression for the names of the rows to measure.
 """
 
 import asyncio
@@ -12,6 +14,7 @@ import contextlib
 import dataclasses
 import gzip
 import json
+import os
 import pathlib
 import random
 import re
@@ -63,6 +66,8 @@ SAMPLES = {
     "request": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 500",
     "resident": "SELECT r.id FROM resident r JOIN op o ON o.n = r.op"
                 " WHERE o.body LIKE '%\"keeper-0\"%' ORDER BY r.op LIMIT 3",
+    "untaken": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' AND state = 'filed'"
+               " ORDER BY op DESC LIMIT 20",
 }
 # Each row has the query, the member and the expected kind of result. street.c makes these people.
 SEARCHES = (
@@ -82,6 +87,8 @@ OPEN_PAGES = ("", "", "/requests", "/guests")
 
 PAGE_MS, SEARCH_MS, EDITOR_MS = 50, 200, 200
 ROUNDS, IDLE_S, PAUSE_S, PATIENCE_S = 30, 8, 0.02, 120
+LAST_PAGE_MS, OPS_TO_CROWD = 500, 5
+ONLY = re.compile(os.environ.get("YIZHAN_BENCH_ONLY", ""))
 PULSE_S, STILL_S = 1, 60  # as in src/hub/web/shell/live.js
 STATIONS = 30
 # The sections of the demo station that grow over the years, and how often each object is there.
@@ -207,9 +214,13 @@ class Browser:
         answer = Answer(int(first.split()[1]), headers,
                         await self.reader.readexactly(int(headers["content-length"])))
         if headers.get("connection") == "close":
-            self.writer.close()
-            self.writer = None
+            self.hang_up()
         return answer
+
+    def hang_up(self):
+        if self.writer is not None:
+            self.writer.close()
+        self.writer = None
 
     async def visit(self, path):
         """A resident's page records a look into the care file and then redirects to itself, and so
@@ -279,6 +290,7 @@ async def click(browsers, samples):
     rows = [(Row("`/counter%s`" % path, who, limit), path)
             for pages, limit in ((PAGES, PAGE_MS), (EDITOR_PAGES, EDITOR_MS))
             for path, members in pages for who in members.split()]
+    rows = [one for one in rows if ONLY.search(one[0].name)]
     for _ in range(ROUNDS):
         for row, path in rows:
             address = path.format(**{name: random.choice(some) for name, some in samples.items()})
@@ -291,6 +303,7 @@ async def click(browsers, samples):
 async def search(browsers):
     rows = [(Row("search for " + typed, who, SEARCH_MS), typed, kind)
             for typed, members, kind in SEARCHES for who in members.split()]
+    rows = [one for one in rows if ONLY.search(one[0].name)]
     for _ in range(ROUNDS):
         for row, typed, kind in rows:
             browser = browsers[row.who]
@@ -312,6 +325,7 @@ async def filter_register(browser):
     rows = [(Row("the register filtered by " + typed, browser.member, PAGE_MS),
              Row("the same, with sending its form", browser.member, SEARCH_MS), typed, finds)
             for typed, finds in REGISTER_WORDS]
+    rows = [one for one in rows if ONLY.search(one[0].name)]
     for _ in range(ROUNDS):
         for row, whole, typed, finds in rows:
             with whole.timed():
@@ -327,16 +341,54 @@ async def filter_register(browser):
     return [row for pair in rows for row in pair[:2]]
 
 
+async def follow_op(browser, path, after, row):
+    """Returns the number of the last op, once the page has heard of news and fetched itself."""
+    word = "same"
+    while word == "same":
+        answer = await browser.ask("/pulse?after=%s&wait=1" % after, is_refresh=True)
+        word, after, _ = answer.text.split()
+    row.expect(await browser.ask(path, is_refresh=True))
+    return after
+
+
+async def refresh_crowd(head, crowd, tickets):
+    """The manager takes a request, and the clock runs until the station's last page shows it."""
+    row = Row("the last of %d open pages of one station, after one op" % len(crowd), "everybody",
+              LAST_PAGE_MS)
+    if not ONLY.search(row.name):
+        return []
+    paths = [OPEN_PAGES[i % len(OPEN_PAGES)] for i in range(len(crowd))]
+    for browser, path in zip(crowd, paths):
+        await browser.open(path)
+    for ticket in tickets[:OPS_TO_CROWD]:
+        after = await head.open("")
+        for browser in crowd:  # The hub may be about to close a connection that has been idle.
+            browser.hang_up()
+        pages = asyncio.gather(*(follow_op(*one, after, row) for one in zip(crowd, paths)))
+        await asyncio.sleep(PULSE_S + random.random())
+        if pages.done():
+            row.faults.add("other news came first")
+        with row.timed():
+            form = {"token": head.token, "ticket": ticket, "move": "take"}
+            row.expect(await head.ask("/move", form), 303)
+            await pages
+    return [row]
+
+
 def begin(letter):
     print(letter, end="", flush=True)
 
 
-async def measure(probes, samples):
+async def measure(probes, crowd, samples):
     await asyncio.sleep(2 * PULSE_S)
     begin("c")
+    await asyncio.sleep(PULSE_S)
     rows = await click(probes, samples)
     begin("s")
-    return rows + await search(probes) + await filter_register(probes["head"])
+    await asyncio.sleep(PULSE_S)
+    rows += await search(probes) + await filter_register(probes["head"])
+    begin("-")  # The kiosks go on syncing, but send no more ops.
+    return rows + await refresh_crowd(probes["head"], crowd, samples["untaken"])
 
 
 async def work(folder, port):
@@ -344,6 +396,8 @@ async def work(folder, port):
         samples = {name: [row[0] for row in db.execute(sql)] for name, sql in SAMPLES.items()}
     browsers = [Browser(port, *line.split())
                 for line in pathlib.Path(folder, "logins").read_text().splitlines()]
+    crowd = [one for one in browsers if one.member.startswith("crowd-")]
+    browsers = [one for one in browsers if one not in crowd]
     probes = {one.member: one for one in browsers if not one.member.startswith("live-")}
     if "calligraphy-%d" % (TIMES - 1) not in (await probes["head"].ask("/content/series")).text:
         sys.exit("the hub does not have the tenfold content")
@@ -358,8 +412,8 @@ async def work(folder, port):
         if browser.member not in probes:
             tasks.append(asyncio.create_task(stay_live(browser, path, after, refreshes)))
     # Only the measuring ends by itself, so an open page that ends first has failed.
-    (ended, *_), _ = await asyncio.wait([asyncio.create_task(measure(probes, samples)), *tasks],
-                                        return_when=asyncio.FIRST_COMPLETED)
+    tasks.append(asyncio.create_task(measure(probes, crowd, samples)))
+    (ended, *_), _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
     rows = [row.report() for row in [*ended.result(), refreshes] if row.ms]
     pathlib.Path(folder, "pages.json").write_text(json.dumps(rows))
 

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include <jansson.h>
 
@@ -155,6 +156,23 @@ struct life *life_begin(const struct life_plan *plan)
     story_add(life, &(struct story){.at = instant_of_day(first + 3, 10 * HOUR_S),
                                     .step = story_imports,
                                     .scene = life->scenes});
+    return life;
+}
+
+struct life *life_reopen(const char *folder, instant now)
+{
+    char key_path[600];
+    struct life *life = calloc(1, sizeof *life);
+    assert(life != NULL);
+    /* Each start of the hub stores a random id, so the seed must be a new one. */
+    *life = (struct life){.plan.folder = folder,
+                          .clock = {.wall = now, .random = (uint64_t)time(NULL)}};
+    snprintf(key_path, sizeof key_path, "%s/hub.db.key", folder);
+    enum status status = hub_keys_load(key_path, &life->hub.keys);
+    assert(status == OK);
+    start_hub(life);
+    bool has_head = member_find(life->hub.store, "head-" LIFE_STATION, &life->scenes[0].head);
+    assert(has_head);
     return life;
 }
 

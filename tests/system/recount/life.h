@@ -33,6 +33,9 @@ struct life_plan {
 
 struct life;
 struct life *life_begin(const struct life_plan *plan);
+/* Opens the hub that a life has left in this folder, at the time `now`. It can be read and
+ * restarted, but lives no further. */
+struct life *life_reopen(const char *folder, instant now);
 /* May be called again with a later time. The hub has then done what was due. */
 void life_live(struct life *life, instant until);
 /* Ends all care alerts, because the hub refuses content that would lose one. */
