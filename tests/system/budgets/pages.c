@@ -1,0 +1,79 @@
+#include "system/budgets/pages.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "hub/web/browser.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+static const struct budgeted_page {
+    const char *path;
+    const char *last_step; /* NULL, or a statement that selects it */
+    bool may_grow;
+} pages[] = {
+    {.path = "/"},
+    {.path = "/requests", .may_grow = true}, /* It counts up to REQUEST_COUNT_MAX settled ones. */
+    {.path = "/matter/",
+     .last_step = "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 1"},
+    {.path = "/new"},
+    {.path = "/guests"},
+    {.path = "/sessions"},
+    {.path = "/shelf"},
+    {.path = "/ledger/people"},
+    {.path = "/resident/",
+     .last_step = "SELECT id FROM resident WHERE station = 'demo' ORDER BY op DESC LIMIT 1"},
+    {.path = "/ledger/care"},
+    {.path = "/figures"},
+    {.path = "/ledger/figures/2026-11/in/contest"},
+    {.path = "/ledger/figures/2026-11/grid/g1"},
+    /* These show the year so far, of which the usual history has only a month. */
+    {.path = "/ledger/reports/2026-11/form/street-monthly", .may_grow = true},
+    {.path = "/ledger/figures/2026/in/contest", .may_grow = true},
+    {.path = "/ledger/figures/2026/one/filed", .may_grow = true},
+    {.path = "/ledger/reports/2026/form/street-monthly", .may_grow = true},
+    {.path = "/ledger/reports/2026/events", .may_grow = true},
+};
+static_assert(sizeof pages / sizeof pages[0] < COSTS_MAX, "the kiosk's page needs a place too");
+
+/* The first opening may record the look or fill a cache, so the second one counts. */
+static struct steps count_page(struct browser *browser, struct store *store,
+                               const struct budgeted_page *page)
+{
+    char path[200];
+    struct query *query =
+        page->last_step != NULL ? db_query(store_db(store), page->last_step, "") : NULL;
+    (void)snprintf(path, sizeof path, "%s%s", page->path,
+                   query != NULL && query_next(query) ? query_text(query, 0) : "");
+    if (query != NULL) {
+        query_end(query);
+    }
+    look(browser, path);
+    (void)steps_collect(store);
+    look(browser, path);
+    if (browser->status != 200 || browser->body_len == 0) {
+        check_fail("%s has the status %d", path, browser->status);
+    }
+    return steps_collect(store);
+}
+
+size_t pages_count_steps(struct life *life, struct cost out[COSTS_MAX])
+{
+    struct counter_world *home = xalloc(sizeof *home);
+    struct browser browser = {.home = home};
+    size_t n = 0;
+    home->world.hub = *life_hub(life);
+    home->world.clock.wall = life_now(life);
+    counter_init(&home->world.hub.env, &home->world.hub.keys, &counter_costs_least, &home->counter);
+    hire(home, "wang", MEMBER_HEAD, home->badge);
+    sign_in(&browser, home->badge, pin);
+    for (; n < sizeof pages / sizeof pages[0]; n++) {
+        out[n] = (struct cost){pages[n].path, pages[n].may_grow,
+                               count_page(&browser, home->world.hub.store, &pages[n])};
+    }
+    close_browser(&browser);
+    counter_destroy(home->counter);
+    free(home);
+    return n;
+}
