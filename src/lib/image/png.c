@@ -80,7 +80,7 @@ static unsigned choose_grey(const size_t edges[WHITE + 1])
 static unsigned choose_ground(const struct samples *samples)
 {
     int w = samples->width_px, h = samples->height_px, side = w > h ? w : h;
-    size_t all[OUTSIDE] = {0}, edges[WHITE + 1] = {0}, lost = 0, speck = (size_t)side / 16;
+    size_t all[OUTSIDE + 1] = {0}, edges[WHITE + 1] = {0}, lost = 0, speck = (size_t)side / 16;
     bool has_coloured_edge = false;
     for (int y = 0; y < h; y++) {
         for (int x = 0; x < w; x++) {
