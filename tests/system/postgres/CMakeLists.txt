@@ -17,11 +17,15 @@ foreach(name prepare_statements test_engines test_result_cache test_step_costs)
 endforeach()
 add_executable(test_equal_histories test_equal_histories.c)
 target_link_libraries(test_equal_histories PRIVATE flags sim_planted sim_world store_fixture)
+add_executable(test_cached_pages test_cached_pages.c ${tests}/hub/web/browser.c)
+target_link_libraries(test_cached_pages PRIVATE flags life hub)
 
 add_postgres_test(engines 5 ${with_server} $<TARGET_FILE:test_engines>)
 add_postgres_test(statements 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
   ${with_server} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_statements.py)
 add_postgres_test(result_cache 5 ${with_server} $<TARGET_FILE:test_result_cache>)
+add_postgres_test(cached_pages 15 ${with_server} ${YIZHAN_JOURNEYS}/test_cached_pages)
+add_dependencies(optimised-for-tests test_cached_pages)
 add_postgres_test(step_costs 5 ${with_server} $<TARGET_FILE:test_step_costs>)
 add_postgres_test(frame 10 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_frame.py)
 add_postgres_test(histories 40 ${with_server} ${YIZHAN_JOURNEYS}/test_equal_histories 20 12)
@@ -49,7 +53,7 @@ add_postgres_test(counter_intake 40 ${with_server} ${python} ${tests}/hub/web/te
 add_postgres_test(new_station 10 ${with_server} ${python} ${tests}/system/stations/test_first_week.py
   FirstWeek.test_new_hours_name_the_requests_that_they_strand)
 yizhan_long_programs(prepare_statements test_engines test_result_cache test_equal_histories
-  test_step_costs)
+  test_cached_pages test_step_costs)
 
 # CI has restores and the intake on SQLite, and standbys in the test of a failover.
 yizhan_extra_tests(postgres_restore postgres_counter_intake postgres_standbys)
