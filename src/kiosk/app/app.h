@@ -264,8 +264,10 @@ struct rider {
         char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
         struct lookup_title title;
         struct lookup_words state, time, note;
-        int tone;   /* enum ticket_tone */
-        instant at; /* of the filing, or of a booking's start; 0: an older hub did not say */
+        int tone;        /* enum ticket_tone */
+        instant at;      /* of the filing, or of a booking's start; 0: an older hub did not say */
+        instant next_at; /* the coming date by which it is sorted, or 0 */
+        char session[CONTENT_ID_SIZE]; /* of a booking; an older hub does not say */
         bool is_open;
         char check_in[TICKET_SIZE]; /* "": it cannot be checked in now. It is never shown. */
     } bookings[CARD_BOOKINGS_MAX], reports[RIDER_REPORTS_MAX], latest;
@@ -273,6 +275,7 @@ struct rider {
     int64_t reports_more;
     int64_t page;      /* of these lists, from 0 */
     int64_t next;      /* the rows on later pages; an older hub has none */
+    int64_t next_open; /* those of them that are open */
     int64_t accepted;  /* of what they reported on the way */
     int parts;         /* enum card_part */
     bool has_asked;    /* for the lists, since the last errand */
