@@ -66,6 +66,11 @@ class Machine:
         self.nspawn.wait(roots.LIMIT_S)
         self.nspawn = self.init = None
 
+    def boot_again(self):
+        """Waits for a reboot that was asked for inside, which ends systemd-nspawn."""
+        self.nspawn.wait(roots.LIMIT_S)
+        self.boot()
+
     def shut_down(self):
         self._end(signal.SIGRTMIN + 4)
 
@@ -153,14 +158,15 @@ class Terminal(Machine, Kiosk):
         Machine.__init__(self, *arguments)
         self.inspection = self.hand = None
         self.display = self
-        self.packaged = self.path("/etc/yizhan/kiosk.conf").read_text(encoding="utf-8")
-        self.configure()
+        if self.path("/etc/yizhan/kiosk.conf").exists():
+            self.configure()
 
     def configure(self, hub="--hub scan"):
-        options = re.search(r'^OPTIONS="(.*)"$', self.packaged, re.MULTILINE)[1]
+        packaged = self.path("/usr/share/yizhan-kiosk/kiosk.conf").read_text(encoding="utf-8")
+        options = re.search(r'^OPTIONS="(.*)"$', packaged, re.MULTILINE)[1]
         options = options.replace("--hub scan", hub).replace(
             "dev:/dev/yizhan-printer", "file:/var/lib/yizhan-kiosk/slips")
-        self.write("/etc/yizhan/kiosk.conf", self.packaged + "WLR_BACKENDS=headless\n"
+        self.write("/etc/yizhan/kiosk.conf", packaged + "WLR_BACKENDS=headless\n"
                    'CAGE_OPTIONS=-r\nOPTIONS="%s --inspect %s"\n'
                    % (options, self.SOCKET))
 

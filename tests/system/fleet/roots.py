@@ -109,10 +109,10 @@ def make_bare(root, packages):
 
 
 def make(folder, packages, archive):
-    """Packs a bare one that has fetched what the hub needs, and a terminal's disk image."""
+    """Packs a bare one that has fetched what both packages need, and a terminal's disk image."""
     bare, image = folder / "bare", folder / "image"
     make_bare(bare, packages)
-    apt(bare, "install", "--download-only", "/srv/yizhan-hub.deb")
+    apt(bare, "install", "--download-only", "/srv/yizhan-hub.deb", "/srv/yizhan-kiosk.deb")
     run("cp", "-a", bare, image)
     apt(image, "install", "/srv/yizhan-kiosk.deb")
     run(*_TAR, "--create", "--file", archive, "--directory", folder, bare.name, image.name)

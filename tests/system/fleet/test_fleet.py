@@ -4,9 +4,7 @@ machines that nobody looks after. One story: each step begins where the one befo
 usage: test_fleet.py ARCHIVE, which make_images.py has made
 """
 
-import concurrent.futures
 import os
-import pathlib
 import re
 import shutil
 import statistics
@@ -18,16 +16,17 @@ import unittest
 # pylint: disable=wrong-import-position
 import boxes
 import ending
+import escpos
 import roots
 import stage
 from machines import DB, HubMachine, Terminal
 from staff_pc import StaffPC
 from stage import wait_until
+from system.manual import tutorial
 
 stage.PATIENCE_S = 90
 PLACES = 20
-STEPS_MOST = 8
-STORAGE = "10.77.0.254"  # the test's own address on its switch
+STORAGE = "192.168.1.254"  # the test's own address on its switch
 RCLONE = ("rclone", "--config", "/var/lib/yizhan-hub/rclone.conf")
 FOLDER = None
 IMAGES = None
@@ -35,28 +34,59 @@ IMAGES = None
 
 # ---- what the manual says ----
 
-class Guide:
-    """The numbered steps of install.md. The test must take each of them, in that order."""
+class TutorialNetwork(boxes.Boxes):
+    """It has the tutorial's addresses, so that its commands run as they are written."""
+
+    def __enter__(self):
+        super().__enter__()
+        roots.run("ip", "address", "add", STORAGE + "/24", "dev", "switch")
+        return self
+
+    def address(self, name):
+        return "192.168.1.%d" % (10 + self.names.index(name))
+
+
+class Tutorial:
+    """The test must run each command of the tutorial in its order, and get the output shown there."""
 
     def __init__(self):
-        text = pathlib.Path(stage.ROOT, "assets/manual/install.md").read_text(encoding="utf-8")
-        section = text.split("\n## From packages to the first booking\n")[1].split("\n## ")[0]
-        self.steps = re.split(r"^\d+\. ", section, flags=re.MULTILINE)[1:]
-        self.taken = 0
+        self.left = {lang: tutorial.read_commands(lang) for lang in tutorial.PAGES}
 
-    def take(self, words):
-        """Returns the step's one command, or None if it is a scan."""
-        step = self.steps[self.taken]
-        self.taken += 1
-        commands = re.findall(r"^ {7}(\S.*)", step, re.MULTILINE)
-        assert words in step and len(commands) + step.count("**scan") == 1, step
-        return commands[0] if commands else None
+    def run(self, machine, start, lang="en"):
+        """Runs the page's next command in a terminal window, and returns what it printed."""
+        command, shown = self.left[lang].pop(0)
+        assert command.startswith(start), command
+        printed = machine.run("env", "--chdir=/root", "YIZHAN_LANG=" + lang, "TERM=dumb",
+                              "script", "--quiet", "--return", "--command", command, "/dev/null")
+        missing = tutorial.find_missing(shown, printed)
+        assert missing is None, "%s did not print “%s”:\n%s" % (command, missing, printed)
+        return printed
 
+    def skip(self, start):
+        """Leaves out a command of the Chinese page that prints the same in both languages."""
+        command, _ = self.left["zh"].pop(0)
+        assert command.startswith(start), command
 
-def enrol_by_file(hub, terminal, station):
-    token = hub.ctl("enroll", "--station", station).splitlines()[0]
-    terminal.configure("--hub %s --station %s --enroll %s" % (hub.url, station, token))
-    terminal.run("systemctl", "restart", terminal.unit)
+    def run_in_both(self, machine, start):
+        self.run(machine, start, "zh")
+        return self.run(machine, start)
+
+    def install(self, machine):
+        """The images have no recommended packages, and nobody answers apt's question."""
+        machine.write("/etc/apt/apt.conf.d/tutorial",
+                      'APT::Get::Assume-Yes "true"; APT::Install-Recommends "false";')
+        shutil.copy(machine.path("/srv/%s.deb" % machine.unit),
+                    machine.path("/root/%s_1_any.deb" % machine.unit))
+        self.skip("apt install")
+        self.run(machine, "apt install ./" + machine.unit)
+        machine.run("sh", "-c", "rm /root/*.deb /etc/apt/apt.conf.d/tutorial")
+
+    def reboot(self, machine):
+        """The reboot may end the command before it returns."""
+        self.skip("reboot")
+        command, _ = self.left["en"].pop(0)
+        machine.run(*command.split(), check=False)
+        machine.boot_again()
 
 
 def start_storage():
@@ -112,7 +142,8 @@ class FleetTest(unittest.TestCase):
         self.machines = []
         self.tickets = set()
         try:
-            for step in (self.make_machines, self.install_hub, self.open_station, self.add_kiosk,
+            for step in (self.make_machines, self.install_hub, self.open_station, self.enrol_kiosks,
+                         self.print_first_slip, self.add_content,
                          self.take_last_place, self.restart_and_cut_off, self.replace_hub, self.measure,
                          self.hang, self.fill_disks, self.offer_other_releases, self.update,
                          self.lock_down, self.miss_backup_disk, self.remove_and_purge):
@@ -169,24 +200,26 @@ class FleetTest(unittest.TestCase):
     def make_machines(self):
         bare, image = roots.unpack(IMAGES, FOLDER)
         roots.leave_network()
-        self.net = boxes.Boxes(["hub", "spare", "east", "west"]).__enter__()  # ends with the process
+        self.net = TutorialNetwork(["hub", "spare", "east", "west"]).__enter__()  # ends with the process
         self.hub, self.spare = (HubMachine(FOLDER, name, bare, self.net) for name in ("hub", "spare"))
-        self.terminals = [Terminal(FOLDER, name, image, self.net) for name in ("east", "west")]
+        self.terminals = [Terminal(FOLDER, name, disk, self.net)
+                          for name, disk in (("east", bare), ("west", image))]
         self.east, self.west = self.terminals
         self.machines = [self.hub, self.spare, *self.terminals]
         for machine in self.machines:
             machine.boot()
 
     def install_hub(self):
-        hub, self.guide = self.hub, Guide()
-        self.guide.take("apt install ./yizhan-hub_")
-        with concurrent.futures.ThreadPoolExecutor() as pool:  # The spare is needed later.
-            list(pool.map(lambda machine: machine.apt("install", "/srv/yizhan-hub.deb"), (hub, self.spare)))
+        hub, self.guide = self.hub, Tutorial()
+        self.guide.install(hub)
         self.assertFalse(hub.db.exists())
         self.assertEqual(hub.run("systemctl", "is-active", "yizhan-backup.timer"), "active\n")
-        command = self.guide.take("yizhanctl setup")
-        command = command.replace("192.168.1.10", hub.address).replace("192.168.1.11", self.spare.address)
-        self.said = hub.run(*command.split())
+        self.guide.run(hub, "yizhanctl setup", "zh")
+        hub.apt("purge", hub.unit)  # Only a new hub prints the English page's output.
+        for machine in (hub, self.spare):  # The spare is needed later.
+            machine.apt("install", "/srv/yizhan-hub.deb")
+        command, _ = self.guide.left["en"][0]
+        self.said = self.guide.run(hub, "yizhanctl setup")
         print(self.said)
         self.assertTrue(hub.answers())
         self.recovery_code = re.search(r"(\w{4}-){7}\w{4}", self.said)[0]
@@ -196,42 +229,66 @@ class FleetTest(unittest.TestCase):
         self.assertEqual(hub.show("MainPID"), running)
 
     def open_station(self):
-        hub, east, guide = self.hub, self.east, self.guide
-        certificate = guide.take("cat /").split()[1]
-        self.assertIn(certificate, self.said)
-        manager = StaffPC(re.search(r"^ +(https://\S+)", self.said, re.MULTILINE)[1], hub.path(certificate))
-        guide.take("the manager's badge")
-        manager.sign_in(self.said)
-        manager.start_station()
-        badge, pin = manager.add_clerk()
-        token = manager.make_enrolment_token()
+        certificate = FOLDER / "hub.crt"
+        certificate.write_text(self.guide.run_in_both(self.hub, "cat "))
+        self.manager = StaffPC(re.search(r"^ +(https://\S+)", self.said, re.MULTILINE)[1], certificate)
+        self.manager.sign_in(self.said)
+        self.manager.start_station()
 
-        guide.take("apt install ./yizhan-kiosk_")  # make_images.py has done this,
-        guide.take("reboot")  # and make_machines this.
-        guide.take("the enrolment code")
-        east.come()
-        east.scan_until("YZH %s %s %s" % (token, hub.url, self.spare.url),
-                        lambda tree: "还没有登记码" not in tree.text())
-        east.wait(lambda tree: tree.has("menu.rooms") and tree.link["state"] == "online", "home")
+    def scan_code(self, terminal, token):
+        before = terminal.come().text()
+        terminal.scan_until("YZH %s %s %s" % (token, self.hub.url, self.spare.url),
+                            lambda tree: tree.text() != before)
+
+    def enrol_kiosks(self):
+        """The second kiosk is first shown the code of the first."""
+        token = None
+        for terminal in self.terminals:
+            self.guide.install(terminal)
+            terminal.configure()
+            self.guide.reboot(terminal)
+            if token is not None:
+                self.scan_code(terminal, token)
+                terminal.wait(lambda tree: "这个登记码已经用过了" in tree.text(), "the refusal")
+                terminal.wait_log("token_used")
+            token = self.manager.make_enrolment_token()
+            self.scan_code(terminal, token)
+            terminal.wait(lambda tree: tree.has("menu.message") and tree.link["state"] == "online", "home")
+        self.guide.run_in_both(self.hub, "yizhanctl status")
+
+    def print_first_slip(self):
+        west, slips = self.west, self.west.path("/var/lib/yizhan-kiosk/slips")
+        if west.settled().screen == "attract":
+            west.tap("attract.start")
+        for what in ("menu.message", "item.go", "field.words.slip", "form.next", "field.agree", "contact.none",
+                     "submit"):
+            west.tap(what)
+        row, = wait_until(lambda: self.hub.rows("SELECT ticket FROM report_request"), "the message")
+        slip, = wait_until(lambda: [one for one in escpos.read_file(slips).slips if one.is_cut], "the slip")
+        self.assertIn(row["ticket"], escpos.read_codes(slip.pbm(margin_dots=24)))
+        self.assertIn("想问小票上的事", self.manager.get("/counter").body.decode())
+        west.end_visit()
+
+        badge, pin = self.manager.add_clerk()
+        west.scan_until(badge, lambda tree: tree.screen == "sign_in")
+        for digit in pin:
+            west.tap("key." + digit)
+        west.wait(lambda tree: tree.screen == "desk", "the clerk's screen")
+        west.end_visit()
+        self.guide.run_in_both(self.hub, "yizhanctl doctor")
+        self.assertEqual(self.guide.left, {"en": [], "zh": []})
+
+    def add_content(self):
+        """The wizard's room is booked. Then the station gets two activities from files."""
+        hub, east, content = self.hub, self.east, "/etc/yizhan/kiosk-config"
+        if east.settled().screen == "attract":
+            east.tap("attract.start")
         for what in ("menu.rooms", "共享会议室", "day.1"):
             tree = east.tap(what)
         for what in (tree.ids("session.")[0], "session.book", "contact.none"):
             east.tap(what)
         self.submit(east)
-
-        guide.take("the clerk's badge")
-        east.scan_until(badge, lambda tree: tree.screen == "sign_in")
-        for digit in pin:
-            east.tap("key." + digit)
-        east.wait(lambda tree: tree.screen == "desk", "the clerk's screen")
-        print("commands and scans to a booking and a signed-in clerk: %d; at most %d" % (guide.taken, STEPS_MOST))
-        self.assertEqual(guide.taken, len(guide.steps))
-        self.assertLessEqual(guide.taken, STEPS_MOST)
         east.end_visit()
-
-    def add_kiosk(self):
-        """The station also gets two activities from files."""
-        hub, content = self.hub, "/etc/yizhan/kiosk-config"
         hub.run("yizhanctl", "check", "/usr/share/yizhan-hub/kiosk-config")
         hub.ctl("export", content)
         station = next(hub.path(content).glob("*/station.yaml")).parent
@@ -240,8 +297,9 @@ class FleetTest(unittest.TestCase):
         (station / "small.yaml").write_text(stage.SMALL_SERIES % (1, 1, 0, nobody))
         (station / "many.yaml").write_text(many.replace("small", "many").replace("小桌", "大桌"))
         hub.ctl("load", content)
-        enrol_by_file(hub, self.west, station.name)
         for terminal in self.terminals:
+            terminal.let_go()
+            terminal.run("systemctl", "restart", terminal.unit)
             terminal.come()
             terminal.wait(lambda tree: tree.screen == "home" and tree.link["state"] == "online",
                           "home")
