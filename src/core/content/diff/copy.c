@@ -104,9 +104,15 @@ size_t thing_keys(const struct mechanism *const *features, const struct thing *t
     return content_keys(features, thing_kind(thing), list_of(thing), out);
 }
 
+/* Every look-up calls this, and snprintf would take longer than the look-up. */
 void thing_name(const struct thing *thing, char out[THING_NAME_SIZE])
 {
-    (void)snprintf(out, THING_NAME_SIZE, "%s/%s", thing->kind, thing->id);
+    size_t kind = strnlen(thing->kind, THING_NAME_SIZE - 2);
+    size_t id = strnlen(thing->id, THING_NAME_SIZE - 2 - kind);
+    memcpy(out, thing->kind, kind);
+    out[kind] = '/';
+    memcpy(out + kind + 1, thing->id, id);
+    out[kind + 1 + id] = '\0';
 }
 
 /* ---- rows ---- */

@@ -468,7 +468,11 @@ struct contrast *describe_contrast(const struct wording *wording, const struct e
     struct contrast *all = NULL;
     struct contrasting to = {wording, &all};
     const struct thing *thing = &edit->thing;
-    json_t *before = json_copy((json_t *)wording->copy), *after = json_copy(before);
+    char name[THING_NAME_SIZE];
+    thing_name(thing, name);
+    json_t *before = json_object();
+    json_object_set(before, name, json_object_get(wording->copy, name));
+    json_t *after = json_copy(before);
     (void)copy_set(before, thing, edit->was);
     (void)copy_set(after, thing, edit->now);
     contrast_members(&to, "", editable_shape(wording->features, thing_kind(thing)),

@@ -23,6 +23,9 @@ size_t edits_find(const json_t *edits, const struct thing *thing)
 {
     size_t at = 0;
     for (; at < json_array_size(edits); at++) {
+        if (!str_equal(json_word(json_array_get(edits, at), "id"), thing->id)) {
+            continue;
+        }
         struct edit edit = edit_at(edits, at);
         if (thing_equal(&edit.thing, thing)) {
             break;
@@ -481,7 +484,8 @@ static void compare_holder(const struct mechanism *const *features, const json_t
         compare(before, after, thing, edits);
         return;
     }
-    for (size_t i = 0, n = thing_keys(features, &thing, keys); i < n; i++) {
+    size_t keys_len = thing_keys(features, &thing, keys);
+    for (size_t i = 0; i < keys_len; i++) {
         thing.key = keys[i].name;
         compare(before, after, thing, edits);
     }
@@ -489,7 +493,11 @@ static void compare_holder(const struct mechanism *const *features, const json_t
     size_t n = thing.item[0] == '\0' ? editable_keys(features, thing_kind(&thing), others) : 0;
     for (size_t i = 0; i < n; i++) {
         thing.key = others[i].name;
-        if (!thing_find_key(features, &thing, &keys[0])) {
+        size_t at = 0;
+        while (at < keys_len && !str_equal(keys[at].name, thing.key)) {
+            at++;
+        }
+        if (at == keys_len) {
             compare(before, after, thing, edits);
         }
     }

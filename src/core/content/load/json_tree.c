@@ -44,11 +44,21 @@ static bool is_added(const char *kind, const char *key, int depth)
            (is_photo && (str_equal(key, "width") || str_equal(key, "height")));
 }
 
+/* A check makes a path for every key of every object, which is too many for arena_printf. */
+static const char *join_path(struct arena *arena, const char *path, const char *step)
+{
+    size_t len = strlen(path), more = strlen(step) + 1;
+    char *joined = memcpy(arena_alloc(arena, len + 1 + more), path, len + 1);
+    joined[len] = '.';
+    memcpy(joined + len + 1, step, more);
+    return joined;
+}
+
 const char *json_tree_extend_path(struct arena *arena, const char *path, const char *step)
 {
     return path == NULL || step == NULL ? path
            : path[0] == '\0'            ? arena_strdup(arena, step)
-                                        : arena_printf(arena, "%s.%s", path, step);
+                                        : join_path(arena, path, step);
 }
 
 static void add_members(struct spots *spots, struct content_problem spot, const json_t *object,
@@ -64,7 +74,7 @@ static void add_members(struct spots *spots, struct content_problem spot, const 
             continue;
         }
         if (shape != NULL) {
-            spot.key = outer[0] == '\0' ? key : arena_printf(spots->arena, "%s.%s", outer, key);
+            spot.key = outer[0] == '\0' ? key : join_path(spots->arena, outer, key);
             spot.path = json_tree_extend_path(spots->arena, path, key);
         }
         const struct rule *rule = shape != NULL ? rule_find(shape, key)

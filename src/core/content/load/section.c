@@ -82,7 +82,8 @@ const struct section *section_of_name(const struct sections *sections, const cha
 #undef WORD
     size_t n = strcspn(name, "/");
     for (int kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
-        if (strlen(words[kind]) == n && memcmp(words[kind], name, n) == 0) {
+        if (words[kind][0] == name[0] && strlen(words[kind]) == n &&
+            memcmp(words[kind], name, n) == 0) {
             return section_of_kind(sections,
                                    kind == CONTENT_JOT ? CONTENT_REQUEST : (enum content_kind)kind);
         }
