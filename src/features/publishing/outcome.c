@@ -16,6 +16,7 @@ struct trial {
     enum leftover_reason *found; /* for each edit: why some of it did not apply at the last try */
     enum leftover_reason *held;  /* for each edit: why it is not tried at all */
     struct edit_outcome outcome;
+    const struct edit_outcome *earlier; /* or NULL */
 };
 
 void outcome_fini(struct edit_outcome *outcome)
@@ -23,6 +24,7 @@ void outcome_fini(struct edit_outcome *outcome)
     json_decref(outcome->copy);
     json_decref(outcome->accepted);
     json_decref(outcome->leftover);
+    json_decref(outcome->checked);
     *outcome = (struct edit_outcome){0};
 }
 
@@ -79,7 +81,7 @@ static void try_edits(struct trial *trial)
 {
     outcome_fini(&trial->outcome);
     trial->outcome =
-        (struct edit_outcome){json_copy((json_t *)trial->before), json_array(), json_array()};
+        (struct edit_outcome){json_copy((json_t *)trial->before), json_array(), json_array(), NULL};
     for (size_t i = 0; i < trial->n; i++) {
         struct edit edit = edit_at(trial->edits, i);
         trial->found[i] = trial->held[i];
@@ -130,8 +132,12 @@ static bool complete(struct trial *trial, json_t *faulty)
     struct outcome_rules rules = trial->rules;
     json_t *done =
         release_complete(rules.features, trial->before, trial->outcome.copy, rules.today);
-    struct content_problems problems =
-        edits_check(rules.features, trial->outcome.copy, done, rules.today, LANG_EN, &arena);
+    bool is_checked = trial->earlier != NULL &&
+                      json_equal(trial->earlier->checked, trial->before) &&
+                      json_equal(trial->earlier->copy, trial->outcome.copy);
+    struct content_problems problems = is_checked ? (struct content_problems){0}
+                                                  : edits_check(rules.features, trial->outcome.copy,
+                                                                done, rules.today, LANG_EN, &arena);
     bool is_sound = true;
     for (size_t i = 0; i < problems.errors; i++) {
         if (!problems.all[i].is_unheld) { /* That one may fit another date's timetable. */
@@ -227,11 +233,18 @@ static void hold_faulty(struct trial *trial)
 struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *before,
                                      const json_t *edits)
 {
+    return outcome_work_out_again(rules, before, edits, NULL);
+}
+
+struct edit_outcome outcome_work_out_again(struct outcome_rules rules, const json_t *before,
+                                           const json_t *edits, const struct edit_outcome *earlier)
+{
     struct arena arena = {0};
     size_t n = json_array_size(edits);
     struct trial trial = {.rules = rules,
                           .before = before,
                           .edits = edits,
+                          .earlier = earlier,
                           .n = n,
                           .arena = &arena,
                           .found = arena_array(&arena, n + 1, sizeof *trial.found),
@@ -240,7 +253,9 @@ struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *b
     if (hold_groups(&trial)) {
         try_edits(&trial);
     }
-    if (!complete(&trial, NULL)) {
+    if (complete(&trial, NULL)) {
+        trial.outcome.checked = json_incref((json_t *)before);
+    } else {
         (is_large(&trial) ? hold_faulty : hold_unsound)(&trial);
     }
     for (size_t i = 0; i < n; i++) {

@@ -22,9 +22,14 @@ struct edit_outcome {
     json_t *copy;     /* the content afterwards */
     json_t *accepted; /* the edits, cut down to the parts that were applied */
     json_t *leftover; /* the other edits, as leftover.h describes them */
+    json_t *checked;  /* the content before, if `copy` has passed the check at once; or NULL */
 };
 struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *before,
                                      const json_t *edits);
+/* The same after an `earlier` outcome of the same day, which may be NULL. If that one has made the
+ * same sound content of the same content, it is not checked a second time. */
+struct edit_outcome outcome_work_out_again(struct outcome_rules rules, const json_t *before,
+                                           const json_t *edits, const struct edit_outcome *earlier);
 void outcome_fini(struct edit_outcome *outcome);
 
 #endif

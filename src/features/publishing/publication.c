@@ -20,6 +20,12 @@
 
 #define DUE_KIND "publication"
 
+/* What the hub has worked out for a publication's own station when it accepts the edits. */
+struct acceptance {
+    json_t *content;
+    struct edit_outcome outcome;
+};
+
 /* ---- the hub's content ---- */
 
 /* Writes what differs. */
@@ -74,16 +80,20 @@ static json_t *read_for_turn(struct store *store, const struct publication_row *
 
 /* One station's row goes into force or out of it. */
 static void turn_row(struct application *a, struct publication_row *row, enum publication_state to,
-                     int64_t revision, json_t *own)
+                     int64_t revision, const struct acceptance *own)
 {
     bool ends = row->state == PUBLICATION_IN_FORCE;
     row->state = to;
     if (ends || to == PUBLICATION_IN_FORCE) {
-        struct turning turning = {
-            a->store->mechanisms, a->store,        day_of_instant(edit_op_now(a)),
-            guard_has_dates(a),   guard_merges(a), a->verdict.rules < RULES_SEPARATE_PLANS};
+        struct turning turning = {a->store->mechanisms,
+                                  a->store,
+                                  day_of_instant(edit_op_now(a)),
+                                  guard_has_dates(a),
+                                  guard_merges(a),
+                                  a->verdict.rules < RULES_SEPARATE_PLANS,
+                                  own != NULL ? &own->outcome : NULL};
         struct publication_rows others = publication_rows_current(a->store, row->station);
-        json_t *before = read_for_turn(a->store, row, others, own);
+        json_t *before = read_for_turn(a->store, row, others, own != NULL ? own->content : NULL);
         json_t *after = ends ? turn_end(turning, row, others, before)
                              : turn_begin(turning, row, others, before);
         write_copy(a, before, after);
@@ -120,10 +130,10 @@ static void set_due(struct store *store, const char *id)
     }
 }
 
-/* The rows of one station, or with "" of all; together they make one revision. `own` is the
- * origin's content if that has been read, or NULL. */
+/* The rows of one station, or with "" of all; together they make one revision. `own` is NULL
+ * unless this op has just accepted the edits. */
 static void turn(struct application *a, const char *id, const char *station,
-                 enum publication_state to, json_t *own)
+                 enum publication_state to, const struct acceptance *own)
 {
     struct publication_rows rows = publication_rows_of(a->store, id);
     int64_t last = revision_in_force(a->store);
@@ -264,13 +274,14 @@ static json_t *not_overtaken(struct application *a, const struct publication_row
 }
 
 /* Writes the row with the edits that the hub accepts, and returns them. The caller owns them. */
-static json_t *accept_edits(struct application *a, struct publication_row row, json_t *own)
+static json_t *accept_edits(struct application *a, struct publication_row row,
+                            struct acceptance *own)
 {
     bool is_in_part = a->verdict.limit == GUARD_IN_PART;
     struct edit_outcome outcome = {0};
-    row.edits = is_in_part ? json_incref(row.edits) : not_overtaken(a, &row, own);
+    row.edits = is_in_part ? json_incref(row.edits) : not_overtaken(a, &row, own->content);
     if (guard_merges(a)) {
-        json_t *copy = edit_op_widen_content(a->store, own, row.edits);
+        json_t *copy = edit_op_widen_content(a->store, own->content, row.edits);
         outcome = edit_op_work_out(a, copy, row.edits, is_in_part ? MERGE_YIELD : MERGE_PREVAIL);
         json_decref(copy);
         json_decref(row.edits);
@@ -286,26 +297,27 @@ static json_t *accept_edits(struct application *a, struct publication_row row, j
         row.needs_attention = row.left_out > 0;
     }
     publication_row_write(a->store, &row);
-    outcome_fini(&outcome);
+    own->outcome = outcome;
     return row.edits;
 }
 
 static void begin_at_hub(struct application *a, struct publication_row row)
 {
-    json_t *own = publication_read_content(a->store, row.station);
-    row.edits = accept_edits(a, row, own);
-    plan_others(a, row, own);
+    struct acceptance own = {.content = publication_read_content(a->store, row.station)};
+    row.edits = accept_edits(a, row, &own);
+    plan_others(a, row, own.content);
     if (row.ends_at != 0 && row.ends_at <= edit_op_now(a)) {
-        turn(a, row.id, "", PUBLICATION_OVER, own);
+        turn(a, row.id, "", PUBLICATION_OVER, &own);
     } else if (row.starts_at <= edit_op_now(a)) {
-        turn(a, row.id, "", PUBLICATION_IN_FORCE, own);
+        turn(a, row.id, "", PUBLICATION_IN_FORCE, &own);
     } else {
         publish_plan(a, timeline_begin(a));
         publication_note_others(a->store, row.id);
         set_due(a->store, row.id);
     }
     json_decref(row.edits);
-    json_decref(own);
+    outcome_fini(&own.outcome);
+    json_decref(own.content);
 }
 
 static void edit_effect(struct application *a)

@@ -6,7 +6,6 @@
 #include "features/publishing/guard.h"
 #include "features/publishing/kept_follow.h"
 #include "features/publishing/leftover.h"
-#include "features/publishing/outcome.h"
 #include "features/publishing/sharing.h"
 
 /* Replaces whole values. Adds the number of the edits that do not fit to *left_out. */
@@ -143,9 +142,9 @@ static void forget_created(struct turning turning, const struct publication_row 
 static json_t *merge_start(struct turning turning, struct publication_row *row,
                            const json_t *before, int *left_out)
 {
-    struct edit_outcome outcome = outcome_work_out(
+    struct edit_outcome outcome = outcome_work_out_again(
         (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_YIELD, true},
-        before, row->edits);
+        before, row->edits, turning.accepted);
     json_t *after = json_incref(outcome.copy);
     *left_out += leftovers_count(outcome.leftover);
     row->needs_attention |= json_array_size(outcome.leftover) > 0;
@@ -329,8 +328,8 @@ struct publication_row *turn_find_next(struct publication_rows rows)
 json_t *turn_foresee(const struct mechanism *const *features, struct publication_row *row,
                      struct publication_rows rows, const json_t *in_force, day_number today)
 {
-    return turn_foresee_as((struct turning){features, NULL, today, true, true, false}, row, rows,
-                           in_force);
+    return turn_foresee_as((struct turning){features, NULL, today, true, true, false, NULL}, row,
+                           rows, in_force);
 }
 
 json_t *turn_foresee_as(struct turning turning, struct publication_row *row,

@@ -4,15 +4,17 @@
 #define FEATURES_PUBLISHING_TURN_H
 
 #include "core/content/diff/edit.h"
+#include "features/publishing/outcome.h"
 #include "features/publishing/publication_row.h"
 
 struct turning {
     const struct mechanism *const *features;
     struct store *store; /* or NULL */
     day_number today;
-    bool has_dates;   /* as guard_has_dates says */
-    bool merges;      /* as guard_merges says */
-    bool rebases_all; /* The op was judged before RULES_SEPARATE_PLANS. */
+    bool has_dates;                      /* as guard_has_dates says */
+    bool merges;                         /* as guard_merges says */
+    bool rebases_all;                    /* The op was judged before RULES_SEPARATE_PLANS. */
+    const struct edit_outcome *accepted; /* what this op has just accepted of the row, or NULL */
 };
 
 /* Returns the new copy, which the caller owns. The row's edits become what they really did.
