@@ -84,12 +84,34 @@ static struct node *make_node(const struct making *making, const struct node *no
     return made->first != NULL ? made : NULL;
 }
 
+/* Whether make_node has changed no text and dropped no node. */
+static bool is_unchanged(const struct node *node, const struct node *made)
+{
+    if (made == NULL || node->kind == NODE_SCALAR) {
+        return made != NULL && made->kind == NODE_SCALAR && str_equal(node->text, made->text);
+    }
+    for (node = node->first, made = made->first; node != NULL;
+         node = node->next, made = made->next) {
+        if (!is_unchanged(node, made)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Finding an example's references reads it, and that object serves if the station's is the same. */
 static json_t *make_object(struct making making)
 {
-    struct checker checker = examples_make_checker(making.adoption->examples);
-    json_t *object = check_object(&checker, make_node(&making, making.example->node),
-                                  making.example->section->shape);
-    json_object_set_new(object, "id", json_string(making.example->own));
+    const struct examples *examples = making.adoption->examples;
+    struct example *example = making.example;
+    json_t *object = example->has_references ? NULL : adoption_read_example(examples, example);
+    const struct node *made = make_node(&making, example->node);
+    if (object == NULL || !is_unchanged(example->node, made)) {
+        struct checker checker = examples_make_checker(examples);
+        json_decref(object);
+        object = check_object(&checker, made, example->section->shape);
+    }
+    json_object_set_new(object, "id", json_string(example->own));
     return object;
 }
 

@@ -178,14 +178,20 @@ struct example *adoption_resolve(const struct examples *examples, const struct r
 }
 
 /* The checker knows which keys are references. Its complaints come when the content is whole. */
+json_t *adoption_read_example(const struct examples *examples, struct example *example)
+{
+    struct checker checker = examples_make_checker(examples);
+    json_t *object = check_object(&checker, example->node, example->section->shape);
+    example->references = checker.references;
+    example->has_references = true;
+    return object;
+}
+
 const struct reference *adoption_find_reference(const struct examples *examples,
                                                 struct example *example, const struct node *node)
 {
     if (!example->has_references) {
-        struct checker checker = examples_make_checker(examples);
-        json_decref(check_object(&checker, example->node, example->section->shape));
-        example->references = checker.references;
-        example->has_references = true;
+        json_decref(adoption_read_example(examples, example));
     }
     const struct reference *one = example->references;
     while (one != NULL && one->id != node->text) {
@@ -207,6 +213,9 @@ static void gather(struct gathering *gathering, struct example *example);
 static void gather_targets(struct gathering *gathering, struct example *example,
                            const struct node *parent)
 {
+    if (example->has_references && example->references == NULL) {
+        return;
+    }
     for (const struct node *node = parent->first; node != NULL; node = node->next) {
         const struct reference *reference =
             node->kind == NODE_SCALAR ? adoption_find_reference(gathering->examples, example, node)

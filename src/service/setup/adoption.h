@@ -38,6 +38,8 @@ json_t *adoption_make_object(const struct adoption *adoption, struct example *ex
 /* adoption.c: the example that a reference means, or NULL. */
 struct example *adoption_resolve(const struct examples *examples,
                                  const struct reference *reference);
+/* Notes the example's references, and returns it as an object. The caller owns that. */
+json_t *adoption_read_example(const struct examples *examples, struct example *example);
 /* The reference that this scalar of the example is, or NULL. */
 const struct reference *adoption_find_reference(const struct examples *examples,
                                                 struct example *example, const struct node *node);

@@ -17,22 +17,35 @@ static json_t *find_value(const json_t *object, const char *list, const json_t *
     return NULL;
 }
 
+/* Gives the object its own copy of the list's entry, which other versions may share. */
+static json_t *detach(json_t *object, const char *list, size_t i)
+{
+    json_t *all = json_copy(json_object_get(object, list));
+    json_t *entry = json_copy(json_array_get(all, i));
+    json_array_set_new(all, i, entry);
+    json_object_set_new(object, list, all);
+    return entry;
+}
+
 static json_t *fill(const struct descendant *of, const json_t *version)
 {
-    json_t *filled = json_deep_copy(version);
-    const json_t *fields = json_object_get(filled, "fields");
-    const json_t *urgencies = json_object_get(filled, "urgencies");
+    json_t *filled = json_copy((json_t *)version);
+    const json_t *fields = json_object_get(version, "fields");
+    const json_t *urgencies = json_object_get(version, "urgencies");
     for (size_t i = 0; i < json_array_size(fields); i++) {
-        json_t *field = json_array_get(fields, i);
-        json_object_del(field, "weekdays");
-        json_object_set(field, "weekdays", find_value(of->own, "fields", field, "weekdays"));
+        json_t *days = find_value(of->own, "fields", json_array_get(fields, i), "weekdays");
+        if (days != NULL || json_object_get(json_array_get(fields, i), "weekdays") != NULL) {
+            json_t *field = detach(filled, "fields", i);
+            json_object_del(field, "weekdays");
+            json_object_set(field, "weekdays", days);
+        }
     }
     for (size_t i = 0; i < json_array_size(urgencies); i++) {
         json_t *urgency = json_array_get(urgencies, i);
         json_t *own = find_value(of->own, "urgencies", urgency, "within");
         if (!merge_is_same(own,
                            find_value(of->versions[of->edition], "urgencies", urgency, "within"))) {
-            json_object_set(urgency, "within", own);
+            json_object_set(detach(filled, "urgencies", i), "within", own);
         }
     }
     return filled;

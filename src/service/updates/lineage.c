@@ -25,7 +25,7 @@ static int score_value(const json_t *own, const json_t *shipped, bool is_text)
     const char *key;
     json_t *member;
     int score = 0;
-    if (!json_is_object(shipped) && !json_is_array(shipped)) {
+    if (own == NULL || (!json_is_object(shipped) && !json_is_array(shipped))) {
         return !json_equal(own, shipped) ? 0 : is_text ? TEXT_SCORE : VALUE_SCORE;
     }
     json_object_foreach((json_t *)shipped, key, member)
@@ -35,12 +35,11 @@ static int score_value(const json_t *own, const json_t *shipped, bool is_text)
     }
     for (size_t i = 0; i < json_array_size(own); i++) {
         const json_t *entry = json_array_get(own, i);
+        const char *id = json_word(entry, "id");
         int best = 0;
         for (size_t k = 0; k < json_array_size(shipped); k++) {
             const json_t *other = json_array_get(shipped, k);
-            int each = str_equal(json_word(entry, "id"), json_word(other, "id"))
-                           ? score_value(entry, other, false)
-                           : 0;
+            int each = str_equal(id, json_word(other, "id")) ? score_value(entry, other, false) : 0;
             best = each > best ? each : best;
         }
         score += best;
@@ -48,21 +47,44 @@ static int score_value(const json_t *own, const json_t *shipped, bool is_text)
     return score;
 }
 
+static bool is_compared(const struct lineage *lineage, const struct descendant *one,
+                        const char *key)
+{
+    const struct section *section = one->example->section;
+    return !str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
+           !editions_is_fact(lineage->editions, section, key);
+}
+
 /* Returns the keys of the object that an update may change. */
 static const json_t *strip(const struct lineage *lineage, const struct descendant *one,
                            const json_t *object)
 {
-    const struct section *section = one->example->section;
     json_t *keys = lineage_hold(lineage, json_object()), *value;
     const char *key;
     json_object_foreach((json_t *)object, key, value)
     {
-        if (!str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
-            !editions_is_fact(lineage->editions, section, key)) {
-            json_object_set(keys, key, value);
+        if (is_compared(lineage, one, key)) {
+            json_object_set_nocheck(keys, key, value);
         }
     }
     return keys;
+}
+
+static bool equals_version(const struct lineage *lineage, const struct descendant *one,
+                           const json_t *version)
+{
+    const char *key;
+    json_t *value;
+    size_t same = 0;
+    json_object_foreach((json_t *)version, key, value)
+    {
+        const json_t *own = json_object_get(one->compared, key);
+        if (own != NULL ? !json_equal(own, value) : is_compared(lineage, one, key)) {
+            return false;
+        }
+        same += own != NULL;
+    }
+    return same == json_object_size(one->compared);
 }
 
 /* Lists grow in the order in which programmes are added, so their order does not count. */
@@ -117,13 +139,13 @@ static bool score_version(const struct lineage *lineage, struct descendant *one,
                           struct node *earlier)
 {
     one->versions[edition] = make_version(lineage, one, earlier);
-    const json_t *own = strip(lineage, one, one->own);
-    one->scores[edition] = score_value(own, one->versions[edition], false);
-    return json_equal(own, strip(lineage, one, one->versions[edition]));
+    one->scores[edition] = score_value(one->compared, one->versions[edition], false);
+    return equals_version(lineage, one, one->versions[edition]);
 }
 
 static bool score_current(const struct lineage *lineage, struct descendant *one)
 {
+    one->compared = strip(lineage, one, one->own);
     return score_version(lineage, one, lineage->editions->current, NULL);
 }
 
@@ -197,9 +219,8 @@ static bool is_home_of_a_kind(const struct lineage *lineage, const struct descen
 
 bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
 {
-    return one->own != NULL &&
-           !has_same_entries(strip(lineage, one, one->own),
-                             strip(lineage, one, one->versions[one->edition])) &&
+    return one->own != NULL && !equals_version(lineage, one, one->versions[one->edition]) &&
+           !has_same_entries(one->compared, strip(lineage, one, one->versions[one->edition])) &&
            !is_home_of_a_kind(lineage, one);
 }
 
@@ -287,9 +308,11 @@ static void recognise(struct lineage *lineage, struct descendant one)
             return;
         }
     }
-    if (!score_current(lineage, &one)) {
-        score_earlier(lineage, &one);
+    if (score_current(lineage, &one)) {
+        append(lineage, &one);
+        return;
     }
+    score_earlier(lineage, &one);
     int closest = find_closest(lineage, &one, 1);
     const json_t *whole = strip(lineage, &one, one.versions[closest]);
     if (one.example->section->kind == CONTENT_CALENDAR ||
@@ -465,6 +488,24 @@ static bool links_to_new(const struct lineage *lineage, const struct descendant 
     return false;
 }
 
+static bool has_condition(const struct node *parent)
+{
+    const struct node *node = parent->first;
+    while (node != NULL && yaml_get(node, "with") == NULL && !has_condition(node)) {
+        node = node->next;
+    }
+    return node != NULL;
+}
+
+/* The current edition is made again if the new objects may add links or entries to it. */
+static const json_t *find_shipped(const struct lineage *lineage, const struct descendant *one)
+{
+    int current = lineage->editions->current;
+    bool is_made = one->own != NULL && !links_to_new(lineage, one) &&
+                   (one->edition == current || !has_condition(one->example->node));
+    return is_made ? one->versions[current] : make_version(lineage, one, NULL);
+}
+
 void lineage_trace(struct editions *editions, const char *station, const json_t *content,
                    struct lineage *out)
 {
@@ -498,11 +539,8 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
             add_targets(out, one);
         }
     }
-    /* The current edition is made again, so that it has its links to the new objects. */
     for (struct descendant *one = out->all; one != NULL; one = one->next) {
-        bool is_current = one->own != NULL && one->edition == editions->current;
-        one->shipped =
-            is_current && !links_to_new(out, one) ? one->base : make_version(out, one, NULL);
+        one->shipped = find_shipped(out, one);
     }
 }
 

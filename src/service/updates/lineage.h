@@ -25,6 +25,7 @@ struct descendant {
     /* The last two have the station's ids, and no links to what the station lacks. `own` and `base`
      * are NULL for an object that is new to the station. */
     const json_t *own, *base, *shipped;
+    const json_t *compared; /* the keys of `own` that an update may change */
     const json_t *versions[EDITIONS_MAX];
     int scores[EDITIONS_MAX];
     struct descendant *next;

@@ -214,8 +214,10 @@ const char *editor_summarise(const struct html *html, const json_t *object)
         json_text(json_object_get(object, "line"), html->lang), json_word(object, "phone"),
         json_word(object, "zh")};
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        summary = arena_printf(html->arena, "%s%s%s", summary,
-                               summary[0] != '\0' && parts[i][0] != '\0' ? " · " : "", parts[i]);
+        if (parts[i][0] != '\0') {
+            summary = arena_printf(html->arena, "%s%s%s", summary, summary[0] != '\0' ? " · " : "",
+                                   parts[i]);
+        }
     }
     return summary;
 }
