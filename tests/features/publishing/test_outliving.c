@@ -285,7 +285,7 @@ static void check_new_letter(struct story *story, const json_t *copy)
     CHECK_STR(list_warnings(story, CONTENT_QUEUE, after), "");
     json_t *queue = json_object_get(after, "queue/counter");
     CHECK_INT(json_object_set_new(queue, "letter", json_string("Z")), 0);
-    check_has("queues", list_warnings(story, CONTENT_QUEUE, after), "1 个号没叫到。换了字母");
+    check_has("queues", list_warnings(story, CONTENT_QUEUE, after), "1 个号没叫到，小票上");
     struct store *store = story->data.store;
     json_t *edits = edits_between(mechanisms, copy, after);
     instant now = db_int(store_db(store), 0, "SELECT max(at) FROM queue_number", "");
