@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
@@ -17,6 +18,7 @@
 #include "core/store/records/counted_changes.h"
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
+#include "features/riders/card_fill.h"
 
 /* The row of the first correction that has yet to be written into its ticket, or 0. */
 #define META_DUE "contacts_due_from"
@@ -214,6 +216,62 @@ static json_t *find_answer(const json_t *changes, const char *part)
     return json_object_iter_value(json_object_iter(json_object_get(changes, part)));
 }
 
+/* Returns whether the errand had the old door. */
+static bool replace_door(json_t *person, const json_t *old, const json_t *changes)
+{
+    json_t *fields = json_object_get(person, "fields");
+    for (void *at = json_object_iter(fields); at != NULL; at = json_object_iter_next(fields, at)) {
+        if (json_equal(json_object_iter_value(at), old)) {
+            json_array_set(
+                json_object_get(json_object_get(person, "shown"), json_object_iter_key(at)), 1,
+                json_array_get(find_answer(changes, "shown"), 1));
+            return json_object_iter_set(fields, at, find_answer(changes, "fields")) == 0;
+        }
+    }
+    return false;
+}
+
+static bool is_open(struct store *store, int64_t op, instant at)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request r WHERE op = ?1 AND " REQUEST_IS_AWAITED
+                  " UNION ALL SELECT 1 FROM booking WHERE op = ?1 AND ends_at > ?2"
+                  " UNION ALL SELECT 1 FROM loan WHERE op = ?1 AND returned_at IS NULL LIMIT 1",
+                  "ii", op, at) != 0;
+}
+
+/* The card's open errands that still have its old phone number or door get the new one. `old` has
+ * those of the two that are being corrected. */
+static void amend_errands(struct store *store, const struct hub_keys *keys, const char *card,
+                          int64_t correction, const json_t *changes, const json_t *old)
+{
+    struct arena arena = {0};
+    struct card_errands errands = card_find_errands(store, keys, card, &arena);
+    instant at = db_int(store->db, 0, "SELECT judged_at FROM op WHERE n = ?1", "i", correction);
+    const char *estate = row_text(find_answer(changes, "fields"), "estate");
+    for (const int64_t *op = errands.ops; op < errands.ops + errands.n; op++) {
+        json_t *person = is_open(store, *op, at) ? envelope_open(store, keys, *op, NULL) : NULL;
+        bool has_phone =
+            json_equal(json_object_get(person, "phone"), json_object_get(old, "phone"));
+        bool has_door = replace_door(person, json_object_get(old, "door"), changes);
+        if (has_phone) {
+            json_object_set(person, "phone", json_object_get(changes, "phone"));
+            replace_key(store, *op, correction);
+        }
+        if (has_door && estate[0] != '\0') {
+            card_fill_set_grid(store, *op, estate);
+        }
+        if (has_phone || has_door) {
+            store_person(store, *op, correction, person);
+            stored_envelope_rehash(store, *op);
+            tell_kiosk(store, *op);
+            search_block_drop_texts(store, *op);
+        }
+        json_decref(person);
+    }
+    arena_fini(&arena);
+}
+
 /* The errand stays on its card's list, whatever its phone number is now. The card's own details
  * change only if staff said so, and never through an errand of a card that was lost. */
 static void amend_card(struct store *store, const struct hub_keys *keys, const char *card,
@@ -224,7 +282,7 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
     if (details == NULL) {
         return;
     }
-    json_t *links = json_object();
+    json_t *links = json_object(), *old = json_object();
     json_object_update(links, json_object_get(details, CARD_LINKS));
     struct query *row =
         db_query(store->db, "SELECT ticket, judged_at FROM op WHERE n = ?1", "i", correction);
@@ -237,11 +295,15 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
         str_equal(row_text(changes, "card"), card) && op == card_find_op(store, card);
     if (is_for_card && row_text(changes, "phone")[0] != '\0' &&
         note_if_latest(details, "phone", at)) {
+        json_object_set(old, "phone", json_object_get(details, "phone"));
         json_object_set(details, "phone", json_object_get(changes, "phone"));
         move_card(store, op, correction, links);
     }
     if (is_for_card && find_answer(changes, "fields") != NULL &&
         note_if_latest(details, "door", at)) {
+        json_t *whole = card_open_details(store, keys, op); /* The door may have been added. */
+        json_object_set(old, "door", json_object_get(json_object_get(whole, "fields"), "door"));
+        json_decref(whole);
         json_object_set_new(details, "fields",
                             json_pack("{sO}", "door", find_answer(changes, "fields")));
         json_object_set_new(details, "shown",
@@ -250,6 +312,10 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
     json_object_set_new(details, CARD_LINKS, links);
     store_person(store, op, correction, details);
     stored_envelope_rehash(store, op);
+    if (json_object_size(old) > 0) {
+        amend_errands(store, keys, card, correction, changes, old);
+    }
+    json_decref(old);
     json_decref(details);
 }
 

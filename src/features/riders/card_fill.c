@@ -188,18 +188,23 @@ static void note_waiting(struct application *a)
     }
 }
 
-static void set_late_grid(struct store *store, int64_t op, const char *estate)
+/* A grid that the form, staff or a correction chose stays, because a rebuild would bring it back.
+ */
+void card_fill_set_grid(struct store *store, int64_t op, const char *estate)
 {
     struct verdict verdict;
     char ticket[TICKET_SIZE];
-    struct query *query =
-        db_query(store->db,
-                 "SELECT o.data, r.ticket, k.station FROM request r JOIN op o ON o.n = r.op"
-                 " JOIN kiosk k ON k.id = r.kiosk WHERE r.op = ?1 AND r.grid = ''"
-                 " AND CAST(o.body ->> 'by_card' AS INTEGER) = ?2",
-                 "ii", op, (int64_t)CARD_USE_WITH_DOOR);
+    struct query *query = db_query(
+        store->db,
+        "SELECT o.data, r.ticket, k.station, r.grid FROM request r JOIN op o ON o.n = r.op"
+        " JOIN kiosk k ON k.id = r.kiosk WHERE r.op = ?1"
+        " AND coalesce(o.body ->> 'grid', '') = '' AND NOT EXISTS (SELECT 1 FROM typed_text x"
+        "  JOIN op c ON c.n = x.op WHERE x.record = r.op AND c.body ->> 'grid' <> '')"
+        " AND CAST(o.body ->> 'by_card' AS INTEGER) = ?2",
+        "ii", op, (int64_t)CARD_USE_WITH_DOOR);
     bool is_found =
         query_next(query) && verdict_from_json(query_text(query, 0), &verdict) == OK &&
+        str_equal(verdict.next, query_text(query, 3)) &&
         str_copy(ticket, sizeof ticket, query_text(query, 1)) &&
         str_copy(verdict.next, sizeof verdict.next, find_grid(store, estate, query_text(query, 2)));
     query_end(query);
@@ -242,7 +247,7 @@ static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_
                "isbb", op, envelope->key_id, envelope->box, envelope->box_len,
                envelope->has_contact ? envelope->contact : NULL, (size_t)HASH_SIZE);
         stored_envelope_rehash(store, op);
-        set_late_grid(store, op, filling.estate);
+        card_fill_set_grid(store, op, filling.estate);
         search_block_drop(store, &id);
     }
     free(filling.box);

@@ -78,17 +78,61 @@ static bool can_be_replaced(struct ledger_call *call, const struct holder *holde
 }
 
 /* The staff of any station read this, so a full name is cut to its first character. */
+static const char *cut_name(struct ledger_call *call, const char *full)
+{
+    size_t len = 0;
+    if (full[0] != '\0') {
+        (void)utf8_next(full, strlen(full), &len);
+    }
+    return full[len] != '\0' ? LP(call, "%.*s**", (int)len, full) : LP(call, "%s", full);
+}
+
 static const char *read_name(struct ledger_call *call, const char *card)
 {
     json_t *details = ledger_open(call, card_find_op(call->store, card));
-    const char *full = row_text(details, "full_name");
     const char *name = LP(call, "%s%s", row_text(details, "name"), row_text(details, "address"));
-    if (name[0] == '\0' && full[0] != '\0') {
-        size_t len = 0;
-        (void)utf8_next(full, strlen(full), &len);
-        name = LP(call, "%.*s**", (int)len, full);
+    if (name[0] == '\0') {
+        name = cut_name(call, row_text(details, "full_name"));
     }
     json_decref(details);
+    return name;
+}
+
+/* An errand's "name" is a surname or a full name. A missing name or title differs from none. */
+static bool names_another(const json_t *errand, const json_t *card)
+{
+    const char *name = row_text(errand, "name"), *title = row_text(errand, "address");
+    const char *full = row_text(card, "full_name"), *own_title = row_text(card, "address");
+    const char *own = full[0] != '\0' ? full : row_text(card, "name");
+    return (!str_starts(name, own) && !str_starts(own, name)) ||
+           (title[0] != '\0' && own_title[0] != '\0' && !str_equal(title, own_title));
+}
+
+/* A stopped card's own name is erased, but its errands, which would move, still have theirs.
+ * Returns the first of those that is not the new card's, or "". */
+static const char *find_other_name(struct ledger_call *call, const struct holder *holder,
+                                   const char *old, const char *new_card)
+{
+    struct card_errands errands = card_find_errands(call->store, call->keys, old, call->arena);
+    json_t *own = card_open_details(call->store, call->keys, card_find_op(call->store, new_card));
+    struct query *query = db_query(call->store->db,
+                                   "SELECT e.op FROM envelope e JOIN ticket t ON t.op = e.op"
+                                   " WHERE e.contact = ?1 ORDER BY e.op",
+                                   "b", holder->keys[0], (size_t)HASH_SIZE);
+    const char *name = "";
+    while (query_next(query)) {
+        json_t *person = ledger_open(call, query_int(query, 0));
+        bool is_old = str_equal(row_text(person, "card"), old);
+        for (size_t i = 0; i < errands.n; i++) {
+            is_old = is_old || errands.ops[i] == query_int(query, 0);
+        }
+        if (is_old && name[0] == '\0' && names_another(person, own)) {
+            name = LP(call, "%s%s", cut_name(call, row_text(person, "name")),
+                      row_text(person, "address"));
+        }
+        json_decref(person);
+    }
+    json_decref(own);
     return name;
 }
 
@@ -106,7 +150,8 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
                                          text_clock(call->arena, at))};
 }
 
-/* Staff need not choose if the number's only old card has stopped, or has the new card's name. */
+/* Staff need not choose if the number's only old card has stopped, or has the new card's name.
+ * The caller checks the names on a stopped card's errands. */
 static bool is_obvious(struct ledger_call *call, const struct holder *holder,
                        const struct ledger_option *old, const char *new_card)
 {
@@ -150,6 +195,16 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
         return "";
     }
     bool is_chosen = n == 0 || (n == 1 && is_obvious(call, holder, options, new_card));
+    for (size_t i = 0; has_new && i < n; i++) {
+        const char *other = card_find(call->store, options[i].id, call->now) != CARD_IN_FORCE
+                                ? find_other_name(call, holder, options[i].id, new_card)
+                                : "";
+        if (other[0] != '\0') {
+            options[i].label =
+                LP(call, "%s · %s", LF(call, MSG_CARDS_NAMED, other), options[i].label);
+            is_chosen = false;
+        }
+    }
     if (n == 0) {
         options[n++] =
             (struct ledger_option){.id = NO_OLD_CARD, .label = LT(call, MSG_CARDS_NO_OLD)};

@@ -225,6 +225,15 @@ static void replace(struct stage *s, struct card_model *old, struct card_model *
     }
 }
 
+static bool is_listed(struct stage *s, struct card_errands listed, const struct errand_model *one)
+{
+    bool is_found = false;
+    for (size_t i = 0; i < listed.n; i++) {
+        is_found = is_found || listed.ops[i] == find_op(s, one);
+    }
+    return is_found;
+}
+
 /* The holder of a lost card says no when staff ring. An ended card's successor never changes. */
 static void correct(struct stage *s, struct errand_model *errand)
 {
@@ -233,6 +242,8 @@ static void correct(struct stage *s, struct errand_model *errand)
         return;
     }
     bool is_door = draw(s, 2) == 0, agrees = card->fate != LOST && draw(s, 3) != 0;
+    struct card_errands listed = /* check_list compares it with the model. */
+        card_find_errands(s->world.hub.store, &s->world.hub.keys, card->id, &s->arena);
     const char *value = is_door ? TEXT("Flat %d", s->step) : TEXT("1380000000%zu", draw(s, 3));
     CHECK(send_form(s, TEXT("contact/%s", errand->ticket),
                     json_pack("{ss ss ss ss}", "wrong", is_door ? "door" : "contact.phone",
@@ -243,7 +254,14 @@ static void correct(struct stage *s, struct errand_model *errand)
         for (size_t i = 0; !is_door && i < s->shares_n; i++) {
             s->shares[i].phone = NULL;
         }
-        *(is_door ? &card->door : &card->phone) = value;
+        const char **saved = is_door ? &card->door : &card->phone;
+        for (struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
+            const char **own = is_door ? &one->door : &one->phone;
+            if (!one->is_unsent && str_equal(*own, *saved) && is_listed(s, listed, one)) {
+                *own = value;
+            }
+        }
+        *saved = value;
     }
 }
 
@@ -467,12 +485,10 @@ static void check_list(struct stage *s, const struct card_model *card, const cha
         card_find_errands(s->world.hub.store, &s->world.hub.keys, card->id, &s->arena);
     size_t expected = 0;
     for (const struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
-        bool is_own = !one->is_unsent && find_last(one->card) == card, is_listed = false;
-        for (size_t i = 0; i < listed.n; i++) {
-            is_listed = is_listed || listed.ops[i] == find_op(s, one);
-        }
-        is_own = is_own && (is_listed || !one->may_be_unlisted);
-        CHECK_INT(is_listed, is_own);
+        bool is_own = !one->is_unsent && find_last(one->card) == card,
+             is_there = is_listed(s, listed, one);
+        is_own = is_own && (is_there || !one->may_be_unlisted);
+        CHECK_INT(is_there, is_own);
         CHECK(strstr(seen, one->ticket) == NULL);
         expected += is_own;
     }
