@@ -193,6 +193,7 @@ static void test_a_sharer_gives_his_own_name(struct stage *s, const char *card)
         come(s, card);
         go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
     }
+    CHECK(shows(s, text_get(LANG_ZH, MSG_LIMIT_CARD_BOOKED)) && !shows(s, "#limit.holder"));
     go(s, "limit.sharer submit field.name name.list key.李 name.done contact.next submit");
     CHECK(last_ticket_has(s, "李") && last_ticket_has(s, "13800000001"));
 }
@@ -308,6 +309,37 @@ static void test_staff_correct_its_door(struct stage *s, const char *card)
     CHECK(last_ticket_has(s, "13800000041"));
 }
 
+static void correct_with_card(struct stage *s, const char *slip, const char *way)
+{
+    come(s, world_badge);
+    go(s, world_pin);
+    scan(s, slip);
+    go(s,
+       arena_printf(&s->arena, "person.0 matter.contact %s field.card card.yes contact.save", way));
+}
+
+static void test_a_correction_reaches_its_open_errands(struct stage *s)
+{
+    static const char haircut[] = "menu.haircut session.haircut-day.2026-12-10 session.book submit";
+    const char *card = make_full_card(s, "13800000043");
+    const char *slips[2];
+    come(s, card);
+    go(s, haircut);
+    for (int i = 0; i < 2; i++) {
+        come(s, card);
+        go(s, RICE " submit");
+        slips[i] = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    }
+    correct_with_card(s, slips[0], "write.done estate.xuefu 5 key.done 1 write.done 602 key.done");
+    CHECK(last_ticket_has(s, "5 号楼 1 单元 602 室") && !last_ticket_has(s, "301"));
+    CHECK_INT(count(s, "SELECT grid = 'g4' FROM request ORDER BY op DESC LIMIT 1"), 1);
+    correct_with_card(s, slips[0], "13800000044 write.done");
+    CHECK(last_ticket_has(s, "13800000044"));
+    come(s, card);
+    go(s, haircut);
+    CHECK(shows(s, text_get(LANG_ZH, MSG_LIMIT_CARD_BOOKED)));
+}
+
 static void choose_old_card(struct stage *s, const char *card, const char *button)
 {
     struct code code;
@@ -377,6 +409,29 @@ static void test_staff_choose_only_if_it_may_be_anothers(struct stage *s)
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_STOPPED)) && !works(s, only));
 }
 
+static void test_a_stopped_card_of_another_name_must_be_chosen(struct stage *s)
+{
+    (void)make_full_card(s, "13800000054");
+    open_staff_page(s, "ledger.card_stop 13800000054 write.done card.stop");
+    for (int is_same = 0; is_same <= 1; is_same++) {
+        come(s, NULL);
+        card_begin(&s->world.app);
+        go(s, is_same ? NAME : "field.name name.list key.李 field.address.0 name.done");
+        go(s, "13800000054 contact.agree");
+        const char *card = save(s);
+        open_staff_page(s, "ledger.cards");
+        scan(s, card);
+        go(s, "13800000054 write.done");
+        CHECK_INT(shows(s, "#card.confirm"), is_same);
+        CHECK(is_same || shows(s, "王女士的卡"));
+        come(s, card);
+        app_go(&s->world.app, SCREEN_CARD_END, "");
+        go(s, "submit");
+        CHECK(!shows(s, "位手机号"));
+        go(s, "13800000054 submit");
+    }
+}
+
 static void test_a_long_list_is_true(struct stage *s)
 {
     const char *card = make_full_card(s, "13800000053");
@@ -386,12 +441,22 @@ static void test_a_long_list_is_true(struct stage *s)
     go(s, shows(s, "#sharing.no") ? "sharing.no submit" : "submit");
     for (int i = 0; i < RIDER_REPORTS_MAX; i++) {
         come(s, card);
-        CHECK_INT(shows(s, arena_printf(&s->arena, "您有 %d 件事", i + 2)),
-                  i + 2 <= RIDER_REPORTS_MAX);
+        CHECK(shows(s, arena_printf(&s->arena, "您有 %d 件事", i + 2)));
         go(s, "again.errand-shop field.when.morning submit");
     }
     CHECK(works(s, card) && shows(s, "#home.card") && !shows(s, "您有 6 件事"));
     CHECK_STR(rider->reports[1].programme, "home-repair");
+    db_run(store_db(s->world.store),
+           "UPDATE request SET agreed_at = ?1, agreed_until = ?1 + 60 WHERE op ="
+           " (SELECT op FROM request ORDER BY op DESC LIMIT 1 OFFSET 5)",
+           "i", s->world.now + MINUTE_S);
+    come(s, card);
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
+    come(s, card);
+    go(s, "nav.large");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_TICKET_AGREED)) && shows(s, "#home.card"));
+    db_run(store_db(s->world.store), "UPDATE request SET agreed_at = 0, agreed_until = 0", "");
+    come(s, card);
     go(s, "home.card list.next");
     CHECK(rider->reports_n == 2 && shows(s, "等待接单") && !shows(s, "#list.next"));
     go(s, "list.previous list.next nav.home");
@@ -426,6 +491,7 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
     const char *card = make_full_card(s, "13800000003");
     CHECK_INT(count(s, kept), before + 2);
     CHECK_INT(take_share(s, card), REASON_NONE);
+    CHECK(take_share(s, card) == REASON_QUOTA && !shows(s, "上次记的是"));
     come(s, card);
     go(s, "home.card card.end submit 13700000000 submit");
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_OTHER_NUMBER)) && works(s, card));
@@ -437,6 +503,7 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
     CHECK(link_settle(&s->other, &s->hub) && !works(s, card));
     CHECK_INT(count(s, kept), before);
     CHECK_INT(take_share(s, make_card(s, "13800000003")), REASON_QUOTA);
+    CHECK(shows(s, "按手机号算"));
 }
 
 static struct intent_answer submit_at(struct test_kiosk *kiosk, const struct intent *intent)
@@ -773,7 +840,7 @@ static void test_open_errands_come_first(struct stage *s)
     come(s, card);
     CHECK(shows(s, "您有 1 件事") && shows(s, "等待接单"));
     go(s, "home.card");
-    CHECK(shows(s, "办好了，等您确认") && shows(s, "最晚给您回音") && shows(s, "扫小票"));
+    CHECK(shows(s, "办好了，等您确认") && shows(s, "送到：") && shows(s, "扫小票"));
     struct buf sent = {0};
     rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                       s->world.now, &sent);
@@ -823,6 +890,19 @@ static void test_one_touch_checks_her_in(struct stage *s)
     come(s, card);
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
     instant start = s->world.app.visit.submission.starts_at;
+    come(s, NULL);
+    go(s, "visitor.rider rider.card 13800000036 submit");
+    const char *riders = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    come(s, riders);
+    go(s, "visitor.resident menu.haircut session.haircut-day.2026-12-10 session.book " NAME
+          " contact.next submit");
+    for (int is_rider = 0; is_rider <= 1; is_rider++) {
+        come(s, NULL);
+        set_link(s, LINK_OFFLINE);
+        scan(s, is_rider ? riders : card);
+        CHECK(shows(s, text_get(LANG_ZH, MSG_REPORTS_OFFLINE_LINE)));
+        set_link(s, LINK_NONE);
+    }
     world_wait(&s->world, (booking_check_in_opens(start) - MINUTE_S - s->world.now) * 1000);
     CHECK(works(s, card) && !shows(s, "#card.check_in"));
     go(s, "home.card");
@@ -834,6 +914,13 @@ static void test_one_touch_checks_her_in(struct stage *s)
     CHECK(shows(s, "签到好了") && shows(s, "理发") && !shows(s, "#present.print"));
     CHECK_INT(count(s, arrived), 1);
     CHECK(works(s, card) && shows(s, "已签到") && !shows(s, "#card.check_in"));
+
+    CHECK(works(s, riders) && shows(s, "歇脚签到") && shows(s, "0 预约签到"));
+    go(s, "rider.present");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_PRESENT_BOOKING_DUE)));
+    world_wait(&s->world, IDLE_DONE_S * 1000);
+    go(s, "card.check_in");
+    CHECK_INT(count(s, arrived), 2);
 }
 
 static void test_an_older_kiosk_gets_no_missed_booking(struct stage *s)
@@ -887,6 +974,8 @@ int main(void)
     test_a_sharer_with_her_own_card_types_nothing(&s);
     test_a_repeat_states_the_price(&s, card);
     test_staff_correct_its_door(&s, make_full_card(&s, "13800000041"));
+    test_a_correction_reaches_its_open_errands(&s);
+    test_a_stopped_card_of_another_name_must_be_chosen(&s);
     test_a_landline_proves_its_holder(&s);
     test_an_offline_kiosk_leaves_erasing_to_the_hub(&s);
     test_a_card_that_ends_elsewhere_is_dropped(&s);

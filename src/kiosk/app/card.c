@@ -180,6 +180,7 @@ static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_er
     *out = (struct card_errand){.kind = kind,
                                 .tone = (int)row_int(told, "tone"),
                                 .at = row_int(row, "at"),
+                                .next_at = row_int(row, kind == TICKET_BOOKING ? "at" : "next_at"),
                                 .is_open = kind == TICKET_BOOKING ||
                                            request_is_open(request_status_parse(row).state)};
     lookup_take_title(json_object_get(row, "title"), &out->title);
@@ -192,6 +193,7 @@ static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_er
     }
     return str_copy(out->check_in, sizeof out->check_in, row_text(told, "check_in")) &&
            str_copy(out->programme, sizeof out->programme, row_text(row, "programme")) &&
+           str_copy(out->session, sizeof out->session, row_text(row, "session")) &&
            str_copy(out->what, sizeof out->what, row_text(row, "what")) &&
            out->programme[0] != '\0';
 }
@@ -229,6 +231,7 @@ static void take_reports(struct rider *rider, const char *text)
     rider->reports_n = 0;
     rider->reports_more = row_int(answer, "more");
     rider->next = row_int(answer, "next");
+    rider->next_open = json_object_get(answer, "next_open") ? row_int(answer, "next_open") : -1;
     rider->accepted = row_int(answer, "accepted");
     if (take_errand(answer, TICKET_REQUEST, &rider->latest) && reports == NULL) {
         rider->reports[rider->reports_n++] = rider->latest;
@@ -269,7 +272,7 @@ void rider_turn_page(struct app *app, int64_t page, struct effects *effects)
     struct rider *rider = &app->visit.rider;
     rider->page = page;
     rider->reports_n = rider->bookings_n = 0;
-    rider->reports_more = rider->next = rider->ask_id = 0;
+    rider->reports_more = rider->next = rider->next_open = rider->ask_id = 0;
     rider->has_answer = false;
     rider_ask_reports(app, effects);
     app_load(app);
@@ -320,7 +323,12 @@ void card_follow(struct app *app, struct effects *effects)
     if (rider->page != 0 && !app_is_on_trail(app, SCREEN_REPORTS)) {
         rider_turn_page(app, 0, effects); /* The other screens show the first rows. */
     }
-    if (is_home && rider->parts != 0 && !rider->has_asked && app->link.state != LINK_OFFLINE) {
+    /* The list also tells whether the card itself has made the booking that is in the way. */
+    bool needs_list =
+        is_home || (app_location(app)->screen == SCREEN_RESULT &&
+                    app->visit.submission.state == SUBMISSION_ANSWERED &&
+                    app->visit.submission.answer.verdict.reason == REASON_ALREADY_BOOKED);
+    if (needs_list && rider->parts != 0 && !rider->has_asked && app->link.state != LINK_OFFLINE) {
         rider->has_asked = true;
         rider_ask_reports(app, effects);
         app_load(app);

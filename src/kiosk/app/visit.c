@@ -115,11 +115,21 @@ bool visit_ends_itself(const struct app *app)
            !clerk_is_in(&app->visit.staff.clerk) && app->visit.scan.news == SCAN_NOTHING;
 }
 
+/* After the riders' check-in, the page offers that of a booking. */
+static bool offers_check_in(const struct visit *visit)
+{
+    bool is_due = false;
+    for (size_t i = 0; i < visit->rider.bookings_n; i++) {
+        is_due = is_due || visit->rider.bookings[i].check_in[0] != '\0';
+    }
+    return is_due && visit->submission.intent.kind == OP_PRESENT;
+}
+
 int64_t visit_idle_ms(const struct app *app)
 {
     if (visit_ends_itself(app)) {
         bool must_note = app_location(app)->screen == SCREEN_GIVEN && slip_is_missing(app);
-        return (must_note ? 3 : 1) * (int64_t)IDLE_DONE_S * 1000;
+        return (must_note || offers_check_in(&app->visit) ? 3 : 1) * (int64_t)IDLE_DONE_S * 1000;
     }
     enum call_state call = call_state_of(app);
     /* Who waits for somebody from the desk is not sent away; nothing personal is shown there. */

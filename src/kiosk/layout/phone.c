@@ -34,9 +34,9 @@ static int put_field(const struct canvas *canvas, struct box box, const struct p
     bool is_wrong = is_any ? phone_is_wrong(phone) : digits_left(app) == 0 && !is_whole(app);
     struct input input = {
         .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
-        .name = T(canvas, MSG_CONTACT_MOBILE),
+        .name = T(canvas, is_any ? MSG_CONTACT_PHONE : MSG_CONTACT_MOBILE),
         .text = is_any ? text_phone(canvas->arena, phone) : text_groups(canvas->arena, phone, ' '),
-        .hint = T(canvas, MSG_CONTACT_MOBILE_EMPTY),
+        .hint = T(canvas, is_any ? MSG_CONTACT_PHONE_EMPTY : MSG_CONTACT_MOBILE_EMPTY),
         .is_bold = true,
         .focus = FIELD_CURSOR,
         .error =
@@ -66,7 +66,9 @@ void chrome_phone_page(struct canvas *canvas, const struct phone_page *page)
                 .state = is_busy         ? TAP_BUSY
                          : is_whole(app) ? TAP_NORMAL
                                          : TAP_DISABLED},
-        .label = digits_left(app) > 0
+        .label = takes_any(app) && app->visit.rider.phone[0] == '\0'
+                     ? T(canvas, MSG_CONTACT_PHONE_FIRST)
+                 : digits_left(app) > 0
                      ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, digits_left(app)))
                      : T(canvas, page->go),
         .kind = BUTTON_FILLED,

@@ -29,10 +29,11 @@ static const char *say_time(const struct ticket_reading *reading,
     if (line == NULL && reading->view.closed_at != 0) {
         line = find_line(told, LINE_SUMMARY);
     }
-    return line == NULL               ? ""
-           : reading->view.is_request ? text_fmt(reading->arena, reading->lang,
-                                                 MSG_PRESENT_SLIP_LINE, line->label, line->value)
-                                      : line->value;
+    return line == NULL ? ""
+           : reading->view.is_request
+               ? text_fmt(reading->arena, reading->lang, MSG_PRESENT_SLIP_LINE,
+                          line->promise != NULL ? line->promise : line->label, line->value)
+               : line->value;
 }
 
 /* Somebody who was marked as absent may try too, because the place may still be free. */

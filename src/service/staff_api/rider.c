@@ -9,6 +9,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
+#include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
@@ -25,6 +26,8 @@ struct report {
     enum { GROUP_FIRST_OF_KIND, GROUP_OPEN, GROUP_CLOSED } group;
     int64_t turn; /* when something happened to it last */
     instant at;
+    instant next_at; /* the agreed visit or the promised time; 0: none is to come */
+    bool is_agreed;
     struct request_status status;
 };
 
@@ -38,7 +41,10 @@ struct told {
 static int compare_reports(const void *a, const void *b)
 {
     const struct report *one = a, *other = b;
+    instant first = one->next_at != 0 ? one->next_at : INT64_MAX;
+    instant second = other->next_at != 0 ? other->next_at : INT64_MAX;
     return one->group != other->group ? (int)one->group - (int)other->group
+           : first != second          ? (first > second) - (first < second)
                                       : (one->turn < other->turn) - (one->turn > other->turn);
 }
 
@@ -48,7 +54,8 @@ static void sort_reports(struct told *told)
     json_t *kinds = json_object();
     qsort(told->reports, told->n, sizeof *told->reports, compare_reports);
     for (struct report *one = told->reports; one < told->reports + told->n; one++) {
-        if (one->group == GROUP_OPEN && json_object_get(kinds, one->programme) == NULL) {
+        if (one->group == GROUP_OPEN &&
+            (one->is_agreed || json_object_get(kinds, one->programme) == NULL)) {
             json_object_set_new(kinds, one->programme, json_true());
             one->group = GROUP_FIRST_OF_KIND;
         }
@@ -59,7 +66,7 @@ static void sort_reports(struct told *told)
 }
 
 /* `seen` has the requests so far, because a card and its successor may both have joined one. */
-static void gather(struct store *store, int64_t op, json_t *seen, struct told *told)
+static void gather(struct store *store, int64_t op, instant now, json_t *seen, struct told *told)
 {
     struct query *query =
         db_query(store_db(store),
@@ -68,7 +75,7 @@ static void gather(struct store *store, int64_t op, json_t *seen, struct told *t
                  " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
                  "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
                  " o.judged_at, coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
-                 " r.ticket, r.op, " REQUEST_STATUS_COLUMNS
+                 " r.ticket, r.op, r.agreed_at, r.due_at, " REQUEST_STATUS_COLUMNS
                  " FROM op o JOIN request r ON r.ticket = o.ticket"
                  " WHERE o.n = ?1 AND o.kind IN('file','join') AND o.code = 'accepted'",
                  "i", op);
@@ -77,13 +84,21 @@ static void gather(struct store *store, int64_t op, json_t *seen, struct told *t
         struct report report = {.turn = query_int(query, 2),
                                 .at = query_int(query, 4),
                                 .is_joined = query_int(query, 1) != query_int(query, 7),
-                                .status = request_status_read(store, query, 8)};
+                                .status = request_status_read(store, query, 10)};
         told->accepted += query_int(query, 3);
         if (!retired_is_discreet(store, true, query_text(query, 0))) {
             (void)str_copy(report.programme, sizeof report.programme, query_text(query, 0));
             (void)str_copy(report.what, sizeof report.what, query_text(query, 5));
             (void)str_copy(report.ticket, sizeof report.ticket, query_text(query, 6));
             report.group = request_is_open(report.status.state) ? GROUP_OPEN : GROUP_CLOSED;
+            if (report.group == GROUP_OPEN) {
+                instant today = instant_of_day(day_of_instant(now), 0),
+                        due_at = query_int(query, 9);
+                report.is_agreed = query_int(query, 8) >= today;
+                report.next_at = report.is_agreed  ? query_int(query, 8)
+                                 : due_at >= today ? due_at
+                                                   : 0;
+            }
             told->reports[told->n++] = report;
         }
     }
@@ -100,6 +115,7 @@ static void put_members(struct store *store, const struct report *report, instan
     request_status_put(&report->status, out);
     put_text(out, "what", report->what);
     put_int(out, "at", report->at);
+    put_int(out, "next_at", report->next_at);
 }
 
 /* Returns the answers to the form's open multiple choices, or NULL if it is no order to repeat. */
@@ -170,8 +186,8 @@ static int64_t put_bookings(struct store *store, struct card_errands errands, bo
         struct query *query =
             db_query(store_db(store),
                      "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
-                     " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.ticket"
-                     " FROM booking b WHERE b.op = ?1",
+                     " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.ticket,"
+                     " b.session FROM booking b WHERE b.op = ?1",
                      "i", sorted[i].op);
         while (query_next(query)) {
             enum booking_status status = booking_status_of(query_text(query, 2));
@@ -183,6 +199,7 @@ static int64_t put_bookings(struct store *store, struct card_errands errands, bo
                 buf_puts(out, n > 1 ? ",{" : "{");
                 if (is_full) {
                     card_row_put(store, query_text(query, 4), false, now, out);
+                    put_text(out, "session", is_lost ? "" : query_text(query, 5));
                     buf_putc(out, ',');
                 }
                 buf_puts(out, "\"title\":");
@@ -279,7 +296,7 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
     struct told told = {.reports = arena_array(&arena, errands.n + 1, sizeof *told.reports)};
     json_t *seen = json_object();
     for (size_t i = errands.n; i > 0; i--) {
-        gather(store, errands.ops[i - 1], seen, &told);
+        gather(store, errands.ops[i - 1], now, seen, &told);
     }
     json_decref(seen);
     sort_reports(&told);
@@ -291,9 +308,13 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
         next = put_bookings(store, errands, true, page > 0 ? page : 0, now, &arena, out);
         put_repeats(store, errands, out);
     }
-    next += put_requests(store, &told, page, now, out);
-    if (next > 0) {
-        put_int(out, "next", next);
+    int64_t more = put_requests(store, &told, page, now, out), next_open = next;
+    for (size_t i = told.n - (size_t)more; i < told.n; i++) {
+        next_open += told.reports[i].group != GROUP_CLOSED;
+    }
+    if (next + more > 0) {
+        put_int(out, "next", next + more);
+        put_int(out, "next_open", next_open);
     }
     buf_putc(out, '}');
     arena_fini(&arena);

@@ -3,6 +3,7 @@
 #include "core/content/catalogue/phone_lookup.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/riders/riders.h"
 
 enum { FOR_HOLDER = 1 }; /* ACT_SHARE's arg: the second person holds the card in use */
 
@@ -54,7 +55,8 @@ void limit_put_ways(const struct canvas *canvas, struct column *column, enum rea
     }
     if (reason == REASON_ALREADY_BOOKED && limit == 1 && app_can_book_more(canvas->app) &&
         draft->kind == DRAFT_BOOKING) {
-        if (draft->contact.card_name != 0 &&
+        if (draft->contact.card_name != 0 && canvas->app->visit.rider.ask_id == 0 &&
+            !reports_has_booked(canvas->app) &&
             !draft_is_for_children(draft, canvas->app->setup.catalogue)) {
             rows[n] = way(canvas, "limit.holder", (struct action){ACT_SHARE, FOR_HOLDER, NULL},
                           "scan", MSG_LIMIT_HOLDER, MSG_COUNT);

@@ -107,6 +107,27 @@ static bool lists_card(const struct canvas *canvas)
     return canvas->app->visit.rider.parts != 0 && reports_list(canvas, CARD_LIST_OPEN, NULL, 0) > 0;
 }
 
+/* Large type has no head with the way to the whole list, so the last row leads there. */
+static size_t card_rows(const struct canvas *canvas, struct row *rows, size_t max)
+{
+    size_t n = reports_list(canvas, CARD_LIST_OPEN, rows, max);
+    int64_t open = reports_count_open(canvas);
+    n = n < max ? n : max;
+    if (canvas->app->style.type_scale == SCALE_LARGE && n > 0 && open > (int64_t)n) {
+        struct row *last = &rows[n - 1];
+        if (n > 1) {
+            *last =
+                (struct row){.icon = "list",
+                             .title = TF(canvas, MSG_LIST_NEXT, TN(canvas, open - (int64_t)n + 1))};
+        } else {
+            last->tag = (struct tag){.label = T(canvas, MSG_HOME_ALL_BRIEF), .tone = TONE_BLUE};
+        }
+        last->tap = (struct tap){.id = "home.card", .action = {ACT_GO, SCREEN_REPORTS, ""}};
+        last->end = row_end_of(canvas);
+    }
+    return n;
+}
+
 /* What is on today, else what comes next. */
 static size_t session_rows(const struct canvas *canvas, struct row *rows, size_t max)
 {
@@ -115,8 +136,7 @@ static size_t session_rows(const struct canvas *canvas, struct row *rows, size_t
     bool only_today = has_today(app);
     size_t n = 0;
     if (lists_card(canvas)) {
-        n = reports_list(canvas, CARD_LIST_OPEN, rows, max);
-        return n < max ? n : max;
+        return card_rows(canvas, rows, max);
     }
     for (size_t i = 0; i < app->model.agenda.n && n < max; i++) {
         const struct session_info *info = &app->model.agenda.items[i];
@@ -306,6 +326,11 @@ static struct strip make_unstaffed_strip(const struct canvas *canvas)
 static struct strip strip_of(const struct canvas *canvas)
 {
     struct row notice;
+    if (reports_are_out_of_reach(canvas->app)) {
+        return (struct strip){.tap = {.id = "home.card", .action = {ACT_GO, SCREEN_REPORTS, ""}},
+                              .icon = "wifioff",
+                              .title = T(canvas, MSG_REPORTS_OFFLINE_LINE)};
+    }
     if (canvas->app->visit.visitor != VISITOR_RIDER || notice_rows(canvas, &notice) == 0) {
         return tomorrow_strip(canvas);
     }
@@ -342,6 +367,9 @@ static void put_things(const struct canvas *canvas, struct today *today, int row
 static struct today today_of(const struct canvas *canvas, const struct wish *wish)
 {
     struct today today = {0};
+    if (reports_are_out_of_reach(canvas->app) && wish->thing_rows == 0) {
+        return today; /* A banner takes the place of the card's errands. */
+    }
     if (lists_card(canvas) && wish->thing_rows == 0) {
         today.n = session_rows(canvas, today.rows, (size_t)wish->sessions + (size_t)wish->notices);
         return today;
@@ -404,6 +432,10 @@ static struct banner say_no_session(const struct canvas *canvas)
 {
     const struct app_setup *setup = &canvas->app->setup;
     bool has_events = false;
+    if (reports_are_out_of_reach(canvas->app)) {
+        return (struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REPORTS_OFFLINE_LINE),
+                               T(canvas, MSG_REPORTS_OFFLINE)};
+    }
     for (size_t i = 0; i < setup->catalogue->series_len; i++) {
         has_events =
             has_events || catalogue_is_for(setup->catalogue->series[i].station, setup->station);

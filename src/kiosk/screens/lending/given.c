@@ -81,12 +81,14 @@ static void body(const struct canvas *canvas, struct column *column)
     } else if (outcome == MSG_SUPPLY_HAD) {
         bool comes_again = supply_is_in_season(&supply->terms, day_of_instant(until)) &&
                            !canvas->app->setup.has_lost_time;
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "calendar", supply_quota(canvas, supply),
-                                     comes_again ? TF(canvas, MSG_SUPPLY_AGAIN,
-                                                      text_day(canvas->arena, canvas->lang, until))
-                                                 : T(canvas, MSG_SUPPLY_ASK)});
-        if (submission->answer.verdict.rank > 0) {
+        const char *quota[] = {
+            supply_quota(canvas, supply),
+            TF(canvas, MSG_SUPPLY_AGAIN, text_day(canvas->arena, canvas->lang, until))};
+        column_banner(column, &(struct banner){TONE_BLUE, "calendar",
+                                               text_join(canvas->arena, canvas->lang, quota,
+                                                         1 + (size_t)comes_again),
+                                               T(canvas, MSG_SUPPLY_ASK)});
+        if (supply->is_signed && submission->answer.verdict.rank > 0) {
             column_banner(column, &(struct banner){TONE_BLUE, "ticket",
                                                    TF(canvas, MSG_SUPPLY_EARLIER,
                                                       TN(canvas, submission->answer.verdict.rank)),

@@ -30,11 +30,13 @@ bool rider_card_button(const struct canvas *canvas, struct button *out)
 
 bool rider_present_button(const struct canvas *canvas, struct button *out)
 {
+    /* Beside a booking's check-in, this one must not look like it. */
+    bool has_booking = reports_find_check_ins(canvas, out, 1) > 0;
     *out = (struct button){.tap = {.id = "rider.present", .action = {.kind = ACT_PRESENT}},
-                           .label = T(canvas, MSG_PRESENT_GO),
+                           .label = T(canvas, has_booking ? MSG_PRESENT_GO_REST : MSG_PRESENT_GO),
                            .line = T(canvas, MSG_PRESENT_LINE),
                            .icon = "check",
-                           .kind = BUTTON_FILLED,
+                           .kind = has_booking ? BUTTON_OUTLINE : BUTTON_FILLED,
                            .size = BUTTON_HUGE};
     return canvas->app->visit.visitor == VISITOR_RIDER && rider_is_offered(canvas->app);
 }
@@ -60,11 +62,13 @@ const char *rider_greeting(const struct canvas *canvas)
         return NULL;
     }
     if (canvas->app->visit.visitor != VISITOR_RIDER && rider->parts != 0) {
-        size_t n = reports_list(canvas, CARD_LIST_OPEN, NULL, 0);
+        int64_t n = reports_count_open(canvas);
         bool is_cut = rider->next > rider->reports_more ||
                       (rider->reports_more > 0 && rider->reports[RIDER_REPORTS_MAX - 1].is_open);
-        return n > 0 && !is_cut ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, (int64_t)n))
-                                : T(canvas, MSG_CARD_WELCOME);
+        /* An older hub does not count the open errands of the later pages. */
+        return n > 0 && (!is_cut || rider->next_open >= 0)
+                   ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, n))
+                   : T(canvas, MSG_CARD_WELCOME);
     }
     enum msg unknown = rider_is_offered(canvas->app) ? MSG_CARD_UNHEARD : MSG_CARD_UNKNOWN;
     return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : unknown);
@@ -138,6 +142,10 @@ static void body(const struct canvas *canvas, struct column *column)
     size_t room = catalogue->notices_len + catalogue_len(catalogue, CONTENT_GIFT);
     struct row *rows = arena_array(canvas->arena, room + 2, sizeof *rows);
     size_t n = warning_rows(canvas, rows, room);
+    if (reports_are_out_of_reach(canvas->app)) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
+                                               T(canvas, MSG_REPORTS_OFFLINE_LINE), NULL});
+    }
     n += gift_rows(canvas, rows + n, room - n);
     n += last_row(canvas, rows + n);
     if (canvas->app->visit.rider.accepted > 0) {
@@ -204,12 +212,26 @@ static void view(const struct app *app, struct canvas *canvas)
                                    .label = T(canvas, MSG_NAV_DONE),
                                    .kind = BUTTON_FILLED};
     enum msg title = outcome(app);
-    struct page_hero hero = {.title = T(canvas, title),
-                             .line = T(canvas, line_of(app)),
-                             .icon = title == MSG_PRESENT_FAILED || title == MSG_CARD_NOT_CHECKED_IN
-                                         ? "info"
-                                     : title == MSG_PRESENT_SENDING ? "clock"
-                                                                    : "check"};
+    struct button booking;
+    if (app->visit.submission.intent.kind == OP_PRESENT &&
+        reports_find_check_ins(canvas, &booking, 1) > 0) {
+        title = MSG_PRESENT_BOOKING_DUE;
+        buttons[0] = buttons[n - 1];
+        buttons[0].kind = BUTTON_OUTLINE;
+        buttons[1] = booking;
+        n = 2;
+    }
+    struct page_hero hero = {
+        .title = T(canvas, title),
+        .line = title == MSG_PRESENT_BOOKING_DUE
+                    ? TF(canvas, MSG_PRESENT_SLIP_LINE, T(canvas, MSG_PRESENT_GO_REST),
+                         T(canvas, outcome(app)))
+                    : T(canvas, line_of(app)),
+        .icon = title == MSG_PRESENT_BOOKING_DUE || title == MSG_PRESENT_FAILED ||
+                        title == MSG_CARD_NOT_CHECKED_IN
+                    ? "info"
+                : title == MSG_PRESENT_SENDING ? "clock"
+                                               : "check"};
     chrome_bottom(canvas, &rest, buttons, n);
     chrome_outcome(canvas, rest, &hero, "list.present",
                    app->visit.submission.intent.kind == OP_CHECK_IN ? body_booking : body);

@@ -1,6 +1,7 @@
 /* 我报的事: the requests that were made with the scanned card, and how far each has got. */
 #include "kiosk/screens/riders/riders.h"
 
+#include "base/str.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/more.h"
@@ -47,18 +48,53 @@ struct row reports_row(const struct canvas *canvas, const struct card_errand *er
                                 .tone = tone_of_ticket((enum ticket_tone)errand->tone)}};
 }
 
+static instant find_rank(const struct card_errand *errand)
+{
+    return !errand->is_open ? INT64_MAX : errand->next_at != 0 ? errand->next_at : INT64_MAX - 1;
+}
+
 size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max)
 {
     const struct rider *rider = &canvas->app->visit.rider;
+    const struct card_errand *sorted[CARD_BOOKINGS_MAX + RIDER_REPORTS_MAX];
     size_t n = 0;
     for (size_t i = 0; i < rider->bookings_n + rider->reports_n; i++) {
         const struct card_errand *errand =
             i < rider->bookings_n ? &rider->bookings[i] : &rider->reports[i - rider->bookings_n];
-        if ((list == CARD_LIST_ALL || errand->is_open) && n++ < max) {
-            rows[n - 1] = reports_row(canvas, errand);
+        if (list == CARD_LIST_ALL || errand->is_open) {
+            size_t at = n++;
+            for (; at > 0 && find_rank(sorted[at - 1]) > find_rank(errand); at--) {
+                sorted[at] = sorted[at - 1];
+            }
+            sorted[at] = errand;
         }
     }
+    for (size_t i = 0; i < n && i < max; i++) {
+        rows[i] = reports_row(canvas, sorted[i]);
+    }
     return n;
+}
+
+int64_t reports_count_open(const struct canvas *canvas)
+{
+    int64_t later = canvas->app->visit.rider.next_open;
+    return (int64_t)reports_list(canvas, CARD_LIST_OPEN, NULL, 0) + (later > 0 ? later : 0);
+}
+
+bool reports_are_out_of_reach(const struct app *app)
+{
+    return app->visit.rider.parts != 0 && !app->visit.rider.has_answer &&
+           app->link.state == LINK_OFFLINE;
+}
+
+bool reports_has_booked(const struct app *app)
+{
+    const struct rider *rider = &app->visit.rider;
+    bool has_booked = false;
+    for (size_t i = 0; app->visit.draft.card.is_used && i < rider->bookings_n; i++) {
+        has_booked = has_booked || str_equal(rider->bookings[i].session, app->visit.draft.ref);
+    }
+    return has_booked;
 }
 
 int reports_find_check_ins(const struct canvas *canvas, struct button *out, int max)
@@ -75,7 +111,7 @@ int reports_find_check_ins(const struct canvas *canvas, struct button *out, int 
                 .tap = {.id = n == 0 ? "card.check_in"
                                      : arena_printf(canvas->arena, "card.check_in.%d", n),
                         .action = {ACT_ARRIVED, (int64_t)i, NULL}},
-                .label = T(canvas, MSG_PRESENT_GO),
+                .label = TF(canvas, MSG_CARD_CHECK_IN, text_clock(canvas->arena, booking->at)),
                 .line = canvas_text(canvas, series->shown),
                 .icon = "check",
                 .kind = BUTTON_FILLED};

@@ -10,7 +10,13 @@
 struct row reports_row(const struct canvas *canvas, const struct card_errand *errand);
 /* The buttons for the card's bookings that can be checked in here and now. */
 int reports_find_check_ins(const struct canvas *canvas, struct button *out, int max);
-/* The card's coming bookings and then its requests, of which home shows only the open ones. Fills
+/* How many open errands the card has, on all pages. */
+int64_t reports_count_open(const struct canvas *canvas);
+/* Whether the card may have bookings that the kiosk cannot list, because it is offline. */
+bool reports_are_out_of_reach(const struct app *app);
+/* Whether the form uses a card that already has a booking of the form's session. */
+bool reports_has_booked(const struct app *app);
+/* The card's bookings and requests, the nearest date first. Home shows only the open ones. Fills
  * at most `max` rows, and returns how many there are. */
 enum card_list { CARD_LIST_OPEN, CARD_LIST_ALL };
 size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max);

@@ -1,6 +1,7 @@
 #include "kiosk/screens/tickets/refusal.h"
 
 #include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
 
 void refusal_put(const struct canvas *canvas, struct column *column)
@@ -17,6 +18,8 @@ void refusal_put(const struct canvas *canvas, struct column *column)
                   text_moment(canvas->arena, canvas->lang, verdict->until, app->setup.now));
     } else if (verdict->limit > 0 && verdict->reason != REASON_ALREADY_BOOKED) {
         more = TF(canvas, MSG_REASON_LIMIT, TN(canvas, verdict->limit));
+    } else if (verdict->reason == REASON_ALREADY_BOOKED && reports_has_booked(app)) {
+        reason = T(canvas, MSG_LIMIT_CARD_BOOKED);
     }
     column_banner(column, &(struct banner){TONE_YELLOW, "info", reason, more});
     limit_put_ways(canvas, column, verdict->reason, verdict->limit);
