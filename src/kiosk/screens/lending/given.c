@@ -81,13 +81,14 @@ static void body(const struct canvas *canvas, struct column *column)
     } else if (outcome == MSG_SUPPLY_HAD) {
         bool comes_again = supply_is_in_season(&supply->terms, day_of_instant(until)) &&
                            !canvas->app->setup.has_lost_time;
-        const char *quota[] = {
-            supply_quota(canvas, supply),
-            TF(canvas, MSG_SUPPLY_AGAIN, text_day(canvas->arena, canvas->lang, until))};
-        column_banner(column, &(struct banner){TONE_BLUE, "calendar",
-                                               text_join(canvas->arena, canvas->lang, quota,
-                                                         1 + (size_t)comes_again),
-                                               T(canvas, MSG_SUPPLY_ASK)});
+        const char *quota = supply_quota(canvas, supply);
+        if (comes_again) {
+            quota = arena_printf(
+                canvas->arena, "%s · %s", quota,
+                TF(canvas, MSG_SUPPLY_AGAIN, text_day(canvas->arena, canvas->lang, until)));
+        }
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "calendar", quota, T(canvas, MSG_SUPPLY_ASK)});
         if (supply->is_signed && submission->answer.verdict.rank > 0) {
             column_banner(column, &(struct banner){TONE_BLUE, "ticket",
                                                    TF(canvas, MSG_SUPPLY_EARLIER,
