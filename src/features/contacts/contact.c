@@ -135,18 +135,19 @@ static void apply(struct application *a)
 
 /* ---- writing it into the tickets ---- */
 
-/* The names of collectors and earlier corrections are found by the ticket's contact key too. */
-static void replace_key(struct store *store, int64_t record, int64_t correction)
+/* The names of collectors and earlier corrections are found by the ticket's contact key too. The
+ * new key is that of the op `keyed`. */
+static void replace_key(struct store *store, int64_t record, int64_t correction, int64_t keyed)
 {
     db_run(store->db,
-           "UPDATE envelope SET contact = (SELECT c.contact FROM envelope c WHERE c.op = ?2)"
+           "UPDATE envelope SET contact = (SELECT c.contact FROM envelope c WHERE c.op = ?3)"
            " WHERE op IN (SELECT op FROM ticket WHERE op = ?1 UNION SELECT e.op FROM envelope own"
            "  JOIN envelope e ON e.contact = own.contact JOIN op o ON o.n = e.op"
            "  JOIN ticket t ON t.number = o.ticket WHERE own.op = ?1"
            "  AND t.lead = (SELECT lead FROM ticket WHERE op = ?1)"
            "  AND o.kind IN('entrust', 'contact')"
            "  AND o.judged_at <= (SELECT judged_at FROM op WHERE n = ?2))",
-           "ii", record, correction);
+           "iii", record, correction, keyed);
 }
 
 /* The kiosk that took a request keeps a copy for staff, which has the wrong number. The one that
@@ -256,7 +257,7 @@ static void amend_errands(struct store *store, const struct hub_keys *keys, cons
         bool has_door = replace_door(person, json_object_get(old, "door"), changes);
         if (has_phone) {
             json_object_set(person, "phone", json_object_get(changes, "phone"));
-            replace_key(store, *op, correction);
+            replace_key(store, *op, correction, correction);
         }
         if (has_door && estate[0] != '\0') {
             card_fill_set_grid(store, *op, estate);
@@ -272,15 +273,27 @@ static void amend_errands(struct store *store, const struct hub_keys *keys, cons
     arena_fini(&arena);
 }
 
-/* The errand stays on its card's list, whatever its phone number is now. The card's own details
- * change only if staff said so, and never through an errand of a card that was lost. */
-static void amend_card(struct store *store, const struct hub_keys *keys, const char *card,
-                       int64_t correction, const json_t *changes)
+/* A later correction of the card would have reached this errand too, had they arrived in order. */
+static void follow_later_door(const json_t *details, json_t *changes)
 {
-    int64_t op = card_find_links_op(store, card);
+    json_t *fields = json_object_get(changes, "fields");
+    json_object_iter_set(fields, json_object_iter(fields),
+                         json_object_get(json_object_get(details, "fields"), "door"));
+    json_array_set(find_answer(changes, "shown"), 1,
+                   json_array_get(json_object_get(json_object_get(details, "shown"), "door"), 1));
+}
+
+/* The errand stays on its card's list, whatever its phone number is now. The card's own details
+ * change only if staff said so, and never through an errand of a card that was lost. Values that
+ * the card has corrected again since are replaced in `changes`. Returns the op that has the contact
+ * key of their phone number. */
+static int64_t amend_card(struct store *store, const struct hub_keys *keys, const char *card,
+                          int64_t correction, json_t *changes)
+{
+    int64_t op = card_find_links_op(store, card), keyed = correction;
     json_t *details = envelope_open(store, keys, op, NULL);
     if (details == NULL) {
-        return;
+        return keyed;
     }
     json_t *links = json_object(), *old = json_object();
     json_object_update(links, json_object_get(details, CARD_LINKS));
@@ -293,14 +306,17 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
     }
     bool is_for_card =
         str_equal(row_text(changes, "card"), card) && op == card_find_op(store, card);
-    if (is_for_card && row_text(changes, "phone")[0] != '\0' &&
-        note_if_latest(details, "phone", at)) {
+    bool has_phone = is_for_card && row_text(changes, "phone")[0] != '\0';
+    bool has_door = is_for_card && find_answer(changes, "fields") != NULL;
+    if (has_phone && note_if_latest(details, "phone", at)) {
         json_object_set(old, "phone", json_object_get(details, "phone"));
         json_object_set(details, "phone", json_object_get(changes, "phone"));
         move_card(store, op, correction, links);
+    } else if (has_phone) {
+        json_object_set(changes, "phone", json_object_get(details, "phone"));
+        keyed = op;
     }
-    if (is_for_card && find_answer(changes, "fields") != NULL &&
-        note_if_latest(details, "door", at)) {
+    if (has_door && note_if_latest(details, "door", at)) {
         json_t *whole = card_open_details(store, keys, op); /* The door may have been added. */
         json_object_set(old, "door", json_object_get(json_object_get(whole, "fields"), "door"));
         json_decref(whole);
@@ -308,6 +324,8 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
                             json_pack("{sO}", "door", find_answer(changes, "fields")));
         json_object_set_new(details, "shown",
                             json_pack("{sO}", "door", find_answer(changes, "shown")));
+    } else if (has_door) {
+        follow_later_door(details, changes);
     }
     json_object_set_new(details, CARD_LINKS, links);
     store_person(store, op, correction, details);
@@ -317,6 +335,7 @@ static void amend_card(struct store *store, const struct hub_keys *keys, const c
     }
     json_decref(old);
     json_decref(details);
+    return keyed;
 }
 
 /* Returns false if the ticket's envelope has not arrived whole yet. */
@@ -333,9 +352,8 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         if (!card_find_of_errand(store, keys, record, card)) {
             (void)str_copy(card, sizeof card, row_text(changes, "card"));
         }
-        if (card[0] != '\0') {
-            amend_card(store, keys, card, correction, changes);
-        }
+        int64_t keyed =
+            card[0] != '\0' ? amend_card(store, keys, card, correction, changes) : correction;
         json_object_update(json_object_get(person, "fields"), json_object_get(changes, "fields"));
         json_object_update(json_object_get(person, "shown"), json_object_get(changes, "shown"));
         for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
@@ -345,7 +363,7 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         }
         store_person(store, record, correction, person);
         if (row_text(changes, "phone")[0] != '\0') {
-            replace_key(store, record, correction);
+            replace_key(store, record, correction, keyed);
         }
         if (len == -1 || row_text(changes, "phone")[0] != '\0' ||
             find_answer(changes, "fields") != NULL) {

@@ -27,7 +27,7 @@
     ",[\"supply\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"group\":\"" id "\","        \
     "\"name\":\"S\",\"count\":90,\"quota\":{\"times\":1,\"per\":\"day\"}}]"
 
-enum { STEPS = 60, RECORDS_MAX = STEPS + 12, ONLINE = 0, OFFLINE = 1 };
+enum { STEPS = 60, RECORDS_MAX = STEPS + 14, ONLINE = 0, OFFLINE = 1 };
 
 static const char content[] =
     "[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"L\","
@@ -71,6 +71,7 @@ struct stage {
     struct arena arena;
     uint64_t random;
     int step;
+    int desk; /* the kiosk at which staff send forms */
     struct card_model cards[RECORDS_MAX];
     struct errand_model errands[RECORDS_MAX];
     struct share_model shares[RECORDS_MAX];
@@ -155,7 +156,8 @@ static bool send_form(struct stage *s, const char *path, json_t *answers)
                             .person.erase_days = deed->erase_days};
     CHECK(str_copy(intent.whole.body, sizeof intent.whole.body, deed->body));
     ledger_deed_find_phone(deed->kind, deed->personal, phone);
-    CHECK_INT(submit(s, ONLINE, &intent, phone, deed->personal).verdict.code, VERDICT_ACCEPTED);
+    CHECK_INT(submit(s, s->desk, &intent, phone, deed->personal).verdict.code,
+              s->desk == ONLINE ? VERDICT_ACCEPTED : VERDICT_PROVISIONAL);
     return true;
 }
 
@@ -582,6 +584,41 @@ static void try_to_double_a_quota(struct stage *s)
     CHECK_INT(s->shares_n, 3);
 }
 
+static void correct_card(struct stage *s, int desk, const char *ticket, const char *phone,
+                         const char *door)
+{
+    s->desk = desk;
+    for (int is_door = 0; is_door <= 1; is_door++) {
+        CHECK(send_form(s, TEXT("contact/%s", ticket),
+                        json_pack("{ss ss ss ss}", "wrong", is_door ? "door" : "contact.phone",
+                                  "estate", "place.other", is_door ? "words" : "phone",
+                                  is_door ? door : phone, "card", "yes")));
+    }
+    s->world.clock.wall += 5 * (instant)MINUTE_S;
+    world_hub_time(&s->world);
+}
+
+/* The hub hears of a card's earlier correction after its later one, which another errand carried.
+ */
+static void correct_late(struct stage *s)
+{
+    struct card_model *card = make_card(s, "Mover", "13500000000", false);
+    const char *first = file_leak(s, card, ONLINE, false),
+               *second = file_leak(s, card, ONLINE, false);
+    reconnect(s);
+    correct_card(s, OFFLINE, first, "13500000001", "Earlier flat");
+    correct_card(s, ONLINE, second, "13500000002", "Later flat");
+    card->phone = "13500000002";
+    card->door = "Later flat";
+    for (size_t i = s->errands_n - 2; i < s->errands_n; i++) {
+        s->errands[i].phone = card->phone;
+        s->errands[i].door = card->door;
+    }
+    reconnect(s);
+    world_hub_time(&s->world);
+    check_model(s);
+}
+
 static void play(struct stage *s, int64_t seed)
 {
     char why[DAMAGE_REASON_SIZE];
@@ -590,6 +627,7 @@ static void play(struct stage *s, int64_t seed)
     hire(&s->world, "li", MEMBER_HEAD, "demo", &s->clerk);
     lose_to_a_meddler(s, seed % 2 == 0);
     try_to_double_a_quota(s);
+    correct_late(s);
     for (; s->step < STEPS && check_failures == 0; s->step++) {
         size_t roll = draw(s, 10);
         s->world.clock.wall += 11 * (instant)MINUTE_S;
