@@ -220,10 +220,11 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
     if (verdict->code == VERDICT_ACCEPTED) {
         db_run(store->db,
                "INSERT INTO hand_out(op, station, item, grp, n, at, number, is_for_other)"
-               " SELECT o.n, k.station, o.body ->> 'item', o.body ->> 'group', o.body ->> 'n',"
-               " o.judged_at, ?2, coalesce(o.body ->> 'for_other', 0)"
+               " SELECT o.n, k.station, o.body ->> 'item', o.body ->> 'group',"
+               " CAST(o.body ->> 'n' AS INTEGER), o.judged_at, ?2,"
+               " coalesce(CAST(o.body ->> 'for_other' AS INTEGER), 0)"
                " FROM op o JOIN kiosk k ON k.id = o.kiosk"
-               " WHERE o.n = ?1 AND coalesce(o.body ->> 'is_given', 0) = 0"
+               " WHERE o.n = ?1 AND coalesce(CAST(o.body ->> 'is_given' AS INTEGER), 0) = 0"
                " ON CONFLICT DO NOTHING",
                "ii", op, (int64_t)supply_number(&id));
     }
