@@ -5,6 +5,7 @@
 Valgrind's callgrind counts, so the speed and the load of the machine do not matter. The budget in
 instructions.json holds for the optimised build on one architecture and one release of Debian.
 """
+import datetime
 import glob
 import json
 import os
@@ -101,9 +102,19 @@ def count_answer(kiosk, counter, target, press_mark):
     return press, counter.after_touch(first, SHOWN)
 
 
+def begin_minute(kiosk):
+    """The clock on the screen turns at the next touch, and then not for a minute."""
+    clocks = kiosk.stage.clocks
+    clocks.set(clocks.now().replace(second=0, microsecond=0) + datetime.timedelta(minutes=1))
+
+
 def count_first_times(kiosk, counter):
     """The search is in English, because Valgrind would take a minute to open the pinyin model."""
+    begin_minute(kiosk)
+    for target in ("menu.book", "nav.back"):
+        kiosk.tap(target)
     page = sum(count_answer(kiosk, counter, "nav.large", PREPARED))
+    begin_minute(kiosk)
     for target in ("nav.large", "nav.lang", "home.search"):
         kiosk.tap(target)
     letter = sum(count_answer(kiosk, counter, "key.h", SHOWN))

@@ -14,8 +14,8 @@ SOURCE_PATH = re.compile(
 
 
 def pages(tree):
-    return tree.files("*.md", ".github/*.md", *(f"{folder}/**/*.md" for folder in
-                                ("src", "tests", "assets", "fonts", "kiosk-config")))
+    folders = ("src", "tests", "assets", "fonts", "kiosk-config", ".github")
+    return tree.files("*.md", *(f"{folder}/**/*.md" for folder in folders))
 
 
 def place(tree, page, text, offset):
