@@ -78,14 +78,14 @@ size_t alarm_list(struct store *store, const char *station, instant since, struc
 struct current_alarms alarm_list_current(struct store *store, const char *station, instant now,
                                          struct arena *arena)
 {
-#define IS_SHOWN_AND_OPEN "closed_at = 0 AND is_discreet = 0 AND " IS_LISTED
+#define IS_SHOWN_AND_OPEN "closed_at = 0 AND is_discreet = 0"
     struct buf origins = list_origins(store, station), found = {0};
     struct query *query = db_query(
         store->db,
         "SELECT " ALARM_COLUMNS " FROM alarm WHERE CASE WHEN taken_at <> 0 THEN taken_at > ?1"
         " ELSE raised_at > ?2 OR kind = '' OR id = (SELECT id FROM alarm WHERE taken_at = 0"
-        "  AND " IS_SHOWN_AND_OPEN " ORDER BY raised_at DESC, id LIMIT 1) END"
-        " AND " IS_SHOWN_AND_OPEN " ORDER BY raised_at DESC, id",
+        "  AND " IS_SHOWN_AND_OPEN " AND " IS_LISTED " ORDER BY raised_at DESC, id LIMIT 1) END"
+        " AND " IS_SHOWN_AND_OPEN " AND " IS_LISTED " ORDER BY raised_at DESC, id",
         "iis", now - ALARM_TAKEN_SHOWN_S, now - ALARM_UNTAKEN_SHOWN_S,
         is_hub(store) ? origins.data : "");
     while (query_next(query)) {

@@ -199,6 +199,7 @@ void hand_out_take_back(struct application *a, int64_t op)
         db_run(a->store->db,
                "INSERT INTO thing_act(op, station, grp, thing, act, at, delta)"
                " SELECT ?2, station, grp, '', 'given', ?3, n FROM hand_out h WHERE op = ?1"
+               " AND EXISTS (SELECT 1 FROM thing_act own WHERE own.op = h.op)"
                " AND NOT EXISTS (SELECT 1 FROM thing_act t WHERE t.station = h.station"
                "  AND t.grp = h.grp AND t.act = 'counted' AND t.op > h.op)",
                "iii", op, a->n, a->judged_at);

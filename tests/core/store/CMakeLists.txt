@@ -13,10 +13,13 @@ yizhan_test(test_undo REPEATS SOURCES test_undo.c LINKS op_script)
 add_executable(make_store make_store.c)
 target_link_libraries(make_store PRIVATE flags store_fixture)
 
-set(folders core/content/catalogue core/fleet core/migrations core/pages core/store
-  core/store/repair)
+set(folders core/content/catalogue core/fleet core/migrations core/pages core/store)
+foreach(part database disk envelopes journal ops records repair vault)
+  list(APPEND folders core/store/${part})
+endforeach()
 foreach(feature booking care emergency help_calls lending matching order_slips posts publishing requests
-    record_search residents riders roster sensors teams wall)
+    record_search residents residents/import residents/import_runs residents/pages
+    riders roster sensors teams wall)
   list(APPEND folders features/${feature})
 endforeach()
 list(TRANSFORM folders PREPEND ${PROJECT_SOURCE_DIR}/src/)
