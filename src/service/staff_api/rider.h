@@ -14,8 +14,9 @@ enum { RIDER_ALL_OPEN = -1 };
  * {"confirmed":…,"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,
  * "accepted":…}. With `confirmed` (features/riders/confirmation.h) those of its predecessors are
  * included. It is the only member if there is no request, and a card that is not in force gets {}.
- * One open request of each kind comes first, then the other open ones, and within each group the
- * later changed before the earlier. The one that changed last is also at the top level. Every row
+ * Agreed visits and one open request of each kind come first, then the other open ones. Each group
+ * is ordered by "next_at", the coming date. "next_open" counts the open rows of later pages.
+ * The one that changed last is also at the top level. Every row
  * has its words in "told" (card_row.h). `more` counts the requests after this page, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * The rest of a status (core/store/records/request_status.h) follows each "state".
