@@ -161,7 +161,7 @@ static enum verdict_code book_anyway(struct stage *stage, int seats)
 static void test_party(int at_hub, int own, enum link_state link, int seats)
 {
     int before = check_failures;
-    int left = link == LINK_ONLINE ? at_hub : own;
+    int left = link == LINK_ONLINE ? at_hub + own : own;
     struct stage *stage = stage_open(at_hub, own);
     set_link(stage, link);
     int chosen = choose(stage, seats);
@@ -185,7 +185,7 @@ static void test_party(int at_hub, int own, enum link_state link, int seats)
 static void test_sizes(int at_hub, int own)
 {
     for (enum link_state link = LINK_OFFLINE; link <= LINK_ONLINE; link++) {
-        int left = link == LINK_ONLINE ? at_hub : own;
+        int left = link == LINK_ONLINE ? at_hub + own : own;
         int most = left < PARTY_MAX ? left : PARTY_MAX;
         for (int seats = 1; seats <= most + 1; seats++) {
             test_party(at_hub, own, link, seats);

@@ -113,7 +113,7 @@ LIBRARIES = [
     ("GnuTLS", r"\bgnutls_\w+|<gnutls[^>]*>", r"src/hub/(tls/\w+|sensors/signature)\.[ch]$"),
     ("libcurl", r"\bcurl_\w+|\bCURL\w*|<curl/[^>]*>",
      r"src/(kiosk/(link/\w+|state|start|shell|main)|lib/transport/\w+)\.[ch]$"),
-    ("libqrencode", r"\bQRcode\w*|<qrencode[^>]*>", r"src/(lib/printer/\w+|lib/render/\w+|hub/html/code|ctl/code)\.[ch]$"),
+    ("libqrencode", r"\bQRcode\w*|<qrencode[^>]*>", r"src/(lib/printer/\w+|lib/render/\w+|hub/html/code|ctl/common/code)\.[ch]$"),
     ("libyaml", r"\byaml_(?:parser|event|token)\w*|<yaml[^>]*>", r"src/core/parse/\w+\.[ch]$"),
     ("libpinyin", r"\bpinyin_\w+_t\b|<pinyin[^>]*>", r"src/lib/ime/\w+\.[ch]$"),
     ("zinnia", r"\bzinnia_\w+|<zinnia[^>]*>", r"src/lib/ime/\w+\.[ch]$"),

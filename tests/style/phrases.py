@@ -4,7 +4,7 @@ import re
 from tree import check
 
 # These compare what is being typed or has just been worded, and never a stored record.
-EXEMPT = (r"src/(core/content/load/rules_surprise|ctl/publishing|hub/public/form/form"
+EXEMPT = (r"src/(core/content/load/rules_surprise|ctl/content/publishing|hub/public/form/form"
           r"|hub/web/editor/read|kiosk/layout/timeline|service/api/form_values)\.c")
 COMPARISON = (r"\b(?:str_equal|str_starts|strn?cmp)\((?:(?:[^(),;]|\([^();]*\))*,)?\s*"
               r"(?:text_get|text_word|text_fmt|html_say|L?T)\(")

@@ -258,7 +258,7 @@ static void test_last_request(void)
     world_stop(&world);
 }
 
-/* The list has the newest reports first, and counts those that it leaves out. */
+/* The list has the reports that are due first, and counts those that it leaves out. */
 static void test_many_reports(void)
 {
     struct world world;
@@ -276,8 +276,8 @@ static void test_many_reports(void)
     const char *rest = out.data;
     for (int i = 0; i < RIDER_REPORTS_MAX && rest != NULL; i++) {
         char at[40];
-        snprintf(at, sizeof at, "\"at\":%lld}%s", (long long)world.clock.wall - 60 * i,
-                 i + 1 < RIDER_REPORTS_MAX ? "," : "]");
+        snprintf(at, sizeof at, "\"at\":%lld,",
+                 (long long)world.clock.wall - 60 * (RIDER_REPORTS_MAX + 1 - i));
         rest = strstr(rest, at);
     }
     CHECK(rest != NULL);
