@@ -421,6 +421,19 @@ static const struct session_change *change_at(const struct catalogue *catalogue,
     return catalogue->changes[i].has_periods ? NULL : &catalogue->changes[i];
 }
 
+/* Passes over the periods of other programmes, and returns whether a candidate is left. */
+static bool seek_change(struct session_walk *walk)
+{
+    const struct catalogue *catalogue = walk->catalogue;
+    if (walk->moved == catalogue->changes_len) {
+        walk->moved += find_first(catalogue, walk->series->id);
+    }
+    size_t i = walk->moved - catalogue->changes_len;
+    return walk->moved < catalogue->changes_len ||
+           (i < catalogue->periods_len &&
+            str_starts(catalogue->periods[i].subject, walk->series->id));
+}
+
 /* Returns the start of the first slot at or after `from_s`, or `bound` if that is earlier. */
 static int32_t next_slot(const struct series *series, int32_t from_s, int32_t bound)
 {
@@ -488,7 +501,7 @@ static bool walk_until(struct session_walk *walk, instant horizon)
             return true;
         }
     }
-    while (walk->moved < catalogue->changes_len + catalogue->periods_len) {
+    while (seek_change(walk)) {
         const struct session_change *change = change_at(catalogue, walk->moved++);
         if (change != NULL && is_within(walk, day_of_instant(change->starts_at)) &&
             session_id_parse(change->session, &walk->ref) && !is_within(walk, walk->ref.day) &&
