@@ -569,7 +569,8 @@ static void remind_of_tasks(struct ledger_call *call, const struct wall *wall)
     struct posting posting;
     struct query *query = db_query(
         call->store->db,
-        "SELECT p.id FROM posting p WHERE p.wall = ?1 AND (p.ended_at = 0 OR p.ended_at > ?2) AND"
+        "SELECT p.id FROM posting p WHERE p.id IN(SELECT id FROM posting WHERE wall = ?1"
+        " AND ended_at = 0 UNION ALL SELECT id FROM posting WHERE wall = ?1 AND ended_at > ?2) AND"
         " (p.said ->> 'task' = 'call' OR (p.said ->> 'task' = 'words' AND p.ended_at > ?3)"
         " OR (" IS_OUT_OF_STEP ")) ORDER BY p.ended_at DESC, p.id LIMIT 5",
         "sii", wall->id, call->now - POSTING_SHOWN_DAYS * (instant)DAY_S,
