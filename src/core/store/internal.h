@@ -28,6 +28,12 @@ struct dirty_row {
     char key[CONTENT_ID_SIZE + KIOSK_ID_SIZE];
 };
 
+/* What the judge of a publication has worked out, so that its effect need not repeat it. */
+struct judged_content {
+    struct json_t *rows;           /* the parsed content rows, by their text */
+    struct json_t *before, *after; /* a copy, and the sound one that the edits make of it */
+};
+
 struct store {
     struct db *db;
     enum store_role role;
@@ -50,11 +56,12 @@ struct store {
     int64_t head_seq;       /* of the feed, plus 1 */
     bool is_nobody_waiting; /* no op waits for a ticket; false: to be read */
     struct arena catalogue_arena;
-    struct catalogue *catalogue; /* of the content in force; NULL: to be read */
-    int64_t foreign_version;     /* of the database, when the catalogue was last held against it */
-    bool is_frozen;              /* A store that only reads is held, so nothing in it can change. */
-    bool is_catalogue_checked;   /* since it was frozen */
-    bool knows_setup;            /* `setup_at` is kept as long as the catalogue. */
+    struct catalogue *catalogue;  /* of the content in force; NULL: to be read */
+    struct judged_content judged; /* It is empty between ops. */
+    int64_t foreign_version;      /* of the database, when the catalogue was last held against it */
+    bool is_frozen;            /* A store that only reads is held, so nothing in it can change. */
+    bool is_catalogue_checked; /* since it was frozen */
+    bool knows_setup;          /* `setup_at` is kept as long as the catalogue. */
     instant setup_at;
     instant copies_end; /* when a copy from before an upgrade must go; 0: there is none */
     /* What counting remembers of sealed entries (features/stats/indicators/measure_people.c), and
@@ -183,6 +190,8 @@ void heads_forget(struct store *store);
 void heads_flush(struct store *store);
 const struct catalogue *store_catalogue_locked(struct store *store);
 void catalogue_forget(struct store *store);
+/* Empties store->judged. */
+void store_forget_judged(struct store *store);
 /* Other content is in force than before, of the same revision. */
 void edition_add(struct store *store);
 void due_set(struct store *store, const char *kind, const char *key, instant at);

@@ -133,9 +133,11 @@ static bool has_errors(struct application *a, const json_t *after, const json_t 
 struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, const json_t *edits,
                                      enum merge_rule rule)
 {
-    return outcome_work_out((struct outcome_rules){a->store->mechanisms, NULL,
-                                                   day_of_instant(edit_op_now(a)), rule, false},
-                            copy, edits);
+    const struct judged_content *judged = &a->store->judged;
+    return outcome_work_out_again(
+        (struct outcome_rules){a->store->mechanisms, NULL, day_of_instant(edit_op_now(a)), rule,
+                               false},
+        copy, edits, &(struct edit_outcome){.copy = judged->after, .checked = judged->before});
 }
 
 static enum reason judge_whole(struct application *a, const struct member *member, json_t *copy,
@@ -162,6 +164,10 @@ static enum reason judge_whole(struct application *a, const struct member *membe
         reason = edits_touch_shared(copy, wanted)
                      ? live_guard_judge_content(a->store, edits, after, edit_op_now(a))
                      : live_guard_judge(a->store, edits, edit_op_now(a));
+    }
+    if (reason == REASON_NONE && a->store->judged.after == NULL) {
+        a->store->judged.before = json_incref(copy);
+        a->store->judged.after = json_incref(after);
     }
     json_decref(after);
     json_decref(edits);
@@ -204,6 +210,8 @@ void edit_op_judge(struct application *a)
                (json_array_size(edit_op_member(a, "stations")) > 0 && member.station[0] != '\0')) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
     } else {
+        store_forget_judged(a->store);
+        a->store->judged.rows = json_object();
         json_t *copy = edit_op_read_content(a->store, a->body.station, edit_op_member(a, "edits"));
         if (copy_object(copy, "station", a->body.station) != NULL) {
             judge_edits(a, &member, copy);

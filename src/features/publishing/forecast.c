@@ -127,8 +127,13 @@ static json_t *list_steps(const struct forecast *forecast)
     for (struct publication_row *row = turn_find_next(rows); row != NULL;
          row = turn_find_next(rows)) {
         instant at = turn_find_time(row) > forecast->now ? turn_find_time(row) : forecast->now;
-        struct turning turning = {forecast->features,    NULL, day_of_instant(at), true, true,
-                                  forecast->rebases_all, NULL};
+        struct turning turning = {forecast->features,
+                                  NULL,
+                                  day_of_instant(at),
+                                  true,
+                                  true,
+                                  forecast->rebases_all,
+                                  at == forecast->now ? forecast->checked : NULL};
         copy = turn_foresee_as(turning, row, rows, copy);
         add_step(steps, at, copy);
     }

@@ -5,6 +5,7 @@
 #define FEATURES_PUBLISHING_FORECAST_H
 
 #include "core/content/diff/edit.h"
+#include "features/publishing/outcome.h"
 #include "features/publishing/publication_row.h"
 
 /* Whether one of the edits could change a session, a station's hours or its rota. */
@@ -18,7 +19,8 @@ struct forecast {
     const json_t *before, *today; /* the content until now, and from now on */
     struct publication_rows rows; /* from publication_rows_pending */
     instant now;
-    bool rebases_all; /* as in turn.h */
+    bool rebases_all;                   /* as in turn.h */
+    const struct edit_outcome *checked; /* of today, as for outcome_work_out_again; or NULL */
 };
 /* Returns all timelines, which the caller owns. The two copies need only the kinds that have
  * timelines, but `today` must be whole if one of the rows is concerned. */

@@ -137,22 +137,29 @@ void publication_row_write(struct store *store, const struct publication_row *ro
 
 void publication_note_others(struct store *store, const char *id)
 {
-    struct publication_rows rows = publication_rows_of(store, id);
+    char first[KIOSK_ID_SIZE] = "";
     json_t *others = json_array();
-    for (size_t i = 1; i < rows.n; i++) {
-        json_array_append_new(others,
-                              json_pack("[s, s, i]", rows.all[i].station,
-                                        state_words[rows.all[i].state], rows.all[i].left_out));
+    struct query *query = db_query(store->db,
+                                   "SELECT station, state, left_out FROM publication WHERE op = ?1"
+                                   " ORDER BY station <> origin, station",
+                                   "s", id);
+    for (size_t i = 0; query_next(query); i++) {
+        if (i == 0) {
+            (void)str_copy(first, sizeof first, query_text(query, 0));
+        } else {
+            json_array_append_new(others,
+                                  json_pack("[s, s, I]", query_text(query, 0), query_text(query, 1),
+                                            (json_int_t)query_int(query, 2)));
+        }
     }
-    if (rows.n > 1) {
+    if (json_array_size(others) > 0) {
         char *text = json_dumps(others, JSON_COMPACT);
         db_run(store->db, "UPDATE publication SET others = ?2 WHERE op = ?1 AND station = origin",
                "ss", id, text);
-        mark(store, id, rows.all[0].station);
+        mark(store, id, first);
         free(text);
     }
     json_decref(others);
-    publication_rows_fini(&rows);
 }
 
 void publication_amended(struct store *store)
@@ -237,28 +244,44 @@ size_t publication_list_unfinished(struct store *store, const char *station, str
     return list_rows(query, arena, out);
 }
 
-json_t *publication_read_content(struct store *store, const char *station)
+/* Within a publication's op, a row is parsed once. A copy has a menu in another form than its row.
+ */
+static json_t *parse_content_row(struct store *store, const struct content_row *row)
 {
-    struct arena arena = {0};
-    struct content_row *rows = NULL;
-    size_t n = store_content(store, station, &arena, &rows);
-    json_t *copy = copy_of_rows(rows, n);
-    arena_fini(&arena);
-    return copy;
+    json_t *parsed =
+        thing_has_tiles(&(struct thing){.kind = row->kind}) ? NULL : store->judged.rows;
+    json_t *object = json_incref(json_object_get(parsed, row->json));
+    if (object == NULL) {
+        object = content_object_of_row(row);
+        json_object_set_nocheck(parsed, row->json, object);
+    }
+    return object;
 }
 
-json_t *publication_read_all_content(struct store *store, const json_t *known)
+static json_t *read_content(struct store *store, const char *station, const json_t *known)
 {
     struct arena arena = {0};
     struct content_row *rows = NULL;
     json_t *copy = json_object();
-    for (size_t i = 0, n = store_content(store, "", &arena, &rows); i < n; i++) {
-        const char *name = arena_printf(&arena, "%s/%s", rows[i].kind, rows[i].id);
+    for (size_t i = 0, n = store_content(store, station, &arena, &rows); i < n; i++) {
+        char name[THING_NAME_SIZE];
+        thing_name(&(struct thing){.kind = rows[i].kind, .id = rows[i].id}, name);
         json_t *object = json_incref(json_object_get(known, name));
-        json_object_set_new(copy, name, object != NULL ? object : content_object_of_row(&rows[i]));
+        json_object_set_new(copy, name,
+                            object != NULL ? object : parse_content_row(store, &rows[i]));
     }
     arena_fini(&arena);
     return copy;
+}
+
+json_t *publication_read_content(struct store *store, const char *station)
+{
+    return read_content(store, station, NULL);
+}
+
+json_t *publication_read_all_content(struct store *store, const json_t *known)
+{
+    return read_content(store, "", known);
 }
 
 /* ---- replication ---- */

@@ -133,8 +133,9 @@ bool timeline_follow(struct application *a, json_t *before)
     /* By a clock at 1970 the whole past would be still to come. Revisions are times. */
     instant now = a->context->arrived_at >= EARLIEST_CLOCK ? a->context->arrived_at
                                                            : revision_in_force(store);
-    json_t *timelines = forecast_timelines(&(struct forecast){
-        store->mechanisms, old, before, today, rows, now, a->verdict.rules < RULES_SEPARATE_PLANS});
+    json_t *timelines =
+        forecast_timelines(&(struct forecast){store->mechanisms, old, before, today, rows, now,
+                                              a->verdict.rules < RULES_SEPARATE_PLANS, NULL});
     if (a->verdict.rules < RULES_DATED_HOURS) {
         drop_new_hours(timelines, old);
     }

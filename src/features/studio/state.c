@@ -59,8 +59,10 @@ static json_t *forecast_draft(const struct studio *studio, json_t *edits, const 
         rows.all[rows.n] = studio->pending.all[rows.n];
     }
     rows.all[rows.n++] = studio_make_row(studio, edits);
-    json_t *timelines = forecast_timelines(
-        &(struct forecast){studio->features, before, base, base, rows, studio->now, false});
+    const struct edit_outcome checked = {
+        .copy = studio->copy, .checked = studio->problems[0].errors == 0 ? studio->base : NULL};
+    json_t *timelines = forecast_timelines(&(struct forecast){studio->features, before, base, base,
+                                                              rows, studio->now, false, &checked});
     free(rows.all);
     return timelines;
 }

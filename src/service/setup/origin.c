@@ -42,8 +42,9 @@ void origin_set(json_t *content, const char *station, const char *programme, con
 {
     char id[CONTENT_NAME_MAX + 1];
     const char *kind = content_kind_word(CONTENT_ORIGIN);
-    const json_t *old = origin_find(content, station, programme);
     edit_make_id(kind, station, programme, id);
+    const json_t *old = copy_object(content, kind, id);
+    old = old != NULL ? old : origin_find(content, station, programme);
     json_t *record = old != NULL ? json_copy((json_t *)old)
                                  : json_pack("{s:s, s:s, s:s}", "id", id, "station", station,
                                              "programme", programme);

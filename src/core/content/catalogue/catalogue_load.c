@@ -78,9 +78,12 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
         }
         reader->kind = rows[i].kind;
         reader->id = rows[i].id;
-        json_t *object = objects != NULL
-                             ? json_incref(json_array_get(json_array_get(objects, i), 2))
-                             : json_loads(rows[i].json, JSON_REJECT_DUPLICATES, NULL);
+        json_t *object =
+            json_incref(json_is_array(objects) ? json_array_get(json_array_get(objects, i), 2)
+                                               : json_object_get(objects, rows[i].json));
+        if (object == NULL && !json_is_array(objects)) {
+            object = json_loads(rows[i].json, JSON_REJECT_DUPLICATES, NULL);
+        }
         const char *id = json_string_value(json_object_get(object, "id"));
         if (id == NULL || strcmp(id, rows[i].id) != 0) {
             read_fail(reader, "the object", "a JSON object with the row's id");
@@ -302,7 +305,7 @@ static void check_ids(struct reader *reader, const struct parsed *parsed, size_t
     }
 }
 
-/* objects is NULL, or has the rows already parsed. */
+/* objects is NULL, or has parsed rows in one of the two ways of parsed.h. */
 static enum status load_rows(const struct mechanism *const *features,
                              const struct content_row *rows, size_t n, const json_t *objects,
                              int64_t revision, struct arena *arena, struct catalogue *out,
@@ -347,6 +350,14 @@ enum status catalogue_load(const struct mechanism *const *features, const struct
                            char *why, size_t why_size)
 {
     return load_rows(features, rows, n, NULL, revision, arena, out, why, why_size);
+}
+
+enum status catalogue_load_known(const struct mechanism *const *features,
+                                 const struct content_row *rows, size_t n, const json_t *known,
+                                 int64_t revision, struct arena *arena, struct catalogue *out)
+{
+    char why[256];
+    return load_rows(features, rows, n, known, revision, arena, out, why, sizeof why);
 }
 
 enum status catalogue_load_objects(const struct mechanism *const *features, const json_t *objects,

@@ -11,5 +11,10 @@ struct json_t;
 enum status catalogue_load_objects(const struct mechanism *const *features,
                                    const struct json_t *objects, int64_t revision,
                                    struct arena *arena, struct catalogue *out) MUST_CHECK;
+/* Like catalogue_load. known is NULL, or has some of the rows' objects by their text. */
+enum status catalogue_load_known(const struct mechanism *const *features,
+                                 const struct content_row *rows, size_t n,
+                                 const struct json_t *known, int64_t revision, struct arena *arena,
+                                 struct catalogue *out) MUST_CHECK;
 
 #endif

@@ -357,7 +357,10 @@ bool copy_set(json_t *copy, const struct thing *thing, const json_t *value)
     if (before == NULL || (key[0] != '\0' && copy_holder(copy, thing) == NULL)) {
         return false;
     }
-    json_t *object = json_deep_copy(before), *holder = holder_in(object, thing);
+    /* Nobody changes a copy's values in place, so the object's versions share its other keys. */
+    bool is_outermost = thing->item[0] == '\0' && !is_order(thing) && strchr(key, '.') == NULL;
+    json_t *object = is_outermost ? json_copy((json_t *)before) : json_deep_copy(before);
+    json_t *holder = holder_in(object, thing);
     if (key[0] == '\0') {
         set_item(object, thing, value);
     } else if (is_order(thing)) {

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/parsed.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/database/schema.h"
@@ -147,11 +148,20 @@ out:
     return status;
 }
 
+void store_forget_judged(struct store *store)
+{
+    json_decref(store->judged.rows);
+    json_decref(store->judged.before);
+    json_decref(store->judged.after);
+    store->judged = (struct judged_content){0};
+}
+
 void store_close(struct store *store)
 {
     if (store == NULL) {
         return;
     }
+    store_forget_judged(store);
     if (store->traits != NULL) {
         store->traits_fini(store->traits);
     }
@@ -530,10 +540,10 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     struct arena rows_arena = {0};
     size_t n = store_content(store, "", &rows_arena, &rows);
     struct catalogue *catalogue = arena_alloc(&store->catalogue_arena, sizeof *catalogue);
-    char why[256] = "";
-    enum status status = catalogue_load(store->mechanisms, rows, n, revision,
-                                        &store->catalogue_arena, catalogue, why, sizeof why);
+    enum status status = catalogue_load_known(store->mechanisms, rows, n, store->judged.rows,
+                                              revision, &store->catalogue_arena, catalogue);
     if (status != OK) {
+        char why[256] = "";
         n = drop_unreadable(store, rows, n);
         status = catalogue_load(store->mechanisms, rows, n, revision, &store->catalogue_arena,
                                 catalogue, why, sizeof why);

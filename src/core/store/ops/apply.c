@@ -488,6 +488,7 @@ enum status store_apply(struct store *store, const struct op *op, const struct e
         apply_new(&a);
     }
     body_fini(&a.body);
+    store_forget_judged(store);
     status = db_status(store->db);
     if (status == OK) {
         db_run(store->db, "RELEASE one_op", "");
