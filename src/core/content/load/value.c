@@ -140,6 +140,11 @@ static bool has_controls(const char *text, enum value_type type)
 {
     size_t len = strlen(text);
     for (size_t i = 0; i < len;) {
+        unsigned char lead = (unsigned char)text[i];
+        if (lead >= 0x20 && lead != 0x7f && lead != 0xc2 && lead != 0xe2 && lead != 0xef) {
+            i++; /* None of the characters below begins with this byte. */
+            continue;
+        }
         size_t bytes;
         uint32_t point = utf8_next(text + i, len - i, &bytes);
         bool is_control = point < 0x20 || (point >= 0x7f && point < 0xa0);
