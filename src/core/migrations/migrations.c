@@ -596,6 +596,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_47_cases},
     {format_48_promises},
     {format_49_indexes},
+    {format_50_alarms},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -105,6 +105,7 @@ extern const char format_46_hours[];
 extern const char format_47_cases[];
 extern const char format_48_promises[];
 extern const char format_49_indexes[];
+extern const char format_50_alarms[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

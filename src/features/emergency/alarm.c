@@ -80,12 +80,14 @@ struct current_alarms alarm_list_current(struct store *store, const char *statio
 {
 #define IS_SHOWN_AND_OPEN "closed_at = 0 AND is_discreet = 0"
     struct buf origins = list_origins(store, station), found = {0};
+    /* The inner query reads only the index. */
     struct query *query = db_query(
         store->db,
-        "SELECT " ALARM_COLUMNS " FROM alarm WHERE CASE WHEN taken_at <> 0 THEN taken_at > ?1"
+        "SELECT " ALARM_COLUMNS " FROM alarm WHERE id IN(SELECT id FROM alarm"
+        " WHERE CASE WHEN taken_at <> 0 THEN taken_at > ?1"
         " ELSE raised_at > ?2 OR kind = '' OR id = (SELECT id FROM alarm WHERE taken_at = 0"
         "  AND " IS_SHOWN_AND_OPEN " AND " IS_LISTED " ORDER BY raised_at DESC, id LIMIT 1) END"
-        " AND " IS_SHOWN_AND_OPEN " AND " IS_LISTED " ORDER BY raised_at DESC, id",
+        " AND " IS_SHOWN_AND_OPEN " AND " IS_LISTED ") ORDER BY raised_at DESC, id",
         "iis", now - ALARM_TAKEN_SHOWN_S, now - ALARM_UNTAKEN_SHOWN_S,
         is_hub(store) ? origins.data : "");
     while (query_next(query)) {
