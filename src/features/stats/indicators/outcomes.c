@@ -64,15 +64,12 @@ const struct figure *ending_find_figure(const struct count *count, const char *i
 
 /* ---- parties ---- */
 
-#define JOBS_OF_MONTHS                                                                             \
-    " FROM job j CROSS JOIN request r ON r.ticket = j.ticket WHERE r.kiosk" KIOSKS WITHIN(         \
-        "j.passed_at")
-
 /* A party's accepted jobs come first, the fastest at the top, which gives the median. */
 #define JOB_ROWS                                                                                   \
     "SELECT j.party, j.name, j.name_en, j.state, j.passed_at, j.accepted_at, j.finished_at,"       \
-    " j.ended_at, j.due_at, j.disputes, j.reopened_at, j.rating" JOBS_OF_MONTHS                    \
-    " ORDER BY j.party, j.accepted_at = 0, j.accepted_at - j.passed_at, j.op LIMIT ?4"
+    " j.ended_at, j.due_at, j.disputes, j.reopened_at, j.rating"                                   \
+    " FROM job j CROSS JOIN request r ON r.ticket = j.ticket WHERE r.kiosk" KIOSKS WITHIN(         \
+        "j.passed_at") " ORDER BY j.party, j.accepted_at = 0, j.accepted_at - j.passed_at, j.op"
 enum {
     AT_PARTY,
     AT_NAME,
@@ -144,24 +141,33 @@ struct parties parties_count(const struct count *count, struct months months)
 {
     struct db *db = count->store->db;
     instant from = instant_of_day(months.first, 0), until = instant_of_day(months.last + 1, 0);
-    int64_t room =
-        db_int(db, 0, "SELECT count(*)" JOBS_OF_MONTHS, "sii", count->station, from, until);
-    struct parties parties = {arena_array(count->arena, (size_t)room + 1, sizeof *parties.all), 0};
-    int64_t *waits = arena_array(count->arena, (size_t)room + 1, sizeof *waits);
-    struct party_figures *party = NULL;
-    struct query *row = db_query(db, JOB_ROWS, "siii", count->station, from, until, room);
+    struct buf all = {0}, waits = {0};
+    struct party_figures party = {0};
+    struct query *row = db_query(db, JOB_ROWS, "sii", count->station, from, until);
     while (query_next(row)) {
-        if (party == NULL || !str_equal(party->id, query_text(row, AT_PARTY))) {
-            party = &parties.all[parties.n++];
-            *party = begin_party(count, row);
+        if (party.id == NULL || !str_equal(party.id, query_text(row, AT_PARTY))) {
+            party = begin_party(count, row);
+            buf_append(&all, &party, sizeof party);
+            buf_clear(&waits);
         }
-        add_job(party, row, count->now);
+        add_job(&party, row, count->now);
         if (query_int(row, AT_ACCEPTED) != 0) {
             int64_t wait = query_int(row, AT_ACCEPTED) - query_int(row, AT_PASSED);
-            waits[party->accepted++] = wait > 0 ? wait : 0; /* The clock may have been set back. */
-            party->accept_s = (waits[(party->accepted - 1) / 2] + waits[party->accepted / 2]) / 2;
+            wait = wait > 0 ? wait : 0; /* The clock may have been set back. */
+            buf_append(&waits, &wait, sizeof wait);
+            const int64_t *sorted = (const void *)waits.data;
+            party.accepted++;
+            party.accept_s = (sorted[(party.accepted - 1) / 2] + sorted[party.accepted / 2]) / 2;
         }
+        memcpy(all.data + all.len - sizeof party, &party, sizeof party);
     }
+    struct parties parties = {arena_alloc(count->arena, all.len + sizeof party),
+                              all.len / sizeof party};
+    if (all.len > 0) {
+        memcpy(parties.all, all.data, all.len);
+    }
+    buf_fini(&waits);
+    buf_fini(&all);
     qsort(parties.all, parties.n, sizeof *parties.all, compare_parties);
     return parties;
 }
