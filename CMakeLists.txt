@@ -19,7 +19,7 @@ option(YIZHAN_WERROR "treat the compiler's warnings as errors" $ENV{CI})
 set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH
   "where the programs are of those long tests that repeat what short ones did under sanitizers")
 set(YIZHAN_JOURNEYS "${CMAKE_BINARY_DIR}/bin" CACHE PATH
-  "where the programs are that the long journeys in a browser or a kiosk use")
+  "where the programs of most long tests are")
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -145,24 +145,19 @@ function(yizhan_library name)
 endfunction()
 
 # yizhan_test(NAME SOURCES a.c … LINKS lib …): a program that ctest runs; it exits 0 on success.
-# With REPEATS before SOURCES, the test repeats its steps so often that `./yizhan test --long` runs it optimised.
+# yizhan_long_tests changes the folder from which it is run.
 function(yizhan_test name)
-  cmake_parse_arguments(ARG "REPEATS" "" "SOURCES;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "SOURCES;LINKS" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE flags ${ARG_LINKS})
-  set(program ${name})
-  if(ARG_REPEATS)
-    set(program ${YIZHAN_JOURNEYS}/${name})
-    add_dependencies(optimised-for-tests ${name})
-    if(NOT YIZHAN_JOURNEYS STREQUAL CMAKE_RUNTIME_OUTPUT_DIRECTORY AND YIZHAN_JOURNEYS STREQUAL YIZHAN_OPTIMISED)
-      set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
-    endif()
+  if(MOLD AND CMAKE_BUILD_TYPE MATCHES "Rel")
+    target_compile_options(${name} PRIVATE -O1)
+    target_link_options(${name} PRIVATE -fuse-ld=mold)
   endif()
-  add_test(NAME ${name} COMMAND ${program} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  if(ARG_REPEATS)
-    set_property(TEST ${name} APPEND PROPERTY LABELS tools)
-  endif()
+  set_target_properties(${name} PROPERTIES RUNS_FROM ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  add_test(NAME ${name} COMMAND $<TARGET_PROPERTY:${name},RUNS_FROM>/${name}
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
 foreach(folder base lib core features service kiosk hub ctl)

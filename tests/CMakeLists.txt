@@ -7,6 +7,20 @@ add_compile_options(${less_optimised})
 # README.md describes the sets of tests. A test is quick unless it is named here.
 # For the label `tools`, the launcher installs browsers and servers, and builds optimised programs.
 function(yizhan_long_tests)
+  yizhan_sanitized_tests(${ARGN})
+  foreach(test ${ARGN})
+    if(TARGET ${test})
+      set_target_properties(${test} PROPERTIES RUNS_FROM ${YIZHAN_JOURNEYS})
+      # The launcher builds the programs that the chosen tests name.
+      if(NOT YIZHAN_OPTIMISED STREQUAL CMAKE_RUNTIME_OUTPUT_DIRECTORY)
+        set_target_properties(${test} PROPERTIES EXCLUDE_FROM_ALL ON)
+      endif()
+    endif()
+  endforeach()
+endfunction()
+
+# These long tests read bad input or use devices, so their programs always have the sanitizers.
+function(yizhan_sanitized_tests)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
   foreach(test ${ARGN})
     if(TARGET ${test})
@@ -49,13 +63,11 @@ function(yizhan_test_seconds seconds)
   set_tests_properties(${ARGN} PROPERTIES COST ${seconds})
 endfunction()
 
-# What long tests take from YIZHAN_OPTIMISED and YIZHAN_JOURNEYS. The launcher builds this target
-# without sanitizers.
+# What long tests take from YIZHAN_OPTIMISED and YIZHAN_JOURNEYS, besides the programs test_NAME in
+# their commands. The launcher builds this target without sanitizers.
 add_custom_target(optimised-for-tests)
-add_dependencies(optimised-for-tests counter-visitor make_store marked-hub run_screens soak-clocks test_life test_names
-  test_sim_plants test_upgrade walk yizhan-demo-history yizhan-hub
-  yizhan-transcripts
-  yizhan-kiosk yizhan-life yizhan-sim yizhanctl)
+add_dependencies(optimised-for-tests counter-visitor make_store marked-hub run_screens soak-clocks walk
+  yizhan-demo-history yizhan-hub yizhan-kiosk yizhan-life yizhan-sim yizhan-transcripts yizhanctl)
 
 # Each folder with tests has a CMakeLists.txt of its own.
 file(GLOB_RECURSE subjects RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)

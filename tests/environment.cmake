@@ -15,6 +15,7 @@ endif()
 
 # Freed memory is kept from use for the next 2 MB, not 256: cache misses cost more than the checks.
 # The check of C++'s one-definition rule finds nothing in C, and it slows every start.
-set(ENV{ASAN_OPTIONS} "quarantine_size_mb=2:detect_odr_violation=0:$ENV{ASAN_OPTIONS}")
+# A report names only the innermost calls of an allocation; ASAN_OPTIONS=malloc_context_size=30 names more.
+set(ENV{ASAN_OPTIONS} "quarantine_size_mb=2:detect_odr_violation=0:malloc_context_size=8:$ENV{ASAN_OPTIONS}")
 set(ENV{LSAN_OPTIONS}
   "print_suppressions=0:suppressions=\"${CMAKE_CURRENT_LIST_DIR}/support/lsan.supp\":$ENV{LSAN_OPTIONS}")

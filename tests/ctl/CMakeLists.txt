@@ -1,4 +1,4 @@
-yizhan_test(test_ctl REPEATS SOURCES test_ctl.c ../hub/process.c ../hub/client.c LINKS core)
+yizhan_test(test_ctl SOURCES test_ctl.c ../hub/process.c ../hub/client.c LINKS core)
 add_dependencies(test_ctl yizhan-hub yizhanctl)
 target_compile_definitions(test_ctl PRIVATE
   HUB="$<TARGET_FILE:yizhan-hub>" CTL="$<TARGET_FILE:yizhanctl>")

@@ -8,7 +8,7 @@ target_link_libraries(op_script PRIVATE flags PUBLIC store_fixture)
 foreach(subject ended_account erasure periods)
   yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS op_script)
 endforeach()
-yizhan_test(test_undo REPEATS SOURCES test_undo.c LINKS op_script)
+yizhan_test(test_undo SOURCES test_undo.c LINKS op_script)
 
 add_executable(make_store make_store.c)
 target_link_libraries(make_store PRIVATE flags store_fixture)

@@ -10,5 +10,5 @@ yizhan_long_tests(test_care_move)
 
 yizhan_test(test_care_case SOURCES test_case.c ../escalation/stage.c LINKS store_fixture)
 yizhan_long_tests(test_care_case)
-add_test(NAME care_every_case COMMAND test_care_case --all WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+add_test(NAME care_every_case COMMAND ${YIZHAN_JOURNEYS}/test_care_case --all WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_extra_tests(care_every_case)

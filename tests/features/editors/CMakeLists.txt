@@ -1,9 +1,9 @@
-yizhan_test(test_editors_cases REPEATS SOURCES test_cases.c LINKS objects_fixture)
-yizhan_test(test_editors_histories REPEATS
+yizhan_test(test_editors_cases SOURCES test_cases.c LINKS objects_fixture)
+yizhan_test(test_editors_histories
   SOURCES test_histories.c ../../system/sim/rng.c LINKS objects_fixture)
 yizhan_test(test_editors_order SOURCES test_order.c ../../system/sim/rng.c LINKS objects_fixture)
 yizhan_long_tests(test_editors_cases test_editors_histories test_editors_order)
-yizhan_test(test_editors_home REPEATS SOURCES test_home.c LINKS objects_fixture)
+yizhan_test(test_editors_home SOURCES test_home.c LINKS objects_fixture)
 yizhan_long_tests(test_editors_home)
 
 add_test(NAME editors_home_clicks COMMAND ${Python3_EXECUTABLE} -B test_home_clicks.py
@@ -11,6 +11,6 @@ add_test(NAME editors_home_clicks COMMAND ${Python3_EXECUTABLE} -B test_home_cli
 set_tests_properties(editors_home_clicks PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_extra_tests(editors_home_clicks)
 
-yizhan_test(test_editors_warnings REPEATS SOURCES test_warnings.c
+yizhan_test(test_editors_warnings SOURCES test_warnings.c
   LINKS screens_world PkgConfig::JANSSON)
 yizhan_long_tests(test_editors_warnings)

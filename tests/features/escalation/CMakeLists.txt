@@ -14,11 +14,11 @@ yizhan_test(test_care_content SOURCES test_care_content.c stage.c LINKS store_fi
 yizhan_test(test_parties SOURCES test_parties.c stage.c LINKS store_fixture)
 yizhan_long_tests(test_parties)
 yizhan_test(test_care_follow SOURCES test_care_follow.c stage.c LINKS store_fixture)
-add_test(NAME care_ordinary_month COMMAND test_care_follow --month
+add_test(NAME care_ordinary_month COMMAND ${YIZHAN_JOURNEYS}/test_care_follow --month
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_test(test_care_day_off SOURCES test_care_day_off.c stage.c LINKS store_fixture)
 yizhan_long_tests(test_care_day_off)
-add_test(NAME care_month_of_calls COMMAND test_care_day_off --month
+add_test(NAME care_month_of_calls COMMAND ${YIZHAN_JOURNEYS}/test_care_day_off --month
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_extra_tests(care_ordinary_month care_month_of_calls)
 yizhan_test(test_care_absence SOURCES test_care_absence.c stage.c LINKS store_fixture)

@@ -10,7 +10,7 @@ yizhan_test_seconds(90 people_import)
 set_tests_properties(people_import PROPERTIES PROCESSORS 3)
 
 add_test(NAME building_labels COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_labels.py)
-set_tests_properties(building_labels PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+set_tests_properties(building_labels PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(building_labels)
 
 add_test(NAME people_village COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_village.py)

@@ -2,7 +2,7 @@ add_library(studio_fixture STATIC editor.c)
 target_link_libraries(studio_fixture PRIVATE flags PUBLIC store_fixture)
 
 foreach(test power publish together wrong)
-  yizhan_test(test_studio_${test} REPEATS SOURCES test_${test}.c LINKS studio_fixture)
+  yizhan_test(test_studio_${test} SOURCES test_${test}.c LINKS studio_fixture)
 endforeach()
 yizhan_test(test_studio_reads SOURCES test_reads.c LINKS studio_fixture)
 foreach(test power reads)

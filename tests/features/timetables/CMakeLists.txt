@@ -1,4 +1,4 @@
-yizhan_test(test_timetable_histories REPEATS
+yizhan_test(test_timetable_histories
   SOURCES test_histories.c checks.c content.c history.c model.c staff.c visitors.c
     ../../system/sim/rng.c
   LINKS studio_fixture)

@@ -17,7 +17,11 @@ endforeach()
 
 # Every screen as text, in both languages and both sizes, of a station that changes only with the tour.
 foreach(look zh-normal zh-large en-normal en-large)
-  add_test(NAME screens_tour_${look} COMMAND run_screens --look ${look}
+  set(program ${YIZHAN_JOURNEYS}/run_screens)
+  if(look STREQUAL en-normal)
+    set(program run_screens)
+  endif()
+  add_test(NAME screens_tour_${look} COMMAND ${program} --look ${look}
     ${PROJECT_SOURCE_DIR}/tests/support/station ${CMAKE_CURRENT_SOURCE_DIR}/tour.script)
 endforeach()
 # The gallery plays the tour on the demo content.

@@ -2,7 +2,7 @@ yizhan_test(test_pinyin SOURCES test_pinyin.c LINKS ime)
 yizhan_test(test_reading SOURCES test_reading.c LINKS ime)
 yizhan_test(test_ink SOURCES test_ink.c LINKS ime)
 yizhan_test(test_hand SOURCES test_hand.c trial.c LINKS ime m)
-yizhan_test(test_rates REPEATS SOURCES test_rates.c trial.c LINKS ime m)
+yizhan_test(test_rates SOURCES test_rates.c trial.c LINKS ime m)
 add_test(NAME test_rates_long COMMAND ${YIZHAN_OPTIMISED}/test_rates tests/lib/ime/data/kanjivg.bin
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_test(test_compose SOURCES test_compose.c ${PROJECT_SOURCE_DIR}/src/lib/ime/compose.c

@@ -17,4 +17,4 @@ target_compile_definitions(test_slip_print PRIVATE
   ICONS_PATH="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin"
   SLIP_PICTURES="${CMAKE_CURRENT_BINARY_DIR}")
 yizhan_test_seconds(20 test_printer)
-yizhan_long_tests(test_printer test_slip_layout test_slip_print)
+yizhan_sanitized_tests(test_printer test_slip_layout test_slip_print)

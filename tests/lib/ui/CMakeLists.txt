@@ -15,4 +15,4 @@ target_include_directories(draw_pages PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(draw_pages PRIVATE flags render)
 yizhan_long_programs(draw_pages)
 
-yizhan_long_tests(test_render)
+yizhan_sanitized_tests(test_render)

@@ -1,7 +1,7 @@
 yizhan_test(test_desk SOURCES test_desk.c LINKS store_fixture)
 yizhan_test(test_hand_over SOURCES test_hand_over.c LINKS store_fixture)
 yizhan_test(test_renewed SOURCES test_renewed.c LINKS store_fixture)
-yizhan_test(test_rights REPEATS SOURCES test_rights.c LINKS store_fixture hub)
+yizhan_test(test_rights SOURCES test_rights.c LINKS store_fixture hub)
 yizhan_test(test_visit SOURCES test_visit.c LINKS store_fixture)
 yizhan_test(test_guests SOURCES test_guests.c LINKS store_fixture)
 yizhan_test(test_session_off SOURCES test_session_off.c LINKS store_fixture)

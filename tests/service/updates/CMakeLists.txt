@@ -1,6 +1,8 @@
 yizhan_test(test_content_updates SOURCES test_updates.c LINKS store_fixture)
 yizhan_long_tests(test_content_updates)
-add_dependencies(optimised-for-tests test_content_updates) # kept_all_updates runs it
+# kept_all_updates runs it.
+add_dependencies(optimised-for-tests test_content_updates)
+set_target_properties(test_content_updates PROPERTIES EXCLUDE_FROM_ALL OFF)
 
 add_test(NAME editions COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editions.py)
 yizhan_long_tests(editions)
@@ -8,5 +10,5 @@ yizhan_long_tests(editions)
 # It needs the git history, and the content as it is committed.
 add_test(NAME next_release COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_next_release.py)
 set_tests_properties(next_release PROPERTIES
-  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_extra_tests(next_release)

@@ -1,7 +1,7 @@
 add_library(moves_walk STATIC walk.c press.c compare.c ../../hub/web/browser.c)
 target_link_libraries(moves_walk PRIVATE flags PUBLIC store_fixture public_phone)
 
-yizhan_test(test_request_moves REPEATS SOURCES test_request_moves.c LINKS moves_walk)
+yizhan_test(test_request_moves SOURCES test_request_moves.c LINKS moves_walk)
 yizhan_long_tests(test_request_moves)
 # There is one test for each of its starts.
 foreach(start RANGE 10)
@@ -13,7 +13,7 @@ yizhan_test(test_wall_moves SOURCES test_wall_moves.c LINKS moves_walk)
 yizhan_long_tests(test_wall_moves)
 
 foreach(subject booking queue loan)
-  yizhan_test(test_${subject}_moves REPEATS SOURCES test_${subject}_moves.c LINKS moves_walk)
+  yizhan_test(test_${subject}_moves SOURCES test_${subject}_moves.c LINKS moves_walk)
   yizhan_long_tests(test_${subject}_moves)
 endforeach()
 foreach(subject queue loan)

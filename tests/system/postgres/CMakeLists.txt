@@ -25,12 +25,10 @@ add_postgres_test(statements 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${CMAKE_RUNTI
   ${with_server} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_statements.py)
 add_postgres_test(result_cache 5 ${with_server} $<TARGET_FILE:test_result_cache>)
 add_postgres_test(cached_pages 15 ${with_server} ${YIZHAN_JOURNEYS}/test_cached_pages)
-add_dependencies(optimised-for-tests test_cached_pages)
 add_postgres_test(step_costs 5 ${with_server} $<TARGET_FILE:test_step_costs>)
 add_postgres_test(frame 10 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_frame.py)
 add_postgres_test(histories 40 ${with_server} ${YIZHAN_JOURNEYS}/test_equal_histories 20 12)
-add_dependencies(optimised-for-tests test_equal_histories)
-add_postgres_test(histories_more 40 ${with_server} $<TARGET_FILE:test_equal_histories> 20 31)
+add_postgres_test(histories_more 40 ${with_server} ${YIZHAN_JOURNEYS}/test_equal_histories 20 31)
 yizhan_extra_tests(postgres_histories_more)
 add_postgres_test(operating 60 ${with_server} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_operating.py)
 add_postgres_test(restore 40 ${with_server} ${python} ${tests}/ctl/test_restore.py BothEngines Postgres)
@@ -47,7 +45,7 @@ add_postgres_test(page_costs 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${YIZHAN_OPTI
 
 # A part of `./yizhan test --postgres --all`.
 foreach(name test_feed test_calls test_api_writes test_counter_search)
-  add_postgres_test(${name} 20 ${with_server} $<TARGET_FILE:${name}>)
+  add_postgres_test(${name} 20 ${with_server} ${YIZHAN_JOURNEYS}/${name})
 endforeach()
 add_postgres_test(counter_intake 40 ${with_server} ${python} ${tests}/hub/web/test_intake.py)
 add_postgres_test(new_station 10 ${with_server} ${python} ${tests}/system/stations/test_first_week.py

@@ -15,7 +15,7 @@ add_test(NAME programme.recount COMMAND ${Python3_EXECUTABLE} -B
 yizhan_long_tests(programme.recount)
 yizhan_test_seconds(30 programme.recount)
 
-yizhan_test(test_steps REPEATS SOURCES test_steps.c LINKS life)
-yizhan_test(test_figure_lists REPEATS SOURCES test_lists.c LINKS life)
+yizhan_test(test_steps SOURCES test_steps.c LINKS life)
+yizhan_test(test_figure_lists SOURCES test_lists.c LINKS life)
 yizhan_long_programs(yizhan-life)
 yizhan_long_tests(test_figure_lists test_steps)

@@ -4,7 +4,7 @@ target_include_directories(rights_story PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(rights_story PRIVATE flags PUBLIC store_fixture)
 
 yizhan_test(test_op_rights SOURCES test_op_rights.c LINKS rights_story)
-yizhan_test(test_op_bystanders REPEATS SOURCES test_op_bystanders.c LINKS rights_story)
+yizhan_test(test_op_bystanders SOURCES test_op_bystanders.c LINKS rights_story)
 yizhan_test(test_op_sequences SOURCES test_op_sequences.c LINKS rights_story)
 yizhan_test(test_personal_pages SOURCES test_personal_pages.c LINKS rights_story)
 

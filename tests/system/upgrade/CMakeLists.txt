@@ -13,7 +13,7 @@ add_test(NAME test_upgrade_long COMMAND ${YIZHAN_OPTIMISED}/test_upgrade --every
 yizhan_extra_tests(test_upgrade_long)
 yizhan_test_seconds(30 test_upgrade_long)
 
-yizhan_test(test_reworded REPEATS SOURCES test_reworded.c ../../features/wall/street.c LINKS store_fixture)
+yizhan_test(test_reworded SOURCES test_reworded.c ../../features/wall/street.c LINKS store_fixture)
 target_compile_definitions(test_reworded PRIVATE KEPT="${CMAKE_CURRENT_BINARY_DIR}")
 yizhan_long_tests(test_reworded)
 

@@ -1,4 +1,4 @@
-yizhan_test(test_counter_editor REPEATS SOURCES test_editor.c bench.c filled.c ../browser.c
+yizhan_test(test_counter_editor SOURCES test_editor.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
 yizhan_test_seconds(45 test_counter_editor)
 
@@ -11,7 +11,7 @@ yizhan_test_seconds(40 counter_editor)
 
 yizhan_test(test_editor_merge SOURCES test_merge.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
-yizhan_test(test_editor_sections REPEATS SOURCES test_sections.c bench.c filled.c ../browser.c
+yizhan_test(test_editor_sections SOURCES test_sections.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
 yizhan_test_seconds(30 test_editor_sections)
 yizhan_long_tests(test_counter_editor test_editor_merge test_editor_sections)
@@ -33,7 +33,7 @@ set_tests_properties(counter_planned_timetable PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_planned_timetable)
 
-yizhan_test(test_editor_defaults REPEATS SOURCES test_defaults.c bench.c filled.c ../browser.c
+yizhan_test(test_editor_defaults SOURCES test_defaults.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
 yizhan_long_tests(test_editor_defaults)
 
