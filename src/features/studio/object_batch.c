@@ -69,8 +69,8 @@ struct object_sentences objects_foresee_batch(const struct studio *studio, struc
     return affected;
 }
 
-struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
-                                          enum lang lang, struct arena *arena)
+static struct object_sentences list_obstacles(const struct studio *studio, const json_t *after,
+                                              bool is_flawless, enum lang lang, struct arena *arena)
 {
     struct obstacles obstacles = {arena_array(arena, OBSTACLES_MAX, sizeof(const char *)), 0};
     const struct wording wording = {studio->features, after, lang, studio_today(studio), arena};
@@ -80,7 +80,8 @@ struct object_sentences objects_try_batch(const struct studio *studio, const jso
         add_once(&obstacles, refuse_edit(studio, after, &edit, lang));
     }
     struct content_problems problems =
-        edits_check(studio->features, after, step, wording.today, lang, arena);
+        is_flawless ? (struct content_problems){0}
+                    : edits_check(studio->features, after, step, wording.today, lang, arena);
     for (size_t i = 0; i < problems.errors; i++) {
         const struct content_problem *error = &problems.all[i];
         if (!objects_has_error(studio, error, lang)) {
@@ -98,9 +99,23 @@ struct object_sentences objects_try_batch(const struct studio *studio, const jso
     return (struct object_sentences){obstacles.all, obstacles.n};
 }
 
+struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
+                                          enum lang lang, struct arena *arena)
+{
+    return list_obstacles(studio, after, false, lang, arena);
+}
+
+/* Most drafts have no problem at all, and then one check does for the step and for the draft. */
 bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lang,
                        struct arena *arena)
 {
-    return objects_try_batch(studio, after, lang, arena).n == 0 &&
-           objects_step(studio, json_copy((json_t *)after), lang);
+    json_t *edits = edits_between(studio->features, studio->base, after);
+    bool is_flawless =
+        edits_check(studio->features, after, edits, studio_today(studio), lang, arena).n == 0;
+    json_decref(edits);
+    studio->flawless = is_flawless ? after : NULL;
+    bool is_put = list_obstacles(studio, after, is_flawless, lang, arena).n == 0 &&
+                  objects_step(studio, json_copy((json_t *)after), lang);
+    studio->flawless = NULL;
+    return is_put;
 }

@@ -477,10 +477,14 @@ static void put_dangling(struct maker *maker)
 static void put_stale_sentences(struct maker *maker)
 {
     enum { QUOTED_MAX = 120 };
-    struct stale_sentence all[STALE_MAX];
     const struct studio *studio = maker->studio;
-    size_t n = stale_find_sentences(studio->base, studio->copy, maker->lang, maker->arena, all);
-    for (size_t i = 0; i < n; i++) {
+    struct stale_sentences *stale = &studio->stale[maker->lang];
+    struct stale_sentence *all = stale->all;
+    if (!stale->are_found) {
+        stale->n = stale_find_sentences(studio->base, studio->copy, maker->lang, stale->arena, all);
+        stale->are_found = true;
+    }
+    for (size_t i = 0; i < stale->n; i++) {
         const struct thing *object = &all[i].object;
         maker_put_note(
             maker, OUTLINE_CAUTION,

@@ -93,10 +93,13 @@ static void excuse_planned(struct studio *studio)
 static void derive(struct studio *studio)
 {
     arena_reset(&studio->derived);
+    studio->stale = arena_array(&studio->derived, LANG_COUNT, sizeof *studio->stale);
     for (int lang = 0; lang < LANG_COUNT; lang++) {
-        bool is_clean = lang > 0 && studio->problems[0].n == 0;
+        bool is_clean =
+            lang > 0 ? studio->problems[0].n == 0 : json_equal(studio->copy, studio->flawless);
+        studio->stale[lang] = (struct stale_sentences){.arena = &studio->derived};
         studio->problems[lang] =
-            is_clean ? studio->problems[0]
+            is_clean ? (struct content_problems){0}
                      : edits_check(studio->features, studio->copy, studio->edits,
                                    studio_today(studio), (enum lang)lang, &studio->derived);
     }
@@ -350,6 +353,8 @@ static bool read_base(struct studio *studio, struct store *store)
     bool is_whole = store_failures(store) == failures;
     if (is_whole || studio->base == NULL) {
         replace(&studio->base, copy_of_rows(rows, n));
+        arena_reset(&studio->of_base);
+        studio->in_force = (struct catalogue){0};
         replace(&studio->marks, guard_read_marks(store));
         replace(&studio->timelines, store_timelines(store, studio->station));
         publication_rows_fini(&studio->pending);
@@ -524,13 +529,15 @@ static void read_references(struct studio *studio, struct store *store)
     bool reaches_others = edits_booked_year(studio) || json_array_size(studio->to) > 0;
     studio->everywhere =
         studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : NULL;
-    if (studio->references != NULL || studio->promises.n > 0) {
-        if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->read,
+    if ((studio->references != NULL || studio->promises.n > 0) &&
+        studio->in_force.features == NULL) {
+        arena_reset(&studio->of_base);
+        if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->of_base,
                                 &studio->in_force) != OK) {
             studio->references = NULL;
             studio->promises.n = 0;
         } else {
-            timetable_load(&studio->in_force, studio->timelines, &studio->read);
+            timetable_load(&studio->in_force, studio->timelines, &studio->of_base);
         }
     }
 }
@@ -665,6 +672,7 @@ void studio_close(struct studio *studio)
     studio_close(studio->back->studio);
     publication_rows_fini(&studio->pending);
     arena_fini(&studio->derived);
+    arena_fini(&studio->of_base);
     arena_fini(&studio->read);
     json_decref(studio->home.edits);
     buf_fini(&studio->body);

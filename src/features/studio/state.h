@@ -3,6 +3,7 @@
 #define FEATURES_STUDIO_STATE_H
 
 #include "core/content/diff/edit.h"
+#include "core/content/facts/stale.h"
 #include "core/store/records/reference.h"
 #include "features/booking/promise.h"
 #include "features/publishing/publication.h"
@@ -32,6 +33,14 @@ struct home_change {
     char path[STUDIO_PATH_SIZE]; /* the page that shows the answer */
 };
 
+/* The review finds them when it first needs them, because publishing makes that page twice more. */
+struct stale_sentences {
+    struct arena *arena;
+    bool are_found;
+    struct stale_sentence all[STALE_MAX];
+    size_t n;
+};
+
 struct studio {
     const struct mechanism *const *features;
     struct member member;
@@ -55,9 +64,14 @@ struct studio {
     bool is_unkept;
     bool was_published; /* Some of its edits have been published from another draft. */
 
+    struct arena of_base;
+    struct catalogue in_force; /* It is loaded when `references` or `promises` first need it. */
+
     struct arena derived; /* of copy: */
     struct content_problems problems[LANG_COUNT];
     struct catalogue catalogue;
+    struct stale_sentences *stale; /* one for each language */
+    const json_t *flawless; /* During a step: its copy, if a check has just found no problem. */
 
     struct arena read; /* of the store: */
     const struct record *records;
@@ -66,10 +80,9 @@ struct studio {
     int64_t records_asked; /* how often the member has asked for earlier ones */
     const struct unpublished *drafts;
     size_t drafts_n;
-    /* The records that the draft's edits could leave dangling, and the catalogue in force. */
+    /* The records that the draft's edits could leave dangling. */
     const struct reference *references;
     struct promises promises; /* read only if the draft could affect bookings */
-    struct catalogue in_force;
     const struct impact *impact;
     struct back_trial *back;
     const char *taken_back; /* In such a trial, the id of its publication; else NULL. */
