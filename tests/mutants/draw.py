@@ -1,4 +1,5 @@
-"""Draws one-line bugs from the conditions and SQL of src/features, to measure the tests.
+"""Draws one-line bugs from the conditions and SQL of src/features, to measure the tests. With
+--since, they come from the lines of all of src that have changed after that commit.
 
 Every possible bug is equally likely. A seed always gives the same list for the same commit, and a
 larger count continues that list. The bugs are printed as a patch for `git apply`.
@@ -7,6 +8,7 @@ import argparse
 import difflib
 import random
 import re
+import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -51,11 +53,26 @@ def c_bugs(source):
             yield start, end, f"!({source[start:end]})"
 
 
-def all_bugs():
-    for path in sorted((ROOT / "src/features").rglob("*.[ch]")):
+def changed_lines(commit):
+    """Returns the numbers of the new and changed lines of each file. A moved file is no change."""
+    diff = subprocess.run(["git", "diff", "-M", "-l0", "-U0", commit, "--", "src/*.[ch]"], cwd=ROOT,
+                          check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
+    changed = {}
+    for name, first, count in re.findall(r"^\+\+\+ b/(.*)|^@@ \S+ \+(\d+),?(\d*)", diff, re.M):
+        if name:
+            lines = changed[ROOT / name] = set()
+        else:
+            lines.update(range(int(first), int(first) + int(count or 1)))
+    return changed
+
+
+def all_bugs(since):
+    changed = changed_lines(since) if since else None
+    for path in sorted(changed if since else (ROOT / "src/features").rglob("*.[ch]")):
         source = path.read_text(encoding="utf-8")
         for bug in sorted([*c_bugs(source), *sql_bugs(source)]):
-            yield path.relative_to(ROOT), source, *bug
+            if not since or source.count("\n", 0, bug[0]) + 1 in changed[path]:
+                yield path.relative_to(ROOT), source, *bug
 
 
 def patch(path, source, start, end, wrong):
@@ -69,8 +86,9 @@ def main():
     parser.add_argument("seed", type=int)
     parser.add_argument("--count", type=int, default=20)
     parser.add_argument("--only", type=int, nargs="+", metavar="N", help="print only these bugs")
+    parser.add_argument("--since", metavar="COMMIT")
     options = parser.parse_args()
-    bugs = list(all_bugs())
+    bugs = list(all_bugs(options.since))
     random.Random(options.seed).shuffle(bugs)
     for number in options.only or range(1, options.count + 1):
         print(f"Bug {number} of {len(bugs)}\n{patch(*bugs[number - 1])}")
