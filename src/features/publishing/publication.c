@@ -92,7 +92,8 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
                                   guard_merges(a),
                                   a->verdict.rules < RULES_SEPARATE_PLANS,
                                   own != NULL ? &own->outcome : NULL};
-        struct publication_rows others = publication_rows_current(a->store, row->station);
+        struct publication_rows others =
+            publication_rows_besides(a->store, row->station, own != NULL && !ends ? row->id : "");
         json_t *before = read_for_turn(a->store, row, others, own != NULL ? own->content : NULL);
         json_t *after = ends ? turn_end(turning, row, others, before)
                              : turn_begin(turning, row, others, before);

@@ -66,13 +66,19 @@ struct publication_rows publication_rows_of(struct store *store, const char *id)
                               "s", id));
 }
 
-struct publication_rows publication_rows_current(struct store *store, const char *station)
+struct publication_rows publication_rows_besides(struct store *store, const char *station,
+                                                 const char *id)
 {
     return read_rows(db_query(
         store->db,
-        "SELECT " COLUMNS " FROM publication WHERE station = ?1"
+        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND op <> ?2"
         " AND (state IN('in_force', 'planned') OR needs_attention <> 0) ORDER BY revision, op",
-        "s", station));
+        "ss", station, id));
+}
+
+struct publication_rows publication_rows_current(struct store *store, const char *station)
+{
+    return publication_rows_besides(store, station, "");
 }
 
 struct publication_rows publication_rows_pending(struct store *store)
@@ -244,9 +250,8 @@ size_t publication_list_unfinished(struct store *store, const char *station, str
     return list_rows(query, arena, out);
 }
 
-/* Within a publication's op, a row is parsed once. A copy has a menu in another form than its row.
- */
-static json_t *parse_content_row(struct store *store, const struct content_row *row)
+/* A copy has a menu in another form than its row, so menus are parsed each time. */
+json_t *publication_parse_row(struct store *store, const struct content_row *row)
 {
     json_t *parsed =
         thing_has_tiles(&(struct thing){.kind = row->kind}) ? NULL : store->judged.rows;
@@ -268,7 +273,7 @@ static json_t *read_content(struct store *store, const char *station, const json
         thing_name(&(struct thing){.kind = rows[i].kind, .id = rows[i].id}, name);
         json_t *object = json_incref(json_object_get(known, name));
         json_object_set_new(copy, name,
-                            object != NULL ? object : parse_content_row(store, &rows[i]));
+                            object != NULL ? object : publication_parse_row(store, &rows[i]));
     }
     arena_fini(&arena);
     return copy;

@@ -33,6 +33,9 @@ struct publication_rows publication_rows_of(struct store *store, const char *id)
 /* Returns those that are in force, are planned or need attention, in the order of their revisions.
  */
 struct publication_rows publication_rows_current(struct store *store, const char *station);
+/* The same without the publication of this id. */
+struct publication_rows publication_rows_besides(struct store *store, const char *station,
+                                                 const char *id);
 /* Returns the rows that have yet to begin or end, in the order in which they were made. If there
  * are any, the others in force are among them, because they may take over edits (turn.h). */
 struct publication_rows publication_rows_pending(struct store *store);
@@ -52,5 +55,8 @@ void publication_note_others(struct store *store, const char *id);
 void publication_amended(struct store *store);
 
 extern const struct replica_row publication_replica_rows[];
+
+/* Like content_object_of_row, but within a publication's op a row is parsed only once. */
+struct json_t *publication_parse_row(struct store *store, const struct content_row *row);
 
 #endif

@@ -88,7 +88,7 @@ static json_t *read_copy(struct store *store, bool is_whole)
         char name[THING_NAME_SIZE];
         struct content_row row = {query_text(query, 0), query_text(query, 1), query_text(query, 2)};
         thing_name(&(struct thing){.kind = row.kind, .id = row.id}, name);
-        json_object_set_new(copy, name, content_object_of_row(&row));
+        json_object_set_new(copy, name, publication_parse_row(store, &row));
     }
     return copy;
 }

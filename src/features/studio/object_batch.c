@@ -70,7 +70,8 @@ struct object_sentences objects_foresee_batch(const struct studio *studio, struc
 }
 
 static struct object_sentences list_obstacles(const struct studio *studio, const json_t *after,
-                                              bool is_flawless, enum lang lang, struct arena *arena)
+                                              const json_t *edits, bool is_flawless, enum lang lang,
+                                              struct arena *arena)
 {
     struct obstacles obstacles = {arena_array(arena, OBSTACLES_MAX, sizeof(const char *)), 0};
     const struct wording wording = {studio->features, after, lang, studio_today(studio), arena};
@@ -91,10 +92,8 @@ static struct object_sentences list_obstacles(const struct studio *studio, const
                               words_with_kind(&wording, error->kind, object), error->text));
         }
     }
-    json_t *edits = edits_between(studio->features, studio->base, after);
     add_once(&obstacles, objects_refuse_size(studio, after, edits, lang, arena));
     add_once(&obstacles, studio->body.len > 0 ? text_get(lang, MSG_OBJECTS_SENDING) : NULL);
-    json_decref(edits);
     json_decref(step);
     return (struct object_sentences){obstacles.all, obstacles.n};
 }
@@ -102,7 +101,10 @@ static struct object_sentences list_obstacles(const struct studio *studio, const
 struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
                                           enum lang lang, struct arena *arena)
 {
-    return list_obstacles(studio, after, false, lang, arena);
+    json_t *edits = edits_between(studio->features, studio->base, after);
+    struct object_sentences obstacles = list_obstacles(studio, after, edits, false, lang, arena);
+    json_decref(edits);
+    return obstacles;
 }
 
 /* Most drafts have no problem at all, and then one check does for the step and for the draft. */
@@ -112,10 +114,10 @@ bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lan
     json_t *edits = edits_between(studio->features, studio->base, after);
     bool is_flawless =
         edits_check(studio->features, after, edits, studio_today(studio), lang, arena).n == 0;
-    json_decref(edits);
     studio->flawless = is_flawless ? after : NULL;
-    bool is_put = list_obstacles(studio, after, is_flawless, lang, arena).n == 0 &&
+    bool is_put = list_obstacles(studio, after, edits, is_flawless, lang, arena).n == 0 &&
                   objects_step(studio, json_copy((json_t *)after), lang);
     studio->flawless = NULL;
+    json_decref(edits);
     return is_put;
 }

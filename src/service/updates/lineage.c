@@ -270,6 +270,9 @@ static void append(struct lineage *lineage, const struct descendant *one)
 {
     struct descendant *added = arena_alloc(lineage->editions->arena, sizeof *added);
     *added = *one;
+    json_object_set(lineage->recognised,
+                    arena_printf(lineage->editions->arena, "%s/%s", one->kind, one->id),
+                    json_true());
     *lineage->tail = added;
     lineage->tail = &added->next;
 }
@@ -303,10 +306,8 @@ static void recognise(struct lineage *lineage, struct descendant one)
     if (one.own == NULL || editions_lists(lineage->editions, "own", one.example->section->key)) {
         return;
     }
-    for (const struct descendant *other = lineage->all; other != NULL; other = other->next) {
-        if (other->own == one.own) {
-            return;
-        }
+    if (copy_object(lineage->recognised, one.kind, one.id) != NULL) {
+        return;
     }
     if (score_current(lineage, &one)) {
         append(lineage, &one);
@@ -512,6 +513,7 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
     *out = (struct lineage){
         .editions = editions, .station = station, .content = content, .held = json_array()};
     out->tail = &out->all;
+    out->recognised = lineage_hold(out, json_object());
     begin_adoptions(out);
     enum edition_way shared_way = find_shared_way(out);
     recognise_all(out, shared_way);

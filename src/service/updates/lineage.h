@@ -39,7 +39,8 @@ struct lineage {
     struct adoption adoptions[EDITION_WAYS];
     struct descendant *all, **tail;
     int since[2]; /* the oldest edition of the station's own content, and of the shared content */
-    json_t *held; /* owns the JSON of all descendants */
+    json_t *recognised; /* the set of the descendants' names, as KIND/ID */
+    json_t *held;       /* owns the JSON of all descendants */
 };
 
 /* `content` is a copy of one station's content, and must outlast the result. */
