@@ -1,5 +1,8 @@
 #include "features/booking/promise.h"
 
+#include <string.h>
+
+#include "base/buf.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_sql.h"
@@ -41,18 +44,22 @@ static void read_costs(struct store *store, struct promise *all, size_t n, struc
     }
 }
 
+/* The catalogue knows no call-off of a session that is out of the timetable for now. */
 static void read_offs(struct store *store, struct promises *promises, struct arena *arena)
 {
-    const struct catalogue *catalogue = store_catalogue_locked(store);
-    size_t n = catalogue != NULL ? catalogue->notices_len : 0;
-    struct session_off *offs = arena_array(arena, n, sizeof *offs);
-    for (size_t i = 0; i < n; i++) {
-        if (catalogue->notices[i].is_sudden) {
-            offs[promises->offs_n++] = (struct session_off){
-                .session = arena_strdup(arena, catalogue->notices[i].sessions[0]), .why = {"", ""}};
-        }
+    struct buf offs = {0};
+    struct query *query = db_query(
+        store->db, "SELECT session FROM session_off WHERE op = 0 AND is_off <> 0 ORDER BY session",
+        "");
+    while (query_next(query)) {
+        const struct session_off off = {.session = arena_strdup(arena, query_text(query, 0)),
+                                        .why = {"", ""}};
+        buf_append(&offs, &off, sizeof off);
     }
-    promises->offs = offs;
+    promises->offs_n = offs.len / sizeof *promises->offs;
+    promises->offs =
+        offs.len > 0 ? memcpy(arena_alloc(arena, offs.len), offs.data, offs.len) : NULL;
+    buf_fini(&offs);
 }
 
 struct promises promise_read(struct store *store, instant now, struct arena *arena)
