@@ -5,8 +5,10 @@ yizhan_test(test_timetable_histories
 yizhan_long_tests(test_timetable_histories)
 yizhan_test_seconds(15 test_timetable_histories)
 
-add_test(NAME timetable_histories_many COMMAND ${YIZHAN_JOURNEYS}/test_timetable_histories 100 200
-  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-set_property(TEST timetable_histories_many APPEND PROPERTY LABELS tools)
-yizhan_extra_tests(timetable_histories_many)
-yizhan_test_seconds(200 timetable_histories_many)
+foreach(first 100 150 200 250)
+  set(name timetable_histories_${first})
+  add_test(NAME ${name} COMMAND ${YIZHAN_OPTIMISED}/test_timetable_histories ${first} 50
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  yizhan_extra_tests(${name})
+  yizhan_test_seconds(120 ${name})
+endforeach()

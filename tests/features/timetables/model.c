@@ -122,6 +122,17 @@ static bool is_room_needed(const struct model *model, int room, struct hours hou
     return false;
 }
 
+/* A move that was taken back too late does not outlast a retirement, even one that ends in time. */
+static bool is_retired_before(const struct model *model, const struct model_publication *move,
+                              int now)
+{
+    bool is = false;
+    for (int day = now / DAY; day <= move->moved_to.start / DAY; day++) {
+        is = is || model_timetable(model, move->about.programme, day).of[KEY_RETIRED] != 0;
+    }
+    return is;
+}
+
 static void follow_session(struct model *model, struct date_of date, int now)
 {
     struct model_session *session = &model->sessions[date.programme][date.day][date.slot];
@@ -130,11 +141,16 @@ static void follow_session(struct model *model, struct date_of date, int now)
     }
     const struct model_publication *move = find_about(model, date, MOVES);
     bool has_begun = session->exists && session->hours.start <= now;
-    struct hours wanted = make_session(date, session->timetable, move).hours;
+    struct timetable usual =
+        has_begun ? session->timetable : model_timetable(model, date.programme, date.day);
+    struct hours wanted = make_session(date, usual, move).hours;
     if (session->exists && (has_begun ? wanted.end : wanted.start) <= now) {
         move = session->move;
     }
     struct model_session next = plan(model, date, move);
+    if (move != NULL && move->until != FOR_GOOD && is_retired_before(model, move, now)) {
+        next = (struct model_session){.move = NULL};
+    }
     struct model_session kept = make_session(date, session->timetable, move);
     if ((has_begun && kept.hours.start <= now) ||
         (session->exists && next.exists && next.hours.start <= now)) {

@@ -201,8 +201,10 @@ static instant find_running_end(const struct question *question, instant at)
     }
     const struct bookable *room = &rules.series->bookable;
     ref.start_s = second_of_instant(at) - (second_of_instant(at) - room->starts_s) % room->slot_s;
-    return session_times(room, rules.calendar, &ref, &starts_at, &ends_at) &&
-                   starts_at >= rules.since && starts_at <= at
+    /* A timetable has no slot at the instant of its publication, unless that is the day's first. */
+    instant first = rules.since > instant_of_day(ref.day, 0) ? rules.since + 1 : rules.since;
+    return session_times(room, rules.calendar, &ref, &starts_at, &ends_at) && starts_at >= first &&
+                   starts_at <= at
                ? ends_at
                : 0;
 }
