@@ -83,6 +83,9 @@ static void put_series(struct column *column, const void *what)
         if ((evens || yields) && n > 1) {
             n--;
             height = put_some(&ui, column_natural(column), all, done, n);
+        } else if (yields && column->chunk % column->columns > 0 && column->y > column->box.y) {
+            column_break(column);
+            continue;
         } else if (evens && column->chunk % column->columns > 0) {
             /* The right column's only item joins the last one on the next page. */
             int both = put_some(&ui, column_natural(column), all, done, 2);
@@ -102,9 +105,10 @@ static void put_series(struct column *column, const void *what)
         if (all->n == 1 && column_page(column) > page) {
             column->wanted_mends.yielding_list = long_list; /* unless something follows */
         }
-        column->long_list = n > 1 && n * (size_t)column->columns > 2 ? column->lists : 0;
         n_before = n;
         n_on_page = begins_page ? n : n_on_page + n;
+        bool can_spare = n > 1 ? n * (size_t)column->columns > 2 : n_on_page > 2;
+        column->long_list = can_spare ? column->lists : 0;
         was_below = box.y > column->box.y;
         if (column->ui.list != NULL) {
             put_some(&column->ui, box, all, done, n);
