@@ -58,6 +58,8 @@ void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
     " WHERE c.body ->> 'slip' = 1 AND made.code = 'accepted' AND NOT EXISTS (SELECT 1"             \
     "  FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind NOT IN('check_in', 'miss'))"
 #define IS_IN_TIME "(c.judged_at >= b.starts_at - 3600 AND c.judged_at < b.ends_at)"
+/* A restore may lose the content that had made the session later when the scan was refused. */
+#define WAS_LATER "(c.reason = 'not_open' AND c.data ->> 'until' > b.starts_at - 3600)"
 /* The editors' activities and rooms, whose ids have a dash, belong to the first station. */
 #define IS_ELSEWHERE                                                                               \
     "(b.programme LIKE '%-%' AND c.kiosk IN (SELECT id FROM kiosk WHERE station <> 'demo'))"
@@ -66,7 +68,7 @@ void scans_check(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,
                    SCANS " AND " IS_IN_TIME " AND NOT " IS_ELSEWHERE " AND b.state <> 'checked_in'"
-                         " AND c.reason NOT IN('unknown_ticket', 'retired')"
+                         " AND c.reason NOT IN('unknown_ticket', 'retired') AND NOT " WAS_LATER
                          " AND NOT EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket"
                          "  AND m.kind = 'miss' AND m.at <= c.judged_at)"
                          " AND b.programme <> 'talk'", /* The talk has no check-in. */
