@@ -96,7 +96,10 @@ def complete_terms(file: YamlFile, year: int) -> None:
 
 def write_calendars(folder: Path, month: date) -> list[Span]:
     """Returns the holidays of all the years that it wrote."""
-    paths = {year: folder / f"calendar-{year}.yaml" for year in years_around(month)}
+    # A shipped year that is still to come stays, or the station would be offered it as an update.
+    shipped = [int(path.stem.removeprefix("calendar-")) for path in folder.glob("calendar-*.yaml")]
+    years = sorted({*years_around(month), *(year for year in shipped if year > month.year)})
+    paths = {year: folder / f"calendar-{year}.yaml" for year in years}
     for path in set(folder.glob("calendar-*.yaml")) - set(paths.values()):
         path.unlink()
     holidays: list[Span] = []

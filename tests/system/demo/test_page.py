@@ -19,7 +19,7 @@ from sampling import IS_SAMPLE
 
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
 # The English test begins on a Saturday night that is the first day of the Spring Festival.
-HOLIDAY_NIGHT = datetime.datetime(2027, 2, 6, 2, 30, tzinfo=BEIJING)
+HOLIDAY_NIGHT = datetime.datetime(2027, 2, 13, 2, 30, tzinfo=BEIJING)
 # The test's own words in each language: an activity six days later, and a tile's new name.
 ACTIVITY = {"zh": ("police-hour", "民警在驿站"), "en": ("opera-corner", "Opera corner")}
 NEW_NAME = {"zh": "借房间", "en": "Halls"}
