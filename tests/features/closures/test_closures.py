@@ -5,6 +5,7 @@ import os
 import pathlib
 import re
 
+import database
 import ending
 import stations
 from clocks import BEIJING
@@ -182,6 +183,8 @@ class Closures(PageTest):
             "duties: [{id: night, name: 陈姐, phone: '13900004444', weekdays: [tue],"
             " starts: '17:30', ends: '08:30', overnight: true}]", "utf-8")
         self.hub.ctl("load", folder)
+        wait_until(lambda: database.rows(os.path.join(self.kiosk.data, "kiosk.db"),
+                                         "SELECT 1 FROM content WHERE id = 'night'"), "the duty")
         self.restart_at(12, 22, 30)
         self.tap("nav.call")
         self.assertRegex(self.read_kiosk("on-call"), "(?s)明天 9:00 起有人.*电话值班：陈姐")
