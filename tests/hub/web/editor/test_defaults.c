@@ -99,8 +99,19 @@ static int32_t find_meaning(struct survey *survey, struct spot spot)
     return -1;
 }
 
+/* Whether the byte's word of eight has a large byte that differs, as addresses have. */
+static bool is_among_remains(const struct image *a, const struct image *b, size_t at)
+{
+    bool is = false;
+    for (size_t i = at - at % 8; i < at - at % 8 + 8 && i < a->len && i < b->len; i++) {
+        is = is || (a->bytes[i] != b->bytes[i] && (a->bytes[i] > 2 || b->bytes[i] > 2));
+    }
+    return is;
+}
+
 /* An empty box needs a member that is as for "false" or unset, and a ticked one must have none.
- * Padding holds anything, so only the small values of flags and enums count against a tick. */
+ * Padding holds anything, such as parts of addresses. So only the small values of flags and enums
+ * count against a tick, and only in a word that is otherwise the same in all three images. */
 static bool is_box_right(struct survey *survey, struct spot spot, const char *shown)
 {
     bool is_ticked = strstr(shown, " checked") != NULL;
@@ -109,7 +120,9 @@ static bool is_box_right(struct survey *survey, struct spot spot, const char *sh
     struct image without = load_with(survey, spot, NULL);
     note_compared(survey, spot);
     for (size_t i = 0; i < on.len && i < off.len && i < without.len; i++) {
-        bool is_small = on.bytes[i] <= 2 && off.bytes[i] <= 2 && without.bytes[i] <= 2;
+        bool is_small =
+            on.bytes[i] <= 2 && off.bytes[i] <= 2 && without.bytes[i] <= 2 &&
+            !(is_ticked && (is_among_remains(&on, &off, i) || is_among_remains(&on, &without, i)));
         if (on.bytes[i] != off.bytes[i] && on.bytes[i] != without.bytes[i] &&
             (is_small || (!is_ticked && off.bytes[i] == without.bytes[i]))) {
             return !is_ticked;
