@@ -11,7 +11,6 @@
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/outcome.h"
-#include "features/publishing/turn.h"
 #include "features/studio/clashes.h"
 #include "features/studio/impact.h"
 
@@ -50,9 +49,8 @@ struct publication_row studio_make_row(const struct studio *studio, json_t *edit
     return draft;
 }
 
-/* Returns the timelines as they will be if the draft is published on its days. */
-static json_t *forecast_draft(const struct studio *studio, json_t *edits, const json_t *base,
-                              const json_t *before)
+json_t *studio_forecast(const struct studio *studio, json_t *edits, const json_t *base,
+                        const json_t *before)
 {
     struct publication_rows rows = {xalloc((studio->pending.n + 1) * sizeof *rows.all), 0};
     for (; rows.n < studio->pending.n; rows.n++) {
@@ -73,9 +71,10 @@ static bool load_catalogue(struct studio *studio, const json_t *copy)
                             &studio->catalogue) != OK) {
         return false;
     }
-    json_t *timelines = forecast_is_concerned(studio->edits)
-                            ? forecast_draft(studio, studio->edits, studio->base, studio->timelines)
-                            : json_incref(studio->timelines);
+    json_t *timelines =
+        forecast_is_concerned(studio->edits)
+            ? studio_forecast(studio, studio->edits, studio->base, studio->timelines)
+            : json_incref(studio->timelines);
     timetable_load(&studio->catalogue, timelines, &studio->derived);
     json_decref(timelines);
     return true;
@@ -439,109 +438,6 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
     json_decref(before);
 }
 
-/* Appends the edits that publishing the draft would make at another station. */
-static void add_edits_at(const struct studio *studio, struct store *store, const char *station,
-                         json_t *edits)
-{
-    json_t *before = publication_read_content(store, station);
-    struct edit_outcome outcome = impact_try_at(studio, station, before);
-    json_t *done = edits_between(studio->features, before, outcome.copy);
-    json_array_extend(edits, done);
-    json_decref(done);
-    outcome_fini(&outcome);
-    json_decref(before);
-}
-
-/* Returns the draft's edits at every station to which it goes. The caller owns them. */
-static json_t *list_edits_everywhere(const struct studio *studio, struct store *store)
-{
-    json_t *edits = json_copy(studio->edits), *name = NULL;
-    const char *id = NULL;
-    json_object_foreach(studio->stations, id, name)
-    {
-        if (impact_goes_to(studio, id)) {
-            add_edits_at(studio, store, id, edits);
-        }
-    }
-    return edits;
-}
-
-/* Returns the catalogue of all stations with the draft, or NULL. */
-static const struct catalogue *load_everywhere(struct studio *studio, struct store *store)
-{
-    struct catalogue *catalogue = arena_alloc(&studio->read, sizeof *catalogue);
-    json_t *base = publication_read_all_content(store, studio->base), *copy = json_copy(base);
-    json_t *edits = list_edits_everywhere(studio, store);
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        (void)edit_apply(copy, &edit);
-    }
-    bool is_loaded = copy_load_catalogue(studio->features, copy, studio->revision, &studio->read,
-                                         catalogue) == OK;
-    if (is_loaded) {
-        json_t *before = store_timelines(store, ""),
-               *after = forecast_draft(studio, edits, base, before);
-        timetable_load(catalogue, after, &studio->read);
-        json_decref(after);
-        json_decref(before);
-    }
-    json_decref(edits);
-    json_decref(copy);
-    json_decref(base);
-    return is_loaded ? catalogue : NULL;
-}
-
-/* A year's first holiday may begin in December. */
-static bool edits_booked_year(const struct studio *studio)
-{
-    instant last = studio->now;
-    int64_t year = 0;
-    for (size_t i = 0; i < studio->promises.n; i++) {
-        last = studio->promises.all[i].ends_at > last ? studio->promises.all[i].ends_at : last;
-    }
-    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
-        struct thing thing = edit_at(studio->edits, i).thing;
-        if (thing_kind(&thing) == CONTENT_CALENDAR &&
-            !str_to_int(thing.id, date_of_day(day_of_instant(last) + 31).year + 1, INT32_MAX,
-                        &year)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void read_references(struct studio *studio, struct store *store)
-{
-    uint64_t kinds = 0;
-    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
-        struct edit edit = edit_at(studio->edits, i);
-        kinds |= UINT64_C(1) << thing_kind(&edit.thing);
-        kinds |= str_equal(edit.thing.key, "declines") ? KIND(REQUEST) : 0;
-    }
-    replace(&studio->copies, publication_find_copies(store, studio->station, studio->edits));
-    kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
-    studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
-    studio->references = references_read(store, kinds, studio->now, &studio->read);
-    bool may_affect =
-        (kinds & (KIND(SERIES) | KIND(ROOM) | KIND(NOTICE) | KIND(CHANGE) | KIND(CALENDAR))) != 0;
-    studio->promises = may_affect && is_hub(store) ? promise_read(store, studio->now, &studio->read)
-                                                   : (struct promises){.n = 0};
-    bool reaches_others = edits_booked_year(studio) || json_array_size(studio->to) > 0;
-    studio->everywhere =
-        studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : NULL;
-    if ((studio->references != NULL || studio->promises.n > 0) &&
-        studio->in_force.features == NULL) {
-        arena_reset(&studio->of_base);
-        if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->of_base,
-                                &studio->in_force) != OK) {
-            studio->references = NULL;
-            studio->promises.n = 0;
-        } else {
-            timetable_load(&studio->in_force, studio->timelines, &studio->of_base);
-        }
-    }
-}
-
 void studio_follow(struct studio *studio, const struct studio_world *world)
 {
     bool is_new_day = day_of_instant(world->now) != studio_today(studio);
@@ -558,7 +454,7 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     read_records(studio, world->store);
     read_drafts(studio, world->store);
     replace(&studio->stations, unpublished_stations(world->store, studio->station));
-    read_references(studio, world->store);
+    studio_read_references(studio, world->store);
     studio->impact = impact_read(studio, world->store, &studio->read);
 }
 
@@ -608,54 +504,9 @@ void studio_open(const struct studio_world *world, const struct member *member, 
             json_decref(stored);
         }
     }
-    read_references(studio, world->store);
+    studio_read_references(studio, world->store);
     studio->was_found = studio->step > 0;
     *out = studio;
-}
-
-/* Makes the end of the publication the draft, for each station at which it would end. */
-static void load_end(struct studio *trial, struct store *store, const struct publication *ending)
-{
-    struct publication_rows rows = publication_rows_of(store, ending->id);
-    struct publication_rows others = publication_rows_current(store, trial->station);
-    for (size_t i = 0; i < rows.n; i++) {
-        struct publication_row *row = &rows.all[i];
-        if (row->state == PUBLICATION_IN_FORCE && str_equal(row->station, trial->station)) {
-            json_t *after =
-                turn_foresee(trial->features, row, others, trial->base, studio_today(trial));
-            studio_step_to(trial, edits_between(trial->features, trial->base, after));
-            json_decref(after);
-        } else if (row->state == PUBLICATION_IN_FORCE && trial->member.station[0] == '\0' &&
-                   str_equal(ending->origin, trial->station)) {
-            json_array_append_new(trial->to, json_string(row->station));
-        }
-    }
-    publication_rows_fini(&others);
-    publication_rows_fini(&rows);
-}
-
-const struct studio *studio_try_back(const struct studio *studio,
-                                     const struct publication *publication)
-{
-    struct back_trial *back = studio->back;
-    if (back->publication == publication) {
-        return back->studio;
-    }
-    studio_close(back->studio);
-    studio_open(&back->world, &studio->member, studio->station, &back->studio);
-    back->publication = publication;
-    struct studio *trial = back->studio;
-    /* Its own planned end will not come. */
-    for (size_t i = 0; i < trial->pending.n; i++) {
-        if (str_equal(trial->pending.all[i].id, publication->id)) {
-            trial->pending.all[i].state = PUBLICATION_BACK;
-        }
-    }
-    trial->taken_back = publication->id;
-    studio_begin_anew(trial);
-    load_end(trial, back->world.store, publication);
-    studio_follow(trial, &back->world);
-    return trial;
 }
 
 void studio_close(struct studio *studio)

@@ -133,6 +133,11 @@ void studio_begin_anew(struct studio *studio);
 
 /* Returns the edits as a planned publication with the draft's days. */
 struct publication_row studio_make_row(const struct studio *studio, json_t *edits);
+/* Returns the timelines as they will be if the draft is published on its days. */
+json_t *studio_forecast(const struct studio *studio, json_t *edits, const json_t *base,
+                        const json_t *before);
+/* Reads the records, bookings and copies that the draft could affect. */
+void studio_read_references(struct studio *studio, struct store *store);
 /* Sets the first and the last day of the publication. */
 void studio_set_days(struct studio *studio, day_number first, day_number last);
 /* Returns a studio whose draft is what a take-back of this publication would change now. It is
