@@ -35,14 +35,22 @@ static void write_row(struct store *store, const char *name, const json_t *timel
     }
 }
 
-/* A kiosk needs only the latest periods. */
-static void tell_kiosks(struct store *store, const char *name, const char *station,
-                        const json_t *timeline)
+/* A kiosk needs the periods of the days whose records it still has. The upper limit keeps the row
+ * within the size of an answer. */
+static bool can_drop_first(const json_t *periods, instant now)
 {
-    enum { PERIODS_MAX = 64 };
+    enum { PERIODS_MIN = 64, PERIODS_MAX = 500 };
+    size_t n = json_array_size(periods);
+    instant until = json_integer_value(json_array_get(json_array_get(periods, 1), 0));
+    return n > PERIODS_MAX || (n > PERIODS_MIN && until < now - REPLICA_KEPT_S);
+}
+
+static void tell_kiosks(struct store *store, const char *name, const char *station,
+                        const json_t *timeline, instant now)
+{
     struct arena arena = {0};
     json_t *latest = json_deep_copy(timeline), *periods = json_object_get(latest, "periods");
-    while (json_array_size(periods) > PERIODS_MAX) {
+    while (can_drop_first(periods, now)) {
         json_array_remove(periods, 0);
     }
     char *body = latest != NULL ? json_dumps(latest, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
@@ -54,7 +62,8 @@ static void tell_kiosks(struct store *store, const char *name, const char *stati
 }
 
 /* Returns whether any row has changed. */
-static bool write_changed(struct store *store, const json_t *old, const json_t *timelines)
+static bool write_changed(struct store *store, const json_t *old, const json_t *timelines,
+                          instant now)
 {
     json_t *all = json_copy((json_t *)old), *latest = NULL;
     const char *name = NULL;
@@ -65,7 +74,7 @@ static bool write_changed(struct store *store, const json_t *old, const json_t *
         const json_t *timeline = json_object_get(timelines, name);
         if (!json_equal(timeline, json_object_get(old, name))) {
             write_row(store, name, timeline);
-            tell_kiosks(store, name, json_word(latest, "station"), timeline);
+            tell_kiosks(store, name, json_word(latest, "station"), timeline, now);
             has_changed = true;
         }
     }
@@ -139,7 +148,7 @@ bool timeline_follow(struct application *a, json_t *before)
     if (a->verdict.rules < RULES_DATED_HOURS) {
         drop_new_hours(timelines, old);
     }
-    bool has_changed = write_changed(store, old, timelines);
+    bool has_changed = write_changed(store, old, timelines, now);
     if (has_changed) {
         publication_amended(store);
     }

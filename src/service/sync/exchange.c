@@ -24,8 +24,6 @@ enum { CLOCK_SET_S = 2 };
 /* What a clock's battery and a time server differ by after months: it makes nobody late, so whoever
  * starts without the hub need not distrust the time for it. */
 enum { CLOCK_DRIFT_S = 5 * MINUTE_S };
-/* How long answered ops are kept, to be offered again to a hub that goes back to a backup. */
-enum { KEPT_S = 45 * DAY_S };
 
 static void fresh_nonce(struct sync_client *client)
 {
@@ -312,7 +310,7 @@ static enum status forget_old(struct sync_client *client, instant hub_now)
 {
     instant own = client->env->wall(client->env->ctx);
     instant now = own >= EARLIEST_CLOCK && own < hub_now ? own : hub_now;
-    return outbox_forget(client->store, now - KEPT_S);
+    return outbox_forget(client->store, now - REPLICA_KEPT_S);
 }
 
 bool exchange_hello_answer(struct sync_client *client, int http_status, const json_t *answer)

@@ -502,6 +502,30 @@ static void test_an_offline_kiosk_knows_the_plan(void)
     end(&scene);
 }
 
+/* Each edit adds a period. A kiosk gets the recent ones, however many they are. */
+static void test_a_kiosk_knows_the_past_after_many_edits(void)
+{
+    enum { EDITS = 66 };
+    static const char *const count = "SELECT length(body) - length(replace(body, 'capacity', "
+                                     "'capacit')) FROM timeline WHERE name = 'series/rider-tea'";
+    struct scene scene;
+    begin(&scene);
+    go_to(&scene, "2026-11-26 09:00");
+    for (int i = 0; i < EDITS; i++) {
+        (void)publish(&scene,
+                      arena_printf(&scene.arena, "[['series','rider-tea','capacity',%d]]", 101 + i),
+                      NULL, NULL);
+        scene.world.clock.wall += MINUTE_S;
+        scene.world.clock.mono_ms += (int64_t)MINUTE_S * 1000;
+    }
+    CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-25 " TEA_AS_EVER);
+    go_to(&scene, "2027-01-20 09:00");
+    (void)publish(&scene, "[['series','rider-tea','capacity',100]]", NULL, NULL);
+    CHECK_INT(db_int(scene.hub->db, 0, count, ""), EDITS + 2);
+    CHECK_INT(db_int(scene.world.kiosks[1].store->db, 0, count, ""), 64);
+    end(&scene);
+}
+
 /* Release 110ee341 passes over the rows of timelines, so it offers today's hours on every date. */
 static void test_an_older_kiosk_books_across_a_dated_change(void)
 {
@@ -639,6 +663,7 @@ int main(void)
     test_files_leave_the_past_alone();
     test_a_session_stays_called_off();
     test_an_offline_kiosk_knows_the_plan();
+    test_a_kiosk_knows_the_past_after_many_edits();
     test_an_older_kiosk_books_across_a_dated_change();
     test_a_late_booking_keeps_what_was_read();
     test_an_edit_by_a_clock_that_was_ahead();

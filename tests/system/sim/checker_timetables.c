@@ -18,25 +18,10 @@ static int compare_lines(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-/* A kiosk has only a programme's latest periods. Returns when the first of them began, or 0 if it
- * has all. */
-static instant find_told_since(const struct catalogue *hub, const char *programme)
-{
-    enum { TOLD_PERIODS = 64 };
-    size_t n = 0;
-    instant since = 0;
-    for (size_t i = hub != NULL ? hub->periods_len : 0; i-- > 0;) {
-        if (str_equal(hub->periods[i].subject, programme) && ++n == TOLD_PERIODS) {
-            since = hub->periods[i].from;
-        }
-    }
-    return n > TOLD_PERIODS ? since : 0;
-}
-
 /* Writes a sorted line for each of the station's sessions that ends between yesterday and `until`.
- * With `hub`, it leaves out the days of which a kiosk cannot know every period. */
-static void describe(const struct catalogue *catalogue, const struct catalogue *hub,
-                     const char *station, instant until, struct buf *out)
+ */
+static void describe(const struct catalogue *catalogue, const char *station, instant until,
+                     struct buf *out)
 {
     struct arena arena = {0};
     struct buf lines = {0};
@@ -44,7 +29,6 @@ static void describe(const struct catalogue *catalogue, const struct catalogue *
     for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
         struct session_walk walk = timetable_walk(
             catalogue, series, day_of_instant(WORLD_START_S) - 1, day_of_instant(until));
-        instant since = find_told_since(hub, series->id);
         while (catalogue_is_for(series->station, station) && timetable_next(&walk)) {
             const struct session_plan *plan = &walk.plan;
             char id[CONTENT_ID_SIZE];
@@ -53,7 +37,7 @@ static void describe(const struct catalogue *catalogue, const struct catalogue *
                 &arena, "%s %lld+%lld %d %s%s\n", id, (long long)plan->starts_at,
                 (long long)(plan->ends_at - plan->starts_at), (int)plan->series->bookable.capacity,
                 text_in(plan->where, LANG_ZH), plan->is_withdrawn ? " off" : "");
-            if (plan->ends_at <= until && instant_of_day(walk.ref.day, 0) >= since) {
+            if (plan->ends_at <= until) {
                 buf_append(&lines, &line, sizeof line);
             }
         }
@@ -98,14 +82,14 @@ void timetables_look(struct world *world)
         return;
     }
     if (past->until != 0 && past->restored_ms == world->hub.restored_ms) {
-        describe(catalogue, NULL, "demo", past->until, &again);
+        describe(catalogue, "demo", past->until, &again);
         expect_same(world, "H", "a past session has changed", past->lines.data, again.data);
     }
     buf_fini(&again);
     buf_fini(&past->lines);
     *past = (struct past_sessions){.until = world->hub.env.env.wall(world->hub.env.env.ctx),
                                    .restored_ms = world->hub.restored_ms};
-    describe(catalogue, NULL, "demo", past->until, &past->lines);
+    describe(catalogue, "demo", past->until, &past->lines);
 }
 
 static void check_kiosk(struct world *world, struct kiosk_node *kiosk, instant now)
@@ -118,9 +102,8 @@ static void check_kiosk(struct world *world, struct kiosk_node *kiosk, instant n
     query_end(query);
     const struct catalogue *own = store_catalogue(kiosk->app);
     if (own != NULL && station[0] != '\0') {
-        const struct catalogue *hub = store_catalogue(world->hub.ctl);
-        describe(hub, hub, station, now + 9 * (instant)DAY_S, &at_hub);
-        describe(own, hub, station, now + 9 * (instant)DAY_S, &here);
+        describe(store_catalogue(world->hub.ctl), station, now + 9 * (instant)DAY_S, &at_hub);
+        describe(own, station, now + 9 * (instant)DAY_S, &here);
         expect_same(world, kiosk->label, "disagrees on a plan", at_hub.data, here.data);
     }
     buf_fini(&at_hub);

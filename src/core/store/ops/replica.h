@@ -81,6 +81,9 @@ struct replica_identity {
 enum status replica_enrolled(struct store *store,
                              const struct replica_identity *identity) MUST_CHECK;
 
+/* How long a kiosk keeps records that are over, and answered ops, which it offers again to a hub
+ * that goes back to a backup. */
+enum { REPLICA_KEPT_S = 45 * DAY_S };
 /* Drops acked ops judged before this (they outlive the hub's backups), never the newest, and none
  * that was made while this kiosk's clock was not to be trusted. */
 enum status outbox_forget(struct store *store, instant before) MUST_CHECK;
