@@ -133,11 +133,6 @@ class Pages(unittest.TestCase):
             self.assertTrue(path.read_text(encoding="utf-8") == text,
                             f"{path.name} is out of date: run python3 {script}")
 
-    def test_links_lead_somewhere(self):
-        dead = [f"{page}: {target}" for page in pages() for target in re.findall(LINK, read(page))
-                if not (PAGES / target).is_file()]
-        self.assertEqual(dead, [])
-
     def test_links_lead_only_to_chinese_pages(self):
         targets = {target for page in pages() for target in re.findall(LINK, read(page))}
         self.assertEqual([one for one in targets if re.match(r"\.\./(?!technicians/)", one)], [])

@@ -12,7 +12,7 @@ enum { HISTORIES_MAX = 80, LENGTH_MS = 40 * 60000 };
  * only takes longer, and the output says how far to move the seed. */
 static uint64_t first_seed_for(enum plant plant)
 {
-    return plant == PLANT_NOT_OFFERED_AGAIN ? 7008 : plant == PLANT_OLD_NEWS ? 7026 : 7000;
+    return plant == PLANT_NOT_OFFERED_AGAIN ? 7008 : plant == PLANT_OLD_NEWS ? 7040 : 7000;
 }
 
 static void test_plant(enum plant plant)
