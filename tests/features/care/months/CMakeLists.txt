@@ -4,6 +4,9 @@ yizhan_test(test_care_months
 yizhan_long_tests(test_care_months)
 yizhan_test_seconds(10 test_care_months)
 
-add_test(NAME care_many_months COMMAND ${YIZHAN_JOURNEYS}/test_care_months --seed 100 --count 100
-  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-yizhan_extra_tests(care_many_months)
+foreach(first 100 125 150 175)
+  add_test(NAME care_months_${first} COMMAND ${YIZHAN_OPTIMISED}/test_care_months --seed ${first} --count 25
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  yizhan_extra_tests(care_months_${first})
+  yizhan_test_seconds(120 care_months_${first})
+endforeach()

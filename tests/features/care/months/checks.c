@@ -86,7 +86,8 @@ static void check_follow_up(struct view *view, const struct elder *elder, const 
     bool must_follow = is_own ? is.has_failed : covers && (is.is_failure_late || is.is_unreached);
     bool must_ask = is_own ? is.is_asked : covers && is.is_answer_late;
     bool must_look = (is_own || covers) && is.is_curtain_unkept;
-    bool follows = str_equal(tag, "Not reached"), asks = str_equal(tag, "Home again?");
+    bool follows = str_equal(tag, is.is_unreached ? "No answer" : "Not reached");
+    bool asks = str_equal(tag, "Home again?");
     expect(view, elder, follows || !must_follow, "a failed visit is not listed");
     expect(view, elder, !follows || must_follow || is.is_failure_open,
            "a visit is listed as failed without reason");

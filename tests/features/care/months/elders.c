@@ -85,6 +85,8 @@ void elders_add(struct run *run, int grid)
                 elder->watch == CURTAIN ? "'care':'blue','consent':'self'" : "'care':'ring'");
     }
     elder->has_sensor = elder->watch == LIFE_SENSOR || pick(run, 3) == 0;
+    elder->sensor_grid = grid;
+    elder->sensor_building = building;
     if (elder->has_sensor) {
         run_act(run, by, OP_SENSOR_ATTACH, elder,
                 TEXT(run, "'station':'%s','source':'aep','code':'d%d','type':'%s'",
@@ -204,8 +206,10 @@ static void open_door(struct run *run, struct elder *elder)
     CHECK_INT(store_begin(hub_of(run)), OK);
     CHECK(sensor_receive(hub_of(run), "aep", &push, now_of(run)));
     CHECK_INT(store_commit(hub_of(run)), OK);
-    /* For the elder's privacy the hub keeps no other openings of her door. */
-    if (before.is_in_hospital && !before.has_sign) {
+    /* For the elder's privacy the hub keeps no other openings of her door. Somebody else may live
+     * behind her former one. */
+    if (before.is_in_hospital && !before.has_sign && elder->sensor_grid == elder->grid &&
+        elder->sensor_building == elder->building) {
         note(run, elder, (struct fact){.kind = DOOR_OPENED});
         run->met[MET_SENSOR]++;
     }

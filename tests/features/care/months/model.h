@@ -57,6 +57,7 @@ struct elder {
     int grid, building, steward, stands_in_for;
     enum watch watch;
     bool is_gone, has_sensor;
+    int sensor_grid, sensor_building; /* where she lived when it was put up */
     day_number since;
     instant opened_at, merged_at;
     enum transfer transfer;
