@@ -114,11 +114,12 @@ static const char *list_times(struct walk *walk, const struct ticket_description
 }
 
 /* A kiosk does not keep a retired form. Offline it treats its requests as confidential, and so
- * tells nothing of an outside party. */
-static bool hides_party(struct walk *walk, int slip)
+ * tells nothing of an outside party or of a visit. */
+static bool hides_details(struct walk *walk, int slip)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
-    return view.is_request && (view.status.passed != PASSED_NO || view.party[0] != '\0') &&
+    return view.is_request &&
+           (view.status.passed != PASSED_NO || view.party[0] != '\0' || view.agreed_at != 0) &&
            catalogue_find_request(store_catalogue(walk->hub), view.programme) == NULL;
 }
 
@@ -127,7 +128,7 @@ static void compare_descriptions(struct walk *walk, int slip)
     walk_expect(walk, slip, "the phone",
                 walk_find_text(walk, walk_read(walk, ON_PHONE, slip), "<h1"),
                 describe(walk, slip, walk->hub)->state);
-    if (hides_party(walk, slip)) {
+    if (hides_details(walk, slip)) {
         return;
     }
     walk_expect(walk, slip, "the offline kiosk",
@@ -142,9 +143,10 @@ static void compare_residents(struct walk *walk, int slip)
     struct ticket_view offline = walk_read_slip(walk, walk->home.world.kiosks[0].store, slip);
     const char *html = walk_read(walk, ON_PHONE, slip);
 
-    if (hides_party(walk, slip)) {
+    if (hides_details(walk, slip)) {
         walk_expect(walk, slip, "the offline slip", FORMAT("%s%s", offline.state, offline.party),
                     online.state);
+        walk_expect_int(walk, slip, "the offline slip's visit", offline.agreed_at, 0);
         return;
     }
     walk_expect(walk, slip, "the offline slip", request_told_word(&offline.status),

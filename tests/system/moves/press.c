@@ -8,6 +8,7 @@
 #include "core/crypto/ticket.h"
 #include "features/jobs/link.h"
 #include "features/requests/matter.h"
+#include "lib/db/db.h"
 #include "support/check.h"
 #include "system/moves/walk.h"
 
@@ -201,8 +202,14 @@ static const char *read_told_word(struct walk *walk, struct store *store, int sl
     return request_told_word(&status);
 }
 
-/* The state that the kiosk shows before the hub has heard must be the one that the hub then gives.
- */
+static int64_t count_stopped_jobs(const struct walk *walk)
+{
+    return db_int(store_db(walk->hub), 0, "SELECT count(*) FROM op WHERE kind = ?1", "s",
+                  op_kind_word(OP_JOB_STOP));
+}
+
+/* The state that the kiosk shows before the hub has heard must be the one that the hub then gives,
+ * unless the hub goes on to stop a job whose party has left the content. */
 static void send_from_kiosk(struct walk *walk, struct intent *intent, int slip)
 {
     struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
@@ -212,8 +219,10 @@ static void send_from_kiosk(struct walk *walk, struct intent *intent, int slip)
                   reason_word(answer.verdict.reason));
     }
     const char *foreseen = read_told_word(walk, kiosk->store, slip);
+    int64_t stopped = count_stopped_jobs(walk);
     world_settle(&walk->home.world);
-    if (!str_equal(foreseen, read_told_word(walk, kiosk->store, slip))) {
+    if (stopped == count_stopped_jobs(walk) &&
+        !str_equal(foreseen, read_told_word(walk, kiosk->store, slip))) {
         walk_fail(walk, slip, "the offline kiosk foresaw another state", foreseen);
     }
 }

@@ -40,8 +40,13 @@ static const char *find_session_place(struct walk *walk, int slip)
     return places[slip];
 }
 
+/* A retired class keeps the privacy with which it was last published. */
+static bool is_confidential;
+
 static const char *vary(struct walk *walk)
 {
+    is_confidential =
+        walk->changes & STOPPED ? is_confidential : (walk->changes & CONFIDENTIAL) != 0;
     for (int slip = 0; slip < walk->slips; slip++) {
         (void)find_session_place(walk, slip);
     }
@@ -280,13 +285,17 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
         walk_expect_in(walk, slip, "the phone", phone, start);
         walk_expect_in(walk, slip, "the desk's slip", walk_read(walk, ON_WEB, slip), start);
         walk_expect_int(walk, slip, "the place on the phone",
-                        strstr(phone, find_session_place(walk, slip)) != NULL,
-                        !(walk->changes & (CONFIDENTIAL | STOPPED)));
+                        strstr(phone, find_session_place(walk, slip)) != NULL, !is_confidential);
     }
     if (status != BOOKING_STATUS_BOOKED) {
         walk_expect_in(walk, slip, "the booking's staff page", walk_read(walk, ON_WEB, slip), tag);
     }
-    if (!(walk->changes & STOPPED)) {
+    /* A session whose start fell into a retirement has no page, even if the class comes back. */
+    struct session_plan plan;
+    bool is_gone = !booking_has_place(status) && !booking_is_open(status) &&
+                   view->starts_at <= NOW &&
+                   !catalogue_find_session(store_catalogue(walk->hub), view->session, &plan);
+    if (!(walk->changes & STOPPED) && !is_gone) {
         const char *row = walk_find_element(
             walk, walk_look(walk, FORMAT("/participants/%s", view->session)), "tr", view->ticket);
         if (status == BOOKING_STATUS_CANCELLED || status == BOOKING_STATUS_LAPSED) {

@@ -97,6 +97,7 @@ static void open_world(struct walk *walk)
     start(&walk->home);
     walk->hub = hub->store;
     walk->revision = 1;
+    walk->slips = 0;
     phone_open(&walk->phone, walk->hub, &hub->env, &hub->keys);
     publish(walk, 0);
     hire(&walk->home, "zhao", MEMBER_OFFICER, badge);
