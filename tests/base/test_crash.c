@@ -1,4 +1,6 @@
 /* Each way of crashing ends the process, and leaves a report that names the right place. */
+/* For sigaltstack. */
+#define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
 #include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -11,7 +13,7 @@
 #include "base/crash_file.h"
 #include "support/check.h"
 
-enum way { WAY_ABORT, WAY_OVERFLOW, WAY_WATCHDOG };
+enum way { WAY_ABORT, WAY_OVERFLOW, WAY_WATCHDOG, WAY_OVERFLOW_IN_LIBRARY };
 
 // NOLINTNEXTLINE(misc-no-recursion): it is meant to overflow the stack.
 static int descend(int depth)
@@ -27,7 +29,14 @@ static void *crash(void *ctx)
     if (way == WAY_OVERFLOW) {
         _exit(descend(0));
     }
+    if (way == WAY_OVERFLOW_IN_LIBRARY) {
+        /* A library's thread has no stack for signals, unless a sanitizer has given it one. */
+        (void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+    }
     crash_set_place((struct crash_place){"/a/", "*", 0});
+    if (way == WAY_OVERFLOW_IN_LIBRARY) {
+        _exit(descend(0));
+    }
     if (way == WAY_WATCHDOG) {
         (void)raise(SIGSTOP);
         _exit(0);
@@ -45,6 +54,9 @@ static void check_crash(const char *path, enum way way, int number, const char *
         (void)signal(SIGSEGV, SIG_DFL); /* A sanitizer must not report this one. */
         crash_watch(path);
         if (way == WAY_OVERFLOW && crash_start_thread(&thread, crash, &way) == 0) {
+            pthread_join(thread, NULL);
+        }
+        if (way == WAY_OVERFLOW_IN_LIBRARY && pthread_create(&thread, NULL, crash, &way) == 0) {
             pthread_join(thread, NULL);
         }
         crash(&way);
@@ -85,6 +97,7 @@ int main(void)
     check_crash(path, WAY_ABORT, SIGABRT, " /a/*\n");
     check_crash(path, WAY_OVERFLOW, SIGSEGV, " -\n");
     check_crash(path, WAY_WATCHDOG, SIGABRT, " -\n");
+    check_crash(path, WAY_OVERFLOW_IN_LIBRARY, SIGSEGV, " /a/*\n");
     check_long_and_spoilt_file(fd, path);
     close(fd);
     unlink(path);

@@ -221,16 +221,24 @@ static void test_a_page_follows_its_ticket(struct world *world)
     lookup_scan(&world->app, number, "", &(struct effects){0});
     answer(world, lookup->ask_id, booked);
     CHECK(shows(world, "约好了"));
+    /* The reason for a refused cancellation is shown for as long as the booking stands. */
+    struct submission *submission = &world->app.visit.submission;
+    const char *reason = text_word(LANG_ZH, "reason", reason_word(REASON_TOO_LATE));
+    submission->state = SUBMISSION_ANSWERED;
+    submission->intent.kind = OP_CANCEL;
+    CHECK(str_copy(submission->intent.move.ticket, sizeof submission->intent.move.ticket, number));
+    submission->answer = (struct intent_answer){
+        .status = OK, .verdict = {.code = VERDICT_REFUSED, .reason = REASON_TOO_LATE}};
     /* Cancelled elsewhere: what stands there stays until the hub has said so. */
     world_event(world, (struct event){.kind = EVENT_DATA});
-    CHECK(lookup->is_asking && shows(world, "约好了"));
+    CHECK(lookup->is_asking && shows(world, "约好了") && shows(world, reason));
     int64_t first = lookup->ask_id;
     world_event(world, (struct event){.kind = EVENT_DATA});
     CHECK_INT(lookup->ask_id, first);
     answer(world, first, booked); /* of before the second change */
     CHECK(lookup->is_asking && lookup->ask_id != first);
     answer(world, lookup->ask_id, cancelled);
-    CHECK(!lookup->is_asking && shows(world, "已取消"));
+    CHECK(!lookup->is_asking && shows(world, "已取消") && !shows(world, reason));
     set_link(world, LINK_OFFLINE);
     CHECK(!lookup->is_asking && shows(world, "最新状态需联网"));
     set_link(world, LINK_ONLINE);

@@ -275,6 +275,10 @@ static void check_phones(struct history *h, const struct station *station, int s
     instant change = presence_find_change(catalogue, station, PRESENCE_PHONE, at_slot(slot));
     CHECK(change == 0 ||
           str_equal(presence_find(catalogue, station, change - 1).phone.number, phone.number));
+    /* An empty span asks about its one moment. */
+    CHECK_INT(
+        presence_holds_between(catalogue, station, PRESENCE_THERE, at_slot(slot), at_slot(slot)),
+        model_is_there(model, slot));
     size_t n = on_duty_list(catalogue, "demo", at_slot(slot), called);
     CHECK(n > 0 || (is_empty && !model->has_night_phone));
     CHECK(!model->is_away[slot] || !model->has_night_phone ||

@@ -50,6 +50,8 @@ static void test_calls_that_are_made_ring_nobody(int elders, int days)
     for (int day = 1; day <= days; day++) {
         bool is_off = day == 2 || day % 7 == 4 || day % 7 == 5;
         CHECK_STR(leap(&scene, day, 9), is_off ? "robot bundle, text " LIU_MOBILE : "");
+        CHECK(!is_off || says(read_reminders(&scene, &scene.stage.liu.member),
+                              arena_printf(&scene.arena, "call %d residents", elders)));
         for (int i = 0; i < elders; i++) {
             scene.person = all[i];
             enter(&scene, "call", "phoned");

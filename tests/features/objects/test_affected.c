@@ -72,6 +72,11 @@ static void test_a_holiday_at_another_station(struct office *office)
     office_change(office, &office->chief, CONTENT_CALENDAR, "2026",
                   "'holidays':[{'name':'节','from':'2026-12-03','until':'2026-12-03'}]");
     CHECK(is_affected(office, &office->chief, "“山上的课”: 1 booking will be cancelled"));
+    const struct station *hill =
+        catalogue_find_station(store_catalogue(office->world.hub.store), "hill");
+    CHECK(is_affected(
+        office, &office->chief,
+        arena_printf(&office->arena, "The sessions are: %s ", text_in(hill->name, LANG_EN))));
     (void)office_publish(office, &office->chief);
     CHECK_INT(count_to_tell(office, "hill"), 1);
 }

@@ -109,6 +109,20 @@ static void test_a_form_and_its_service(struct office *office)
     CHECK_STR(catalogue_find_request(read_kiosk(office), form)->facts.cost.zh, "免费");
 }
 
+static void test_a_team_and_its_form(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *form =
+        office_create(office, head, CONTENT_REQUEST, "{" FORM ",'name':'请秧歌队来演'}");
+    const char *team = office_create(
+        office, head, CONTENT_TEAM,
+        FORMAT("{'icon':'doc','page':'policies','name':'秧歌队','line':'常来演出','request':'%s'}",
+               form));
+    office_change(office, head, CONTENT_TEAM, team, "'name':'彩绸队'");
+    CHECK(review_says(head, STALE "“请秧歌队来演”"));
+    editor_do(head, "drop-all");
+}
+
 static const char *list_choices(struct office *office, const char *form)
 {
     const struct field *field = &catalogue_find_request(read_kiosk(office), form)->fields[0];
@@ -154,6 +168,7 @@ int main(void)
     test_sentences_of_her_own(&office);
     test_a_form_and_its_service(&office);
     test_the_choice_of_a_team(&office);
+    test_a_team_and_its_form(&office);
     office_close(&office);
     return check_done();
 }

@@ -264,6 +264,7 @@ static void test_pages_and_sources(void)
     start(&stage);
     const char *id = select_text(&stage, "SELECT id FROM sensor_device");
     CHECK(shows(&stage, &stage.manager, "sensors", id));
+    CHECK(!shows(&stage, &stage.manager, "sensors", text_get(LANG_EN, MSG_SENSOR_HOME_TASK)));
     CHECK(!shows(&stage, &stage.greeter, "sensors", id));
     CHECK(shows(&stage, &stage.manager, "sensors/new/t/aep/where", "place.e.e"));
     CHECK(shows(&stage, &stage.manager, "sensors/new/t/aep/in/e/2", "sensor_attach"));

@@ -394,7 +394,10 @@ static void test_the_review_names_stations_that_miss_a_change(void)
     struct editor *li = begin(&scene, ""), web;
     station_add_hill(&scene.world);
     editor_open(&web, &scene.world, li->clerk, AT_HUB);
-    editor_do(&web, "tile.report rename =随手报 review where all");
+    editor_do(&web, "@new/season =暑假 day.* day.* @review");
+    CHECK(editor_reads(&web, "暑假") && !editor_reads(&web, "用不上"));
+    editor_do(&web, "drop-all");
+    editor_do(&web, "@tiles/menu/resident/report rename =随手报 review where all");
     CHECK(editor_reads(&web, "所有驿站") && !editor_reads(&web, "用不上"));
     editor_do(&web, "@new/season =暑假 day.* day.* @review");
     CHECK(editor_reads(&web, "在山坡驿站用不上"));

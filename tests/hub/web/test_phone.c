@@ -180,6 +180,26 @@ static void test_a_shut_curtain_becomes_an_alert(void)
 
 /* ---- entries ---- */
 
+static void test_only_good_news_is_green(void)
+{
+    static const struct {
+        const char *result;
+        bool is_green;
+    } cases[] = {{"seen", true}, {"phoned", true}, {"later", false}};
+    static struct stage stage;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        stage = (struct stage){0};
+        begin(&stage);
+        enter(&stage, OP_CARE_ENTER,
+              json_pack("{sssssi}", "way", "visit", "result", cases[i].result, "day",
+                        (int)day_of_instant(stage.home.world.clock.wall)));
+        look(&stage.liu, "");
+        CHECK(says(&stage.liu, "stop done"));
+        CHECK_INT(!lacks(&stage.liu, "\"tag green\""), cases[i].is_green);
+        end(&stage);
+    }
+}
+
 static void test_an_entry_counts_once_and_for_its_own_day(void)
 {
     static struct stage stage;
@@ -414,6 +434,7 @@ int main(void)
 {
     test_she_sees_only_her_own_work();
     test_a_shut_curtain_becomes_an_alert();
+    test_only_good_news_is_green();
     test_an_entry_counts_once_and_for_its_own_day();
     test_only_a_request_takes_photos();
     test_a_form_with_photos();

@@ -123,8 +123,24 @@ static bool hides_details(struct walk *walk, int slip)
            catalogue_find_request(store_catalogue(walk->hub), view.programme) == NULL;
 }
 
+/* Each step that has not happened yet has an empty ring. */
+static void compare_progress(struct walk *walk, int slip)
+{
+    const struct ticket_description *told = describe(walk, slip, walk->hub);
+    const char *steps =
+        walk_find_element(walk, walk_read(walk, ON_PHONE, slip), "ol", "class=\"steps\"");
+    for (size_t i = 0; told->reached > 0 && i < told->progress_n; i++) {
+        const char *name = told->progress[i].name;
+        walk_expect_in(walk, slip, "the phone's progress", steps, name);
+        walk_expect_int(walk, slip, FORMAT("the ring before %s", name),
+                        strstr(steps, FORMAT("\"ring\"></span>%s<", name)) != NULL,
+                        i >= told->reached);
+    }
+}
+
 static void compare_descriptions(struct walk *walk, int slip)
 {
+    compare_progress(walk, slip);
     walk_expect(walk, slip, "the phone",
                 walk_find_text(walk, walk_read(walk, ON_PHONE, slip), "<h1"),
                 describe(walk, slip, walk->hub)->state);

@@ -287,6 +287,13 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
         walk_expect_int(walk, slip, "the place on the phone",
                         strstr(phone, find_session_place(walk, slip)) != NULL, !is_confidential);
     }
+    if (booking_is_open(status)) {
+        const char *paper = walk_look(walk, FORMAT("/slip/%s", view->ticket));
+        walk_expect_in(walk, slip, "the printed slip", paper, start);
+        walk_expect_int(walk, slip, "the slip's warning that the place is not certain",
+                        strstr(paper, "class=\"standing\"") != NULL,
+                        status != BOOKING_STATUS_BOOKED);
+    }
     if (status != BOOKING_STATUS_BOOKED) {
         walk_expect_in(walk, slip, "the booking's staff page", walk_read(walk, ON_WEB, slip), tag);
     }

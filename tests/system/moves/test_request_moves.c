@@ -173,6 +173,17 @@ static void check_words(struct walk *walk, int slip)
     }
 }
 
+/* The resident is told when the party has given the request back, until the next step. */
+static void check_return(struct walk *walk, int slip)
+{
+    struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
+    const char *words = text_get(LANG_ZH, MSG_PASSED_TOLD_BACK);
+    walk_expect_int(walk, slip, "the news that the party has given it back",
+                    strstr(walk_read(walk, ON_PHONE, slip), words) != NULL,
+                    view.status.state == REQUEST_TAKEN && view.events_len > 0 &&
+                        str_equal(view.events[view.events_len - 1].kind, JOB_EVENT_BACK));
+}
+
 static void compare(struct walk *walk, int slip)
 {
     static const struct {
@@ -203,6 +214,7 @@ static void compare(struct walk *walk, int slip)
         strstr(walk_read(walk, ON_PHONE, slip), "等驿站受理") != NULL) {
         walk_fail(walk, slip, "the resident's page", "it waits for the station, not the system");
     }
+    check_return(walk, slip);
     bool has_rated =
         db_int(store_db(walk->hub), 0,
                "SELECT count(*) FROM op WHERE ticket = ?1 AND body ->> 'rating' IS NOT NULL", "s",
