@@ -10,6 +10,7 @@ enum rules_version {
     RULES_KEPT_ESTATES,   /* The hub keeps an estate that a change of content removes. */
     RULES_SEPARATE_PLANS, /* A plan is not rebased on one that ends before it begins. */
     RULES_SENSOR_HOMES,   /* A resident's devices no longer follow a change of address. */
+    RULES_LATE_STOCK,     /* A count or move that arrives late can include a carried item. */
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

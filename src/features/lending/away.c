@@ -1,6 +1,7 @@
 #include "features/lending/away.h"
 
 #include "base/str.h"
+#include "core/domain/rules_version.h"
 #include "core/store/internal.h"
 #include "features/lending/loan_item.h"
 
@@ -157,5 +158,21 @@ void away_settle_stock(struct application *a, int64_t op, int32_t delta)
     stock_change_again(a, op, delta + is_carried);
     if (is_carried) {
         stock_add_departure(a, op, holder);
+    }
+}
+
+void away_settle_later(struct application *a, const char *station, const char *group)
+{
+    if (!is_hub(a->store) || a->verdict.rules < RULES_LATE_STOCK) {
+        return;
+    }
+    int64_t op = 0;
+    while ((op = db_int(a->store->db, 0,
+                        "SELECT t.op FROM thing_act t CROSS JOIN thing_act d ON d.op = t.op"
+                        " WHERE t.station = ?1 AND t.grp = ?2 AND t.at > ?3 AND t.op > ?4"
+                        " AND t.thing <> '' AND t.act <> 'back' AND d.act = 'moved'"
+                        " ORDER BY t.op LIMIT 1",
+                        "ssii", station, group, a->judged_at, op)) != 0) {
+        away_settle_stock(a, op, -1); /* Each of them took its item off a shelf. */
     }
 }

@@ -29,5 +29,8 @@ struct away_item away_find(struct store *store, const char *code, struct arena *
 /* Hub: sets the effect on the stock of an op about a coded item, from the acts before it. An item
  * that was carried from one station to another leaves the first one's stock. */
 void away_settle_stock(struct application *a, int64_t op, int32_t delta);
+/* Hub: a count or a move to this station can arrive after later ops about items that it included.
+ * This sets the effects of those ops again. */
+void away_settle_later(struct application *a, const char *station, const char *group);
 
 #endif

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/rules_version.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
@@ -499,6 +500,7 @@ static void said_judge(struct application *a)
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
     } else {
         accept(a, &said);
+        a->verdict.rules = is_of_staff ? RULES_LATEST : RULES_UNRECORDED;
     }
 }
 
@@ -527,6 +529,7 @@ static void count_effect(struct application *a)
     if (read_said(a, &said)) {
         stock_add_act(a, &said, said.station, said.n, 0);
         stock_count(a, &said);
+        away_settle_later(a, said.station, said.group);
         if (is_hub(a->store)) {
             a->verdict.limit = close_missing(a, &said);
         }
@@ -541,6 +544,7 @@ static void move_effect(struct application *a)
         stock_add_act(a, &said, said.to, said.n, 0);
         stock_change(a, said.station, said.group, -said.n);
         stock_change(a, said.to, said.group, said.n);
+        away_settle_later(a, said.to, said.group);
     }
 }
 

@@ -30,7 +30,8 @@ static struct verdict say(struct store *store, instant at, enum op_kind kind, co
 {
     static uint32_t tickets;
     struct verdict verdict = {.code = VERDICT_PARKED};
-    struct apply_context context = {.arrived_at = at, .by_staff = kind == OP_COUNT};
+    struct apply_context context = {.arrived_at = at,
+                                    .by_staff = kind == OP_COUNT || kind == OP_MOVE};
     char body[256], ticket[TICKET_SIZE];
     number_make(9, tickets++, ticket);
     (void)snprintf(body, sizeof body, kind == OP_LEND ? "{\"ticket\":\"%s\",%s}" : "{%.0s%s}",
@@ -333,6 +334,60 @@ static void test_carried_home_in_any_order(void)
     world_stop(&world);
 }
 
+/* An item comes home without a scan, is included in a count or a move, and is lent or breaks. */
+static void test_included_in_any_order(enum op_kind including)
+{
+    struct world world;
+    start(&world, 0);
+    struct store *hub = world.hub.store;
+    bool is_count = including == OP_COUNT;
+    for (int which = 0; which < 2 * ORDERS; which++) {
+        bool breaks = which >= ORDERS;
+        const struct {
+            enum op_kind kind;
+            const char *members;
+        } events[EVENTS] = {
+            {OP_LEND, HERE},
+            {OP_RETURN, FAR},
+            {OP_RETURN, FAR},
+            {including, is_count ? HERE "\"n\":4," : FAR "\"to\":\"demo\","},
+            {breaks ? OP_RETURN : OP_LEND, breaks ? HERE "\"how\":\"broken\"," : HERE}};
+        int order[EVENTS];
+        char group[GROUP_SIZE], members[160];
+        order_make(which % ORDERS, order);
+        (void)snprintf(group, sizeof group, "g%d", which);
+        for (int i = 0; i < EVENTS; i++) {
+            enum op_kind kind = events[order[i]].kind;
+            (void)snprintf(members, sizeof members, NEW "%s\"group\":\"%s\",\"%s\":\"G%d\"",
+                           events[order[i]].members, group, kind == including ? "by" : "thing",
+                           which);
+            CHECK_INT(say(hub, TEST_NOW + order[i], kind, members).code, VERDICT_ACCEPTED);
+        }
+        CHECK_INT(stock_left(hub, "demo", group, 4), 3);
+        CHECK_INT(stock_left(hub, "far", group, 0), is_count ? 1 : 0);
+    }
+    world_stop(&world);
+}
+
+static void test_a_late_count_of_an_earlier_release_keeps_its_effect(void)
+{
+    struct world world;
+    bool is_same = true;
+    char difference[128];
+    start(&world, 0);
+    struct store *hub = world.hub.store;
+    say(hub, TEST_NOW, OP_LEND, NEW HERE CHAIR);
+    say(hub, TEST_NOW + 1, OP_RETURN, NEW FAR CHAIR);
+    say(hub, TEST_NOW + 3, OP_LEND, NEW HERE CHAIR);
+    say(hub, TEST_NOW + 2, OP_COUNT, NEW HERE COUNT("chair"));
+    CHECK_INT(stock_left(hub, "demo", "chair", 4), 2);
+    db_run(store_db(hub), "UPDATE op SET data = json_remove(data, '$.rules') WHERE kind = 'count'",
+           "");
+    CHECK_INT(store_rebuild(hub, &is_same, difference, sizeof difference), OK);
+    CHECK_INT(stock_left(hub, "demo", "chair", 4), 3);
+    world_stop(&world);
+}
+
 /* The hub hears of a return while the only loan that it knows is lost. */
 static void test_a_late_loan_claims_its_return(void)
 {
@@ -531,6 +586,9 @@ int main(void)
     test_any_order();
     test_any_order_counted();
     test_carried_home_in_any_order();
+    test_included_in_any_order(OP_COUNT);
+    test_included_in_any_order(OP_MOVE);
+    ON_SQLITE(test_a_late_count_of_an_earlier_release_keeps_its_effect());
     test_a_late_loan_claims_its_return();
     test_a_count_mends_nothing();
     test_a_return_closes_its_own_loan();
