@@ -18,6 +18,8 @@ static const char lendables[] =
     "\"pause_days\":7,\"contact\":{\"phone\":\"required\"}}],"
     "[\"lendable\",\"far-coats\",{\"id\":\"far-coats\",\"station\":\"far\",\"group\":\"coat\","
     "\"name\":\"雨衣\",\"lent\":\"counted\",\"hours\":24,\"count\":2}],"
+    "[\"supply\",\"gloves\",{\"id\":\"gloves\",\"station\":\"demo\",\"group\":\"glove\","
+    "\"name\":\"手套\",\"count\":6}],"
     "[\"station\",\"far\",{\"id\":\"far\",\"name\":\"远站\",\"phone\":\"1\","
     "\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]";
 
@@ -408,6 +410,34 @@ static void test_a_late_loan_claims_its_return(void)
     world_stop(&world);
 }
 
+/* The kiosk's clock jumps a day ahead before it can measure the hub's again. */
+static void test_nothing_happens_after_its_arrival(void)
+{
+    struct world world;
+    start(&world, 1);
+    struct store *hub = world.hub.store;
+    world.clock.wall += DAY_S;
+    instant due_at = at_kiosk(&world, 0, OP_LEND, NEW CHAIR).due_at;
+    at_kiosk(&world, 0, OP_LEND, NEW COAT);
+    at_kiosk(&world, 0, OP_RETURN, NEW COAT);
+    CHECK_INT(at_kiosk(&world, 0, OP_HAND_OUT,
+                       "\"item\":\"gloves\",\"group\":\"glove\",\"n\":1,\"is_given\":1")
+                  .code,
+              VERDICT_ACCEPTED);
+    world.clock.wall -= DAY_S;
+    world_settle(&world);
+    CHECK_INT(loan_item_read(hub, "chair", "CHAIR001").due_at, due_at);
+    world.clock.wall += HOUR_S;
+    say(hub, world.clock.wall, OP_RETURN, NEW HERE CHAIR);
+    say(hub, world.clock.wall, OP_COUNT, NEW HERE COUNT("coat"));
+    say(hub, world.clock.wall, OP_COUNT, NEW HERE COUNT("glove"));
+    world_settle(&world);
+    CHECK(!is_out(hub) && !is_out(world.kiosks[0].store));
+    CHECK_INT(left(hub, "demo"), 3);
+    CHECK_INT(stock_left(hub, "demo", "glove", 0), 3);
+    world_stop(&world);
+}
+
 static void test_a_count_mends_nothing(void)
 {
     struct world world;
@@ -590,6 +620,7 @@ int main(void)
     test_included_in_any_order(OP_MOVE);
     ON_SQLITE(test_a_late_count_of_an_earlier_release_keeps_its_effect());
     test_a_late_loan_claims_its_return();
+    test_nothing_happens_after_its_arrival();
     test_a_count_mends_nothing();
     test_a_return_closes_its_own_loan();
     test_late();
