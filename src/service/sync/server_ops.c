@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
+#include "core/store/database/feed.h"
 #include "core/store/ops/fleet.h"
 #include "core/store/ops/parts.h"
 #include "core/store/vault.h"
@@ -143,6 +144,17 @@ static enum op_answer answer_set_back(struct handling *h, const struct op *op)
     return OP_SET_BACK;
 }
 
+/* A kiosk that missed a verdict may have read newer rows since, in a sync without this op. It
+ * writes the verdict over its ticket or queue number, so it needs that row again. */
+static void repeat_rows(struct handling *h, const struct op *op)
+{
+    int64_t seq = wire_int(json_object_get(h->body, "cursor"), "seq", 0);
+    json_t *body = json_loads(op->body, 0, NULL);
+    feed_repeat(h->server->store, "ticket", wire_text(body, "ticket"), seq);
+    feed_repeat(h->server->store, "queue", wire_text(body, "op"), seq);
+    json_decref(body);
+}
+
 static enum op_answer handle_op(struct handling *h, const struct proved_op *proved,
                                 struct buf *verdicts)
 {
@@ -175,6 +187,9 @@ static enum op_answer handle_op(struct handling *h, const struct proved_op *prov
     }
     if (status != OK) {
         return OP_UNAVAILABLE;
+    }
+    if (place == PLACE_HEARD) {
+        repeat_rows(h, &op->op);
     }
     put_verdict(verdicts, &op->op.id, &verdict);
     return OP_ANSWERED;

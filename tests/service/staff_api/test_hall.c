@@ -187,6 +187,33 @@ static void test_two_clerks_call_one_number(void)
     world_stop(&world);
 }
 
+/* While an alarm rings, the first sync after a start has only the first op, but all new rows. */
+static void test_a_late_refusal_hides_no_second_call(void)
+{
+    struct world world;
+    struct clerk clerk;
+    struct queue_state state;
+    start(&world, &clerk);
+    struct intent take = {.kind = OP_QUEUE, .queue.id = "desk"};
+    struct intent_answer taken = decide(&world, &take);
+    struct intent again = of_staff(&clerk, OP_QUEUE_CALL, "", &taken.op), call = again;
+    str_copy(call.work.to, sizeof call.work.to, QUEUE_TO_NEXT);
+    submit(&world, 1, &call);
+    CHECK(link_settle(&world.kiosks[1], &world.hub));
+    submit(&world, 0, &take);
+    submit(&world, 0, &call);
+    CHECK(link_exchange(&world.kiosks[0], &world.hub, true));
+    world.clock.wall += 20;
+    submit(&world, 1, &again);
+    CHECK(link_settle(&world.kiosks[1], &world.hub));
+    submit(&world, 0, &(struct intent){.kind = OP_SOS});
+    world_restart_kiosk(&world, 0);
+    world_settle(&world);
+    queue_read(world.kiosks[0].store, "desk", world.clock.wall, &state);
+    CHECK_INT(state.called[0].called_at, world.clock.wall);
+    world_stop(&world);
+}
+
 /* A kiosk gets them 60 at a time, and is told how many follow. */
 static void test_every_session_can_be_called_off(void)
 {
@@ -299,6 +326,7 @@ int main(void)
     test_a_new_letter_without_a_network();
     test_numbers_after_a_restore();
     test_two_clerks_call_one_number();
+    test_a_late_refusal_hides_no_second_call();
     test_every_session_can_be_called_off();
     test_only_who_was_named_collects();
     return check_done();

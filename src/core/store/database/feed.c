@@ -109,6 +109,16 @@ void feed_mark_ticket(struct store *store, const char *ticket)
     feed_mark(store, "ticket", ticket);
 }
 
+void feed_repeat(struct store *store, const char *table, const char *key, int64_t seq)
+{
+    if (key[0] != '\0' &&
+        db_int(store->db, 0,
+               "SELECT 1 FROM feed WHERE tbl = ?1 AND key = ?2 AND seq <= ?3 AND deleted = 0",
+               "ssi", table, key, seq) != 0) {
+        feed_mark(store, table, key);
+    }
+}
+
 /* ---- runs ---- */
 
 #define META_STARTS "starts"

@@ -29,6 +29,8 @@ enum status feed_run_start(struct store *store) MUST_CHECK;
 /* How often the hub was started. */
 int64_t feed_starts(struct store *store);
 int64_t feed_head(struct store *store);
+/* Within a batch: sends a row again if a cursor at this seq has already passed it. */
+void feed_repeat(struct store *store, const char *table, const char *key, int64_t seq);
 /* Whether there is anything after the cursor for this kiosk. */
 bool feed_has_news(struct store *store, const char *kiosk, const char *station,
                    const struct feed_cursor *cursor);
