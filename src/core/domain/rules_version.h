@@ -11,6 +11,7 @@ enum rules_version {
     RULES_SEPARATE_PLANS, /* A plan is not rebased on one that ends before it begins. */
     RULES_SENSOR_HOMES,   /* A resident's devices no longer follow a change of address. */
     RULES_LATE_STOCK,     /* A count or move that arrives late can include a carried item. */
+    RULES_GROUP_JOBS,     /* An op from before a restore cannot bypass a group's lead or job. */
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

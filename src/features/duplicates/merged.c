@@ -314,8 +314,7 @@ bool merged_has_lost_job(struct store *store, const char *ticket)
 static void vet(struct application *a)
 {
     struct request_ties ties;
-    bool ends_job = request_move_ends_job(a->kind) ||
-                    (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
+    bool ends_job = is_hub(a->store) && request_passed_is_bypassed(a);
     bool needs_lead = a->kind == OP_JOB_PASS || a->kind == OP_NEED_ORDER;
     bool has_words =
         a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_REOPEN || a->kind == OP_DELAY;
@@ -327,7 +326,7 @@ static void vet(struct application *a)
     bool is_lead = str_equal(ties.lead, a->body.ticket);
     bool drops_job = a->kind == OP_WITHDRAW && is_lead && ties.has_job;
     a->verdict.concerns_others = a->verdict.concerns_others || has_words || drops_job;
-    if (!is_lead && (needs_lead || (ends_job && ties.has_job))) {
+    if (!is_lead && (needs_lead || ends_job)) {
         verdict_set(a, VERDICT_REFUSED, needs_lead ? REASON_NOT_ALLOWED_NOW : REASON_WITH_OUTSIDER);
     }
 }
@@ -461,6 +460,10 @@ static void apply(struct application *a)
     if (!is_hub(a->store) || !request_ties_read(a->store, into, &lead) ||
         !request_ties_read(a->store, a->body.ticket, &duplicate) || !lead.is_open ||
         !duplicate.is_open) {
+        return;
+    }
+    bool has_own_job = duplicate.has_job && str_equal(duplicate.lead, a->body.ticket);
+    if ((has_own_job || !str_equal(lead.lead, into)) && request_passed_set_aside(a)) {
         return;
     }
     bool is_sooner = duplicate.due_at != 0 && (lead.due_at == 0 || duplicate.due_at < lead.due_at);

@@ -1,6 +1,7 @@
 #include "features/requests/passed.h"
 
 #include "base/str.h"
+#include "core/domain/rules_version.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 
@@ -121,4 +122,24 @@ void request_passed_follow(struct application *a, enum request_state to)
     } else if (a->kind == OP_REFUSE && row_int(a->body.json, "referred") == 1) {
         db_run(a->store->db, "UPDATE request SET is_referred = 1 WHERE ticket = ?1", "s", ticket);
     }
+}
+
+bool request_passed_set_aside(struct application *a)
+{
+    if (a->store->is_rebuilding) {
+        return a->verdict.rules >= RULES_GROUP_JOBS;
+    }
+    a->verdict.rules = RULES_LATEST;
+    staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
+    return true;
+}
+
+bool request_passed_is_bypassed(const struct application *a)
+{
+    bool ends_job = request_move_ends_job(a->kind) ||
+                    (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
+    return ends_job && db_int(a->store->db, 0,
+                              "SELECT 1 FROM request r JOIN job j ON j.ticket = r.merged_into"
+                              " AND j.is_current = 1 WHERE r.ticket = ?1 LIMIT 1",
+                              "s", a->body.ticket) != 0;
 }

@@ -27,4 +27,11 @@ void request_passed_dispute(struct application *a);
 /* After any other move. `to` is the request's state now. */
 void request_passed_follow(struct application *a, enum request_state to);
 
+/* After a restore, a kiosk can supply an accepted op that a newer merge or job forbids. This tells
+ * staff and returns true, and the op must then change nothing. It returns false in a rebuild if an
+ * earlier release let the op take effect. */
+bool request_passed_set_aside(struct application *a);
+/* Whether this op would end a job from a duplicate, although the job belongs to the lead. */
+bool request_passed_is_bypassed(const struct application *a);
+
 #endif

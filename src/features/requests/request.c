@@ -391,6 +391,9 @@ static void move_effect(struct application *a)
         staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
         return;
     }
+    if (request_passed_is_bypassed(a) && request_passed_set_aside(a)) {
+        return;
+    }
     if (row.is_finished && (a->kind == OP_REOPEN || a->kind == OP_REDO)) {
         request_passed_dispute(a);
         return;

@@ -227,6 +227,39 @@ static void test_work_of_outsiders_and_visits_stand_in_the_way(struct stage *s)
     CHECK_INT(merge(s, s->b, s->a), REASON_VISIT_AGREED);
 }
 
+/* The hub accepted this op before a restore, and now gets it again with its verdict. */
+static void check_set_aside(struct stage *s, enum op_kind kind, const char *ticket,
+                            const char *more)
+{
+    instant now = s->world.clock.wall;
+    struct verdict verdict, recorded = {.code = VERDICT_ACCEPTED, .judged_at = now, .left = -1};
+    struct apply_context context = {
+        .arrived_at = now, .by_staff = true, .proof = PROOF_GENUINE, .recorded = &recorded};
+    const char *body = arena_printf(&s->arena, "{\"ticket\":\"%s\",%s}", ticket, more);
+    int64_t tasks = world_staff(&s->world, "excess", ticket);
+    CHECK_INT(store_submit(hub_of(s), kind, body, NULL, &context, NULL, &verdict), OK);
+    world_settle(&s->world);
+    CHECK_INT(world_staff(&s->world, "excess", ticket), tasks + 1);
+    check_states(s, "taken", "taken");
+    CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM job WHERE is_current = 1"), 1);
+    CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM request WHERE merged_into <> ''"), 1);
+}
+
+static void test_no_step_from_before_a_restore_passes_a_job_by(struct stage *s)
+{
+    char third[TICKET_SIZE];
+    CHECK_INT(file_as(&s->world, "leak", "", "", third).code, VERDICT_ACCEPTED);
+    CHECK_INT(say(s, OP_JOB_PASS, s->a, ",\"by\":\"li\",\"desk\":\"plumber\"").reason, REASON_NONE);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    check_set_aside(s, OP_MERGE, third,
+                    arena_printf(&s->arena, "\"by\":\"li\",\"into\":\"%s\"", s->b));
+    check_set_aside(s, OP_MERGE, s->a,
+                    arena_printf(&s->arena, "\"by\":\"li\",\"into\":\"%s\"", third));
+    check_set_aside(s, OP_TRANSFER, s->b, "\"by\":\"li\",\"to\":\"wang\",\"note\":\"yours\"");
+    check_set_aside(s, OP_REFUSE, s->b, "\"by\":\"li\",\"note\":\"not ours\"");
+    check_set_aside(s, OP_DONE, s->b, "\"by\":\"li\",\"note\":\"mended\"");
+}
+
 static void test_a_duplicate_never_closes_before_it_was_filed(struct stage *s)
 {
     char late[TICKET_SIZE];
@@ -495,6 +528,7 @@ int main(void)
         test_a_step_from_an_offline_kiosk_moves_both,
         test_a_colleague_who_leaves_frees_both,
         test_work_of_outsiders_and_visits_stand_in_the_way,
+        test_no_step_from_before_a_restore_passes_a_job_by,
         test_a_duplicate_never_closes_before_it_was_filed,
         test_staff_see_a_referral_also_offline,
         test_a_duplicate_shares_the_referral,
