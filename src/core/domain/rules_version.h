@@ -12,6 +12,7 @@ enum rules_version {
     RULES_SENSOR_HOMES,   /* A resident's devices no longer follow a change of address. */
     RULES_LATE_STOCK,     /* A count or move that arrives late can include a carried item. */
     RULES_GROUP_JOBS,     /* An op from before a restore cannot bypass a group's lead or job. */
+    RULES_ENDED_CLAIMS,   /* A wish that is resumed drops a claim that was given up. */
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/domain/rules_version.h"
 #include "core/i18n/phrase.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
@@ -223,6 +224,13 @@ static void resume(struct application *a, const struct wall *wall, struct postin
         move(a, posting->claim, OP_REDO, NOTE(note));
     }
     tell_followers(a, posting, NOTE(note));
+    /* A claim that was given up while the wish counted as fulfilled would never lapse. */
+    int claim = state_of(a->store, posting->claim);
+    if (claim >= 0 && request_is_given_up((enum request_state)claim) &&
+        (!a->store->is_rebuilding || a->verdict.rules >= RULES_ENDED_CLAIMS)) {
+        a->verdict.rules = RULES_LATEST;
+        course_release(a, wall, posting, "");
+    }
 }
 
 void course_undo(struct application *a, const struct wall *wall, struct posting *posting,

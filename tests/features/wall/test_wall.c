@@ -157,6 +157,28 @@ static void stop(struct stage *stage)
     arena_fini(&stage->arena);
 }
 
+/* An earlier release, or a hub before its restore, has let the claim be reopened by itself. */
+static void test_a_resumed_wish_drops_a_withdrawn_claim(void)
+{
+    struct stage stage;
+    start_with_wish(&stage);
+    struct made made = claim(&stage, 0);
+    CHECK_INT(reason_of(&stage, made), REASON_NONE);
+    CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"c\""), REASON_NONE);
+    instant now = stage.world.clock.wall;
+    struct verdict verdict, recorded = {.code = VERDICT_ACCEPTED, .judged_at = now};
+    struct apply_context context = {.arrived_at = now, .by_staff = true, .recorded = &recorded};
+    const char *body = arena_printf(
+        &stage.arena, "{\"ticket\":\"%s\",\"by\":\"li\",\"note\":\"again\"}", made.answer.ticket);
+    CHECK_INT(store_submit(stage.world.hub.store, OP_REDO, body, NULL, &context, NULL, &verdict),
+              OK);
+    CHECK_INT(by_slip(&stage, OP_WITHDRAW, made.answer.ticket), REASON_NONE);
+    CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"c\",\"undo\":1"), REASON_NONE);
+    CHECK_STR(seen(&stage).claim, "");
+    CHECK_INT(reason_of(&stage, claim(&stage, 1)), REASON_NONE);
+    stop(&stage);
+}
+
 static void test_claimed_once(void)
 {
     struct stage stage;
@@ -318,6 +340,7 @@ static void test_touches(void)
 int main(void)
 {
     test_claimed_once();
+    test_a_resumed_wish_drops_a_withdrawn_claim();
     test_notes_follow_the_wish();
     test_at_the_desk();
     test_wish_withdrawn();
