@@ -217,7 +217,7 @@ void parties_act(struct world *world)
 
 /* clang-format off */
 /* Since it was last reopened, staff have closed it, or a party has finished and the resident has
- * confirmed that. */
+ * confirmed that. A wish and its claim also end when staff deliver or complete the wish. */
 static void check_done(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,
@@ -226,7 +226,12 @@ static void check_done(struct world *world, struct db *db)
         "  AND" ACCEPTED("d", "'done'") " AND d.turn" SINCE_REOPENED ")"
         " AND NOT EXISTS (SELECT 1 FROM op f JOIN op c ON c.ticket = f.ticket AND c.turn > f.turn"
         "  WHERE f.ticket = r.ticket AND" ACCEPTED("f", "'job_finish'")
-        "  AND" ACCEPTED("c", "'confirm'") " AND f.turn" SINCE_REOPENED ")",
+        "  AND" ACCEPTED("c", "'confirm'") " AND f.turn" SINCE_REOPENED ")"
+        " AND NOT EXISTS (SELECT 1 FROM posting p CROSS JOIN op s WHERE (p.source = r.ticket"
+        "  OR p.id IN (SELECT posting FROM posting_answer WHERE ticket = r.ticket))"
+        "  AND ((" ACCEPTED("s", "'posting_step'") " AND s.body ->> 'posting' = p.id"
+        "   AND s.body ->> 'step' = 'delivered') OR (s.ticket = p.source AND s.ticket <> r.ticket"
+        "   AND" ACCEPTED("s", "'done', 'confirm'") ")) AND s.turn" SINCE_REOPENED ")",
         "a request counts as done that nobody finished");
     expect_no_rows(world, db,
         "SELECT j.ticket, 'by ' || j.party FROM job j JOIN op p ON p.n = j.op"

@@ -129,7 +129,8 @@ static void put_community(struct buf *out, bool has_cases)
     put_row(
         out, "wall", "wishes",
         "\"station\":\"demo\",\"request\":\"shopping\",\"neighbours\":\"claim\",\"answers\":\"claim\","
-        "\"steps\":[{\"id\":\"posted\"},{\"id\":\"claimed\"},{\"id\":\"delivered\"}]");
+        "\"steps\":[{\"id\":\"posted\"},{\"id\":\"claimed\"},"
+        "{\"id\":\"delivered\",\"name\":\"Delivered\"}]");
 }
 
 void programme_publish_body(int64_t revision, bool has_cases, struct buf *out)
