@@ -61,13 +61,15 @@ class ResidentTextsTest(MemberTest):
         self.kiosk.end_visit()
         self.sign_in(self.kiosk, *self.badge)
         self.assertIn("没有要通知的人", self.kiosk.tap("staff.tell").text())
-        self.kiosk.end_visit()
+        # A leap in time ends a running kiosk's sync, and its offline banner then moves the buttons.
+        self.kiosk.stop()
 
         def has_failed():
             self.stage.clocks.pass_s(200)
             self.hub.enrol()  # wakes the hub
             return self.hub.rows("SELECT 1 FROM told WHERE result = 'undelivered'")
         wait_until(has_failed, "the carrier's report")
+        self.kiosk.start().wait_online()
         self.sign_in(self.kiosk, *self.badge)
         self.assertIn("短信没送到", self.kiosk.tap("staff.tell").text())
 
