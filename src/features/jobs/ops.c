@@ -187,7 +187,11 @@ static void pass_on(struct application *a)
 {
     const char *ticket = a->body.ticket;
     struct application passing = *a;
-    if (!is_hub(a->store) || !is_request_open(a)) {
+    if (!is_hub(a->store)) {
+        return;
+    }
+    if (!is_request_open(a)) { /* It was closed or merged after a restore. */
+        staff_add(a, "excess", ticket, op_kind_word(a->kind));
         return;
     }
     request_passed_add_step(a, a->n, 0, text_of(a, "words"));

@@ -255,6 +255,7 @@ static void test_no_step_from_before_a_restore_passes_a_job_by(struct stage *s)
                     arena_printf(&s->arena, "\"by\":\"li\",\"into\":\"%s\"", s->b));
     check_set_aside(s, OP_MERGE, s->a,
                     arena_printf(&s->arena, "\"by\":\"li\",\"into\":\"%s\"", third));
+    check_set_aside(s, OP_JOB_PASS, s->b, "\"by\":\"li\",\"desk\":\"roofer\"");
     check_set_aside(s, OP_TRANSFER, s->b, "\"by\":\"li\",\"to\":\"wang\",\"note\":\"yours\"");
     check_set_aside(s, OP_REFUSE, s->b, "\"by\":\"li\",\"note\":\"not ours\"");
     check_set_aside(s, OP_DONE, s->b, "\"by\":\"li\",\"note\":\"mended\"");
