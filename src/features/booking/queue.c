@@ -114,7 +114,8 @@ static void call_effect(struct application *a)
     mark(a, &a->body.op);
 }
 
-/* Kiosk: a colleague was quicker, so the screens here show the time of that call. */
+/* Kiosk: the screens show the hub's time of a call. It differs if a colleague was quicker, or if
+ * the clock here was wrong. */
 static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
 {
     if (verdict->reason == REASON_ALREADY_CALLED) {
@@ -122,6 +123,11 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
                "UPDATE queue_number SET called_at = ?2"
                " WHERE lower(hex(id)) = (SELECT body ->> 'op' FROM op WHERE n = ?1)",
                "ii", op, verdict->until);
+    } else if (verdict->code == VERDICT_ACCEPTED) {
+        db_run(store->db,
+               "UPDATE queue_number SET called_at = ?2 WHERE (lower(hex(id)), called_at) ="
+               " (SELECT body ->> 'op', wall + coalesce(offset_s, 0) FROM op WHERE n = ?1)",
+               "ii", op, verdict->judged_at);
     }
 }
 
@@ -241,7 +247,7 @@ static void merge_number(struct store *store, const char *key, const char *text,
         db_run(store->db,
                "INSERT INTO queue_number(id, station, kiosk, queue, number, at, place, called_at)"
                " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT(id) DO UPDATE"
-               " SET place = excluded.place,"
+               " SET at = excluded.at, place = excluded.place,"
                " called_at = CASE WHEN queue_number.called_at > excluded.called_at"
                " THEN queue_number.called_at ELSE excluded.called_at END",
                "bsssiiii", id.bytes, sizeof id.bytes, row_text(body, "station"),

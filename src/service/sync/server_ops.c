@@ -112,13 +112,18 @@ static enum status apply(struct handling *h, const struct wire_op *op, struct ve
 {
     struct member member;
     bool by_staff = is_by_staff(h, op, &member);
+    /* A kiosk whose clock has jumped ahead dates its verdicts in the future. The op would then
+     * count as later than the next steps, such as a loan's return or a request's completion. */
+    instant now = server_now(h);
+    struct verdict recorded = op->verdict;
+    recorded.judged_at = recorded.judged_at > now ? now : recorded.judged_at;
     /* What staff sign about a ticket that is still on its way waits for it. */
-    struct apply_context context = {.arrived_at = server_now(h),
+    struct apply_context context = {.arrived_at = now,
                                     .proof =
                                         by_staff ? PROOF_GENUINE : server_prove(h, op->op.body),
                                     .by_staff = by_staff,
                                     .member = by_staff ? member.id : NULL,
-                                    .recorded = op->is_recorded ? &op->verdict : NULL};
+                                    .recorded = op->is_recorded ? &recorded : NULL};
     if (plant_is(h->server->env, PLANT_JUDGED_AGAIN)) {
         context.recorded = NULL;
     }

@@ -214,6 +214,30 @@ static void test_a_late_refusal_hides_no_second_call(void)
     world_stop(&world);
 }
 
+/* The kiosk's clock jumps ahead before it can measure the hub's again. */
+static void test_no_number_is_taken_or_called_in_the_future(const char *to)
+{
+    struct world world;
+    struct clerk clerk;
+    struct queue_state state;
+    start(&world, &clerk);
+    world.clock.wall += HOUR_S;
+    struct intent_answer taken =
+        submit(&world, 0, &(struct intent){.kind = OP_QUEUE, .queue.id = "desk"});
+    struct intent call = of_staff(&clerk, OP_QUEUE_CALL, "", &taken.op);
+    str_copy(call.work.to, sizeof call.work.to, to);
+    submit(&world, 0, &call);
+    world.clock.wall -= HOUR_S;
+    world_settle(&world);
+    for (int i = 0; i < 3; i++) {
+        queue_read(i < 2 ? world.kiosks[i].store : world.hub.store, "desk", world.clock.wall,
+                   &state);
+        CHECK_INT(state.called[0].taken_at, world.clock.wall);
+        CHECK_INT(state.called[0].called_at, world.clock.wall);
+    }
+    world_stop(&world);
+}
+
 /* A kiosk gets them 60 at a time, and is told how many follow. */
 static void test_every_session_can_be_called_off(void)
 {
@@ -327,6 +351,8 @@ int main(void)
     test_numbers_after_a_restore();
     test_two_clerks_call_one_number();
     test_a_late_refusal_hides_no_second_call();
+    test_no_number_is_taken_or_called_in_the_future(QUEUE_TO_NEXT);
+    test_no_number_is_taken_or_called_in_the_future("");
     test_every_session_can_be_called_off();
     test_only_who_was_named_collects();
     return check_done();

@@ -293,16 +293,6 @@ static void judge_anew(struct application *a)
     vet(a);
 }
 
-/* A kiosk whose clock has jumped ahead dates its verdicts in the future. Loans and stock follow the
- * order of those dates, so no return or count could end such a loan or correct such a stock. */
-static void limit_recorded_time(struct application *a)
-{
-    bool moves_stock = a->kind == OP_LEND || a->kind == OP_RETURN || a->kind == OP_HAND_OUT;
-    if (moves_stock && is_hub(a->store) && a->judged_at > a->context->arrived_at) {
-        a->judged_at = a->verdict.judged_at = a->context->arrived_at;
-    }
-}
-
 static void judge(struct application *a)
 {
     int kind = op_kind_parse(a->op->kind);
@@ -340,7 +330,6 @@ static void judge(struct application *a)
             park(a, REASON_NO_RIGHT);
         } else {
             a->verdict = *a->context->recorded;
-            limit_recorded_time(a);
         }
         return;
     }
