@@ -83,6 +83,7 @@ struct application {
     instant judged_at;
     bool has_clock;
     bool has_session; /* book: its row is there */
+    bool is_reduced;  /* rebook: the booking only draws places again that it already had */
     bool stays_open;  /* its envelope is needed until something else closes the ticket */
     instant over_at;  /* when the time of the envelope begins to run out; 0: not known yet */
     struct verdict verdict;

@@ -75,7 +75,7 @@ void pool_draw(struct application *a, const char *session, const char *owner, in
         }
         left = pool_balance(store, session, "hub", 0);
     }
-    if (left < 0) {
+    if (left < 0 && !a->is_reduced) {
         /* It was promised, so it holds; a person has to find a chair. */
         staff_add(a, "excess", ticket, session);
     }

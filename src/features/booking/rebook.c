@@ -250,7 +250,9 @@ static void change_to(struct application *a, const struct booking_row *was,
     write_change(a->store, ticket, session, a->body.seats, plan);
     if (booking_read(a, ticket, &now)) {
         slots_set(a, ticket, &now, plan->ends_at);
+        a->is_reduced = !is_moved && a->body.seats <= was->seats && until <= was->facts.ends_at;
         booking_move(a, ticket, &now, state);
+        a->is_reduced = false;
     }
     db_run(a->store->db,
            "UPDATE booking AS b SET pool = 'hub' WHERE ticket = ?1 AND " BOOKING_HAS_PLACE, "s",

@@ -262,11 +262,31 @@ static void test_verdict_again(void)
     world_stop(&world);
 }
 
+/* Staff have lowered the capacity and know of the excess. A party that shrinks is not its cause. */
+static void test_fewer_in_an_overbooked_session(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    world_start(&world, 1);
+    link_book(&world.kiosks[0], large, 4, "hub", 1, ticket);
+    link_book(&world.kiosks[0], large, 3, "hub", 2, ticket);
+    world_settle(&world);
+    fixture_publish(world.hub.store, 2, 4);
+    world_settle(&world);
+    rebook(&world, 0, ticket, large, 1);
+    world_settle(&world);
+    CHECK_BOOKING(&world, 0, ticket, large, 1, "booked");
+    CHECK_INT(world_staff(&world, "excess", large), 1);
+    CHECK_INT(world_staff(&world, "excess", ticket), 0);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_date_and_party();
     test_old_one_stands();
     test_own_pool_and_limit();
+    test_fewer_in_an_overbooked_session();
     test_twice();
     test_from_the_list();
     test_restored();
