@@ -55,6 +55,18 @@ void world_stop(struct world *world)
     fixture_remove(world->folder);
 }
 
+void world_replay_as_released(struct world *world, enum op_kind kind)
+{
+    bool is_same = true;
+    char difference[128];
+    db_run(store_db(world->hub.store),
+           "UPDATE op SET data = replace(data, '\"rules\":', '\"unread\":') WHERE kind = ?1", "s",
+           op_kind_word(kind));
+    if (store_rebuild(world->hub.store, &is_same, difference, sizeof difference) != OK) {
+        abort();
+    }
+}
+
 static bool is_quiet(struct world *world, int64_t head)
 {
     for (int i = 0; i < world->kiosks_len; i++) {

@@ -24,6 +24,8 @@ void world_start(struct world *world, int kiosks);
 void world_start_with(struct world *world, int kiosks, const char *objects);
 /* Checks world_holds and the pages (support/bystanders.h) first when the hub is open. */
 void world_stop(struct world *world);
+/* Rebuilds the hub as if a release without versions of rules had stored the ops of this kind. */
+void world_replay_as_released(struct world *world, enum op_kind kind);
 /* Everybody exchanges until there is nothing more to say. */
 void world_settle(struct world *world);
 /* One step of the hub without requests: what is due by its clock happens. */

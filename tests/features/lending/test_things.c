@@ -374,8 +374,6 @@ static void test_included_in_any_order(enum op_kind including)
 static void test_a_late_count_of_an_earlier_release_keeps_its_effect(void)
 {
     struct world world;
-    bool is_same = true;
-    char difference[128];
     start(&world, 0);
     struct store *hub = world.hub.store;
     say(hub, TEST_NOW, OP_LEND, NEW HERE CHAIR);
@@ -383,9 +381,7 @@ static void test_a_late_count_of_an_earlier_release_keeps_its_effect(void)
     say(hub, TEST_NOW + 3, OP_LEND, NEW HERE CHAIR);
     say(hub, TEST_NOW + 2, OP_COUNT, NEW HERE COUNT("chair"));
     CHECK_INT(stock_left(hub, "demo", "chair", 4), 2);
-    db_run(store_db(hub), "UPDATE op SET data = json_remove(data, '$.rules') WHERE kind = 'count'",
-           "");
-    CHECK_INT(store_rebuild(hub, &is_same, difference, sizeof difference), OK);
+    world_replay_as_released(&world, OP_COUNT);
     CHECK_INT(stock_left(hub, "demo", "chair", 4), 3);
     world_stop(&world);
 }
@@ -618,7 +614,7 @@ int main(void)
     test_carried_home_in_any_order();
     test_included_in_any_order(OP_COUNT);
     test_included_in_any_order(OP_MOVE);
-    ON_SQLITE(test_a_late_count_of_an_earlier_release_keeps_its_effect());
+    test_a_late_count_of_an_earlier_release_keeps_its_effect();
     test_a_late_loan_claims_its_return();
     test_nothing_happens_after_its_arrival();
     test_a_count_mends_nothing();

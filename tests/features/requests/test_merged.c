@@ -259,6 +259,9 @@ static void test_no_step_from_before_a_restore_passes_a_job_by(struct stage *s)
     check_set_aside(s, OP_TRANSFER, s->b, "\"by\":\"li\",\"to\":\"wang\",\"note\":\"yours\"");
     check_set_aside(s, OP_REFUSE, s->b, "\"by\":\"li\",\"note\":\"not ours\"");
     check_set_aside(s, OP_DONE, s->b, "\"by\":\"li\",\"note\":\"mended\"");
+    CHECK(world_holds(&s->world));
+    world_replay_as_released(&s->world, OP_DONE);
+    CHECK_STR(world_state(hub_of(s), s->b), "done");
 }
 
 static void test_a_duplicate_never_closes_before_it_was_filed(struct stage *s)

@@ -158,7 +158,7 @@ static void stop(struct stage *stage)
 }
 
 /* An earlier release, or a hub before its restore, has let the claim be reopened by itself. */
-static void test_a_resumed_wish_drops_a_withdrawn_claim(void)
+static void test_a_resumed_wish_drops_a_withdrawn_claim(bool is_resumed_by_a_release)
 {
     struct stage stage;
     start_with_wish(&stage);
@@ -175,7 +175,14 @@ static void test_a_resumed_wish_drops_a_withdrawn_claim(void)
     CHECK_INT(by_slip(&stage, OP_WITHDRAW, made.answer.ticket), REASON_NONE);
     CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"c\",\"undo\":1"), REASON_NONE);
     CHECK_STR(seen(&stage).claim, "");
-    CHECK_INT(reason_of(&stage, claim(&stage, 1)), REASON_NONE);
+    if (is_resumed_by_a_release) {
+        struct posting posting;
+        world_replay_as_released(&stage.world, OP_POSTING_STEP);
+        CHECK(posting_find(stage.world.hub.store, stage.id, &stage.arena, &posting));
+        CHECK_STR(posting.claim, made.answer.ticket);
+    } else {
+        CHECK_INT(reason_of(&stage, claim(&stage, 1)), REASON_NONE);
+    }
     stop(&stage);
 }
 
@@ -340,7 +347,8 @@ static void test_touches(void)
 int main(void)
 {
     test_claimed_once();
-    test_a_resumed_wish_drops_a_withdrawn_claim();
+    test_a_resumed_wish_drops_a_withdrawn_claim(false);
+    test_a_resumed_wish_drops_a_withdrawn_claim(true);
     test_notes_follow_the_wish();
     test_at_the_desk();
     test_wish_withdrawn();
