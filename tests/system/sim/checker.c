@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/session_plan.h"
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
@@ -94,6 +95,33 @@ void expect_no_rows(struct world *world, struct db *db, const char *sql, const c
 #define HAS_RETURNED                                                                               \
     "EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = i.ref AND e.kind = 'held')"
 
+/* Nobody can book a date that has left the timetable, so its places are not short. */
+static void check_recalls(struct world *world, struct db *db)
+{
+    int64_t faults = vfs_faults(world->hub.vfs);
+    struct session_plan plan;
+    struct query *query =
+        db_query(db,
+                 "SELECT p.session, p.owner || ' keeps ' || (p.granted - p.returned - p.drawn)"
+                 " FROM pool p JOIN pool h ON h.session = p.session AND h.owner = 'hub'"
+                 " JOIN session s ON s.id = p.session"
+                 " JOIN content c ON c.kind IN('series','room') AND c.id = s.programme"
+                 " WHERE p.owner <> 'hub' AND p.recall = 0"
+                 " AND p.granted - p.returned - p.drawn > 0"
+                 " AND h.granted - h.returned - h.drawn < c.body ->> 'party_max'",
+                 "");
+    while (query_next(query)) {
+        if (catalogue_find_session(store_catalogue(world->hub.ctl), query_text(query, 0), &plan)) {
+            violation(world, "H", "places are short and those lent are not asked back: %s %s",
+                      query_text(query, 0), query_text(query, 1));
+        }
+    }
+    if (db_status(db) != OK && vfs_faults(world->hub.vfs) == faults) {
+        violation(world, "H", "the lent places cannot be read");
+    }
+    db_clear(db);
+}
+
 static void check_places(struct world *world, struct db *db)
 {
     expect_no_rows(
@@ -113,15 +141,7 @@ static void check_places(struct world *world, struct db *db)
                    " coalesce(sum(seats), 0), count(*) FROM booking b WHERE b.session = s.id"
                    " AND b.state = 'waiting')",
                    "waiting list miscounted");
-    expect_no_rows(world, db,
-                   "SELECT p.session, p.owner || ' keeps ' || (p.granted - p.returned - p.drawn)"
-                   " FROM pool p JOIN pool h ON h.session = p.session AND h.owner = 'hub'"
-                   " JOIN session s ON s.id = p.session"
-                   " JOIN content c ON c.kind IN('series','room') AND c.id = s.programme"
-                   " WHERE p.owner <> 'hub' AND p.recall = 0"
-                   " AND p.granted - p.returned - p.drawn > 0"
-                   " AND h.granted - h.returned - h.drawn < c.body ->> 'party_max'",
-                   "places are short and those lent are not asked back");
+    check_recalls(world, db);
     /* Only who was set back may have promised what had been promised before. */
     if (world->has_old_copies) {
         expect_no_rows(
@@ -311,7 +331,12 @@ static void check_promise(struct world *world, struct db *db, const struct told 
                " UNION ALL SELECT 1 FROM ticket_event WHERE ticket = ?1"
                " AND kind IN('merge', 'reclassify')",
                "s", told->ticket) != 0;
-    if (!is_booking && !is_due_anew && due_at != told->due_at) {
+    /* If a fulfilled wish is resumed after its claim's time, the claim gets another day. */
+    if (!is_booking && !is_due_anew && due_at != told->due_at &&
+        db_int(db, 0,
+               "SELECT 1 FROM ticket_event e JOIN op o ON o.n = e.turn / 1024 WHERE e.ticket = ?1"
+               " AND e.kind = 'reply' AND o.kind <> 'reply' AND e.at >= ?2 AND e.at + 86400 = ?3",
+               "sii", told->ticket, told->due_at, due_at) == 0) {
         violation(world, "H", "op %s: %s is due at another time", id, told->ticket);
     }
 }
