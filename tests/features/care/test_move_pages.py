@@ -27,6 +27,8 @@ MORE_KINDS = """  kinds:
 CLASS = "hardships: [{id: rs-alone, name: {zh: 独居老人, en: Seniors living alone}}]\n"
 ESTATE = "linhe-yard"
 LEDGER = "/counter/ledger/"
+OLD_ROOM = r"(?a:\b501\b)"  # These digits can also be part of a random id or token.
+OF_THE_OLD_STATION = "咳嗽|低保|用药|纺机|" + OLD_ROOM
 DAY_S = 24 * 3600
 
 
@@ -112,7 +114,8 @@ class Moving(Station):
         page = self.read(self.near, "moves/in/" + self.wang)
         self.assertRegex(page, "(?s)王秀兰.*李建华.*女儿家.*子女.*要人背或抬.*五天一访.*蓝色守护")
         for path in "moves/in/", "moves/accept/", "care/file/", "moves/out/":
-            self.assertNotRegex(self.read(self.near, path + self.wang), "咳嗽|低保|用药|纺机|501")
+            self.assertNotRegex(self.read(self.near, path + self.wang), OF_THE_OLD_STATION)
+        self.assertRegex(text(self.old.get("/counter/resident/" + self.wang)), OLD_ROOM)
         self.assertNotIn("王秀兰", self.read(self.greeter, "moves/in/" + self.wang))
         self.assertTrue(self.hub.rows("SELECT 1 FROM report_access WHERE staff = 'near'"
                                       " AND subject = ?", "moves/in/" + self.wang))

@@ -225,7 +225,7 @@ class Rights(Station):
         body = json.loads(self.hub.rows("SELECT body FROM op WHERE kind = 'person_erase'"
                                         " ORDER BY n DESC")[0]["body"])
         self.assertEqual(set(body), {"by", "station", "path", "records", "person", "drafts"})
-        self.assertNotRegex(str(body), "王|13800")
+        self.assertNotRegex(str(body), "王|138000000")
         self.assertIn("应本人要求删除", text(self.manager.get("/counter/admin/log")))
         self.check_that_she_is_gone()
 

@@ -349,7 +349,7 @@ class CounterTest(PageTest):
         self.show(browser, "jot-done")
         self.assertIn("记下了", browser.text())
         self.assertIn("三楼的灯坏了", browser.value("document.querySelector('h1').innerText"))
-        self.assertNotIn("138", browser.text())
+        self.assertNotRegex(browser.text(), r"138 ?(1234|\*)")
         browser.click(".actions .primary")
         browser.wait_for(".tel")
         self.assertIn("138 1234 5678", browser.text())
