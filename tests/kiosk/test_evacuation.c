@@ -8,6 +8,7 @@
 #include "features/emergency/alarm_current.h"
 #include "features/sensors/device.h"
 #include "kiosk/app/screen.h"
+#include "kiosk/layout/canvas.h"
 #include "kiosk/screens/world.h"
 
 static const char content_dir[] = "tests/support/station";
@@ -155,6 +156,28 @@ static void test_staff_are_told_at_once(struct world *world, struct arena *arena
     buf_fini(&world->heard);
 }
 
+static void test_the_question_about_a_form_says_to_leave(struct world *world, struct arena *arena)
+{
+    const struct station *station = catalogue_find_station(world->app.setup.catalogue, "demo");
+    app_home(&world->app);
+    app_go(&world->app, SCREEN_FORM, "message");
+    CHECK(world_tap(world, "#field.words.deaf"));
+    const char *id = set_off(world, "Smoke", "", arena);
+    CHECK(world_tap(world, "#nav.end"));
+    CHECK(shows(world, MSG_LEAVE_TITLE) && shows(world, MSG_DANGER_LEAVE));
+    CHECK(world_tap(world, text_get(LANG_ZH, MSG_NAV_BACK)));
+
+    app_go(&world->app, SCREEN_SOS, "");
+    CHECK(world_tap(world, "#sos.call") && world_tap(world, "#nav.end"));
+    CHECK(shows(world, MSG_LEAVE_TITLE));
+    const char *numbers = text_fmt(arena, LANG_ZH, MSG_SOS_BAR, desk_phone(&world->app).number);
+    CHECK(shows_words(world, arena_printf(arena, "%s\n%s\n%s", text_get(LANG_ZH, MSG_DANGER_LEAVE),
+                                          numbers, station->address.zh)));
+    close_alarm(world, world->app.visit.sos.id, arena);
+    close_alarm(world, id, arena);
+    CHECK(world_tap(world, "#idle.end"));
+}
+
 static void test_a_forgotten_alarm(struct world *world, struct arena *arena)
 {
     (void)set_off(world, "Smoke", "", arena);
@@ -191,6 +214,7 @@ int main(void)
     test_staff_are_told_at_once(world, &arena);
     test_other_alarms_only_ring(world, &arena);
     test_smoke_inside(world, &arena);
+    test_the_question_about_a_form_says_to_leave(world, &arena);
     test_a_forgotten_alarm(world, &arena);
     test_many_forgotten_alarms(world, &arena);
     arena_fini(&arena);

@@ -462,11 +462,8 @@ bool visit_asks_first(struct app *app, enum leaves leaves)
 {
     bool loses = leaves == LEAVES_VISIT ? is_half_filled(app) || has_entries(&app->visit.kept.draft)
                                         : is_half_filled(app) && !can_keep_form(app);
-    enum screen_id screen = app_location(app)->screen;
-    /* The question would cover the phone numbers and the address of an open alarm. */
-    bool shows_alarm = screen == SCREEN_SOS && alert_is_waited_for(app);
     bool asks =
-        app->visit.idle.state == IDLE_NO && loses && screen != SCREEN_RESULT && !shows_alarm;
+        app->visit.idle.state == IDLE_NO && loses && app_location(app)->screen != SCREEN_RESULT;
     app->visit.idle = asks ? (struct idle){IDLE_WARNING, app->setup.at_ms, leaves, false}
                            : (struct idle){IDLE_NO, app->setup.at_ms, LEAVES_NOT, false};
     return asks;

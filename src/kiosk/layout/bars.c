@@ -45,15 +45,6 @@ static const char *own_alarm_words(const struct canvas *canvas)
                         canvas_text(canvas, station->address));
 }
 
-static const char *own_alarm_speech(const struct canvas *canvas)
-{
-    const struct app *app = canvas->app;
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
-    return arena_printf(canvas->arena, "%s\n%s", promise_text_numbers(canvas, true),
-                        station != NULL ? canvas_text(canvas, station->address) : "");
-}
-
 /* These screens tell of an alarm themselves. */
 static bool shows_alerts(enum screen_id screen)
 {
@@ -345,7 +336,7 @@ void chrome_alarm(const struct canvas *canvas, struct page_header *header)
     } else if (needs_alarm_numbers(app) && app_location(app)->screen != SCREEN_SOS &&
                bar_of(canvas).alert != SCREEN_SOS) {
         header->alarm = promise_text_numbers(canvas, false);
-        header->alarm_spoken = own_alarm_speech(canvas);
+        header->alarm_spoken = promise_text_numbers_and_address(canvas, true);
     }
 }
 
@@ -383,7 +374,7 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
                                .ink = strip.deep,
                                .back = strip.tint};
     if (bar.alert == SCREEN_SOS) {
-        words.about = own_alarm_speech(canvas);
+        words.about = promise_text_numbers_and_address(canvas, true);
         words.trait = TRAIT_TERSE;
     }
     int pad = style_px(style, PAD_PX), icon_px = style_px(style, 40);

@@ -7,6 +7,31 @@
 #include "kiosk/layout/promise_text.h"
 #include "service/sync/client.h"
 
+/* The question hides the page, so in an emergency it repeats what the page said about that. */
+static void put_emergency(const struct app *app, const struct canvas *canvas,
+                          struct page_dialog *dialog)
+{
+    bool must_leave = app->model.evacuation != NULL;
+    bool covers_alarm = alert_is_waited_for(app) && app_location(app)->screen == SCREEN_SOS;
+    if (covers_alarm) {
+        const char *order =
+            must_leave ? arena_printf(canvas->arena, "%s\n", T(canvas, MSG_DANGER_LEAVE)) : "";
+        dialog->line = arena_printf(canvas->arena, "%s%s", order,
+                                    promise_text_numbers_and_address(canvas, false));
+        dialog->line_spoken = arena_printf(canvas->arena, "%s%s", order,
+                                           promise_text_numbers_and_address(canvas, true));
+    } else if (must_leave) {
+        dialog->line = T(canvas, MSG_DANGER_LEAVE);
+    } else if (alert_is_waited_for(app)) {
+        dialog->line = promise_text_numbers(canvas, false);
+        dialog->line_spoken = promise_text_numbers(canvas, true);
+    }
+    /* The usual label would invite the visitor to stay in a fire, or promise her the form. */
+    if ((must_leave || covers_alarm) && app->visit.idle.leaves != LEAVES_NOT) {
+        dialog->go_on.label = T(canvas, MSG_NAV_BACK);
+    }
+}
+
 void dialog_idle(const struct app *app, const struct canvas *canvas)
 {
     int64_t left_ms = IDLE_WARNING_S * 1000 - (app->setup.at_ms - app->visit.idle.since_ms);
@@ -25,20 +50,11 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
                 .label = T(canvas, MSG_IDLE_END)},
         .is_who = true,
     };
-    if (alert_is_waited_for(app)) {
-        dialog.line = promise_text_numbers(canvas, false);
-        dialog.line_spoken = promise_text_numbers(canvas, true);
-    }
-    if (app->model.evacuation != NULL) {
-        dialog.line = T(canvas, MSG_DANGER_LEAVE);
-        dialog.line_spoken = NULL;
-    }
     if (app->visit.idle.leaves != LEAVES_NOT) {
         bool is_home = app->visit.idle.leaves == LEAVES_FORM;
         dialog.ring_icon = "pencil";
         dialog.title = T(canvas, MSG_LEAVE_TITLE);
         dialog.line = T(canvas, MSG_LEAVE_HINT);
-        dialog.line_spoken = NULL;
         dialog.go_on.label = T(canvas, MSG_LEAVE_CONTINUE);
         dialog.end.label = T(canvas, is_home ? MSG_LEAVE_HOME : MSG_LEAVE_END);
         dialog.end.tap.action.kind = is_home ? ACT_HOME : ACT_END;
@@ -48,6 +64,7 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
                                       .icon = "alert",
                                       .kind = BUTTON_ALARM};
     }
+    put_emergency(app, canvas, &dialog);
     page_dialog(&canvas->ui, &dialog);
 }
 

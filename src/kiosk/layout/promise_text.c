@@ -127,3 +127,12 @@ const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken)
                ? T(canvas, is_spoken ? MSG_HOURS_SOS_NUMBERS : MSG_HOURS_SOS_BAR)
                : TF(canvas, is_spoken ? MSG_SOS_BAR_SPOKEN : MSG_SOS_BAR, phone.number);
 }
+
+const char *promise_text_numbers_and_address(const struct canvas *canvas, bool is_spoken)
+{
+    const struct app *app = canvas->app;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    return arena_printf(canvas->arena, "%s\n%s", promise_text_numbers(canvas, is_spoken),
+                        station != NULL ? canvas_text(canvas, station->address) : "");
+}

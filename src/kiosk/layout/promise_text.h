@@ -19,5 +19,7 @@ struct readout promise_text_figure_of(const struct canvas *canvas, bool is_unrea
 
 /* The numbers to call during an alarm. The duty phone is among them only while it is answered. */
 const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken);
+/* The same, and on a second line the station's address, which a caller is asked for. */
+const char *promise_text_numbers_and_address(const struct canvas *canvas, bool is_spoken);
 
 #endif

@@ -92,7 +92,7 @@ void page_scroll_end(const struct ui *ui);
 
 /* Dims the window; ring_permille is what is left of the time. */
 struct page_dialog {
-    int ring_permille; /* below 0: no ring */
+    int ring_permille; /* below 0: no ring; it is also left out where it does not fit */
     const char *ring_icon;
     const char *title, *line;
     const char *line_spoken;  /* in the line's place; may be NULL */

@@ -118,7 +118,11 @@ void page_dialog(const struct ui *ui, const struct page_dialog *dialog)
     }
     struct box inner = {x + pad, 0, width - 2 * pad, 0};
     struct ui dry = widget_dry(ui);
-    int height = dialog_content(&dry, inner, dialog) + 2 * pad;
+    struct page_dialog shown = *dialog;
+    if (dialog_content(&dry, inner, &shown) + 2 * pad > window.h) {
+        shown.ring_permille = -1; /* The words and the buttons need its room. */
+    }
+    int height = dialog_content(&dry, inner, &shown) + 2 * pad;
     /* Portrait: low, in reach. */
     int y = window.h - height - part_px(ui, st->orientation == LANDSCAPE ? 60 : 236);
     if (y < (window.h - height) / 2 && !(has_help && st->orientation != LANDSCAPE)) {
@@ -130,7 +134,7 @@ void page_dialog(const struct ui *ui, const struct page_dialog *dialog)
                st->theme == THEME_CONTRAST ? st->line : 0,
                st->theme == THEME_CONTRAST ? st->line_px : 0, EDGE_SOLID);
     inner.y = y + pad;
-    dialog_content(ui, inner, dialog);
+    dialog_content(ui, inner, &shown);
     if (has_help) {
         dialog_help(ui, panel, &dialog->help);
     }

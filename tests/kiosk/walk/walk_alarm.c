@@ -53,6 +53,20 @@ static void see_out_of_service(struct walk *walk)
     world_event(walk->world, (struct event){.kind = EVENT_PAUSE, .pause = &pause});
 }
 
+/* The question covers the alarm's page. It is longest when it also has the order to leave. */
+static void see_question_about_form(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    app->visit.idle = (struct idle){IDLE_WARNING, app->setup.at_ms, LEAVES_FORM, false};
+    app->is_stale = true;
+    see(walk, "asked about a form");
+    app->model.evacuation = app->model.alert.own;
+    app->is_stale = true;
+    see(walk, "asked about a form in a fire");
+    app->model.evacuation = NULL;
+    walk_find(walk, "#idle.continue");
+}
+
 void walk_alarm(struct walk *walk)
 {
     static const char *const news[] = {"trying", "failed", "sent", "link", "arrive"};
@@ -69,6 +83,7 @@ void walk_alarm(struct walk *walk)
     walk_find(walk, "#sos.off");
     see(walk, "asked to cancel");
     walk_find(walk, "#sos.keep");
+    see_question_about_form(walk);
     world_event(
         world,
         (struct event){.kind = EVENT_LINK,
