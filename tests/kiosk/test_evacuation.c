@@ -164,12 +164,12 @@ static void test_the_question_about_a_form_says_to_leave(struct world *world, st
     CHECK(world_tap(world, "#field.words.deaf"));
     const char *id = set_off(world, "Smoke", "", arena);
     CHECK(world_tap(world, "#nav.end"));
-    CHECK(shows(world, MSG_LEAVE_TITLE) && shows(world, MSG_DANGER_LEAVE));
+    CHECK(shows(world, MSG_SCAN_LEAVE_TITLE) && shows(world, MSG_DANGER_LEAVE));
     CHECK(world_tap(world, text_get(LANG_ZH, MSG_NAV_BACK)));
 
     app_go(&world->app, SCREEN_SOS, "");
     CHECK(world_tap(world, "#sos.call") && world_tap(world, "#nav.end"));
-    CHECK(shows(world, MSG_LEAVE_TITLE));
+    CHECK(shows(world, MSG_SCAN_LEAVE_TITLE));
     const char *numbers = text_fmt(arena, LANG_ZH, MSG_SOS_BAR, desk_phone(&world->app).number);
     CHECK(shows_words(world, arena_printf(arena, "%s\n%s\n%s", text_get(LANG_ZH, MSG_DANGER_LEAVE),
                                           numbers, station->address.zh)));

@@ -233,7 +233,8 @@ void visit_time(struct app *app, struct effects *effects)
         }
         app->visit.idle = (struct idle){.state = IDLE_WARNING, .since_ms = app->setup.at_ms};
         app->visit.touch = (struct touch){0};
-    } else if (app->visit.idle.state == IDLE_WARNING && idle_ms >= IDLE_WARNING_S * 1000) {
+    } else if (app->visit.idle.state == IDLE_WARNING && idle_ms >= IDLE_WARNING_S * 1000 &&
+               !wipe_behind_alarm(app, effects)) {
         app_wipe(app, SCREEN_ATTRACT, effects);
     }
     if (app->visit.idle.state == IDLE_WARNING) {

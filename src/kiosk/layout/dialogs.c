@@ -12,8 +12,7 @@ static void put_emergency(const struct app *app, const struct canvas *canvas,
                           struct page_dialog *dialog)
 {
     bool must_leave = app->model.evacuation != NULL;
-    bool covers_alarm = alert_is_waited_for(app) && app_location(app)->screen == SCREEN_SOS;
-    if (covers_alarm) {
+    if (alert_is_waited_for(app) && app_location(app)->screen == SCREEN_SOS) {
         const char *order =
             must_leave ? arena_printf(canvas->arena, "%s\n", T(canvas, MSG_DANGER_LEAVE)) : "";
         dialog->line = arena_printf(canvas->arena, "%s%s", order,
@@ -26,10 +25,22 @@ static void put_emergency(const struct app *app, const struct canvas *canvas,
         dialog->line = promise_text_numbers(canvas, false);
         dialog->line_spoken = promise_text_numbers(canvas, true);
     }
-    /* The usual label would invite the visitor to stay in a fire, or promise her the form. */
-    if ((must_leave || covers_alarm) && app->visit.idle.leaves != LEAVES_NOT) {
-        dialog->go_on.label = T(canvas, MSG_NAV_BACK);
-    }
+}
+
+/* Away from the form or in an emergency, the title names the form, because "not sent" could mean an
+ * alarm. The first button then neither promises the form nor invites anybody to stay in a fire. */
+static void put_leaving(const struct app *app, const struct canvas *canvas,
+                        struct page_dialog *dialog)
+{
+    bool is_home = app->visit.idle.leaves == LEAVES_FORM;
+    bool is_plain = app_is_step_of_form(app_location(app)->screen) &&
+                    app->model.evacuation == NULL && !alert_is_waited_for(app);
+    dialog->ring_icon = "pencil";
+    dialog->title = T(canvas, is_plain ? MSG_LEAVE_TITLE : MSG_SCAN_LEAVE_TITLE);
+    dialog->line = T(canvas, MSG_LEAVE_HINT);
+    dialog->go_on.label = T(canvas, is_plain ? MSG_LEAVE_CONTINUE : MSG_NAV_BACK);
+    dialog->end.label = T(canvas, is_home ? MSG_LEAVE_HOME : MSG_LEAVE_END);
+    dialog->end.tap.action.kind = is_home ? ACT_HOME : ACT_END;
 }
 
 void dialog_idle(const struct app *app, const struct canvas *canvas)
@@ -51,13 +62,7 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
         .is_who = true,
     };
     if (app->visit.idle.leaves != LEAVES_NOT) {
-        bool is_home = app->visit.idle.leaves == LEAVES_FORM;
-        dialog.ring_icon = "pencil";
-        dialog.title = T(canvas, MSG_LEAVE_TITLE);
-        dialog.line = T(canvas, MSG_LEAVE_HINT);
-        dialog.go_on.label = T(canvas, MSG_LEAVE_CONTINUE);
-        dialog.end.label = T(canvas, is_home ? MSG_LEAVE_HOME : MSG_LEAVE_END);
-        dialog.end.tap.action.kind = is_home ? ACT_HOME : ACT_END;
+        put_leaving(app, canvas, &dialog);
     } else if (app_is_in_use(app)) {
         dialog.help = (struct button){.tap = {.id = "nav.sos", .action = {ACT_GO, SCREEN_SOS, ""}},
                                       .label = T(canvas, MSG_SOS_TITLE),

@@ -119,10 +119,11 @@ void page_dialog(const struct ui *ui, const struct page_dialog *dialog)
     struct box inner = {x + pad, 0, width - 2 * pad, 0};
     struct ui dry = widget_dry(ui);
     struct page_dialog shown = *dialog;
-    if (dialog_content(&dry, inner, &shown) + 2 * pad > window.h) {
-        shown.ring_permille = -1; /* The words and the buttons need its room. */
-    }
     int height = dialog_content(&dry, inner, &shown) + 2 * pad;
+    if (height > window.h) {
+        shown.ring_permille = -1; /* The words and the buttons need the ring's room. */
+        height = dialog_content(&dry, inner, &shown) + 2 * pad;
+    }
     /* Portrait: low, in reach. */
     int y = window.h - height - part_px(ui, st->orientation == LANDSCAPE ? 60 : 236);
     if (y < (window.h - height) / 2 && !(has_help && st->orientation != LANDSCAPE)) {
