@@ -46,4 +46,4 @@ yizhan_sample(counter_proxy one_address)
 yizhan_sample(counter_trouble somebody_else_moved_it two_at_one_browser)
 
 # In CI, the features' own tests, counter_ledger and counter_requests have these subjects.
-yizhan_extra_tests(counter_hall counter_ledger_tables counter_merging counter_officer counter_sessions)
+yizhan_extra_tests(counter_ledger_tables counter_merging counter_sessions)

@@ -112,7 +112,7 @@ yizhan_sample(e2e_call the_desk_answers)
 yizhan_sample(e2e_link tokens a_portal_is_no_hub)
 yizhan_sample(e2e_machine a_technician_looks_round)
 yizhan_sample(e2e_note said_and_sealed)
-yizhan_sample(e2e_orders each_of_them power_fails_while_it_prints)
+yizhan_sample(e2e_orders each_of_them in_confidence power_fails_while_it_prints)
 yizhan_sample(e2e_programs help_and_version bad_options keys_stay_private backup_and_journal
   a_newer_database_and_no_database broken_content_never_replaces_good)
 yizhan_sample(e2e_recordings it_reaches_a_terminal_without_files what_an_earlier_release_loaded)
