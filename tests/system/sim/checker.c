@@ -402,7 +402,8 @@ static void check_endings(struct world *world, struct db *db)
                    "a cancelled booking stands");
 }
 
-/* Nobody moves up past a party that came before them, is no larger, and waits still. */
+/* Nobody moves up past a party that came before them, is no larger, and waits still. The rows have
+ * today's sizes and dates, so they prove nothing once either party has changed its booking. */
 static void check_order(struct world *world, struct db *db)
 {
     if (!world->has_old_copies) {
@@ -413,7 +414,9 @@ static void check_order(struct world *world, struct db *db)
             " AND m.seats >= w.seats JOIN ticket_event e ON e.ticket = m.ticket"
             " AND e.kind = 'promoted' WHERE w.state = 'waiting' AND o.turn < e.turn"
             " AND NOT EXISTS (SELECT 1 FROM ticket_event c WHERE c.ticket = w.ticket"
-            "  AND c.kind = 'called_off')",
+            "  AND c.kind = 'called_off')"
+            " AND NOT EXISTS (SELECT 1 FROM op r WHERE r.ticket IN(w.ticket, m.ticket)"
+            "  AND r.kind = 'rebook' AND r.code = 'accepted' AND r.turn > e.turn)",
             "somebody was passed over");
     }
 }
