@@ -27,6 +27,8 @@ struct spot {
     const struct rule *rule;
 };
 
+enum { IMAGE_MAX = 1 << 20 };
+
 /* The memory of a catalogue that has only this object. Its addresses are the same each time. */
 struct image {
     unsigned char *bytes;
@@ -129,8 +131,10 @@ static bool is_box_right(struct survey *survey, struct spot spot, const char *sh
         }
     }
     CHECK(without.len > 0);
-    /* These do nothing without a question for a date, or with an end on the same day. */
-    return is_ticked || key_list_has("as_chosen overnight", spot.rule->key);
+    /* These do nothing without a question for a date, with an end on the same day, or without a
+     * week. */
+    return is_ticked || key_list_has("as_chosen overnight", spot.rule->key) ||
+           (spot.parent != NULL && str_equal(spot.rule->key, "shifted_as_monday"));
 }
 
 /* The chosen option names the word that is in force, unless it asks for a choice. */
@@ -280,6 +284,8 @@ static void test_missing_keys(void)
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t n = 0;
+    /* This zeroes the block, or the gaps between allocations would hold what malloc left there. */
+    (void)arena_alloc(&survey.loaded, IMAGE_MAX);
     CHECK_INT(content_read(mechanisms, "kiosk-config", day_of_instant(home.world.clock.wall),
                            &arena, &report, &rows, &n),
               OK);
