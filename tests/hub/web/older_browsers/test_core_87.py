@@ -73,9 +73,12 @@ class Core87Test(PageTest):
         browser.follow("[data-part=preview]")
         looks = (".preview-look.zh.normal img", ".preview-look.zh.large img")
         self.assertEqual(list(map(browser.shows, looks)), [True, False])
+        # The hub draws the pictures, and the browser need not fetch one that is hidden.
+        is_drawn = "document.querySelector('%s').naturalWidth"
+        browser.wait(is_drawn % looks[0])
         browser.click("#preview-large")
         self.assertEqual(list(map(browser.shows, looks)), [False, True])
-        browser.wait("[...document.images].every(one => one.naturalWidth)")  # The hub draws them.
+        browser.wait(is_drawn % looks[1])
         for part in ("up", "review", "publish"):
             browser.follow("[data-part=%s]" % part)
         menu, = self.hub.rows("SELECT body FROM content WHERE kind = 'menu' AND id = 'resident'")
