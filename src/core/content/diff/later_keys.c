@@ -33,6 +33,7 @@ static const struct later_key keys[] = {
     /* Release 8f451ba1 ends here. */
     {"notice", "closure"},
     {"duty", "attends"},
+    /* Release 980583e1 ends here. */
 };
 
 size_t later_keys_count(void)
