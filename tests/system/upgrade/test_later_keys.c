@@ -73,7 +73,8 @@ static void test_every_key_is_covered(void)
     CHECK(is_later("estate", "labels")); /* No studio edits these two. */
     CHECK(is_later("duty", "attends"));
     CHECK_STR(later_key_at(LATER_KEYS_OF_8F451BA1 - 1)->path, "labels");
-    CHECK_INT(survey.later_keys_met + 2, later_keys_count());
+    CHECK(is_later("duty", "during"));
+    CHECK_INT(survey.later_keys_met + 3, later_keys_count());
     CHECK_STR(later_key_at(LATER_KEYS_OF_78D5200C - 1)->path, "confirm_phones");
     arena_fini(&survey.arena);
 }

@@ -34,6 +34,8 @@ static const struct later_key keys[] = {
     {"notice", "closure"},
     {"duty", "attends"},
     /* Release 980583e1 ends here. */
+    {"duty", "during"},
+    {"change", "during"},
 };
 
 size_t later_keys_count(void)
