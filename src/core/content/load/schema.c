@@ -448,6 +448,8 @@ static const struct rule notice_rules[] = {
 };
 DAILY_SHAPE(notice, "a notice", check_notice, "title body from until kind warning");
 
+/* This is no reference, so that a closure can end while a duty or a moved session names it. */
+static const struct rule closure_item = {.type = VALUE_ID};
 static const struct rule change_rules[] = {
     ID,
     {.key = "session", .type = VALUE_NAME, .presence = REQUIRED},
@@ -458,6 +460,7 @@ static const struct rule change_rules[] = {
     TEXT("why", REQUIRED, LINE),
     TEXT("where", OPTIONAL, FACT),
     REF("room", OPTIONAL, KIND(ROOM)),
+    LIST_OF("during", OPTIONAL, &closure_item, 1, MANY),
 };
 DAILY_SHAPE(change, "a change", check_change, "date starts ends overnight why");
 
@@ -522,14 +525,15 @@ VOCABULARY(duty_attends, DUTY_ATTENDS_LIST);
 static const struct rule duty_rules[] = {
     ID,
     TEXT("name", REQUIRED, TILE),
-    PHONE_NUMBER("phone", REQUIRED),
+    PHONE_NUMBER("phone", OPTIONAL),
     {.key = "member", .type = VALUE_ID},
     LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
     LIST_OF("dates", OPTIONAL, &date_item, 1, MANY),
-    CLOCK("starts", REQUIRED),
-    CLOCK("ends", REQUIRED),
+    CLOCK("starts", OPTIONAL),
+    CLOCK("ends", OPTIONAL),
     FLAG("overnight"),
     VALUE_OF("attends", OPTIONAL, duty_attends),
+    LIST_OF("during", OPTIONAL, &closure_item, 1, MANY),
 };
 SHAPE(duty, "a duty", check_duty);
 
