@@ -65,7 +65,7 @@ bundles:
     icon: trouble
     name: {zh: 反映问题, en: Reporting problems}
     asks_handling: true
-    of: [requests.fire-risk, requests.flood, requests.road, requests.street-light, requests.looks]
+    of: [requests.property, requests.fire-risk, requests.flood, requests.road, requests.street-light, requests.looks]
   - id: facilities
     icon: cup
     name: {zh: 驿站设施, en: Facilities}

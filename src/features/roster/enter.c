@@ -116,9 +116,10 @@ static void ask_place(const struct entry *entry, enum post_level level)
     const struct building_run *run =
         building_find_run(estate, ask_number(entry, "building", MSG_ROSTER_BUILDING, estate,
                                              estate->buildings, estate->buildings_len));
-    if (run != NULL && level == POST_OF_UNIT && run->units > 0) {
+    if (run != NULL && level == POST_OF_UNIT) {
+        int32_t units = run->has_typed_doors ? TYPED_DOORS_UNITS : run->units;
         (void)ask_number(entry, "unit", MSG_ROSTER_UNIT, NULL,
-                         &(struct building_run){.first = 1, .last = run->units}, 1);
+                         &(struct building_run){.first = 1, .last = units}, 1);
     }
 }
 

@@ -72,8 +72,10 @@ static bool is_place(struct application *a, enum post_level level)
         estate != NULL ? building_find_run(estate, row_int(a->body.json, "building")) : NULL;
     int64_t unit = row_int(a->body.json, "unit");
     return run != NULL && is_grid(a, true) && str_equal(estate->grid, a->body.grid) &&
-           (level == POST_OF_UNIT && run->units > 0 ? unit >= 1 && unit <= run->units
-                                                    : !has(a, "unit"));
+           (level == POST_OF_UNIT
+                ? unit >= 1 &&
+                      (unit <= run->units || (run->has_typed_doors && unit <= BUILDING_UNITS_MAX))
+                : !has(a, "unit"));
 }
 
 static enum reason judge_notes(struct application *a, const struct roster *roster)

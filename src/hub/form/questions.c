@@ -245,7 +245,8 @@ static void put_place(struct intake *intake, const struct field *field, struct i
     put_place_list(intake, field, at);
     struct attributes building =
         building_has_labels(intake->catalogue, call->station) ? put_labels(intake, field) : DIGITS;
-    for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U); i++) {
+    bool has_unit = field->place == PLACE_BUILDING && call->kind->is_joinable;
+    for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U + has_unit); i++) {
         intake_put_input(
             intake, (struct intake_field){
                         .name = phone_in_name(call, field, numbers[i].part),

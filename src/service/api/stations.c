@@ -18,9 +18,14 @@ static json_t *make_estate(const struct estate *estate)
     api_set_string(object, "grid", estate->grid);
     for (size_t i = 0; i < estate->buildings_len; i++) {
         const struct building_run *run = &estate->buildings[i];
-        json_array_append_new(runs, json_pack("{si si si si si}", "first", run->first, "last",
-                                              run->last, "units", run->units, "floors", run->floors,
-                                              "rooms", run->rooms));
+        json_t *one = json_pack("{si si si si si}", "first", run->first, "last", run->last, "units",
+                                run->units, "floors", run->floors, "rooms", run->rooms);
+        if (run->has_typed_doors) { /* A client that knows only the counts must allow any door. */
+            json_object_update_new(one, json_pack("{si si si sb}", "units", BUILDING_UNITS_MAX,
+                                                  "floors", BUILDING_FLOORS_MAX, "rooms",
+                                                  BUILDING_ROOMS_MAX, "typed_doors", 1));
+        }
+        json_array_append_new(runs, one);
     }
     json_t *labels = add_list(object, "labels");
     for (size_t i = 0; i < estate->labels_len; i++) {

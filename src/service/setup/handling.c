@@ -66,7 +66,9 @@ enum handling handling_read(const struct adoption *adoption, const struct statio
                       MSG_SETUP_PROMISE_RELAY_WHO)) {
             return HANDLING_RELAY;
         }
-        usual = runs_at_night(form) ? usual : HANDLING_BY_DAY;
+        /* A form without a fitted line never ran at night, so it shows no choice. */
+        bool tells = yaml_get(yaml_get(kinds->root, "lines"), one->id) != NULL;
+        usual = !tells || runs_at_night(form) ? usual : HANDLING_BY_DAY;
     }
     return usual;
 }
@@ -133,7 +135,7 @@ void handling_apply(const struct adoption *adoption, const struct station_kinds 
 {
     const struct examples *examples = adoption->examples;
     const json_t *old = copy_object(content, "request", form->own);
-    if (handling == HANDLING_ANY_HOUR || !runs_at_night(old)) {
+    if (handling == HANDLING_ANY_HOUR || (handling == HANDLING_BY_DAY && !runs_at_night(old))) {
         return;
     }
     const char *id =

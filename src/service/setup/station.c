@@ -307,7 +307,11 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
         return ERR_PARSE;
     }
     adoption_begin(&builder.adoption, examples, *station, bare);
-    if (!add_programmes(&builder, bare, out) || !is_sound(examples, bare, out->content)) {
+    struct nearby nearby = order->nearby;
+    if (!add_programmes(&builder, bare, out) ||
+        !nearby_add(&nearby, (struct nearby_target){out->content, *station, NULL, ""}, LANG_EN,
+                    examples->arena) ||
+        !is_sound(examples, bare, out->content)) {
         addition_fini(out);
         status = ERR_PARSE;
     }

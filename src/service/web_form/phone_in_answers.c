@@ -56,12 +56,33 @@ static bool is_given(const struct phone_in *call, const char *name)
 
 /* ---- places ---- */
 
+/* The building may have no units, and its doors may be numbered in any way. */
+static void read_typed_door(struct phone_in *call, const char *unit, const char *room,
+                            struct draft_place *place)
+{
+    enum { DOOR_MAX = 99999 };
+    int64_t number = 0;
+    if (is_given(call, unit)) {
+        (void)read_number(call, unit, 1, BUILDING_UNITS_MAX, &place->unit);
+    }
+    if (str_to_int(get_tidy(call, room), 1, DOOR_MAX, &number)) {
+        (void)str_copy(place->room, sizeof place->room,
+                       arena_printf(call->arena, "%d", (int)number));
+    } else if (is_given(call, room) || !place->is_in_words) {
+        complain(call, room, is_given(call, room) ? MSG_NEARBY_DOOR_DIGITS : MSG_INTAKE_MISSING);
+    }
+}
+
 static void read_door(struct phone_in *call, const struct field *field,
                       const struct building_run *run, struct draft_place *place)
 {
     const char *unit = phone_in_name(call, field, "unit"),
                *room = phone_in_name(call, field, "room");
     int64_t number = 0;
+    if (run->has_typed_doors) {
+        read_typed_door(call, unit, room, place);
+        return;
+    }
     if (run->units > 1 && (is_given(call, unit) || !place->is_in_words)) {
         (void)read_number(call, unit, 1, run->units, &place->unit);
     }
@@ -122,6 +143,10 @@ static void read_home(struct phone_in *call, const struct field *field, const st
         if (place->is_house && building_find_label(estate, building, LANG_ZH) != NULL) {
             read_house(call, field, place);
         }
+    } else if (field->place == PLACE_BUILDING && call->kind->is_joinable &&
+               is_given(call, phone_in_name(call, field, "unit"))) {
+        (void)read_number(call, phone_in_name(call, field, "unit"), 1,
+                          run->has_typed_doors ? BUILDING_UNITS_MAX : run->units, &place->unit);
     }
 }
 

@@ -1,5 +1,6 @@
 """A manager sets up a village with groups and a hamlet, and keeps its register, team and rota."""
 
+import dataclasses
 import pathlib
 import re
 
@@ -11,6 +12,10 @@ from stage import StageTest
 
 def text(page):
     return " ".join(re.sub("<[^>]*>", " ", page.body.decode()).split())
+
+
+WITHOUT_PLACES = dataclasses.replace(
+    stations.CENTRE, station={**stations.CENTRE.station, "estates": "", "streets": ""})
 
 
 class Village(StageTest):
@@ -44,7 +49,7 @@ class Village(StageTest):
         return text(self.send(self.open("rights/" + person["id"]), "sure", do="print"))
 
     def test_village(self):
-        self.own = stations.start(self.stage, stations.CENTRE)
+        self.own = stations.start(self.stage, WITHOUT_PLACES)
         self.send(self.open("programmes/care.demo-care"), "seen")
         review = self.send(self.open("programmes/teams.nursing-group"), "seen")
         self.assertNotIn("只有一个答案", text(review))

@@ -1,5 +1,6 @@
 yizhan_test(test_setup_facts SOURCES test_facts.c LINKS store_fixture)
 yizhan_long_tests(test_setup_facts)
+yizhan_test(test_setup_nearby SOURCES test_nearby.c LINKS store_fixture)
 yizhan_test(test_setup_adoption SOURCES test_adoption.c LINKS store_fixture)
 yizhan_test(test_setup_station SOURCES test_station.c LINKS store_fixture)
 yizhan_long_tests(test_setup_adoption test_setup_station)

@@ -50,7 +50,8 @@ class Answers:
 CENTRE = Answers(
     "centre",
     {"name": "北区社区驿站", "area": "新华街道北区社区", "address": "建设路 66 号",
-     "phone": "0751-8123456"},
+     "phone": "0751-8123456", "estates": "北苑小区 12 栋\n建设新村 6 栋",
+     "streets": "建设路：新华路口、菜市场\n新华路：小学门口、公交站"},
     {"wed.staffed": "9:00-12:00 14:00-17:00", "night": "yes", "night_phone": "13900001111"},
     {"services.law-advice.days": "tue", "services.law-advice.hours": "9:00-12:00",
      "services.law-advice.where": "西厢调解室", "series.micro-class.days": "fri",
@@ -58,7 +59,9 @@ CENTRE = Answers(
     {**dict.fromkeys(WEEKDAYS[:5], [(8.5, 17.5)]), "wed": [(9, 12), (14, 17)]}, day_off=16)
 REST_STOP = Answers(
     "rest-stop",
-    {"name": "桥头驿站", "area": "惠民街道", "address": "武江北路 20 号", "phone": "13900002222"},
+    {"name": "桥头驿站", "area": "惠民街道", "address": "武江北路 20 号", "phone": "13900002222",
+     "estates": "桥头小区 8 栋\n江畔花园 5 栋",
+     "streets": "武江北路：惠民路口、大桥北头\n惠民路：农贸市场、公交站"},
     {"tue.staffed": "", "thu.staffed": ""},
     {"take.requests.flood": None},
     dict.fromkeys(("mon", "wed", "fri"), [(10, 14)]), day_off=14)

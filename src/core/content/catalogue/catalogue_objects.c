@@ -7,7 +7,7 @@
 enum { PAPER_USUAL_MM = 58, PAPER_WIDE_MM = 80, SCREEN_USUAL_TENTHS = 215 };
 enum { DOTS_USUAL = 384, DOTS_WIDE = 576, DOTS_LEAST = 320, DOTS_MOST = 640 };
 enum { SPEED_USUAL = 100, SPEED_LEAST = 20, SPEED_MOST = 500 };
-enum { BUILDING_MAX = 999, UNIT_MAX = 99, FLOOR_MAX = 60, ROOM_MAX = 40 };
+enum { BUILDING_MAX = 999 };
 
 struct facts read_facts(struct reader *reader, const json_t *row)
 {
@@ -314,12 +314,15 @@ void read_estate(struct reader *reader, const json_t *row, void *out)
     for (size_t i = 0; i < estate->buildings_len; i++) {
         const json_t *run = json_array_get(array, i);
         int32_t first = read_int(reader, run, "first", 1, 1, BUILDING_MAX);
+        bool is_typed = read_bool(reader, run, "typed_doors");
+        int32_t unsaid = is_typed ? 0 : 1;
         runs[i] = (struct building_run){
             .first = first,
             .last = read_int(reader, run, "last", first, first, BUILDING_MAX),
-            .units = read_int(reader, run, "units", 1, 1, UNIT_MAX),
-            .floors = read_int(reader, run, "floors", 1, 1, FLOOR_MAX),
-            .rooms = read_int(reader, run, "rooms", 1, 1, ROOM_MAX),
+            .units = read_int(reader, run, "units", unsaid, 1, BUILDING_UNITS_MAX),
+            .floors = read_int(reader, run, "floors", unsaid, 1, BUILDING_FLOORS_MAX),
+            .rooms = read_int(reader, run, "rooms", unsaid, 1, BUILDING_ROOMS_MAX),
+            .has_typed_doors = is_typed,
         };
     }
     estate->buildings = runs;

@@ -3,6 +3,7 @@
 #ifndef CORE_CONTENT_CATALOGUE_PLACES_H
 #define CORE_CONTENT_CATALOGUE_PLACES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -16,7 +17,13 @@ enum point_kind { PLAN_POINT_LIST(X) POINT_KIND_COUNT };
 /* Buildings first … last, all alike; rooms are FLOOR then two digits, 101 … */
 struct building_run {
     int32_t first, last, units, floors, rooms; /* rooms per floor and unit */
+    /* The station has not counted units, floors and rooms, so all three are 0 and visitors type
+     * their own. */
+    bool has_typed_doors;
 };
+/* The numbers that are offered for such a building where nothing can be typed. */
+enum { TYPED_DOORS_UNITS = 9, TYPED_DOORS_FLOORS = 18, TYPED_DOORS_ROOMS = 4 };
+enum { BUILDING_UNITS_MAX = 99, BUILDING_FLOORS_MAX = 60, BUILDING_ROOMS_MAX = 40 };
 
 /* The name of a building that people do not call by its number (building.h). */
 struct building_label {

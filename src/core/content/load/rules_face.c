@@ -220,6 +220,11 @@ void check_run(struct checker *checker, const struct node *node)
         check_say(checker, yaml_get(node, "last")->at, MSG_FILE_LAST_BUILDING,
                   check_number(checker, first));
     }
+    if (node_flag(node, "typed_doors") &&
+        (yaml_get(node, "units") != NULL || yaml_get(node, "floors") != NULL ||
+         yaml_get(node, "rooms") != NULL)) {
+        check_say(checker, yaml_get(node, "typed_doors")->at, MSG_NEARBY_TYPED_OR_COUNTED);
+    }
 }
 
 void check_estate(struct checker *checker, const struct node *node)

@@ -352,7 +352,7 @@ SHAPE(look, "a station's look", NULL);
 
 static const struct rule building_rules[] = {
     INT("first", REQUIRED, 1, 999), INT("last", OPTIONAL, 1, 999), INT("units", OPTIONAL, 1, 99),
-    INT("floors", OPTIONAL, 1, 60), INT("rooms", OPTIONAL, 1, 40),
+    INT("floors", OPTIONAL, 1, 60), INT("rooms", OPTIONAL, 1, 40), FLAG("typed_doors"),
 };
 SHAPE(building, "a run of buildings", check_run);
 static const struct rule building_item = {.type = VALUE_OBJECT, .shape = &building_shape};

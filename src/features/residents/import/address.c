@@ -477,6 +477,11 @@ static struct building_run run_of(const struct door *door, int32_t building)
     struct building_run found = run != NULL ? *run : (struct building_run){0};
     /* The content counts a building without units as having one. */
     found.units = found.units > 1 ? found.units : 0;
+    if (found.has_typed_doors) { /* 3-2-501 names a unit. */
+        found.units = BUILDING_UNITS_MAX;
+        found.floors = BUILDING_FLOORS_MAX;
+        found.rooms = BUILDING_ROOMS_MAX;
+    }
     return found;
 }
 
@@ -507,6 +512,9 @@ static enum part first_within(const struct door *door, const struct tokens *toke
     }
     if (ends_short) {
         return units == 0 || (unit > 0 && unit != first) ? FLOOR : BARE;
+    }
+    if (repeats && unit != first && run_of(door, building).has_typed_doors) {
+        return unit > 0 ? BUILDING : BARE;
     }
     if (repeats && first > units) {
         return BUILDING;
@@ -698,7 +706,8 @@ static void check_door(const struct door *door, const struct building *building,
         row_remark(door->row, door->columns[ROOM], MSG_CELL_ODD_DOOR);
     } else if (door->parts[FLOOR][0] != '\0' && door->parts[ROOM][0] == '\0') {
         row_remark(door->row, door->columns[FLOOR], MSG_CELL_ADDRESS_WORDS);
-    } else if (run.units > 0 && address->unit[0] == '\0' && address->room[0] != '\0') {
+    } else if (run.units > 0 && !run.has_typed_doors && address->unit[0] == '\0' &&
+               address->room[0] != '\0') {
         row_remark(door->row, door->columns[ROOM], MSG_CELL_NO_UNIT);
     }
 }

@@ -237,6 +237,17 @@ static const char *ask_unit(const struct form *form, const struct estate *estate
     if (number != 0) {
         people_building(call->store, estate->id, number, &building);
     }
+    if (number != 0 && building.units == 0) { /* The station has not counted them. */
+        const char *typed =
+            add_text(form, (struct ledger_field){.kind = LEDGER_FIELD_NUMBER,
+                                                 .name = "unit",
+                                                 .label = LT(call, MSG_REGISTER_UNIT),
+                                                 .stored = stored,
+                                                 .most = 2,
+                                                 .is_optional = true,
+                                                 .is_prompted = true});
+        return typed + (str_equal(typed, stored) ? 0 : strspn(typed, "0"));
+    }
     size_t n = (size_t)building.units;
     struct ledger_option *options = arena_array(call->arena, n + 1, sizeof *options);
     for (size_t i = 0; i < n; i++) {

@@ -15,5 +15,7 @@
 turn_handler programmes_show_list;
 /* Shows the page that turn->rest names, or takes its form. */
 turn_handler programmes_handle_one;
+/* Shows the page that adds estates and streets, or takes its form. */
+turn_handler programmes_handle_nearby;
 
 #endif

@@ -164,6 +164,7 @@ static const struct route {
     {PROGRAMMES_ROOT, programmes_handle_one, NULL, NAV_CONTENT, 0},
     {PROGRAMMES_ROOT "/*", programmes_handle_one, programmes_handle_one, NAV_CONTENT,
      ROUTE_NO_DRAFT},
+    {SETUP_NEARBY, programmes_handle_nearby, programmes_handle_nearby, NAV_CONTENT, ROUTE_NO_DRAFT},
     {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
     {UPDATES_ROOT, updates_show_list, NULL, NAV_CONTENT, 0},
     {UPDATES_ROOT "/*", updates_show_one, updates_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},

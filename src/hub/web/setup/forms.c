@@ -67,6 +67,9 @@ static void keep_texts(struct setup_order *order, struct arena *arena)
     for (int i = 0; i < SETUP_FIELDS; i++) {
         order->answers.texts[i] = arena_strdup(arena, order->answers.texts[i]);
     }
+    for (int i = 0; i < NEARBY_LISTS; i++) {
+        order->nearby.lines[i] = arena_strdup(arena, order->nearby.lines[i]);
+    }
     order->programmes = keys;
     order->kind = arena_strdup(arena, order->kind);
     order->night_phone = arena_strdup(arena, order->night_phone);

@@ -9,6 +9,7 @@
 #include "features/notifications/pages.h"
 #include "hub/web/frame.h"
 #include "hub/web/setup/setup.h"
+#include "hub/web/usage.h"
 
 enum { REMINDER_DAYS = 14 };
 
@@ -28,6 +29,16 @@ static bool has_channel(const struct html *html, const char *station)
     return reach_is_possible(html->store, station, html->now);
 }
 
+static bool has_places(const struct html *html, const char *station)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    bool has = (usage_find(catalogue, station) & USES_ESTATES) != 0;
+    for (size_t i = 0; catalogue != NULL && i < catalogue->roads_len; i++) {
+        has = has || catalogue_is_for(catalogue->roads[i].station, station);
+    }
+    return has;
+}
+
 static const struct step {
     bool (*is_done)(const struct html *html, const char *station);
     const char *path, *icon;
@@ -37,6 +48,7 @@ static const struct step {
     {has_colleagues, "/admin/add", "users", MSG_SETUP_THEN_STAFF, MSG_SETUP_THEN_STAFF_LINE},
     {has_channel, COUNTER_LEDGER "/" MESSAGES_CHANNELS, "talk", MSG_SETUP_THEN_ALARMS,
      MSG_SETUP_THEN_ALARMS_LINE},
+    {has_places, SETUP_NEARBY, "building", MSG_NEARBY_TITLE, MSG_NEARBY_LINE},
 };
 
 enum { STEPS = sizeof steps / sizeof steps[0] };
@@ -91,18 +103,18 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
 {
     struct step left[STEPS];
     size_t n = 0;
-    if (!admin_may(&turn->member, station) ||
-        html->now > revision_find_setup(html->store) + (instant)REMINDER_DAYS * DAY_S) {
+    if (!admin_may(&turn->member, station)) {
         return;
     }
+    bool is_new = html->now <= revision_find_setup(html->store) + (instant)REMINDER_DAYS * DAY_S;
     station = station[0] != '\0' ? station : navigation_make(turn).station;
     for (size_t i = 0; i < STEPS; i++) {
-        if (!steps[i].is_done(html, station)) {
+        if ((is_new || steps[i].is_done == has_places) && !steps[i].is_done(html, station)) {
             left[n++] = steps[i];
         }
     }
     if (n > 0) {
-        put_card(html, MSG_SETUP_THEN, left, n, station);
+        put_card(html, is_new ? MSG_SETUP_THEN : MSG_SETUP_LATER, left, n, station);
     }
 }
 
@@ -127,8 +139,6 @@ enum counter_next setup_show_done(struct turn *turn)
     static const struct step later[] = {
         {NULL, COUNTER_CONTENT, "board", MSG_SETUP_THEN_PROGRAMMES, MSG_SETUP_THEN_PROGRAMMES_LINE},
         {NULL, COUNTER_CONTENT "/grid", "map", MSG_SETUP_THEN_GRID, MSG_SETUP_THEN_GRID_LINE},
-        {NULL, COUNTER_CONTENT "/estate", "building", MSG_SETUP_THEN_ESTATE,
-         MSG_SETUP_THEN_ESTATE_LINE},
     };
     struct html html;
     const struct station *station =

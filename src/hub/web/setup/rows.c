@@ -195,6 +195,7 @@ struct setup_order setup_rows_make_order(const struct wizard *wizard, const stru
     const char **keys = arena_array(turn->arena, wizard->examples.programmes_len, sizeof *keys);
     struct setup_order order = {.kind = wizard->kind->id,
                                 .answers = wizard->answers,
+                                .nearby = wizard->nearby,
                                 .week = wizard->hours.week,
                                 .night_phone = wizard->hours.night_phone,
                                 .handling = rows->handling,

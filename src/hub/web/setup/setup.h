@@ -8,6 +8,8 @@
 #define SETUP_ROOT "/setup"
 #define SETUP_FOLLOW SETUP_ROOT "/follow"
 #define SETUP_DONE SETUP_ROOT "/done"
+/* The page on which a running station lists its estates and streets. */
+#define SETUP_NEARBY "/nearby"
 
 /* Leads to the first step, or says who can start a station. */
 turn_handler setup_show_start;
@@ -20,6 +22,7 @@ turn_handler setup_take_typing;
 turn_handler setup_show_done;
 
 /* Writes a card with what a new station still lacks: a kiosk, colleagues, and a channel for alarms.
+ * A station of any age is offered to list its estates, while it has no place to choose from.
  * It writes nothing if all of them exist, or if the member could not add them. A station of "" is
  * the one that the member has chosen. */
 void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station);

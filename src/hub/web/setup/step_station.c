@@ -1,4 +1,6 @@
-/* The wizard's first step: the kind of station, and its name, place and phones. */
+/* The wizard's first step: the kind of station, its name, place and phones, and the places nearby.
+ */
+#include "hub/web/setup/nearby_fields.h"
 #include "hub/web/setup/rows.h"
 
 enum { ROWS_SHOWN = 6 };
@@ -69,6 +71,7 @@ void step_put_station(struct wizard *wizard, struct html *html)
                                                       html_say(html, MSG_SETUP_DETAILS_LINE))});
     html_write(html, "<div class=\"body setup-details\">");
     put_fields(html, &wizard->answers, checks);
+    nearby_fields_put(html, &wizard->nearby, checks);
     html_write(html, "</div><footer>%s<small class=\"end\">%s</small></footer>",
                step_make_buttons(html, STEP_STATION), html_say(html, MSG_SETUP_PLACES_LATER));
     html_card_end(html);

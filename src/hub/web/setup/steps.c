@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "hub/form/form.h"
+#include "hub/web/setup/nearby_fields.h"
 #include "service/updates/shipped.h"
 
 enum { UNAVAILABLE = 503 };
@@ -62,8 +63,10 @@ static bool read_station(struct wizard *wizard)
         const char *name = arena_printf(turn->arena, "f.%s", setup_keys[i]);
         wizard->answers.texts[i] = form_take_pasted(draft.fields, name, false, turn->arena);
     }
+    wizard->nearby = nearby_fields_read(draft.fields, turn->arena);
+    bool are_places_sound = nearby_check(&wizard->nearby, turn->lang, turn->arena);
     return setup_check(turn->store, &wizard->answers, turn->lang, turn->arena) &&
-           wizard->kind != NULL;
+           are_places_sound && wizard->kind != NULL;
 }
 
 /* The kind's hours are only a suggestion, so the step is not done until its form has been sent. */

@@ -20,6 +20,7 @@ struct wizard {
     struct station_kinds kinds;
     const struct station_kind *kind; /* NULL until one is chosen */
     struct setup_answers answers;
+    struct nearby nearby;
     struct hours_form hours;
     const char *fields; /* of the last step */
     int unfinished;     /* the first step that is not done */

@@ -1,0 +1,94 @@
+/* Asks a running station the wizard's question about estates and streets. */
+#include "base/str.h"
+#include "hub/form/form.h"
+#include "hub/web/programmes/page.h"
+#include "hub/web/setup/nearby_fields.h"
+#include "hub/web/setup/setup.h"
+
+/* Returns the only grid or the chosen one, or else NULL. */
+static const char *find_grid(const json_t *grids, const char *chosen)
+{
+    for (size_t i = 0; i < json_array_size(grids); i++) {
+        const char *id = json_word(json_array_get(grids, i), "id");
+        if (json_array_size(grids) == 1 || str_equal(id, chosen)) {
+            return id;
+        }
+    }
+    return NULL;
+}
+
+static void put_grids(struct html *html, const json_t *grids, const char *chosen, bool is_sent)
+{
+    const struct web_field field = {
+        html_say(html, MSG_NEARBY_WHICH_GRID), "f.grid", .id = "f.grid",
+        .error = is_sent && chosen == NULL ? html_say(html, MSG_QUESTIONS_UNCHOSEN) : NULL};
+    html_select_begin(html, &field);
+    html_option(html, "", html_say(html, MSG_INTAKE_CHOOSE), false);
+    for (size_t i = 0; i < json_array_size(grids); i++) {
+        const json_t *grid = json_array_get(grids, i);
+        html_option(html, json_word(grid, "id"),
+                    json_text(json_object_get(grid, "name"), html->lang),
+                    json_word(grid, "id") == chosen);
+    }
+    html_select_end(html, &field);
+}
+
+static void put_form(const struct editor_place *place, struct html *html,
+                     const struct nearby *nearby, const json_t *grids, const char *grid)
+{
+    html_form(html, SETUP_NEARBY, "card");
+    html_hidden(html, "station", place->sitting->station);
+    html_write(html, "<div class=\"body stack\"><p>%s</p>", html_say(html, MSG_NEARBY_LINE));
+    nearby_fields_put(html, nearby, true);
+    if (json_array_size(grids) > 1) {
+        put_grids(html, grids, grid, place->turn->request->form != NULL);
+    }
+    html_write(html, "</div><footer>");
+    html_button(html,
+                (struct web_button){html_say(html, MSG_EDITOR_TO_REVIEW), .classes = "primary"});
+    html_write(html, "</footer></form>\n");
+}
+
+enum counter_next programmes_handle_nearby(struct turn *turn)
+{
+    struct programme_page page = {.turn = turn};
+    if (!place_enter(turn, &page.place)) {
+        return COUNTER_ANSWERS;
+    }
+    if (!admin_may(&turn->member, turn->station)) {
+        return turn_go(turn, place_start(&page.place));
+    }
+    struct studio *studio = page.place.sitting->studio;
+    const char *form = turn->request->form != NULL ? turn->request->form : "";
+    struct nearby nearby = nearby_fields_read(form, turn->arena);
+    json_t *after = json_copy((json_t *)objects_content(studio)), *grids = copy_list(after, "grid");
+    const struct nearby_target target = {
+        after, turn->station,
+        find_grid(grids, form_take_pasted(form, "f.grid", false, turn->arena)),
+        arena_printf(turn->arena, "-%x",
+                     (unsigned)turn->counter->env->wall(turn->counter->env->ctx))};
+    bool is_sound = form[0] != '\0' && nearby_add(&nearby, target, turn->lang, turn->arena) &&
+                    (target.grid != NULL || json_array_size(grids) == 0);
+    if (is_sound && json_equal(after, objects_content(studio))) {
+        nearby.problems[NEARBY_ESTATES] = text_get(turn->lang, MSG_NEARBY_NO_BUILDINGS);
+        is_sound = false;
+    }
+    enum counter_next next;
+    if (is_sound && objects_put_batch(studio, after, turn->lang, turn->arena)) {
+        next = place_go_on(&page.place, true);
+    } else {
+        struct html html;
+        const char *title = text_get(turn->lang, MSG_NEARBY_TITLE);
+        frame_begin(turn, &html, title, "editing programme column");
+        place_begin_head(&page.place, &html, NULL, "", title);
+        html_write(&html, "</div>\n");
+        if (!is_sound || !programme_put_obstacles(&page, &html, after)) {
+            editor_put_unpublished(&page.place, &html);
+        }
+        put_form(&page.place, &html, &nearby, grids, target.grid);
+        next = frame_end(turn, &html);
+    }
+    json_decref(grids);
+    json_decref(after);
+    return next;
+}

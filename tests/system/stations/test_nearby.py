@@ -1,0 +1,63 @@
+"""Estates and streets that were typed as one line each serve the kiosk, the desk and the register.
+"""
+
+import pathlib
+
+import ending
+import stations
+from system.stations import test_programmes
+from system.upgrade.users import expect, submit, text
+
+
+class Nearby(test_programmes.StationTest):
+    def test_a_rider_reports_a_hazard_in_five_touches(self):
+        self.begin(stations.REST_STOP)
+        self.assertNotIn("/nearby", text(expect(self.client.get("/counter"), "登记驿站机")))
+        self.kiosk = self.own.start_kiosk()
+        cover, = (one for one in self.tap("menu.report").ids("seen.") if one.endswith(".cover"))
+        self.assertIn("武江北路和惠民路的路口",
+                      self.tap(cover, f"place.{self.own.id}-road-1.spot-1", "side.east").text())
+        self.tap("submit")
+        self.kiosk.wait_handed_over()
+        self.assertEqual([row["grid"] for row in self.hub.rows("SELECT grid FROM report_request")],
+                         [self.own.id + "-grid-1"])
+
+    def test_a_station_that_skipped_them_adds_them_from_today(self):
+        self.begin(stations.POINT)
+        link, = (one for one in self.client.get("/counter").links if "/nearby" in one)
+        page = submit(self.client, self.client.get(link), "f.estates",
+                      {"f.estates": "河西新村 8 栋\r\n李家湾", "f.streets": "河西路 村委会"})
+        expect(expect(page, "“李家湾”这一行"), "河西路 村委会")
+        self.manager.publish(submit(self.client, page, "f.estates", {"f.estates": "河西新村 8 栋"}))
+        self.assertNotIn(link, expect(self.client.get("/counter"), "登记驿站机").links)
+        self.assertIn("already has", self.hub.ctl("load", self.own.export()))
+        estate, = (one["id"] for name, one in self.read_objects().items() if "estate/" in name)
+        self.check_the_desk(estate)
+        self.check_the_register(estate)
+
+    def check_the_desk(self, estate):
+        self.start("services.home-repair", {"f.services.home-repair.days.2": "1"})
+        self.own.start_kiosk().stop()
+        for unit, room, says in (("2", "", 'class="error"'), ("", "5层", "房号请只写数字"),
+                                 ("12", "2806", "记下了"), ("", "7", "记下了")):
+            page = self.open(f"new/request/{self.own.id}-home-repair")
+            place, = (name[:-3] for form in page.forms for name in form.fields if ".at" in name)
+            expect(submit(self.client, page, "f.a.what", {
+                "f.a.what": "leak", "f.name": "李梅", "phone": "1390000010%d" % len(room),
+                place + ".at": "estate/" + estate, place + ".building": "3",
+                place + ".unit": unit, place + ".room": room}), says)
+
+    def check_the_register(self, estate):
+        table = pathlib.Path(self.stage.folder, "table.csv")
+        table.write_text("姓名,住址\n赵军,河西新村3-2-1501\n王芳,河西新村4栋302\n", "utf-8")
+        said = self.hub.ctl("import", str(table), "--station", self.own.id, "--lang", "zh",
+                            "--dry-run")
+        self.assertRegex(said, "(?s)3栋 2单元1501.*4栋 302")
+        self.assertNotRegex(said, "B[23]")  # A remark would name its cell.
+        expect(submit(self.client, self.open(f"ledger/people/new/{estate}/3"), "f.unit",
+                      {"f.name": "张伟", "f.unit": "11", "f.room": "602", "part": "people.save"}),
+               "11单元602")
+
+
+if __name__ == "__main__":
+    ending.main()
