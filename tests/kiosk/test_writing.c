@@ -7,7 +7,9 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/domain/number.h"
 #include "core/i18n/text.h"
+#include "kiosk/app/scan.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/world.h"
 
@@ -490,6 +492,120 @@ static void test_too_much_ink(void)
     desk_close(desk);
 }
 
+static struct desk *draw_a_character(void)
+{
+    struct desk *desk = desk_open();
+    tap(desk, "pad.ink");
+    tap(desk, "key.3");
+    stroke(desk, 1, 100, 500, 900, 500);
+    return desk;
+}
+
+/* The tap comes either after the character was recognised or before. */
+static void test_ink_is_kept_on_every_way_out(void)
+{
+    static const char *const ways_out[] = {"form.next", "nav.back", "nav.home", "pad.pinyin",
+                                           "pad.signs"};
+    for (size_t i = 0; i < 2 * (sizeof ways_out / sizeof ways_out[0]); i++) {
+        struct desk *desk = draw_a_character();
+        const char *way_out = ways_out[i / 2];
+        if (i % 2 == 0) {
+            pass(desk, INK_WAIT_MS);
+            answer(desk, desk->asked.serial, "栋", "拣", 0);
+            CHECK_STR(shown(desk), "3栋");
+            tap(desk, way_out);
+        } else {
+            tap(desk, way_out);
+            CHECK(!app_is_settled(&desk->world.app));
+            answer(desk, desk->asked.serial, "栋", "拣", 0);
+        }
+        const struct visit *visit = &desk->world.app.visit;
+        const struct draft *draft =
+            str_equal(way_out, "nav.home") ? &visit->kept.draft : &visit->draft;
+        CHECK_STR(draft->answers[2].text, "3栋");
+        CHECK(!has(desk, "ink.pad"));
+        desk_close(desk);
+    }
+}
+
+static void test_digits_follow_the_ink_and_help_does_not_wait(void)
+{
+    struct desk *desk = draw_a_character();
+    letters(desk, "201");
+    answer(desk, desk->asked.serial, "栋", NULL, 0);
+    CHECK_STR(shown(desk), "3栋201");
+    stroke(desk, 1, 100, 500, 900, 500);
+    pass(desk, INK_WAIT_MS);
+    answer(desk, desk->asked.serial, "室", NULL, 0);
+    stroke(desk, 1, 100, 700, 900, 700);
+    tap(desk, "nav.call");
+    CHECK_STR(app_screen_name(&desk->world.app), "call");
+    CHECK_STR(desk->world.app.visit.draft.answers[2].text, "3栋201室");
+    desk_close(desk);
+}
+
+static void test_a_double_tap_on_a_candidate_types_no_digit(void)
+{
+    struct desk *desk = draw_a_character();
+    pass(desk, INK_WAIT_MS);
+    answer(desk, desk->asked.serial, "栋", NULL, 0);
+    struct box box = draw_find_id(app_frame(&desk->world.app), "candidate.0")->seen;
+    int x = box.x + box.w / 2, y = box.y + box.h / 2;
+    tap(desk, "candidate.0");
+    pass(desk, 200);
+    send(desk, (struct event){.kind = EVENT_TOUCH_DOWN, .x = x, .y = y});
+    pass(desk, 60);
+    send(desk, (struct event){.kind = EVENT_TOUCH_UP, .x = x, .y = y});
+    CHECK_STR(shown(desk), "3栋");
+    desk_close(desk);
+}
+
+static void test_a_scan_keeps_pinyin(void)
+{
+    struct desk *desk = desk_open();
+    char number[TICKET_SIZE];
+    number_make(3, 123456789, number);
+    letters(desk, "lou");
+    answer(desk, desk->asked.serial, "楼", NULL, 0);
+    CHECK(scan_take(&desk->world.app, number, &desk->effects));
+    CHECK_STR(app_screen_name(&desk->world.app), "ticket");
+    CHECK_STR(desk->world.app.visit.draft.answers[2].text, "楼");
+    desk_close(desk);
+}
+
+/* ---- addresses ---- */
+
+static void test_address_keys(void)
+{
+    static const char *const chinese[] = {"key.3",   "pad.building", "key.2",       "pad.unit",
+                                          "pad.ink", "key.5",        "pad.address", "pad.floor",
+                                          "key.1",   "pad.room"};
+    static const char *const english[] = {"key.clear", "pad.building", "key.3", "pad.number",
+                                          "key.7"};
+    struct desk *desk = xalloc(sizeof *desk);
+    world_open(&desk->world, content_dir, &world_measure, 1080, 1920);
+    for (size_t i = 0; !has(desk, "place.other") && i < sizeof way / sizeof way[0]; i++) {
+        CHECK(world_tap(&desk->world, way[i]));
+    }
+    tap(desk, "place.other");
+    const char *words = desk->world.app.visit.draft.answers[0].place.words;
+    for (size_t i = 0; i < sizeof chinese / sizeof chinese[0]; i++) {
+        tap(desk, chinese[i]);
+    }
+    CHECK_STR(words, "3栋2单元5楼1室");
+    app_act(&desk->world.app, &(struct action){.kind = ACT_LANG}, &desk->effects);
+    for (size_t i = 0; i < sizeof english / sizeof english[0]; i++) {
+        tap(desk, english[i]);
+    }
+    CHECK_STR(words, "Bldg 3 No. 7");
+    /* A place in a street is described in words. */
+    tap(desk, "place.again");
+    tap(desk, "place.street");
+    tap(desk, "place.other");
+    CHECK(has(desk, "ink.pad") && !has(desk, "pad.address"));
+    desk_close(desk);
+}
+
 int main(void)
 {
     text_init();
@@ -505,5 +621,10 @@ int main(void)
     test_strokes();
     test_what_is_no_stroke();
     test_too_much_ink();
+    test_ink_is_kept_on_every_way_out();
+    test_digits_follow_the_ink_and_help_does_not_wait();
+    test_a_double_tap_on_a_candidate_types_no_digit();
+    test_a_scan_keeps_pinyin();
+    test_address_keys();
     return check_done();
 }

@@ -63,10 +63,12 @@ static bool is_near(const struct app *app, const struct glance_spot *spot, int x
     return dx * dx + dy * dy <= most * most;
 }
 
-static bool is_on_keyboard(const struct draw_cmd *hit)
+/* In handwriting, digits replace the candidates, so a double tap on a candidate would type one. */
+static bool is_on_keyboard(const struct app *app, const struct draw_cmd *hit)
 {
     int kind = hit->node.action.kind;
-    return kind == ACT_KEY || kind == ACT_PAD || kind == ACT_CANDIDATE || kind == ACT_INK;
+    return (kind == ACT_KEY && (!typing_is_on(app) || typing_mode(app) != PAD_INK)) ||
+           kind == ACT_PAD || kind == ACT_CANDIDATE || kind == ACT_INK;
 }
 
 /* What was tapped has made room for something else, without another page. */
@@ -74,7 +76,7 @@ static bool is_replaced(struct app *app, const struct draw_cmd *hit, const struc
 {
     const struct glance_spot *last = &app->glance.last;
     if (app->visit.touch.tapped == 0 || came_ms(event) - last->at_ms >= GLANCE_SEEN_MS ||
-        is_on_keyboard(hit) || !is_near(app, last, event->x, event->y)) {
+        is_on_keyboard(app, hit) || !is_near(app, last, event->x, event->y)) {
         return false;
     }
     const struct draw_cmd *there = draw_hit(app_frame(app), last->x, last->y);

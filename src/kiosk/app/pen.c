@@ -59,6 +59,21 @@ static bool lies_still(const struct app *app)
     return true;
 }
 
+void pen_lift(struct app *app)
+{
+    struct typing *typing = &app->visit.typing;
+    if (!typing->is_drawing) {
+        return;
+    }
+    if (lies_still(app)) {
+        pen_drop(typing);
+    }
+    typing->is_drawing = false;
+    if (typing->now.ink.n_strokes > 0) {
+        typing->recognise_at_ms = app->setup.at_ms + INK_WAIT_MS;
+    }
+}
+
 void pen_down(struct app *app, const struct box *pad, const struct event *event)
 {
     struct typing *typing = &app->visit.typing;
@@ -75,6 +90,7 @@ void pen_down(struct app *app, const struct box *pad, const struct event *event)
     typing->is_drawing = true;
     typing->pen_pointer = (int)event->pointer;
     typing->pen_finger = event->finger;
+    typing->waiting.is_set = false;
     typing->pad = *pad;
     typing->recognise_at_ms = 0;
     draw_to(app, event->x, event->y);

@@ -391,6 +391,9 @@ bool scan_take(struct app *app, const char *text, struct effects *effects)
     struct code code;
     struct enrol_code enrolment;
     text = after_kind(text);
+    if (scan_is_whole(text)) {
+        typing_finish(app, effects);
+    }
     if (wifi_code_is_meant(text)) {
         take_wifi(app, text);
         return true;

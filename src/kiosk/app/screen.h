@@ -21,9 +21,10 @@ struct screen {
     enum screen_phase phase;
     bool is_entering;   /* one thinks, asks somebody or looks for a paper here: it waits longer */
     bool takes_letters; /* letters under way count as they stand */
-    /* Set where a name is written: returns the name so far. See typing_guess and
-     * typing_must_choose. */
+    /* Set where a name is written: returns the name so far. See typing_must_choose. */
     const char *(*written_name)(const struct app *app);
+    /* Returns the text so far while an address is typed, and otherwise NULL. May be NULL. */
+    const char *(*written_address)(const struct app *app);
     bool takes_card;    /* a rider's card says who does this, and leads nowhere else */
     bool takes_content; /* new content waits for no visit to end: it is what is edited here */
     int digits_max;     /* a number of at most so many is typed here; 0: text, or nothing */

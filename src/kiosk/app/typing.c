@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "core/i18n/text.h"
 #include "kiosk/app/screen.h"
 
 bool typing_is_on(const struct app *app)
@@ -14,7 +15,21 @@ bool typing_is_on(const struct app *app)
     return screen->types && screen->types(app);
 }
 
-enum pad_mode typing_mode(const struct app *app)
+bool typing_is_address(const struct app *app)
+{
+    const struct screen *screen = app_screen(app);
+    return screen->written_address && screen->written_address(app) != NULL;
+}
+
+const char *typing_address_word(enum lang lang, int word)
+{
+    static const enum msg words[PAD_ADDRESS_WORDS] = {MSG_PAD_BUILDING, MSG_PAD_UNIT, MSG_PAD_FLOOR,
+                                                      MSG_PAD_ROOM, MSG_PAD_NUMBER};
+    return text_get(lang, words[word]);
+}
+
+/* The visitor's way to write anything but an address. */
+static enum pad_mode usual_mode(const struct app *app)
 {
     if (app->visit.typing.is_chosen) {
         return app->visit.typing.mode;
@@ -23,6 +38,12 @@ enum pad_mode typing_mode(const struct app *app)
         return PAD_LATIN;
     }
     return app->visit.visitor == VISITOR_ELDER ? PAD_INK : PAD_PINYIN;
+}
+
+enum pad_mode typing_mode(const struct app *app)
+{
+    return typing_is_address(app) && !app->visit.typing.has_left_address_keys ? PAD_ADDRESS
+                                                                              : usual_mode(app);
 }
 
 static bool has_letters(const struct app *app)
@@ -38,9 +59,8 @@ static bool is_answered(const struct typing *typing)
 const char *typing_guess(const struct app *app)
 {
     const struct typing *typing = &app->visit.typing;
-    bool is_read = typing->now.ink.n_strokes > 0 && typing->recognise_at_ms == 0 &&
-                   !typing->is_drawing && is_answered(typing) && typing->news.answer.n > 0;
-    return is_read && app_screen(app)->written_name ? typing->news.answer.items[0].text : "";
+    bool is_read = typing->now.ink.n_strokes > 0 && typing->news.answer.n > 0;
+    return is_read ? typing->news.answer.items[0].text : "";
 }
 
 bool typing_must_choose(const struct app *app)
@@ -95,6 +115,18 @@ static void ask(struct app *app, enum entry_ask what, struct effects *effects)
     effects_add(effects, &(struct effect){.kind = EFFECT_ENTRY, .entry = &typing->now});
 }
 
+/* Has new strokes recognised at once. Returns whether their candidates have yet to come. */
+static bool await_ink(struct app *app, struct effects *effects)
+{
+    struct typing *typing = &app->visit.typing;
+    pen_lift(app);
+    if (typing->recognise_at_ms > 0) {
+        typing->recognise_at_ms = 0;
+        ask(app, ENTRY_ASK_INK, effects);
+    }
+    return typing->now.ink.n_strokes > 0 && !is_answered(typing);
+}
+
 /* The letters changed. */
 static void ask_letters(struct app *app, struct effects *effects)
 {
@@ -136,6 +168,18 @@ static void give_text(struct app *app, const char *text, struct effects *effects
     for (size_t at = 0, bytes; at < len; at += bytes) {
         give_point(app, utf8_next(text + at, len - at, &bytes), effects);
     }
+}
+
+/* In English, spaces divide the word from the numbers around it. */
+static void give_address_word(struct app *app, int word, struct effects *effects)
+{
+    const char *text = typing_is_address(app) ? app_screen(app)->written_address(app) : "";
+    const char *space = app->visit.lang == LANG_EN ? " " : "";
+    if (text[0] != '\0' && text[strlen(text) - 1] != ' ') {
+        give_text(app, space, effects);
+    }
+    give_text(app, typing_address_word(app->visit.lang, word), effects);
+    give_text(app, space, effects);
 }
 
 static void give_letters(struct app *app, struct effects *effects)
@@ -309,10 +353,13 @@ static bool key_composing(struct app *app, uint32_t key, struct effects *effects
 
 static bool take_key(struct app *app, uint32_t key, struct effects *effects)
 {
+    if (typing_mode(app) == PAD_ADDRESS && key >= 'a' && key <= 'z') {
+        app->visit.typing.has_left_address_keys = true; /* A physical keyboard needs no switch. */
+    }
     if (typing_mode(app) == PAD_PINYIN && key >= 'a' && key <= 'z') {
         return add_letter(app, (char)key, effects);
     }
-    if (key == KEY_DELETE && typing_guess(app)[0] != '\0') { /* it stands last in the field */
+    if (key == KEY_DELETE && app->visit.typing.now.ink.n_strokes > 0) {
         clear_ink(&app->visit.typing);
         return true;
     }
@@ -321,17 +368,21 @@ static bool take_key(struct app *app, uint32_t key, struct effects *effects)
         clear_ink(&app->visit.typing);
         return false;
     }
+    if (typing_guess(app)[0] != '\0') {
+        choose(app, 0, effects);
+    }
     return has_letters(app) && key_composing(app, key, effects);
 }
 
 /* A space, a digit or a sign chooses a candidate, so it waits until the candidates are there. */
-static bool hold_key(struct app *app, uint32_t key)
+static bool hold_key(struct app *app, uint32_t key, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
     bool is_character = key >= KEY_SPACE && key < EVENT_KEY_FIRST;
     bool chooses = is_character && key != '\'' && (key < 'a' || key > 'z');
     bool must_wait = typing->held_n > 0 ? is_character || key == KEY_DELETE
                                         : chooses && has_letters(app) && !is_answered(typing);
+    must_wait = must_wait || ((is_character || key == EVENT_KEY_ENTER) && await_ink(app, effects));
     if (!must_wait || typing->held_n == KEYS_HELD_MAX) {
         return false;
     }
@@ -349,7 +400,7 @@ static void release_keys(struct app *app, bool can_wait, struct effects *effects
     wipe_memory(typing->held, sizeof typing->held);
     typing->held_n = 0;
     for (int i = 0; i < n; i++) {
-        if (!(can_wait && hold_key(app, keys[i])) && !take_key(app, keys[i], effects)) {
+        if (!(can_wait && hold_key(app, keys[i], effects)) && !take_key(app, keys[i], effects)) {
             give_point(app, keys[i], effects);
         }
     }
@@ -361,7 +412,7 @@ bool typing_key(struct app *app, uint32_t key, struct effects *effects)
     if (!typing_is_on(app)) {
         return false;
     }
-    if (hold_key(app, key)) {
+    if (hold_key(app, key, effects)) {
         return true;
     }
     release_keys(app, false, effects);
@@ -373,9 +424,13 @@ bool typing_key(struct app *app, uint32_t key, struct effects *effects)
 static void change_mode(struct app *app, enum pad_mode mode, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
-    enum pad_mode before = typing_mode(app);
+    enum pad_mode before = usual_mode(app);
     settle(app, effects);
     clear_ink(typing);
+    typing->has_left_address_keys = mode != PAD_ADDRESS;
+    if (mode == PAD_ADDRESS) {
+        return;
+    }
     if (mode == PAD_SIGNS && before != PAD_SIGNS) {
         typing->letters_mode = before;
     }
@@ -417,6 +472,16 @@ static void command(struct app *app, enum pad_command command, struct effects *e
     case PAD_TO_LETTERS:
         change_mode(app, typing->letters_mode, effects);
         break;
+    case PAD_TO_ADDRESS:
+        change_mode(app, PAD_ADDRESS, effects);
+        break;
+    case PAD_WORD_BUILDING:
+    case PAD_WORD_UNIT:
+    case PAD_WORD_FLOOR:
+    case PAD_WORD_ROOM:
+    case PAD_WORD_NUMBER:
+        give_address_word(app, (int)command - PAD_WORD_BUILDING, effects);
+        break;
     case PAD_SHIFT:
         typing->key_case = typing->key_case == KEYS_LOWER ? KEYS_UPPER : KEYS_LOWER;
         break;
@@ -453,11 +518,56 @@ static bool pad_key(struct app *app, uint32_t key, struct effects *effects)
     return true;
 }
 
-/* Leads away from what is being written, or changes the letters it is written in. */
+/* Any action may leave the field, unless it is listed here. */
 static bool ends_writing(int kind)
 {
-    return kind == ACT_NEXT || kind == ACT_CHOOSE || kind == ACT_BACK || kind == ACT_GO ||
-           kind == ACT_ADDRESS || kind == ACT_LANG || kind == ACT_SUBMIT;
+    static const int staying[] = {ACT_KEY,     ACT_PAD,      ACT_CANDIDATE, ACT_INK,   ACT_FOCUS,
+                                  ACT_FILTER,  ACT_PAGE,     ACT_LARGE,     ACT_THEME, ACT_REACH,
+                                  ACT_MISSING, ACT_CONTINUE, ACT_END};
+    for (size_t i = 0; i < sizeof staying / sizeof staying[0]; i++) {
+        if (kind == staying[i]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether the action waits until the ink is recognised. A call for help never waits. */
+static bool needs_ink(const struct action *action)
+{
+    int64_t arg = action->arg;
+    switch ((enum action_kind)action->kind) {
+    case ACT_KEY:
+        return arg == KEY_DONE;
+    case ACT_PAD:
+        return arg <= PAD_TO_LETTERS || arg == PAD_TO_ADDRESS;
+    case ACT_GO:
+        return arg != SCREEN_SOS && arg != SCREEN_RESPONSE;
+    case ACT_SOS:
+    case ACT_CALL:
+        return false;
+    default:
+        return ends_writing(action->kind);
+    }
+}
+
+void typing_finish(struct app *app, struct effects *effects)
+{
+    if (typing_is_on(app)) {
+        release_keys(app, false, effects);
+        settle(app, effects);
+    }
+}
+
+bool typing_take_waiting(struct app *app, struct waiting_tap *out)
+{
+    struct typing *typing = &app->visit.typing;
+    if (!typing->waiting.is_set || !typing_is_settled(app)) {
+        return false;
+    }
+    *out = typing->waiting;
+    typing->waiting = (struct waiting_tap){0};
+    return true;
 }
 
 bool typing_act(struct app *app, const struct action *action, struct effects *effects)
@@ -468,6 +578,13 @@ bool typing_act(struct app *app, const struct action *action, struct effects *ef
     }
     if (!typing_is_on(app)) {
         return false;
+    }
+    app->visit.typing.waiting.is_set = false;
+    if (needs_ink(action) && await_ink(app, effects)) {
+        struct waiting_tap *tap = &app->visit.typing.waiting;
+        *tap = (struct waiting_tap){.is_set = true, .kind = action->kind, .arg = action->arg};
+        (void)str_copy(tap->ref, sizeof tap->ref, action->ref != NULL ? action->ref : "");
+        return true;
     }
     if (action->kind != ACT_KEY) {
         release_keys(app, false, effects);

@@ -15,6 +15,7 @@
 
 #include "base/lang.h"
 #include "base/status.h"
+#include "core/domain/verdict.h"
 #include "lib/ime/entry.h"
 #include "lib/ui/pad.h"
 
@@ -42,9 +43,18 @@ struct entry_news {
 
 enum { INK_WAIT_MS = 400, REPEAT_FIRST_MS = 500, REPEAT_MS = 120, KEYS_HELD_MAX = 32 };
 
+/* A tap that leaves the field, and came before the last stroke was recognised. */
+struct waiting_tap {
+    bool is_set;
+    int kind;
+    int64_t arg;
+    char ref[CONTENT_ID_SIZE];
+};
+
 struct typing {
     enum pad_mode mode, letters_mode; /* as chosen; signs lead back to letters_mode */
     bool is_chosen;                   /* else the language decides; elders write with a finger */
+    bool has_left_address_keys;       /* in this field */
     enum key_case key_case;
     struct entry_query now; /* letters and ink as they stand, and the newest question's serial */
     struct entry_news news; /* the newest answer; its candidates stay until the next one */
@@ -52,6 +62,7 @@ struct typing {
      * their order behind it. */
     uint32_t held[KEYS_HELD_MAX];
     int held_n;
+    struct waiting_tap waiting;
     bool is_open; /* the list of candidates */
     int page;
     bool was_asked; /* in this visit: there is something to close */
@@ -67,12 +78,14 @@ struct typing {
 /* Whether the screen shown is written on now. */
 bool typing_is_on(const struct app *app);
 enum pad_mode typing_mode(const struct app *app);
+bool typing_is_address(const struct app *app);
+/* `word` counts from PAD_WORD_BUILDING. */
+const char *typing_address_word(enum lang lang, int word);
 /* What is written next is in this language, whichever the screen speaks. */
 void typing_write_in(struct app *app, enum lang lang);
 /* What is written next is written with a finger. */
 void typing_open_pad(struct app *app);
-/* Where a name is written: what the ink most likely is. It counts without being chosen; "": none.
- */
+/* The character that the ink most likely is, or "". It counts without being chosen. */
 const char *typing_guess(const struct app *app);
 /* Whether a name's pinyin waits for the visitor to choose its characters. Names that sound alike
  * are too common for the kiosk to choose. */
@@ -82,6 +95,10 @@ const char *typing_composed(const struct app *app);
 
 /* false: not for the keyboard. */
 bool typing_act(struct app *app, const struct action *action, struct effects *effects);
+/* Turns pending letters or ink into text, before something other than a tap leaves the field. */
+void typing_finish(struct app *app, struct effects *effects);
+/* Hands over the tap that waited for the ink, once the ink is recognised. */
+bool typing_take_waiting(struct app *app, struct waiting_tap *out);
 /* A key of a physical keyboard. */
 bool typing_key(struct app *app, uint32_t key, struct effects *effects);
 /* Fingers, by touch.c. What one came down on: the pad, where it draws, or a key that deletes as
@@ -99,6 +116,8 @@ void pen_move(struct app *app, const struct event *event);
 /* Mistaken: it was water or a palm, the stroke goes. */
 enum pen_end { PEN_KEPT, PEN_MISTAKEN };
 void pen_up(struct app *app, const struct event *event, enum pen_end end);
+/* Ends the stroke of a finger that is still down. A resting palm leaves no stroke. */
+void pen_lift(struct app *app);
 /* Takes the last stroke back. */
 void pen_drop(struct typing *typing);
 

@@ -187,6 +187,15 @@ static void follow_time(struct app *app, struct effects *effects)
     staff_time(app, effects);
 }
 
+static void take_candidates(struct app *app, const struct event *event, struct effects *effects)
+{
+    struct waiting_tap tap;
+    typing_answered(app, event, effects);
+    if (typing_take_waiting(app, &tap)) {
+        app_act(app, &(struct action){tap.kind, tap.arg, tap.ref}, effects);
+    }
+}
+
 static void begin_update(struct app *app, const struct event *event, struct effects *effects)
 {
     effects->n = 0;
@@ -230,7 +239,7 @@ void app_update(struct app *app, const struct event *event, struct effects *effe
         follow_answer(app, event, effects);
         break;
     case EVENT_ENTRY:
-        typing_answered(app, event, effects);
+        take_candidates(app, event, effects);
         break;
     case EVENT_ANSWERED:
         take_answer(app, event, effects);

@@ -4,6 +4,7 @@
 
 #include "base/utf8.h"
 #include "kiosk/app/missing.h"
+#include "kiosk/app/screen.h"
 #include "kiosk/app/typing.h"
 #include "kiosk/layout/chrome.h"
 
@@ -33,7 +34,7 @@ static struct pad_words words_of(const struct canvas *canvas, enum pad_mode mode
 {
     const struct typing *typing = &canvas->app->visit.typing;
     bool is_latin = mode == PAD_LATIN;
-    return (struct pad_words){
+    struct pad_words words = {
         .pinyin = T(canvas, MSG_PAD_PINYIN),
         .chinese = T(canvas, MSG_PAD_CHINESE),
         .ink = T(canvas, MSG_PAD_INK),
@@ -60,7 +61,13 @@ static struct pad_words words_of(const struct canvas *canvas, enum pad_mode mode
         .again = T(canvas, MSG_PAD_AGAIN),
         .rows = {T(canvas, MSG_PAD_ROWS1), T(canvas, MSG_PAD_ROWS2), T(canvas, MSG_PAD_ROWS3)},
         .wait = T(canvas, wait_words(typing, mode)),
+        .address = T(canvas, MSG_PAD_ADDRESS),
+        .symbols = T(canvas, MSG_PAD_SYMBOLS),
     };
+    for (int i = 0; i < PAD_ADDRESS_WORDS; i++) {
+        words.address_words[i] = typing_address_word(canvas->lang, i);
+    }
+    return words;
 }
 
 static struct pad pad_of(const struct canvas *canvas, enum typing_done done)
@@ -92,6 +99,8 @@ static struct pad pad_of(const struct canvas *canvas, enum typing_done done)
         .page = typing->page,
         .ink = {.x = ink->x, .y = ink->y, .ends = ink->ends, .n_strokes = ink->n_strokes},
         .is_done_enabled = true,
+        .is_for_address = typing_is_address(app),
+        .has_ink_digits = app_screen(app)->written_name == NULL,
         .words = words_of(canvas, mode, done),
     };
 }
@@ -159,11 +168,13 @@ bool writing_has_room(const struct canvas *canvas, int height_px)
 struct textbox writing_textbox(const struct canvas *canvas, const struct writing *writing)
 {
     int64_t n = (int64_t)utf8_count(writing->text);
+    /* A full field does not show a drawn character that it would not keep. */
+    bool is_too_much = n > 0 && n == writing->points_max && typing_guess(canvas->app)[0] != '\0';
     return (struct textbox){
         .tap = {.id = writing->id, .action = {.kind = ACT_FOCUS, .ref = ""}},
         .name = writing->name,
         .text = writing->text,
-        .composed = typing_composed(canvas->app),
+        .composed = is_too_much ? "" : typing_composed(canvas->app),
         .hint = writing->hint,
         .count = writing->points_max > 0
                      ? TF(canvas, MSG_PAD_COUNT, TN(canvas, n), TN(canvas, writing->points_max))

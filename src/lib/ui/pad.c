@@ -126,7 +126,7 @@ static void row_foot(struct key_row *row, const struct pad *pad)
         row_add(row, pad_command_key(words->letters, "pad.letters", pad, PAD_TO_LETTERS), BROAD);
     } else {
         space -= BROAD + 2 * LETTER;
-        row_add(row, pad_command_key(words->signs, "pad.signs", pad, PAD_TO_SIGNS), BROAD);
+        row_add(row, pad_digits_key(pad), BROAD);
         row_add(row,
                 is_latin ? pad_command_key(words->chinese, "pad.to-pinyin", pad, PAD_TO_PINYIN)
                          : pad_command_key(words->latin, "pad.to-latin", pad, PAD_TO_LATIN),
@@ -308,6 +308,10 @@ static void letters_put(const struct ui *ui, struct box box, const struct pad *p
         pad_list(ui, box, pad, ROWS + 1);
         return;
     }
+    if (pad->mode == PAD_ADDRESS) {
+        pad_address_put(ui, box, pad);
+        return;
+    }
     /* What the height leaves is shared out: four rows and a bar as high as they. */
     int key = (box.h - gap - (ROWS - 1) * ui->style->key_gap_px) / (ROWS + 1);
     bar_put(ui, box_cut_top(&box, key), pad);
@@ -349,6 +353,10 @@ static int flat_put(const struct ui *ui, struct box box, const struct pad *pad)
         pad_list(ui, inner, pad, ROWS);
     } else if (pad->mode == PAD_INK) {
         pad_ink_put_flat(ui, inner, pad);
+    } else if (pad->mode == PAD_ADDRESS) {
+        pad_strip(ui, box_cut_top(&inner, bar_px), pad);
+        box_cut_top(&inner, gap);
+        pad_address_put(ui, inner, pad);
     } else {
         struct box bar = box_cut_top(&inner, bar_px);
         struct box strip = is_shared ? box_cut_right(&bar, strip_px) : bar;

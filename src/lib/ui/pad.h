@@ -6,7 +6,7 @@
 
 #include "lib/ui/input.h"
 
-enum pad_mode { PAD_PINYIN, PAD_INK, PAD_LATIN, PAD_SIGNS };
+enum pad_mode { PAD_PINYIN, PAD_INK, PAD_LATIN, PAD_SIGNS, PAD_ADDRESS };
 
 /* What a key does that types nothing: arg of command_kind. */
 enum pad_command {
@@ -22,7 +22,15 @@ enum pad_command {
     PAD_LIST_ON,
     PAD_UNDO_STROKE,
     PAD_DRAW_AGAIN,
+    PAD_TO_ADDRESS,
+    /* Each of these types a word of an address. */
+    PAD_WORD_BUILDING,
+    PAD_WORD_UNIT,
+    PAD_WORD_FLOOR,
+    PAD_WORD_ROOM,
+    PAD_WORD_NUMBER,
 };
+enum { PAD_ADDRESS_WORDS = PAD_WORD_NUMBER - PAD_WORD_BUILDING + 1 };
 
 enum { PAD_INK_SPAN = 1000 }; /* ink runs from 0 to here in both directions, y downwards */
 
@@ -39,6 +47,7 @@ struct pad_words {
     const char *question, *help, *undo, *again;
     const char *rows[3]; /* the signs, 10, 9 and 7 of them */
     const char *wait;    /* where candidates will stand */
+    const char *address, *symbols, *address_words[PAD_ADDRESS_WORDS];
 };
 
 /* LOW: nearer to the foot, for whoever does not reach far up. FLAT: four long rows, across a
@@ -59,6 +68,8 @@ struct pad {
     struct pad_ink ink;
     bool is_done_enabled;         /* words.done NULL: there is no such key */
     const struct button *instead; /* of writing, beside the ways to write; NULL: nothing */
+    bool is_for_address;          /* The key for digits leads to PAD_ADDRESS. */
+    bool has_ink_digits;          /* Handwriting shows digits while it has no candidates. */
     struct pad_words words;
 };
 

@@ -77,7 +77,7 @@ static struct key side_key(const struct pad *pad, int i)
         key.state = pad->ink.n_strokes > 0 ? TAP_NORMAL : TAP_DISABLED;
         break;
     default:
-        key = pad_command_key(pad->words.signs, "pad.signs", pad, PAD_TO_SIGNS);
+        key = pad_digits_key(pad);
         break;
     }
     key.kind = KEY_PLAIN;
@@ -109,11 +109,11 @@ static void help_put(const struct ui *ui, struct box box, const struct pad *pad)
     }
 }
 
-/* Nine of them and the key for all others, in so many columns. */
+/* Nine of them and the key for all others, or the ten digits, in so many columns. */
 static void few_put(const struct ui *ui, struct box box, const struct pad *pad, int columns)
 {
     int gap = ui->style->key_gap_px, rows = (GRID + columns) / columns;
-    if (pad->n_candidates == 0) {
+    if (pad->n_candidates == 0 && !pad->has_ink_digits) {
         help_put(ui, box, pad);
         return;
     }
@@ -122,6 +122,11 @@ static void few_put(const struct ui *ui, struct box box, const struct pad *pad, 
         struct box at = box_column(line, i % columns, columns, gap);
         if (i == GRID) {
             at.w = line.x + line.w - at.x; /* what is left of its row */
+        }
+        if (pad->n_candidates == 0) {
+            struct key digit = key_character(ui, "1234567890"[i], 46);
+            key_paint(ui, at, pad->key_kind, &digit);
+        } else if (i == GRID) {
             struct key more = pad_command_key(pad->words.open, "pad.open", pad, PAD_OPEN);
             more.state = pad->n_candidates > GRID ? TAP_NORMAL : TAP_DISABLED;
             key_paint(ui, at, pad->key_kind, &more);

@@ -16,6 +16,9 @@ void pad_candidate(const struct ui *ui, struct box box, const struct pad *pad, s
                    int label_px);
 struct key pad_command_key(const char *label, const char *id, const struct pad *pad,
                            enum pad_command command);
+/* The key that leads from letters or handwriting to digits. */
+struct key pad_digits_key(const struct pad *pad);
+void pad_address_put(const struct ui *ui, struct box box, const struct pad *pad);
 
 int pad_ink_natural_px(const struct ui *ui, enum pad_size size);
 int pad_ink_least_px(const struct ui *ui, enum pad_size size);

@@ -492,10 +492,21 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     return action->kind == ACT_CHOOSE;
 }
 
+static const char *written_address(const struct app *app)
+{
+    if (!types(app)) {
+        return NULL;
+    }
+    const struct draft_place *place =
+        &app->visit.draft.answers[form_page_shown(app, kind_of(app)).field].place;
+    return place->is_in_words && place->way != PLACE_WAY_STREET ? place->words : NULL;
+}
+
 const struct screen screen_form = {.name = "form",
                                    .is_entering = true,
                                    .load = load,
                                    .view = view,
                                    .act = act,
                                    .key = key,
+                                   .written_address = written_address,
                                    .types = types};

@@ -64,6 +64,11 @@ static bool types(const struct app *app)
     return asks_home(app) && app->visit.draft.home.is_in_words;
 }
 
+static const char *written_address(const struct app *app)
+{
+    return types(app) ? app->visit.draft.home.words : NULL;
+}
+
 static struct field home_field(void)
 {
     return (struct field){
@@ -223,5 +228,10 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
     }
 }
 
-const struct screen screen_notify = {
-    .name = "notify", .is_entering = true, .view = view, .act = act, .key = key, .types = types};
+const struct screen screen_notify = {.name = "notify",
+                                     .is_entering = true,
+                                     .view = view,
+                                     .act = act,
+                                     .key = key,
+                                     .written_address = written_address,
+                                     .types = types};
