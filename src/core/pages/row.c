@@ -1,5 +1,7 @@
 #include "core/pages/row.h"
 
+#include "base/str.h"
+
 void row_add_heads(struct ledger_call *call, const enum msg *heads, size_t n)
 {
     for (size_t i = 0; call->is_browser && i < n; i++) {
@@ -35,11 +37,19 @@ void row_add_opener(struct ledger_call *call, const struct outline_part *row, co
     }
 }
 
-void row_add_doing(struct ledger_call *call, struct outline_part row, const char *label,
+bool row_button_undoes(const struct outline_part *part)
+{
+    return part->kind == OUTLINE_BUTTON && part->icon != NULL && str_equal(part->icon, "undo");
+}
+
+void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg label,
                    const char *const *values, size_t n)
 {
-    struct outline_part button = {
-        .kind = OUTLINE_BUTTON, .id = row.id, .label = label, .deed = row.deed};
+    struct outline_part button = {.kind = OUTLINE_BUTTON,
+                                  .id = row.id,
+                                  .label = LT(call, label),
+                                  .icon = label == MSG_ROSTER_UNDO ? "undo" : NULL,
+                                  .deed = row.deed};
     bool has_button = call->is_browser && row.deed != NULL;
     if (has_button) {
         row.id = LP(call, "%s.row", row.id);

@@ -21,7 +21,11 @@ void row_add(struct ledger_call *call, struct outline_part row, const char *cons
 void row_add_opener(struct ledger_call *call, const struct outline_part *row, const char *word,
                     const char *label, const char *go);
 /* Like row_add, for a row that has a deed. In a browser a button with this label takes it over. */
-void row_add_doing(struct ledger_call *call, struct outline_part row, const char *label,
+void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg label,
                    const char *const *values, size_t n);
+
+/* A button with the icon "undo" is kept away from the place of the row's usual button, so that a
+ * second touch does not undo the first. */
+bool row_button_undoes(const struct outline_part *part);
 
 #endif

@@ -1,4 +1,5 @@
 /* A table as a kiosk shows it: rows with a line and one button each. */
+#include "core/pages/row.h"
 #include "core/pages/steps.h"
 
 static bool is_given(const char *text)
@@ -54,7 +55,7 @@ static void add_part(struct ledger_call *call, struct outline_part part)
     ledger_add(call, part);
 }
 
-/* The second button of a row, and any after it, become rows of their own. */
+/* The second button of a row, any after it, and one that undoes become rows of their own. */
 static size_t add_row(struct ledger_call *call, const struct outline_part *parts, size_t n,
                       const struct outline_part *heads, size_t columns)
 {
@@ -75,10 +76,14 @@ static size_t add_row(struct ledger_call *call, const struct outline_part *parts
         if (is_hidden || part.is_for_browser || part.kind == OUTLINE_VALUE) {
             continue;
         }
-        bool is_extra = part.kind == OUTLINE_BUTTON && has_button;
+        bool undoes = row_button_undoes(&part);
+        bool is_extra = part.kind == OUTLINE_BUTTON && (has_button || undoes);
         has_button = has_button || part.kind == OUTLINE_BUTTON;
         if (is_extra || part.kind == OUTLINE_REMARK) {
-            part.icon = is_extra ? "next" : part.tone >= OUTLINE_CAUTION ? "alert" : "info";
+            part.icon = undoes                         ? part.icon
+                        : is_extra                     ? "next"
+                        : part.tone >= OUTLINE_CAUTION ? "alert"
+                                                       : "info";
             part.line = is_extra ? row.label : part.line;
             part.is_personal = part.is_personal || row.is_personal;
             part.kind = OUTLINE_ROW;

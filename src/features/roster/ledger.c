@@ -276,7 +276,7 @@ static void put_offer(const struct roster_view *view, struct query *query, int n
     if (number == 1) {
         ROW_HEADS(call, MSG_TABLE_WHAT, MSG_RECAP_WHEN, MSG_TABLE_STATE);
     }
-    row_add_doing(call, row, LT(call, MSG_MATCHING_TAKE), &row.line, 1);
+    row_add_doing(call, row, MSG_MATCHING_TAKE, &row.line, 1);
 }
 
 /* Returns how many wait; `is_shown`: and adds them. */

@@ -106,7 +106,7 @@ void roster_add_row(const struct roster_view *view, const struct roster_card *pe
     const char *const values[] = {
         roster_term_name(view, view->roster->posts, row_text(person->notes, "post")),
         roster_place_name(view, person->notes), more};
-    row_add_doing(call, row, LT(call, does), values, sizeof values / sizeof values[0]);
+    row_add_doing(call, row, does, values, sizeof values / sizeof values[0]);
 }
 
 void roster_link(const struct roster_view *view, enum outline_part_kind kind, const char *id,

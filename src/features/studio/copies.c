@@ -54,15 +54,19 @@ static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
     return after;
 }
 
-static void carry(struct doing *doing, const struct studio_deed *deed)
+json_t *copies_carry(const struct studio *studio, const struct thing *season)
 {
-    struct studio *studio = doing->studio;
-    (void)studio_step(
-        studio, carry_to_season(studio, studio->copy, copy_holder(studio->copy, &deed->thing)),
-        STEP_STRICT, doing->lang);
+    return carry_to_season(studio, studio->copy, copy_holder(studio->copy, season));
 }
 
-static void put_season(struct maker *maker, const json_t *copy, const json_t *season)
+static void carry(struct doing *doing, const struct studio_deed *deed)
+{
+    (void)studio_step(doing->studio, copies_carry(doing->studio, &deed->thing), STEP_STRICT,
+                      doing->lang);
+}
+
+static void put_season(struct maker *maker, const json_t *copy, const json_t *season,
+                       struct studio_deed deed)
 {
     const struct studio *studio = maker->studio;
     struct thing thing = {"season", json_word(season, "id"), "", ""};
@@ -88,7 +92,7 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
                                         .id = FORMAT(maker, "also-season.%s", thing.id),
                                         .label = TF(maker, MSG_COPIES_SEASON_TOO, name),
                                         .line = text_join(maker->arena, maker->lang, parts, n),
-                                        .deed = DEED(maker, .run = carry, .thing = thing)});
+                                        .deed = DEED(maker, .run = deed.run, .thing = thing)});
     }
     json_decref(lacking);
     json_decref(after);
@@ -173,7 +177,7 @@ static void put_stations(struct maker *maker)
     }
 }
 
-void copies_put_offers(struct maker *maker)
+void copies_put_seasons(struct maker *maker, struct studio_deed deed)
 {
     const struct studio *studio = maker->studio;
     day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
@@ -182,10 +186,15 @@ void copies_put_offers(struct maker *maker)
         const json_t *season = json_array_get(seasons, i);
         if (json_day(json_object_get(season, "until")) >= start &&
             (studio->last == 0 || json_day(json_object_get(season, "from")) <= studio->last)) {
-            put_season(maker, copy, season);
+            put_season(maker, copy, season, deed);
         }
     }
     json_decref(seasons);
     json_decref(copy);
+}
+
+void copies_put_offers(struct maker *maker)
+{
+    copies_put_seasons(maker, (struct studio_deed){.run = carry});
     put_stations(maker);
 }

@@ -89,7 +89,7 @@ static void publish(struct doing *doing, const struct studio_deed *deed)
 }
 
 /* Takes over the changed copy. An error refuses the change, and a warning makes the page ask. */
-static void propose(struct doing *doing, const struct thing *tile, json_t *after)
+static void propose_copy(struct doing *doing, const struct thing *tile, json_t *after)
 {
     struct studio *studio = doing->studio;
     struct maker unseen = {.studio = studio,
@@ -111,6 +111,40 @@ static void propose(struct doing *doing, const struct thing *tile, json_t *after
     } else if (json_array_size(studio->home.edits) > 0) {
         publish(doing, NULL);
     }
+}
+
+static void propose(struct doing *doing, const struct thing *tile, json_t *after)
+{
+    struct home_change *change = &doing->studio->home;
+    propose_copy(doing, tile, after);
+    json_decref(change->first_edits);
+    change->first_edits = json_incref(change->edits);
+}
+
+/* Returns a studio whose draft is the change just published. It borrows everything from `own`. */
+static struct studio view_as_draft(const struct studio *own)
+{
+    struct studio view = *own;
+    view.edits = own->home.first_edits;
+    view.copy = own->base;
+    view.first = view.last = 0;
+    return view;
+}
+
+static void repeat_in_season(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio view = view_as_draft(doing->studio);
+    propose_copy(doing, &doing->place.thing, copies_carry(&view, &deed->thing));
+}
+
+/* The question follows the publication, so that it costs no click to leave a season as it is. */
+static void put_season_offers(struct maker *maker)
+{
+    const struct studio *own = maker->studio;
+    struct studio view = view_as_draft(own);
+    maker->studio = &view;
+    copies_put_seasons(maker, (struct studio_deed){.run = repeat_in_season});
+    maker->studio = own;
 }
 
 static void take_back(struct doing *doing, const struct studio_deed *deed)
@@ -197,11 +231,13 @@ bool studio_make_rename(struct maker *maker)
 static void put_action(struct maker *maker, enum outline_part_kind kind, const char *id,
                        enum msg label, struct studio_deed deed)
 {
-    maker_put(maker, (struct outline_part){.kind = kind,
-                                           .id = id,
-                                           .label = T(maker, label),
-                                           .is_final = true,
-                                           .deed = maker_keep_deed(maker, deed)});
+    maker_put(maker,
+              (struct outline_part){.kind = kind,
+                                    .state = deed.run != NULL ? OUTLINE_PLAIN : OUTLINE_DISABLED,
+                                    .id = id,
+                                    .label = T(maker, label),
+                                    .is_final = true,
+                                    .deed = maker_keep_deed(maker, deed)});
 }
 
 static void put_link(struct maker *maker, enum outline_part_kind kind, const char *id,
@@ -217,13 +253,13 @@ static bool is_on_offer(const struct maker *maker, const struct menu_item *item)
                             maker->studio->now) == TILE_ON_OFFER;
 }
 
+/* Each button has a place of its own, so that a second click never undoes the first. */
 static void put_buttons(struct maker *maker, struct thing tile)
 {
     const json_t *base = maker->studio->base;
     bool shows = tiles_is_hidden(copy_holder(base, &tile), studio_today(maker->studio));
-    put_action(maker, OUTLINE_BUTTON, shows ? "show" : "hide",
-               shows ? MSG_STUDIO_SHOW : MSG_STUDIO_HIDE,
-               (struct studio_deed){hide, tile, NULL, shows ? 0 : -1});
+    put_action(maker, OUTLINE_BUTTON, "hide", shows ? MSG_EDIT_HIDDEN : MSG_STUDIO_HIDE,
+               (struct studio_deed){shows ? NULL : hide, tile, NULL, -1});
     put_link(maker, OUTLINE_BUTTON, "rename", MSG_STUDIO_RENAME,
              path_make(maker->arena, "rename",
                        &(struct thing){tile.kind, tile.id, tile.item, "name"}, ""));
@@ -239,11 +275,13 @@ static void put_buttons(struct maker *maker, struct thing tile)
     int at = json_place(ids, tile.item);
     for (int to = at - 1; at >= 0 && to <= at + 1; to += 2) {
         const char *onto = to >= 0 ? json_string_value(json_array_get(ids, (size_t)to)) : NULL;
-        if (onto != NULL) {
-            put_action(maker, OUTLINE_BUTTON, to < at ? "earlier" : "later",
-                       to < at ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER,
-                       (struct studio_deed){move, tile, onto, 0});
-        }
+        put_action(maker, OUTLINE_BUTTON, to < at ? "earlier" : "later",
+                   to < at ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER,
+                   (struct studio_deed){onto != NULL ? move : NULL, tile, onto, 0});
+    }
+    if (shows) {
+        put_action(maker, OUTLINE_BUTTON, "show", MSG_STUDIO_SHOW,
+                   (struct studio_deed){hide, tile, NULL, 0});
     }
     json_decref(ids);
 }
@@ -255,6 +293,7 @@ static void put_outcome(struct maker *maker)
     if (studio->home.offer == HOME_OFFERS_TAKE_BACK) {
         put_action(maker, OUTLINE_TOOL, "back", MSG_STUDIO_UNDO,
                    (struct studio_deed){.run = take_back, .word = studio->sent});
+        put_season_offers(maker);
     } else if (studio->home.offer == HOME_OFFERS_PUBLISH) {
         maker_put_note(
             maker, OUTLINE_INFO,
@@ -326,10 +365,17 @@ bool studio_make_home(struct maker *maker)
         }
     }
     maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "notices",
+                                           .icon = "bell",
+                                           .label = T(maker, MSG_STUDIO_NOTICES),
+                                           .go = "list/notice"});
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "more",
                                            .icon = "list",
                                            .label = T(maker, MSG_LIVE_HOME_MORE),
-                                           .line = T(maker, MSG_LIVE_HOME_MORE_LINE),
+                                           .line = T(maker, json_array_size(studio->edits) > 0
+                                                                ? MSG_STUDIO_OWN_DRAFT
+                                                                : MSG_LIVE_HOME_MORE_LINE),
                                            .go = path_make(maker->arena, "tiles", &whole, "")});
     return true;
 }

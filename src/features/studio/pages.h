@@ -116,6 +116,12 @@ void plans_put_conflicts(struct maker *maker);
 json_t *plans_foresee(const struct studio *studio, day_number first, day_number last);
 /* Offers the draft's edits for the seasons and stations that have a copy of the edited things. */
 void copies_put_offers(struct maker *maker);
+/* Offers them only for the seasons. Each offer's deed is `deed`, with the season as its thing. */
+void copies_put_seasons(struct maker *maker, struct studio_deed deed);
+/* Returns the draft's content after that offer is taken. The caller owns it. */
+json_t *copies_carry(const struct studio *studio, const struct thing *season);
+/* Offers dates for words such as 明天 in the draft's notices. */
+void notice_dates_put_offers(struct maker *maker);
 /* Shows what the review would warn of if a draft did the same as a take-back of this publication.
  * Returns whether there is any warning. */
 bool review_put_back_warnings(struct maker *maker, const struct publication *publication);

@@ -368,7 +368,8 @@ static struct outline_part way_back(struct maker *maker, const struct publicatio
                                  .deed = DEED(maker, .run = take_back, .word = publication->id)};
 }
 
-static void put_end(struct maker *maker, const struct publication *publication, const json_t *edits)
+static void put_way_back(struct maker *maker, const struct publication *publication,
+                         const json_t *edits, enum outline_part_kind kind)
 {
     bool goes_back = can_go_back(publication);
     struct outline_part end =
@@ -376,11 +377,17 @@ static void put_end(struct maker *maker, const struct publication *publication, 
                   : (struct outline_part){
                         .icon = "redo",
                         .deed = DEED(maker, .run = records_take_again, .word = publication->edits)};
-    end.kind = OUTLINE_MAIN;
+    end.kind = kind;
     end.state = maker->studio->body.len > 0 ? OUTLINE_DISABLED : OUTLINE_PLAIN;
     end.id = goes_back ? "back" : "again";
     end.label = T(maker, goes_back ? MSG_STUDIO_TAKE_BACK : MSG_STUDIO_AGAIN);
     end.is_aside = true;
+    maker_put(maker, end);
+}
+
+static void put_edits(struct maker *maker, const struct publication *publication,
+                      const json_t *edits)
+{
     maker_put_heading(maker,
                       T(maker, publication->state == PUBLICATION_UNFIT ? MSG_LEFTOVER_HEAD_MEANT
                                                                        : MSG_STUDIO_WHAT));
@@ -394,7 +401,6 @@ static void put_end(struct maker *maker, const struct publication *publication, 
             maker_put_edit(maker, &edit);
         }
     }
-    maker_put(maker, end);
 }
 
 static void put_record(struct maker *maker, const struct record *record, const json_t *edits)
@@ -404,6 +410,9 @@ static void put_record(struct maker *maker, const struct record *record, const j
     maker->page.line = words_of_who(maker, publication);
     maker_put_news(maker);
     maker_put(maker, standing_of(maker, record));
+    if (can_go_back(publication)) { /* The main button would be where 发布 has just been. */
+        put_way_back(maker, publication, edits, OUTLINE_TOOL);
+    }
     if (publication->ends_at != 0 && can_go_back(publication)) {
         maker_put_note(maker, OUTLINE_INFO,
                        TF(maker, MSG_STUDIO_ENDS,
@@ -422,7 +431,10 @@ static void put_record(struct maker *maker, const struct record *record, const j
     }
     put_terminals(maker, record);
     leftovers_put(maker, publication);
-    put_end(maker, publication, edits);
+    put_edits(maker, publication, edits);
+    if (!can_go_back(publication)) {
+        put_way_back(maker, publication, edits, OUTLINE_MAIN);
+    }
 }
 
 /* The caller's; those of a later release that this one cannot read are none. */
@@ -474,7 +486,8 @@ bool studio_make_back(struct maker *maker)
         }
     }
     (void)review_put_back_warnings(maker, &record->publication);
-    put_end(maker, &record->publication, edits);
+    put_edits(maker, &record->publication, edits);
+    put_way_back(maker, &record->publication, edits, OUTLINE_MAIN);
     json_decref(edits);
     return true;
 }

@@ -621,6 +621,7 @@ bool studio_make_review(struct maker *maker)
     maker_put_problems(maker, NULL);
     put_cautions(maker);
     plans_put_conflicts(maker);
+    notice_dates_put_offers(maker);
     copies_put_offers(maker);
     timetable_put_question(maker);
     put_left_behind(maker);

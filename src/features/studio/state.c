@@ -526,6 +526,7 @@ void studio_close(struct studio *studio)
     arena_fini(&studio->of_base);
     arena_fini(&studio->read);
     json_decref(studio->home.edits);
+    json_decref(studio->home.first_edits);
     buf_fini(&studio->body);
     free(studio->news);
     free(studio);

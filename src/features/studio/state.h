@@ -26,7 +26,8 @@ struct back_trial {
 
 /* The latest change that was made on the home screen in force (home.h). */
 struct home_change {
-    json_t *edits; /* owned, or NULL */
+    json_t *edits;       /* owned, or NULL */
+    json_t *first_edits; /* likewise; they stay while the change is repeated in seasons */
     /* What the page offers for it until the next touch. */
     enum { HOME_OFFERS_NOTHING, HOME_OFFERS_PUBLISH, HOME_OFFERS_TAKE_BACK } offer;
     bool is_sent;                /* The op on its way is about this change. */

@@ -90,9 +90,9 @@ static void note_menu(struct studio *studio, const char *path, struct arena *are
     struct place place = place_of_path(path, arena);
     struct thing menu = thing_of_object(&place.thing);
     studio->was_daily = studio->was_daily || str_equal(place.page, "daily");
-    if (str_equal(place.page, "tiles")) {
+    if (str_equal(place.page, "tiles") || str_equal(place.page, "home")) {
         studio->was_daily = false;
-        (void)str_copy(studio->menu, sizeof studio->menu, path_make(arena, "tiles", &menu, ""));
+        (void)str_copy(studio->menu, sizeof studio->menu, path_make(arena, place.page, &menu, ""));
     }
 }
 

@@ -167,7 +167,7 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
     }
     row.deed = volunteer_hours_deed(call, one->id, list->event->event,
                                     minutes > 0 ? 0 : list->event->minutes, NULL);
-    row_add_doing(call, row, LT(call, minutes > 0 ? MSG_ROSTER_UNDO : MSG_ROSTER_CAME), &kind, 1);
+    row_add_doing(call, row, minutes > 0 ? MSG_ROSTER_UNDO : MSG_ROSTER_CAME, &kind, 1);
 }
 
 /* The newest first: an order that no tick changes under the finger. */

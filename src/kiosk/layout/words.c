@@ -151,7 +151,8 @@ const char *notice_title(const struct canvas *canvas, const struct notice *notic
         return TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->name),
                   text_moment(canvas->arena, canvas->lang, plan.starts_at, canvas->app->setup.now));
     }
-    return canvas_text(canvas, notice->title);
+    return notices_say_title(notice, day_of_instant(canvas->app->setup.now), canvas->lang,
+                             canvas->arena);
 }
 
 struct banner notice_banner(const struct canvas *canvas, const struct notice *notice)

@@ -127,6 +127,57 @@ static void test_a_clash_with_her_own_draft(struct office *office)
     CHECK(editor_reads(head, "的另一次改动") && editor_reads(head, "用这份草稿的"));
 }
 
+static void test_seasons_are_offered_the_change(struct office *office)
+{
+    struct editor *officer = &office->officer;
+    editor_do(
+        officer,
+        "@new/season =冬至 day.2026-12-21 day.2026-12-22 @new/season =圣诞 day.2026-12-24 day.2026-12-25 @review publish");
+    editor_do(officer, "@home tile.policy hide");
+    CHECK(strstr(list_tiles(office), "policy") == NULL && !editor_can(officer, "hide"));
+    CHECK(editor_reads(officer, "“冬至”菜单里还是老样子"));
+    editor_do(officer, "also-season.* also-season.*");
+    CHECK(editor_reads(officer, "已发布") && !editor_can(officer, "also-season.*"));
+    station_wait(&office->world, 25);
+    editor_do(officer, "@home tile.policy");
+    CHECK(editor_reads(officer, "冬至") && editor_can(officer, "show"));
+}
+
+static void test_dates_replace_words_for_days(struct office *office)
+{
+    static const char *const cases[][2] = {{"后天上午停水", "1月1日上午停水"},
+                                           {"今晚到大后天", "12月30日晚上到1月2日"},
+                                           {"物业说明天修好", "物业说12月31日修好"},
+                                           {"以后天天开门，请注明日期", ""},
+                                           {"", ""}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *dated = notices_write_dates(
+            cases[i][0], day_of_date((struct date){2026, 12, 30}), LANG_ZH, &office->arena);
+        CHECK_STR(dated != NULL ? dated : "", cases[i][1]);
+    }
+}
+
+/* Today is 21 December. The officer takes the offer only on the next day. */
+static void test_a_notice_stays_true(struct office *office)
+{
+    struct editor *officer = &office->officer;
+    editor_do(officer, "@home notices new =后天上午停水 week review");
+    CHECK(editor_reads(officer, "12月23日上午停水"));
+    editor_do(officer, "publish");
+    day_number today = day_of_instant(office->world.clock.wall);
+    const struct notice *notice =
+        notices_find_shown(store_catalogue(office->world.hub.store), "demo", today, 0);
+    CHECK_STR(notices_say_title(notice, today, LANG_ZH, &office->arena), "后天上午停水");
+    CHECK_STR(notices_say_title(notice, today + 2, LANG_ZH, &office->arena),
+              "12月21日发布：后天上午停水");
+    const char *id = arena_strdup(&office->arena, notice->id);
+    station_wait(&office->world, 1);
+    editor_do(officer, arena_printf(&office->arena,
+                                    "@thing/notice/%s key.body =请今晚存水 review dates.*", id));
+    CHECK(editor_reads(officer, "12月23日上午停水") && editor_reads(officer, "请12月22日晚上存水"));
+    CHECK(editor_can(officer, "publish") && !editor_can(officer, "dates.*"));
+}
+
 int main(void)
 {
     static struct office office;
@@ -136,6 +187,9 @@ int main(void)
     test_a_take_back_keeps_a_colleagues_name(&office);
     test_what_is_over_leaves(&office);
     test_a_clash_with_her_own_draft(&office);
+    test_seasons_are_offered_the_change(&office);
+    test_dates_replace_words_for_days(&office);
+    test_a_notice_stays_true(&office);
     office_close(&office);
     return check_done();
 }

@@ -1,4 +1,5 @@
-"""Counts the clicks and the Chinese characters that a manager needs to hide a tile, from 今天.
+"""Counts the clicks and the Chinese characters that a manager needs to hide a tile, from 今天. She then
+moves a tile on her phone, and posts a notice.
 
 With YIZHAN_SHOTS=DIR the test leaves pictures there.
 """
@@ -50,6 +51,45 @@ class HomeClicks(PageTest):
         browser.follow(".write button")
         self.assertRegex(browser.text(), "Published: .*Faults")
         self.look(browser, "english")
+        browser.switch_language()
+        self.move_a_tile_on_a_phone(browser)
+        self.post_a_notice(browser, kiosk)
+
+    def find_box(self, browser, part):
+        return browser.value(
+            f"document.querySelector('[data-part={part}]').getBoundingClientRect().toJSON()")
+
+    def check_apart(self, pressed, undo):
+        self.assertTrue(pressed["bottom"] <= undo["top"] or undo["bottom"] <= pressed["top"])
+
+    def move_a_tile_on_a_phone(self, browser):
+        browser.go("/studio")
+        browser.resize((360, 640))
+        browser.follow(".tiles.many .tile:nth-child(4)")
+        for _ in range(2):
+            browser.follow("[data-part=earlier]")
+            self.assertIn("已发布", browser.text())
+            self.assertTrue(0 < self.find_box(browser, "earlier")["top"] < 560)
+        browser.follow("[data-part=more]")
+        self.assertEqual(browser.value("document.querySelector('h1').innerText"), "加格子、定日子")
+        self.look(browser, "draft")
+
+    def post_a_notice(self, browser, kiosk):
+        browser.open(self.page + "/counter")
+        browser.follow("#duty [href*='/notice/new']")
+        for name, words in ("title", "后天上午停水"), ("until", "2027-01-14"):
+            browser.run(f"document.querySelector('[name=\"f.{name}\"]').value = '{words}'")
+        self.look(browser, "notice")
+        browser.follow("#editor [value=publish]")
+        self.look(browser, "review")
+        browser.follow("[data-part^='dates.']")
+        pressed = self.find_box(browser, "publish")
+        browser.follow("[data-part=publish]")
+        self.check_apart(pressed, self.find_box(browser, "back"))
+        kiosk.wait(lambda tree: "1月14日上午停水" in tree.text(), "the notice")
+        self.assertIn("1月12日发布", kiosk.tap("home.notices").text())
+        browser.open(browser.value("location.href"))
+        self.look(browser, "record")
 
 
 if __name__ == "__main__":

@@ -174,7 +174,7 @@ static void test_rights(void)
     follow(&all);
     CHECK(says(&all, "/counter/studio/demo/review\"><span>S · zhao"));
     go(&all, "/studio");
-    CHECK(says(&all, "href=\"/counter/studio/east/\""));
+    CHECK(says(&all, "href=\"/counter/studio/east/home\""));
     go(&all, "/studio/east/");
     CHECK(all.status == 200 && says(&all, "EAST"));
     close_browser(&li);

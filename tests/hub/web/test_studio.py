@@ -50,6 +50,7 @@ class StudioTest(PageTest):
     def arrange(self):
         browser = self.browser
         browser.go("/studio")
+        self.press("more")
         self.drag("tile.about", "tile.report")
         self.press("tile.rooms", "later")
         self.assertEqual(browser.value("document.activeElement.dataset.part"), "later")

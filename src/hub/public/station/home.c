@@ -22,7 +22,7 @@ static const char *title_of(const struct station_visit *page, const struct notic
         return SAY_WITH(page, MSG_NOTICES_SUDDEN, SAY_TEXT(page, plan.series->name),
                         text_moment(html->arena, html->lang, plan.starts_at, html->now));
     }
-    return SAY_TEXT(page, notice->title);
+    return notices_say_title(notice, day_of_instant(html->now), html->lang, html->arena);
 }
 
 static struct markup make_poster(struct station_visit *page, const struct notice *notice)
@@ -54,11 +54,13 @@ enum route_next station_show_notices(struct station_visit *page)
         struct text body = notice->is_sudden ? notice->title : notice->body;
         html_write(html,
                    "<article class=\"card\" id=\"notice-%s\"><div class=\"body stack close\">"
-                   "<h2%a>%s</h2>%s%s</div></article>\n",
+                   "<h2%a>%s</h2>%s%s%s</div></article>\n",
                    notice->id,
                    html_attribute(html, "class", notice->kind == NOTICE_NEWS ? NULL : "yellow"),
-                   title_of(page, notice), html_some(html, "<p class=\"lines\">%s</p>", body),
-                   make_poster(page, notice));
+                   title_of(page, notice),
+                   html_some(html, "<p class=\"muted\">%s</p>",
+                             notices_say_posted(notice, html->lang, html->arena)),
+                   html_some(html, "<p class=\"lines\">%s</p>", body), make_poster(page, notice));
     }
     return station_end(page);
 }

@@ -121,7 +121,9 @@ void page_studio(struct html *html, const struct studio_view *view)
     html_write(html, "<main id=\"main\" class=\"studio%s%s\">\n", is_wide ? " wide" : "",
                has_cards ? " carded" : "");
     if (str_equal(page->up, STUDIO_TO_DESK)) {
-        page_put_top(html, NULL, html_say(html, MSG_EDITOR_STUDIO),
+        bool is_draft = str_starts(page->path, "tiles/");
+        page_put_top(html, is_draft ? studio_link(html->arena, view->station, "home") : NULL,
+                     html_say(html, is_draft ? MSG_LIVE_HOME_MORE : MSG_EDITOR_STUDIO),
                      page->line != NULL
                          ? arena_printf(html->arena, "%s · %s", page->title, page->line)
                          : page->title);
@@ -174,7 +176,7 @@ void page_stations(struct html *html)
                  &(struct outline_part){.id = station->id,
                                         .icon = "pin",
                                         .label = text_in(station->name, html->lang),
-                                        .go = ""},
+                                        .go = "home"},
                  "item");
         html_write(html, "</li>\n");
     }

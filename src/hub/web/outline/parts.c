@@ -8,6 +8,7 @@
 #include "core/pages/labels.h"
 #include "core/pages/page.h"
 #include "core/pages/ringing.h"
+#include "core/pages/row.h"
 #include "core/store/ops/parts.h"
 #include "features/stats/map/picture.h"
 #include "hub/web/drafts/draft_forms.h"
@@ -218,7 +219,10 @@ void parts_put_buttons(struct html *html, const struct studio_view *view,
 {
     for (size_t i = 0; i < n && parts[i].kind != OUTLINE_REMARK; i++) {
         if (parts[i].kind == OUTLINE_BUTTON) {
-            part_put(html, view, &parts[i], parts[i].is_aside ? "btn little plain" : "btn little");
+            part_put(html, view, &parts[i],
+                     row_button_undoes(&parts[i]) ? "btn little plain undoes"
+                     : parts[i].is_aside          ? "btn little plain"
+                                                  : "btn little");
         }
     }
 }

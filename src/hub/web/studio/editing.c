@@ -203,7 +203,9 @@ enum counter_next editing_show(struct turn *turn)
 {
     const char *at = turn->request->path + strlen(COUNTER_STUDIO);
     struct address address = address_of(at + (at[0] == '/'), turn->arena);
-    address.station = address.station[0] != '\0' ? address.station : find_only_station(turn);
+    if (address.station[0] == '\0') {
+        address = (struct address){find_only_station(turn), "home"};
+    }
     if (address.station[0] == '\0' && publication_may(turn->store, &turn->member, "")) {
         show_stations(turn);
         return COUNTER_ANSWERS;

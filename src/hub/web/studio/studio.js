@@ -35,34 +35,40 @@ if (drag) {
   });
 }
 
-/* Choosing a tile loads the page anew. Its buttons come into view, unless there is an outcome to read. */
-if (!document.querySelector(".in-force .notice.good, .in-force .notice.caution, .in-force .notice.bad")) {
-  document.querySelector(".with-buttons")?.scrollIntoView({block: "nearest"});
-}
-
-/* ---- who presses 下移一格 with a key presses it again ---- */
+/* ---- a button that moves a tile stays under the finger, or keeps the focus ---- */
 
 const pressed = tabStorage.getItem(own + "pressed");
 tabStorage.removeItem(own + "pressed");
 if (studio) {
-  const buttons = studio.querySelectorAll("button[data-part]:not(.final)");
-  const again = [...buttons].find(button => button.dataset.part === pressed);
-  if (again) again.focus();
+  const buttons = [...studio.querySelectorAll("button[data-part]")];
+  const findButton = part => buttons.find(button => button.dataset.part === part);
+  const again = findButton(pressed);
+  const isRefused = studio.querySelector(".notice.bad, .in-force [data-part=publish]");
+  if (again && ["earlier", "later"].includes(pressed) && !isRefused) {
+    again.focus({preventScroll: true});
+    scrollBy(0, again.getBoundingClientRect().top - tabStorage.getItem(own + "pressed-top"));
+  } else if (again && !again.matches(".final")) {
+    again.focus();
+  } else if (!studio.querySelector(".notice.good, .notice.caution, .notice.bad")) {
+    /* Choosing a tile loads the page anew. Its buttons come into view, unless there is an outcome to read. */
+    studio.querySelector(".with-buttons")?.scrollIntoView({block: "nearest"});
+  }
   studio.addEventListener("submit", event => {
     const part = event.target.elements.part;
-    if (part) tabStorage.setItem(own + "pressed", part.value);
+    if (!part) return;
+    tabStorage.setItem(own + "pressed", part.value);
+    tabStorage.setItem(own + "pressed-top", findButton(part.value)?.getBoundingClientRect().top || 0);
   });
 }
 
-/* 发布 stands where 去发布 stood, and 撤回 where 发布 did: the second half of a double click is
-   meant for neither. */
+/* 发布 stands where 去发布 stood, and the second half of a double click is not meant for it. */
 for (const button of document.querySelectorAll(".studio .final")) {
   button.addEventListener("click", event => {
     if (event.detail > 1) event.preventDefault();
   });
 }
 
-/* In a ledger one click is an entry, and 停止 comes to stand where 开始 stood. */
+/* In a ledger one click is an entry, so a double click must not make two. */
 const ledger = document.querySelector(".ledger");
 if (ledger) {
   ledger.addEventListener("click", event => {

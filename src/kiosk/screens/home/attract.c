@@ -434,7 +434,7 @@ static void view_poster(const struct canvas *canvas, struct box box)
     const struct photo *photo = look_find_poster(app->setup.catalogue, poster);
     const struct series *activity =
         look_find_activity(app->setup.catalogue, poster, app->setup.now);
-    const char *title = canvas_text(canvas, poster->title);
+    const char *title = notice_title(canvas, poster);
     struct text_block caption =
         head_text(ui, activity != NULL ? TF(canvas, MSG_ATTRACT_POSTER_LEADS, title) : title,
                   TYPE_BODY, FACE_BOLD);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/notices.h"
 #include "kiosk/layout/sentences.h"
 
 /* What the station has to say today: news, changes, what falls out; and each of them as a code
@@ -50,6 +51,11 @@ static void put_notice(const struct canvas *canvas, struct column *column,
                        const struct notice *notice, int top_y)
 {
     struct banner banner = notice_banner(canvas, notice);
+    const char *posted = notices_say_posted(notice, canvas->lang, canvas->arena);
+    if (posted != NULL && !str_starts(banner.title, posted)) {
+        banner.line = arena_printf(canvas->arena, "%s%s%s", posted,
+                                   banner.line[0] != '\0' ? " · " : "", banner.line);
+    }
     struct button button = {.tap = {.id = arena_printf(canvas->arena, "share.%s", notice->id),
                                     .action = {ACT_GO, SCREEN_SHARE, notice->id},
                                     .about = banner.title},

@@ -142,6 +142,18 @@ static void put_displaced(const struct canvas *canvas, struct column *column,
     }
 }
 
+/* It is not the main button, because that one has just called the session off. */
+static void put_undo(const struct canvas *canvas, struct column *column)
+{
+    struct chip undo = {
+        .tap = {.id = "off.undo",
+                .action = {ACT_MOVE, OP_SESSION_ON, NULL},
+                .state = canvas->app->visit.staff.is_moving ? TAP_BUSY : TAP_NORMAL},
+        .label = T(canvas, MSG_STAFF_OFF_UNDO),
+        .icon = "undo"};
+    column_chips(column, &undo, 1);
+}
+
 static void put_one(const struct canvas *canvas, struct column *column,
                     const struct clerk_session *session)
 {
@@ -152,6 +164,9 @@ static void put_one(const struct canvas *canvas, struct column *column,
                                                why_of(canvas, session)});
         put_displaced(canvas, column, session);
         put_tell(canvas, column);
+        if (session->is_off) {
+            put_undo(canvas, column);
+        }
     } else {
         put_effect(canvas, column, session);
         put_whys(canvas, column);
@@ -173,10 +188,6 @@ static void view(const struct app *app, struct canvas *canvas)
     const struct staff_state *staff = &app->visit.staff;
     const struct clerk_session *session = chosen(app);
     enum tap_state ready = staff->is_moving ? TAP_BUSY : TAP_NORMAL;
-    struct button undo = {
-        .tap = {.id = "off.undo", .action = {ACT_MOVE, OP_SESSION_ON, NULL}, .state = ready},
-        .label = T(canvas, MSG_STAFF_OFF_UNDO),
-        .icon = "undo"};
     struct button go = {.tap = {.id = "submit",
                                 .action = {.kind = ACT_SUBMIT},
                                 .state = staff->words > 0 ? ready : TAP_DISABLED,
@@ -185,10 +196,10 @@ static void view(const struct app *app, struct canvas *canvas)
                         .icon = "close",
                         .kind = BUTTON_FILLED};
     go.tap = missing_lead(go.tap, "words");
-    bool is_ours = session && (session->is_off || !session->is_withdrawn);
+    bool is_on = session && !session->is_off && !session->is_withdrawn;
     struct box rest = chrome_begin(canvas);
-    chrome_column_submit(canvas, rest, "list.sessions", T(canvas, MSG_STAFF_OFF), body,
-                         session && session->is_off ? &undo : &go, is_ours ? 1 : 0);
+    chrome_column_submit(canvas, rest, "list.sessions", T(canvas, MSG_STAFF_OFF), body, &go,
+                         is_on ? 1 : 0);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -63,7 +63,7 @@ class Core87Test(PageTest):
 
     def publish_a_menu(self, browser):
         browser.go("/studio")
-        for part in ("tile.rooms", "rename"):
+        for part in ("more", "tile.rooms", "rename"):
             browser.follow("[data-part='%s']" % part)
         browser.click("#zh")
         browser.run("zh.select()")

@@ -1,0 +1,91 @@
+/* A notice is still read on later days, so the review offers dates for words such as 明天. */
+#include "base/str.h"
+#include "core/content/catalogue/notices.h"
+#include "features/studio/pages.h"
+
+static const char *const text_keys[] = {"title", "body"};
+
+/* Returns the day that 今天 means in this text. A published 明天 keeps the meaning that it had. */
+static day_number find_day_meant(const struct studio *studio, const struct thing *text,
+                                 struct arena *arena)
+{
+    const json_t *published = copy_object(studio->base, text->kind, text->id);
+    const char *was = json_text(json_object_get(published, text->key), LANG_ZH);
+    day_number from = json_day(json_object_get(copy_holder(studio->copy, text), "from"));
+    if (notices_write_dates(was, from, LANG_ZH, arena) != NULL) {
+        return from;
+    }
+    day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
+    return from > start ? from : start;
+}
+
+/* Returns the text with dates, which the caller owns, or NULL if the text needs none. */
+static json_t *make_dated(const struct studio *studio, const struct thing *text,
+                          struct arena *arena)
+{
+    const json_t *notice = copy_object(studio->copy, text->kind, text->id);
+    day_number day = find_day_meant(studio, text, arena);
+    const char *words[LANG_COUNT];
+    bool differs = false;
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *typed = json_text_only(json_object_get(notice, text->key), lang);
+        const char *dated = notices_write_dates(typed, day, lang, arena);
+        words[lang] = dated != NULL ? dated : typed;
+        differs = differs || dated != NULL;
+    }
+    bool is_read_later = json_day(json_object_get(notice, "until")) > day;
+    return differs && is_read_later ? json_make_text(words[LANG_ZH], words[LANG_EN]) : NULL;
+}
+
+/* If a text becomes too long, the review says so and leads to it. */
+static void use_dates(struct doing *doing, const struct studio_deed *deed)
+{
+    json_t *after = json_copy(doing->studio->copy);
+    for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
+        struct thing text = {"notice", deed->thing.id, "", text_keys[i]};
+        json_t *dated = make_dated(doing->studio, &text, doing->arena);
+        if (dated != NULL) {
+            (void)copy_set(after, &text, dated);
+        }
+        json_decref(dated);
+    }
+    (void)studio_step(doing->studio, after, STEP_LENIENT, doing->lang);
+}
+
+static void put_offer(struct maker *maker, const char *id)
+{
+    enum { QUOTED_MAX = 60 };
+    const char *line = NULL;
+    for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
+        json_t *dated = make_dated(maker->studio, &(struct thing){"notice", id, "", text_keys[i]},
+                                   maker->arena);
+        if (dated != NULL) {
+            const char *quoted =
+                words_brief(&maker->wording, json_text(dated, maker->lang), QUOTED_MAX);
+            line =
+                line != NULL ? FORMAT(maker, "%s · %s", line, quoted) : maker_keep(maker, quoted);
+        }
+        json_decref(dated);
+    }
+    if (line != NULL) {
+        maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_NOTICE_DATES_WARNING), NULL);
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                               .id = FORMAT(maker, "dates.%s", id),
+                                               .label = T(maker, MSG_NOTICE_DATES_USE),
+                                               .line = line,
+                                               .deed = DEED(maker, .run = use_dates,
+                                                            .thing = {"notice", id, "", ""})});
+    }
+}
+
+void notice_dates_put_offers(struct maker *maker)
+{
+    const char *last = "";
+    for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
+        struct thing thing = edit_at(maker->studio->edits, i).thing;
+        if (thing_kind(&thing) == CONTENT_NOTICE && !str_equal(thing.id, last)) {
+            put_offer(maker, thing.id);
+            last = thing.id;
+        }
+    }
+}
