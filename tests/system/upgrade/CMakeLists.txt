@@ -1,5 +1,5 @@
 # What earlier releases left behind, used by today's programs. Each NAME.tar.xz is one release.
-foreach(release 6ec1134 9652cf89 78d5200c 110ee341 8f451ba1)
+foreach(release 6ec1134 9652cf89 78d5200c 110ee341 8f451ba1 980583e1)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${release}.tar.xz)
   file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}.tar.xz
     DESTINATION ${CMAKE_CURRENT_BINARY_DIR})
@@ -60,6 +60,8 @@ kept_tests_on_both_engines(78d5200c programs features held care)
 kept_tests_on_both_engines(110ee341 programs features held later care)
 kept_tests_on_both_engines(8f451ba1 programs features held later care planned holidays timetable
   publications updates)
+kept_tests_on_both_engines(980583e1 programs features held later care planned closed timetable
+  publications updates)
 kept_test(kept_care_9652cf89 test_care.py 9652cf89)
 yizhan_long_tests(kept_care_9652cf89)
 foreach(subject programs features held later care)
@@ -89,7 +91,11 @@ yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d52
 # On PostgreSQL, CI opens only the latest release's data.
 yizhan_extra_tests(kept_programs_78d5200c_postgres kept_features_78d5200c_postgres
   kept_held_78d5200c_postgres kept_care_78d5200c_postgres)
+foreach(subject programs features held later care planned holidays timetable publications updates)
+  yizhan_extra_tests(kept_${subject}_8f451ba1_postgres)
+endforeach()
 
 # For these subjects, CI has the oldest and the latest release.
 yizhan_extra_tests(kept_timetable_9652cf89 kept_timetable_78d5200c kept_publications_78d5200c
-  kept_care_78d5200c kept_timetable_110ee341 kept_publications_110ee341)
+  kept_care_78d5200c kept_timetable_110ee341 kept_publications_110ee341
+  kept_timetable_8f451ba1 kept_publications_8f451ba1)

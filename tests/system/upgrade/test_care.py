@@ -74,7 +74,8 @@ class CareTest(KeptTest):
         self.assertEqual(hub.stop(), 0)
         self.assertIn("equal to the live tables", hub.ctl("rebuild"))
         # A hub that has run long enough has also entered the release's last 没联系上 in the care file.
-        kept = [entry for entry in hub.rows(ENTRIES) if entry["result"] != "unreached"]
+        kept = [entry for entry in hub.rows(ENTRIES)
+                if entry in entries or entry["result"] != "unreached"]
         self.assertEqual((kept, hub.rows(SNAPSHOTS)), (entries, snapshots))
 
     def test_every_alert_is_followed_to_its_end(self):
@@ -87,6 +88,9 @@ class CareTest(KeptTest):
                 page = client.get("/counter/ledger/care/alerts?station=" + station)
                 for part, said in (f"sought.{number}.take", "读者在路上"), ("result.seen", "见到了"):
                     page = expect(submit(client, page, f'value="{part}"', {"part": part}), said)
+        for taken in hub.rows("SELECT person FROM care_alert WHERE taker = 'sun'"):
+            page = client.get(f"/counter/ledger/care/enter/{taken['person']}?station=demo")
+            submit(client, page, 'value="result.seen"', {"part": "result.seen"})
         self.assertFalse(any(self.read_alerts(client).values()))
         self.assertEqual(hub.stop(), 0)
         self.assertFalse(hub.rows("SELECT 1 FROM care_alert UNION ALL"

@@ -1,5 +1,5 @@
-"""`test_planned.py FOLDER`: what was open or planned at a hub of the fifth release goes on with
-today's programs. make_8f451ba1.py describes the data."""
+"""`test_planned.py FOLDER`: what was open or planned at a hub of the fifth or a later release
+goes on with today's programs. make_8f451ba1.py describes the data."""
 
 import datetime
 import re
@@ -102,14 +102,15 @@ class PlannedTest(KeptTest):
     def the_rota_is_kept(self, manager):
         for monday, friday in ("2026-11-23", "小杜"), ("2026-11-30", "许站长"):
             self.assertRegex(read_words(manager.client.get(LEDGER + "rota/" + monday)),
-                             "17:30–次日 8:30 小杜 13900001111 .*周四 8:30–17:30 许站长 .*夜间电话"
-                             ".*周五 8:30–17:30 " + friday)
+                             "17:30–次日 8:30 小杜 13900001111 .*周四 8:30–17:30 许站长 "
+                             ".*夜间电话.*周五 (14:00–17:00 不开门 )?8:30–17:30 " + friday)
 
     def the_planned_hours_are_foreseen(self, manager, day):
         monday = datetime.date.fromisoformat(day) + datetime.timedelta(7)
         wait_until(lambda: "10:00–16:00" in text(manager.client.get(f"{LEDGER}rota/{monday}")),
                    "the planned hours on the rota")
-        expect(manager.client.get("/counter"), "这些班，人在站里吗")
+        today = text(expect(manager.client.get("/counter"), "<h1>今天"))
+        self.assertEqual("这些班，人在站里吗" in today, FACTS["commit"] == "8f451ba1")
 
     def the_stopped_programme_starts_again(self, manager):
         name = f"lendable/{manager.station}-umbrellas"
