@@ -149,6 +149,9 @@ static bool fill_page(struct walk *walk)
         }
         walk_tap(walk, "#nav.next");
     }
+    if (can_tap(walk, "pad.building")) {
+        walk_tap(walk, "#pad.pinyin");
+    }
     if (can_tap(walk, "key.a")) {
         look_at_note(walk);
         look_at_pads(walk, "pads of a form");

@@ -145,13 +145,14 @@ static void put_displaced(const struct canvas *canvas, struct column *column,
 /* It is not the main button, because that one has just called the session off. */
 static void put_undo(const struct canvas *canvas, struct column *column)
 {
-    struct chip undo = {
+    struct button undo = {
         .tap = {.id = "off.undo",
                 .action = {ACT_MOVE, OP_SESSION_ON, NULL},
                 .state = canvas->app->visit.staff.is_moving ? TAP_BUSY : TAP_NORMAL},
         .label = T(canvas, MSG_STAFF_OFF_UNDO),
         .icon = "undo"};
-    column_chips(column, &undo, 1);
+    column_space(column);
+    column_put(column, widget_button, &undo);
 }
 
 static void put_one(const struct canvas *canvas, struct column *column,
