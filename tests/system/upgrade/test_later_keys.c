@@ -74,7 +74,8 @@ static void test_every_key_is_covered(void)
     CHECK(is_later("duty", "attends"));
     CHECK_STR(later_key_at(LATER_KEYS_OF_8F451BA1 - 1)->path, "labels");
     CHECK(is_later("duty", "during"));
-    CHECK_INT(survey.later_keys_met + 3, later_keys_count());
+    CHECK(is_later("estate", "buildings.typed_doors"));
+    CHECK_INT(survey.later_keys_met + 4, later_keys_count());
     CHECK_STR(later_key_at(LATER_KEYS_OF_78D5200C - 1)->path, "confirm_phones");
     arena_fini(&survey.arena);
 }
@@ -93,8 +94,20 @@ static void test_an_older_kiosk_can_remove_a_gift(void)
     json_decref(copy);
 }
 
+static void test_an_older_kiosk_gets_doors_to_choose_from(void)
+{
+    json_t *estate = json_pack("{s[{sb} {}]}", "buildings", "typed_doors", 1);
+    json_t *sent = json_pack("[{si si si} {}]", "units", 9, "floors", 18, "rooms", 4);
+    CHECK(!later_keys_remove("estate", estate, later_keys_count()));
+    CHECK(later_keys_remove("estate", estate, LATER_KEYS_OF_8F451BA1));
+    CHECK(json_equal(json_object_get(estate, "buildings"), sent));
+    json_decref(sent);
+    json_decref(estate);
+}
+
 int main(void)
 {
+    test_an_older_kiosk_gets_doors_to_choose_from();
     test_every_key_is_covered();
     test_an_older_kiosk_can_remove_a_gift();
     return check_done();

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/places.h"
 #include "core/content/catalogue/week_json.h"
 
 /* The keys that the studio's kinds have gained since release 9652cf89. Kiosks tell the hub how many
@@ -36,6 +37,7 @@ static const struct later_key keys[] = {
     /* Release 980583e1 ends here. */
     {"duty", "during"},
     {"change", "during"},
+    {"estate", "buildings.typed_doors"},
 };
 
 size_t later_keys_count(void)
@@ -73,12 +75,29 @@ static bool remove_path(json_t *value, const char *path)
                              : remove_path(json_object_getn(value, path, len), path + len + 1);
 }
 
+/* An older kiosk would take a building without counts for a house, and ask for no door. */
+static void list_typed_doors(json_t *estate)
+{
+    const json_t *runs = json_object_get(estate, "buildings");
+    for (size_t i = 0; i < json_array_size(runs); i++) {
+        json_t *run = json_array_get(runs, i);
+        if (json_is_true(json_object_get(run, "typed_doors"))) {
+            json_object_set_new(run, "units", json_integer(TYPED_DOORS_UNITS));
+            json_object_set_new(run, "floors", json_integer(TYPED_DOORS_FLOORS));
+            json_object_set_new(run, "rooms", json_integer(TYPED_DOORS_ROOMS));
+        }
+    }
+}
+
 bool later_keys_remove(const char *kind, json_t *object, size_t known)
 {
     bool has_removed = false;
     for (size_t i = known; i < later_keys_count(); i++) {
         if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "week")) {
             week_fill_older_keys(object);
+        }
+        if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "buildings.typed_doors")) {
+            list_typed_doors(object);
         }
         if (str_equal(keys[i].kind, kind) && remove_path(object, keys[i].path)) {
             has_removed = true;
