@@ -59,17 +59,25 @@ class Privacy:
             " SELECT 1 FROM op WHERE kind = 'care_begin' AND body ->> 'person' = ?1"
             " AND body ->> 'care' NOT LIKE '%visit'", person))
 
-    def is_called_to(self, member, person):
-        """Whether a case or its whistle gives this colleague the phone numbers."""
+    def has_task(self, member, person):
+        """Whether this colleague may have a task that gives her the name and phone numbers."""
         name = member["id"]
-        is_on_rota = self.first("SELECT 1 FROM content WHERE kind = 'duty'"
-                                " AND body ->> 'member' = ?", name)
-        whistle = self.first("SELECT taken_by FROM care_event e JOIN alarm a ON a.id = e.ref"
-                             " WHERE person = ? AND closed_at = 0", person)
-        return (whistle and (member["role"] == "officer" or is_on_rota or whistle[0] == name)
-                or is_on_rota and self.is_in_danger(person, "")
-                or self.first("SELECT 1 FROM care_entry WHERE person = ? AND member = ?"
-                              " AND result = 'going'", person, name))
+        return (self.is_on_rota(name) and self.is_in_danger(person, "") or self.first(
+            "SELECT 1 FROM care_entry WHERE person = ?1 AND member = ?2 AND result = 'going'"
+            " UNION ALL SELECT 1 FROM care_event e JOIN alarm a ON a.id = e.ref"
+            " WHERE person = ?1 AND closed_at = 0 AND taken_by = ?2"
+            " UNION ALL SELECT 1 FROM warden_report JOIN request USING(op)"
+            " WHERE person = ?1 AND is_door = 1 AND owner = ?2", person, name))
+
+    def is_on_rota(self, name):
+        return self.first("SELECT 1 FROM content WHERE kind = 'duty' AND body ->> 'member' = ?",
+                          name)
+
+    def is_called_to(self, member, person):
+        """Whether a whistle gives this colleague the phone numbers."""
+        return (member["role"] == "officer" or self.is_on_rota(member["id"])) and self.first(
+            "SELECT 1 FROM care_event e JOIN alarm a ON a.id = e.ref"
+            " WHERE person = ? AND closed_at = 0", person)
 
     def may_read_resident(self, member, person, text, path):
         role, name = member["role"], member["id"]
@@ -82,6 +90,8 @@ class Privacy:
             return role != "greeter" and self.first(
                 "SELECT 1 FROM care_move WHERE person = ? AND station = ? AND answered_at = 0",
                 person["id"], member["station"])
+        if self.has_task(member, person["id"]):
+            return True
         if text.isdigit() and self.is_called_to(member, person["id"]):
             return True
         is_own = (self.read_content("estate", person["estate"], "grid") in member["grids"].split()

@@ -32,6 +32,34 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
     return button;
 }
 
+bool care_alarm_is_answered(struct ledger_call *call, const struct care_case *one)
+{
+    return one->standing.alert == CARE_CALM && one->standing.failed_on == 0 &&
+           care_find_whistle(call, one->file.person.id) != NULL;
+}
+
+bool care_page_help(struct ledger_call *call, const struct care_case *one)
+{
+    call->page.up = "care/alerts";
+    if (!care_alarm_is_answered(call, one)) {
+        return false;
+    }
+    const char *alarm = care_find_whistle(call, one->file.person.id);
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_HELP_ASK), LT(call, MSG_CARE_HELP_HINT));
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_CHOICE,
+                         .id = "help.end",
+                         .label = LT(call, MSG_CARE_HELP_END),
+                         .deed = ledger_deed(call, OP_ALARM_CLOSE,
+                                             json_pack("{ss ss}", "op", alarm, "result", "settled"),
+                                             NULL, call->page.up, LT(call, MSG_ALARM_CLOSED))});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                           .id = "help.more",
+                                           .label = LT(call, MSG_CARE_HELP_MORE),
+                                           .go = "alarm"});
+    return true;
+}
+
 void care_alarm_note(struct application *a)
 {
     struct care_file file;
@@ -76,14 +104,17 @@ void care_alarm_describe(struct ledger_call *call, const char *alarm)
                                .line = care_join(call, care_describe_case(call, &one).state,
                                                  care_steward_words(call, &file)),
                                .is_personal = true};
+    row.go = care_case_may_enter(call, &one, CARE_BY_VISIT, CARE_SEEN)
+                 ? care_path(call, "enter", &one)
+                 : NULL;
     one.is_called =
         care_may_be_steward(call->member, file.person.station) ||
-        care_is_on_duty(call, file.person.station) ||
-        db_int(call->store->db, 0, "SELECT 1 FROM alarm WHERE id = ?1 AND taken_by = ?2", "ss",
-               alarm, call->member->id) != 0;
+        care_is_on_duty(call->catalogue, file.person.station, call->member->id, call->now) ||
+        call->now < DAY_S + db_int(call->store->db, 0,
+                                   "SELECT taken_at FROM alarm WHERE id = ?1 AND taken_by = ?2",
+                                   "ss", alarm, call->member->id);
     care_case_open(call, &one);
     row.label = care_join(call, one.label, one.address);
-    row.go = one.may || one.standing.alert != CARE_CALM ? care_path(call, "enter", &one) : NULL;
     ledger_add(call, row);
     care_put_phones(call, &one);
 }

@@ -9,6 +9,11 @@
 /* A button that raises the alarm, or leads to it while it is open. */
 struct outline_part care_alarm_make_button(struct ledger_call *call, const struct care_case *one);
 
+/* Whether there is news of the resident while a whistle about her is still open. */
+bool care_alarm_is_answered(struct ledger_call *call, const struct care_case *one);
+/* care/help/PERSON then asks whether help is still needed. No entry ends an alarm by itself. */
+bool care_page_help(struct ledger_call *call, const struct care_case *one);
+
 /* ---- for the mechanism ---- */
 
 /* Adds the alarm to the history of the resident's file. */

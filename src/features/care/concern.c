@@ -21,6 +21,7 @@ unsigned care_find_follow_ups(const struct care_standing *standing, instant now)
     }
     return (standing->failed_on != 0 ? CARE_CONCERN_FAILED : 0U) |
            (is_asked ? CARE_CONCERN_HOSPITAL : 0U) |
+           (standing->expected_on != 0 ? CARE_CONCERN_RETURN : 0U) |
            (standing->unkept_on != 0 ? CARE_CONCERN_UNKEPT : 0U);
 }
 
@@ -30,7 +31,7 @@ unsigned care_find_concerns(const struct care_file *file, const struct care_stan
     if (file->is_over) {
         return 0;
     }
-    unsigned concerns = care_find_follow_ups(standing, now);
+    unsigned concerns = care_find_follow_ups(standing, now) & CARE_FOLLOW_UPS;
     if (day_of_instant(now) <= standing->failed_on + 1) {
         concerns &= ~(unsigned)CARE_CONCERN_FAILED;
     }

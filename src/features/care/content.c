@@ -67,6 +67,7 @@ static void read_care_plan(struct reader *reader, const json_t *row, void *out)
                             &plan->needs_len);
     plan->abilities = read_each(reader, row, "abilities", SIZE_MAX, sizeof *plan->abilities,
                                 read_ability, &plan->abilities_len);
+    plan->has_duty_calls = read_bool(reader, row, "duty_calls");
     plan->agreement = read_text(reader, row, "agreement");
     plan->erase_days = read_int(reader, row, "erase_days", 1, 1, 366);
 }

@@ -65,7 +65,8 @@ struct care_plan {
     const struct care_ability *abilities;
     size_t kinds_len, notes_len, needs_len, abilities_len;
     struct text agreement;
-    int32_t erase_days; /* after an entry, and after a file was closed */
+    bool has_duty_calls; /* Whoever is on duty makes the calls of a day off. */
+    int32_t erase_days;  /* after an entry, and after a file was closed */
 };
 
 /* NULL: the station has none. */

@@ -65,6 +65,7 @@ static const struct rule care_rules[] = {
     LIST_OF("abilities", REQUIRED, &care_ability_item, 1, 8),
     TEXT("agreement", REQUIRED, BODY),
     INT("erase_days", REQUIRED, 1, 366),
+    FLAG("duty_calls"),
 };
 SHAPE(care, "a station's care", check_care);
 

@@ -7,17 +7,18 @@
 #include "core/domain/number.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/care/task.h"
 #include "features/residents/merged.h"
 
 enum { ID_SIZE = 2 * OP_ID_SIZE + 1, SLIP_S = 10 * MINUTE_S };
 
 bool care_may_enter(const struct member *member, const struct care_file *file,
-                    const struct care_standing *standing, enum care_way way,
+                    const struct care_standing *standing, bool has_task, enum care_way way,
                     enum care_result result)
 {
     bool is_called_for = way == CARE_BY_CURTAIN
                              ? standing->is_unseen
-                             : standing->alert != CARE_CALM && result != CARE_MOVED &&
+                             : (has_task || standing->alert != CARE_CALM) && result != CARE_MOVED &&
                                    result != CARE_LATER && result != CARE_HOME;
     return care_may(member, file) || (is_called_for && care_works_at(member, file->person.station));
 }
@@ -47,7 +48,10 @@ static enum reason why_not_enter(struct application *a, const struct care_file *
     care_stand(a->store, file, a->judged_at, &standing);
     if (a->context->member != NULL &&
         !(right_signer(a, &member) &&
-          care_may_enter(&member, file, &standing, (enum care_way)way, (enum care_result)result))) {
+          care_may_enter(&member, file, &standing,
+                         care_find_task(a->store, &member, file, &standing, a->judged_at) !=
+                             CARE_TASK_NONE,
+                         (enum care_way)way, (enum care_result)result))) {
         return REASON_NO_RIGHT;
     }
     if (file->is_over || (result == CARE_GOING && standing.alert == CARE_CALM)) {
@@ -124,11 +128,14 @@ void care_enter_effect(struct application *a)
 {
     struct care_file file;
     const struct json_t *body = a->body.json;
+    const char *result = row_text(body, "result"), *exact = row_text(body, "exact");
+    bool is_exact =
+        care_result_parse(result) == CARE_PHONED && care_result_parse(exact) == CARE_ELSEWHERE;
     /* A restored hub may hear of it before it hears of the file again. */
     bool has_file = care_file_named(a, &file) == REASON_NONE;
     add_entry(a, &file.person,
               (struct finding){row_text(body, "person"), row_text(body, "way"),
-                               row_text(body, "result"), row_int(body, "day"), a->judged_at});
+                               is_exact ? exact : result, row_int(body, "day"), a->judged_at});
     if (has_file && care_result_tells_register(care_result_parse(row_text(body, "result")))) {
         tell_register(a, &file.person);
     }
@@ -146,11 +153,11 @@ static void undo_slips(struct application *a, const char *person, instant at)
 {
     char own[ID_SIZE];
     hex_encode(a->op->id.bytes, OP_ID_SIZE, own);
-    struct query *slips =
-        db_query(a->store->db,
-                 "SELECT id FROM care_entry WHERE person = ?1 AND member = ?2"
-                 " AND result = 'reached' AND undone = '' AND at BETWEEN ?3 AND ?4 ORDER BY turn",
-                 "ssii", person, a->body.by, at - SLIP_S, at);
+    struct query *slips = db_query(a->store->db,
+                                   "SELECT id FROM care_entry WHERE person = ?1 AND member = ?2"
+                                   " AND result IN" CARE_CHECK_RESULTS
+                                   " AND undone = '' AND at BETWEEN ?3 AND ?4 ORDER BY turn",
+                                   "ssii", person, a->body.by, at - SLIP_S, at);
     while (query_next(slips)) {
         db_run(a->store->db, "UPDATE care_entry SET undone = ?2 WHERE id = ?1", "ss",
                query_text(slips, 0), own);
@@ -158,12 +165,12 @@ static void undo_slips(struct application *a, const char *person, instant at)
     }
 }
 
-void care_enter_check(struct application *a, enum care_result result, instant at)
+bool care_enter_check(struct application *a, enum care_result result, instant at)
 {
     struct care_file file;
     if (!is_hub(a->store) || !care_find_open_file(a->store, row_text(a->body.json, "ref"), &file) ||
         !str_equal(file.person.station, a->body.station)) {
-        return;
+        return false;
     }
     if (result == CARE_UNREACHED) {
         undo_slips(a, file.person.id, at);
@@ -171,6 +178,24 @@ void care_enter_check(struct application *a, enum care_result result, instant at
     add_entry(a, &file.person,
               (struct finding){file.person.id, care_way_word(CARE_BY_CALL),
                                care_result_word(result), day_of_instant(at), at});
+    return true;
+}
+
+void care_limit_evacuations(struct store *store, const char *station, instant since,
+                            day_number last_day)
+{
+#define CHANGING                                                                                   \
+    " WHERE result = 'evacuated' AND person IN(SELECT person FROM care_file WHERE station = ?1)"   \
+    " AND (back_on = 0 AND at < ?2 OR back_on <> 0 AND at >= ?2)"
+    struct query *query = db_query(store->db, "SELECT id FROM care_entry" CHANGING " ORDER BY turn",
+                                   "si", station, since);
+    while (query_next(query)) {
+        feed_mark(store, "care_entry", query_text(query, 0));
+    }
+    db_run(store->db,
+           "UPDATE care_entry SET back_on = CASE WHEN at >= ?2 THEN 0 WHEN day > ?3 THEN day"
+           " ELSE ?3 END" CHANGING,
+           "sii", station, since, (int64_t)last_day);
 }
 
 /* ---- undo ---- */
@@ -419,7 +444,11 @@ void care_entry_put(struct store *store, const char *id)
     put_int(&body, "turn", query_int(query, 2));
     put_text(&body, "person", query_text(query, 3));
     put_text(&body, "way", query_text(query, 4));
-    put_text(&body, "result", query_text(query, 5));
+    bool is_exact = care_result_needs_exact(care_result_parse(query_text(query, 5)));
+    put_text(&body, "result", is_exact ? care_result_word(CARE_REACHED) : query_text(query, 5));
+    if (is_exact) {
+        put_text(&body, "exact", query_text(query, 5));
+    }
     put_text(&body, "member", query_text(query, 6));
     put_text(&body, "undone", query_text(query, 7));
     if (query_int(query, 9) != 0) {
@@ -438,13 +467,14 @@ void care_entry_merge(struct store *store, const char *id, const char *text,
     (void)text;
     db_run(store->db, "DELETE FROM care_entry WHERE id = ?1", "s", id);
     if (body != NULL) {
+        bool is_exact = care_result_needs_exact(care_result_parse(row_text(body, "exact")));
         db_run(store->db,
                "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
                " undone, back_on) VALUES(?1, 0, ?2, ?3, ?4, ?5, ?6, ?7, ?8, '', ?9, ?10)",
                "ssiiissssi", id, row_text(body, "person"), row_int(body, "day"),
                row_int(body, "at"), row_int(body, "turn"), row_text(body, "way"),
-               row_text(body, "result"), row_text(body, "member"), row_text(body, "undone"),
-               row_int(body, "back"));
+               row_text(body, is_exact ? "exact" : "result"), row_text(body, "member"),
+               row_text(body, "undone"), row_int(body, "back"));
     }
 }
 

@@ -6,6 +6,7 @@
  *               With the result `away`, `back` may give the day of the return.
  *               With `late`: 1, it does not overrule what staff told the register on a later day.
  *               The result `going` takes an alert, and is refused without one.
+ *               With `exact`: "elsewhere", the result `phoned` is entered as that.
  *   care_undo   op [restores] [keeps]   of the entry. With `restores`, the register's state and its
  *               time become what they would be without the entry. With `keeps`, the file's history
  *               records it, and the notes stay for CARE_UNDONE_DAYS. Early releases send neither.
@@ -24,15 +25,19 @@ enum { CARE_LATE_DAYS = 31 };
 enum { CARE_UNDONE_DAYS = 30 };
 
 /* Beside who has RIGHT_CARE, anybody of the station tells what was found after an alert, and looks
- * at a curtain that nobody has looked at. */
+ * at a curtain that nobody has looked at. So does a member who has a task (task.h). */
 bool care_may_enter(const struct member *member, const struct care_file *file,
-                    const struct care_standing *standing, enum care_way way,
+                    const struct care_standing *standing, bool has_task, enum care_way way,
                     enum care_result result);
 
 /* It follows a merge of the register's entries. False: there is no open file. */
 bool care_find_open_file(struct store *store, const char *id, struct care_file *out);
-/* Enters what the op `reach` (features/emergency/response.h) found at that time. */
-void care_enter_check(struct application *a, enum care_result result, instant at);
+/* Enters what the op `reach` (features/emergency/response.h) found at that time. Returns false
+ * at a kiosk, and without an open file. */
+bool care_enter_check(struct application *a, enum care_result result, instant at);
+/* Hub: the station's evacuations from `since` on last, and earlier ones end on that day. */
+void care_limit_evacuations(struct store *store, const char *station, instant since,
+                            day_number last_day);
 
 /* ---- for the mechanism ---- */
 

@@ -4,8 +4,9 @@
 
 #include "core/store/internal.h"
 #include "features/care/file.h"
+#include "features/care/result.h"
 
-#define FINDINGS "care_entry WHERE person = ?1 AND result NOT IN('seen', 'phoned')"
+#define FINDINGS "care_entry WHERE person = ?1 AND result NOT IN" CARE_COUNTED_RESULTS
 
 /* A wish that is still open is a request like any other, and goes when that is closed. */
 static void erase_envelopes(struct application *a, const struct care_file *file)

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/rules_version.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -348,10 +349,32 @@ static bool may_pass_files(struct store *store, const char *from, const struct m
     return may;
 }
 
+/* The member may also be the chosen caller of her colleagues' residents. */
+static void pass_calls(struct application *a, const char *from, const char *to)
+{
+    struct member giver;
+    if (a->kind != OP_HAND_OVER || !member_find(a->store, from, &giver) ||
+        (a->store->is_rebuilding && a->verdict.rules < RULES_PASSED_CALLS)) {
+        return;
+    }
+    db_run(
+        a->store->db,
+        "INSERT INTO care_event(person, turn, at, kind, member, ref, consent)"
+        " SELECT f.person, CAST(?3 AS INTEGER), CAST(?4 AS INTEGER), 'care_caller', ?1, ?2, ''"
+        " FROM care_file f WHERE f.closed_at = 0 AND (?5 = '' OR f.station = ?5)"
+        " AND (SELECT e.ref FROM care_event e"
+        " WHERE e.person = f.person AND e.kind = 'care_caller' ORDER BY e.turn DESC LIMIT 1) = ?1",
+        "ssiis", from, to, a->turn, a->judged_at, giver.station);
+    if (!a->store->is_rebuilding && db_changes(a->store->db) > 0) {
+        a->verdict.rules = RULES_LATEST;
+    }
+}
+
 /* Those that are over become nobody's: one may come back when who had it is long gone. */
 static void pass_files(struct application *a, const char *from, const char *to)
 {
     struct care_file file;
+    pass_calls(a, from, to);
     while (from[0] != '\0' && !str_equal(from, to)) {
         char person[PERSON_ID_SIZE];
         struct query *query = db_query(

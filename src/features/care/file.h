@@ -9,7 +9,7 @@
  *   care_sign               the agreement was signed
  *   care_steward to
  *   care_begin   care [consent]   a kind of care, and one of care_consents
- *   care_begin   care caller      only says who calls on days off (day_off.h)
+ *   care_begin   care caller      only says who calls on days off (task.h)
  *   care_stop    care       with it its consent is withdrawn
  *
  * During an alert, a file cannot be closed, and its calls and its curtain cannot be stopped. */

@@ -28,15 +28,27 @@ bool care_is_mine(const struct ledger_call *call, const struct care_case *one)
            (one->file.steward[0] == '\0' || str_equal(one->file.steward, call->member->id));
 }
 
-bool care_is_on_duty(const struct ledger_call *call, const char *station)
+bool care_owes(const struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
-    struct present_duty duties[PRESENCE_DUTIES_MAX];
-    const struct station *found = catalogue_find_station(call->catalogue, station);
-    size_t n = found != NULL ? presence_list_duties(call->catalogue, found, call->now, duties) : 0;
-    while (n > 0 && !str_equal(duties[n - 1].duty->member, call->member->id)) {
-        n--;
+    return way == CARE_BY_CALL ? one->owes_call && (one->may || one->is_called)
+                               : care_is_mine(call, one);
+}
+
+bool care_case_may_enter(const struct ledger_call *call, const struct care_case *one,
+                         enum care_way way, enum care_result result)
+{
+    return care_may_enter(call->member, &one->file, &one->standing, one->is_called, way, result);
+}
+
+void care_update_result(const struct ledger_call *call, const struct care_case *one, int *way,
+                        int *result)
+{
+    const struct care_latest *latest = &one->standing.latest;
+    if (*way != CARE_BY_CURTAIN && *result != CARE_LATER &&
+        day_of_instant(latest->at) == day_of_instant(call->now)) {
+        *way = (int)latest->way;
+        *result = (int)latest->result;
     }
-    return n > 0;
 }
 
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file)
@@ -46,10 +58,17 @@ struct care_case care_case_of(struct ledger_call *call, const struct care_file *
                             .has_file = true,
                             .may = care_may(call->member, file)};
     care_stand(call->store, file, call->now, &one.standing);
+    one.task = care_find_task(call->store, call->member, file, &one.standing, call->now);
+    /* A kiosk would refuse the result of a task that only the hub knows of. */
     one.is_called =
-        one.standing.alert != CARE_CALM && care_works_at(call->member, file->person.station) &&
-        (str_equal(one.standing.taker, call->member->id) ||
-         (one.standing.taken_until == 0 && care_is_on_duty(call, file->person.station)));
+        one.task != CARE_TASK_NONE && (call->is_browser || one.standing.alert != CARE_CALM);
+    const struct care_due *due = care_due_by(&one.standing, CARE_BY_CALL);
+    one.owes_call = care_is_mine(call, &one);
+    if (due != NULL) {
+        struct care_owed owed =
+            care_find_owed(call->store, file, due->kind, day_of_instant(call->now), call->now);
+        one.owes_call = owed.member[0] != '\0' ? str_equal(owed.member, call->member->id) : one.may;
+    }
     return one;
 }
 
@@ -68,7 +87,8 @@ void care_case_open(struct ledger_call *call, struct care_case *one)
         *details = person_details_take(sealed, call->arena);
         json_decref(sealed);
         if (!one->may && !is_sent) {
-            details->name = details->born = details->sex = details->classes = details->contact = "";
+            details->name = call->is_browser && one->task != CARE_TASK_NONE ? details->name : "";
+            details->born = details->sex = details->classes = details->contact = "";
         }
         one->details = details;
         one->label = details->name[0] != '\0' ? details->name : one->label;
@@ -106,8 +126,9 @@ json_t *care_body(const struct care_case *one)
 const char *care_result_words_with(struct ledger_call *call, enum care_way way,
                                    enum care_result result, day_number back_on)
 {
-    return back_on != 0 ? LF(call, MSG_FOLLOW_BACK_ON, care_day_words(call, back_on))
-                        : care_result_words(call, way, result);
+    return result == CARE_AWAY && back_on != 0
+               ? LF(call, MSG_FOLLOW_BACK_ON, care_day_words(call, back_on))
+               : care_result_words(call, way, result);
 }
 
 struct ledger_deed *care_entry_deed(struct ledger_call *call, const struct care_case *one,
@@ -125,6 +146,10 @@ struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct
     day_number day = day_of_instant(call->now) - days_ago;
     json_t *body = json_pack("{sssssssi}", "person", one->file.person.id, "way", care_way_word(way),
                              "result", care_result_word(result), "day", (int)day);
+    if (result == CARE_ELSEWHERE) {
+        json_object_set_new(body, "result", json_string(care_result_word(CARE_PHONED)));
+        json_object_set_new(body, "exact", json_string(care_result_word(result)));
+    }
     if (back_on != 0) {
         json_object_set_new(body, "back", json_integer(back_on));
     }
@@ -139,10 +164,11 @@ struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct
     } else if (result == CARE_NO_ANSWER && standing->alert == CARE_CALM &&
                standing->stay.since == 0 && standing->away_on == 0) {
         said = LF(call, MSG_CARE_RING_NEXT, said);
-    } else if ((result == CARE_PHONED || result == CARE_AWAY ||
+    } else if ((care_result_is_contact((int)result) || result == CARE_AWAY ||
                 care_result_tells_register((int)result)) &&
                care_find_whistle(call, one->file.person.id) != NULL) {
         said = LF(call, MSG_CARE_ALARM_STILL_OPEN, said);
+        then = result != CARE_MOVED ? care_path(call, "help", one) : then;
     }
     struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then, said);
     deed->erase_days = one->plan->erase_days;
@@ -196,6 +222,21 @@ const char *care_result_words(struct ledger_call *call, enum care_way way, enum 
     return way == CARE_BY_CALL && result == CARE_PHONED
                ? LT(call, MSG_CARE_SAFE)
                : text_word(call->lang, "care_result", care_result_word(result));
+}
+
+const char *care_label_result(struct ledger_call *call, const struct care_case *one,
+                              enum care_way way, enum care_result result)
+{
+    const struct care_standing *standing = &one->standing;
+    bool is_away =
+        standing->stay.since == 0 && (standing->away_on != 0 || standing->expected_on != 0);
+    if (is_away && (result == CARE_SEEN || result == CARE_PHONED)) {
+        return LT(call, result == CARE_SEEN ? MSG_CARE_SEEN_HOME : MSG_CARE_PHONED_HOME);
+    }
+    return result == CARE_AWAY && standing->expected_on != 0 ? LT(call, MSG_CARE_NOT_BACK)
+           : result == CARE_HOSPITAL && standing->stay.since != 0
+               ? LT(call, MSG_CARE_STILL_HOSPITAL)
+               : care_result_words(call, way, result);
 }
 
 const char *care_day_words(struct ledger_call *call, day_number day)

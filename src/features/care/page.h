@@ -6,6 +6,7 @@
 #include "core/pages/ledger.h"
 #include "features/care/concern.h"
 #include "features/care/entry.h"
+#include "features/care/task.h"
 
 /* Somebody, as this member may know them. */
 struct care_case {
@@ -15,7 +16,9 @@ struct care_case {
     bool has_file;
     bool may;       /* by RIGHT_CARE */
     bool is_called; /* The member is called to the door, and needs it and the phone numbers. */
-    /* after care_case_open */
+    enum care_task task;
+    bool owes_call;                       /* Today's call is this member's. */
+                                          /* after care_case_open */
     const struct person_details *details; /* NULL: they cannot be opened, or not by this member */
     const char *label, *building, *door, *address;
 };
@@ -26,14 +29,19 @@ struct care_cases {
 };
 /* The station's files that are over, or the others. */
 struct care_cases care_cases_of(struct ledger_call *call, bool is_over);
-/* Whether the rota names the member now, so that the station's ladder rings her. */
-bool care_is_on_duty(const struct ledger_call *call, const char *station);
+/* Whether the member owes what is done in this way today. */
+bool care_owes(const struct ledger_call *call, const struct care_case *one, enum care_way way);
+bool care_case_may_enter(const struct ledger_call *call, const struct care_case *one,
+                         enum care_way way, enum care_result result);
+/* Replaces a result of today with a later one that came by another way. */
+void care_update_result(const struct ledger_call *call, const struct care_case *one, int *way,
+                        int *result);
 /* A file without a steward is of all who may see it. */
 bool care_is_mine(const struct ledger_call *call, const struct care_case *one);
 
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file);
 /* For who has the right, and for any steward of the station while somebody must go there.
- * A member who is only called gets no name. */
+ * A member who is only called gets no name, unless she has the task and uses a browser. */
 void care_case_open(struct ledger_call *call, struct care_case *one);
 
 /* The id of the open alarm about the resident, or NULL. */
@@ -61,6 +69,9 @@ const char *care_result_words(struct ledger_call *call, enum care_way way, enum 
 /* The same, but the day of the return if `back_on` is not 0. */
 const char *care_result_words_with(struct ledger_call *call, enum care_way way,
                                    enum care_result result, day_number back_on);
+/* The button of a result. During an absence it also says where the resident is then. */
+const char *care_label_result(struct ledger_call *call, const struct care_case *one,
+                              enum care_way way, enum care_result result);
 const char *care_day_words(struct ledger_call *call, day_number day);
 const char *care_steward_words(struct ledger_call *call, const struct care_file *file);
 const char *care_rhythm_words(struct ledger_call *call, const struct care_kind *kind);

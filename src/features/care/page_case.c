@@ -52,6 +52,9 @@ struct care_case_words care_describe_case(struct ledger_call *call, const struct
             words.causes = care_join(call, words.causes, LT(call, cause_words[cause]));
         }
     }
+    if (standing->is_evacuated) {
+        words.causes = care_join(call, words.causes, LT(call, MSG_CARE_WAS_EVACUATED));
+    }
     const char *taker = ledger_member_name(call, standing->taker);
     words.advice = advise(call, one);
     words.taking = standing->taken_until != 0 ? LF(call, MSG_CARE_TAKEN_UNTIL, taker,
@@ -67,7 +70,10 @@ struct care_case_words care_describe_case(struct ledger_call *call, const struct
 
 bool care_note_follow_up(struct ledger_call *call, const struct care_case *one)
 {
-    unsigned follow_ups = one->may ? care_find_follow_ups(&one->standing, call->now) : 0;
+    unsigned follow_ups = care_find_follow_ups(&one->standing, call->now);
+    if (!one->may) {
+        follow_ups &= one->is_called ? CARE_CONCERN_FAILED : 0U;
+    }
     if (one->standing.alert != CARE_CALM) {
         struct care_case_words words = care_describe_case(call, one);
         ledger_note(call, OUTLINE_WRONG, words.state, words.advice);
@@ -115,7 +121,9 @@ void care_put_phones(struct ledger_call *call, const struct care_case *one)
         bool lacks_family = details->contact[0] == '\0' && details->contact_phone[0] == '\0' &&
                             one->standing.failed_on != 0;
         put_phone(call, MSG_CARE_PHONE, "", details->phone);
-        put_phone(call, MSG_CARE_CONTACT,
+        put_phone(call,
+                  one->may || details->contact[0] != '\0' ? MSG_CARE_CONTACT
+                                                          : MSG_FAMILY_PHONE_LABEL,
                   lacks_family ? LT(call, MSG_FOLLOW_NO_FAMILY) : details->contact,
                   details->contact_phone);
     }

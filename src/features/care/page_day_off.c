@@ -3,14 +3,48 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "features/care/day_off.h"
+#include "core/store/database/colleagues.h"
+#include "features/publishing/page_edit.h"
+#include "lib/db/rehearsal.h"
 
-enum { REMINDED_DAYS = 3 }; /* today and the next two */
+enum { REMINDED_DAYS = 3, LISTED_DAYS = 14 }; /* Today is the first of them. */
 
-static struct care_days_off read_days(struct ledger_call *call, int days)
+static bool is_own(const struct ledger_call *call, const struct care_case *one,
+                   const struct care_owed *next)
 {
-    return care_days_off_read(call->store, call->station, call->now, call->keys != NULL ? days : 0,
-                              call->arena);
+    return next->due_at != 0 &&
+           (next->member[0] == '\0' ? one->may : str_equal(next->member, call->member->id));
+}
+
+/* The resident's next call on a day off. Its `due_at` is 0 if there is none. */
+static struct care_owed find_next(struct ledger_call *call, const struct care_case *one, int days,
+                                  bool only_own)
+{
+    day_number today = day_of_instant(call->now);
+    for (day_number day = today; call->keys != NULL && day < today + days; day++) {
+        const struct care_kind *kind = care_find_call(&one->standing, day, call->now);
+        if (kind != NULL &&
+            care_is_day_off(call->catalogue, call->station, instant_of_day(day, kind->until_s))) {
+            struct care_owed owed = care_find_owed(call->store, &one->file, kind, day, call->now);
+            if (!only_own || is_own(call, one, &owed)) {
+                return owed;
+            }
+        }
+    }
+    return (struct care_owed){.due_at = 0};
+}
+
+static const struct care_owed *list_next(struct ledger_call *call, struct care_cases cases,
+                                         int days, bool only_own)
+{
+    struct care_owed *all = arena_array(call->arena, cases.n + 1, sizeof *all);
+    for (struct rehearsal r = db_rehearse(store_db(call->store), cases.n); rehearsal_next(&r);) {
+        (void)find_next(call, &cases.all[r.i], days, only_own);
+    }
+    for (size_t i = 0; i < cases.n; i++) {
+        all[i] = find_next(call, &cases.all[i], days, only_own);
+    }
+    return all;
 }
 
 static const char *say_time(struct ledger_call *call, instant at)
@@ -18,20 +52,50 @@ static const char *say_time(struct ledger_call *call, instant at)
     return text_moment(call->arena, call->lang, at, call->now);
 }
 
+/* ---- choosing who calls ---- */
+
+/* The manager chooses this once for the station. Kiosks cannot edit the care plan. */
+static void put_duty_choice(struct ledger_call *call)
+{
+    const struct care_plan *plan = catalogue_find_care(call->catalogue, call->station);
+    bool is_on = plan->has_duty_calls, may = call->is_browser && call->member->role == MEMBER_HEAD;
+    if (is_on || may) {
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .icon = "users",
+                             .label = LT(call, is_on ? MSG_CARE_DUTY_ON : MSG_CARE_DUTY_ASK),
+                             .line = LT(call, MSG_CARE_DUTY_HINT)});
+    }
+    if (may) {
+        struct page_edit edit = page_edit_begin(call);
+        json_t *changed = json_deep_copy(copy_object(edit.before, "care", plan->id));
+        json_object_set_new(changed, "duty_calls", json_boolean(!is_on));
+        copy_set(edit.after, &(struct thing){"care", plan->id, "", ""}, changed);
+        json_decref(changed);
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_BUTTON,
+                             .id = "care.duty_calls",
+                             .label = LT(call, is_on ? MSG_CARE_DUTY_STOP : MSG_CARE_DUTY_BEGIN),
+                             .deed = page_edit_publish(call, page_edit_end(&edit), NULL,
+                                                       LT(call, MSG_ALARM_NOTED))});
+    }
+}
+
 void care_day_off_ask(struct ledger_call *call, const struct care_case *one)
 {
-    struct care_days_off off = read_days(call, CARE_OFF_DAYS_AHEAD);
-    struct care_off_call next = care_days_off_find_call(&off, &one->file, &one->standing);
+    struct care_owed next = find_next(call, one, LISTED_DAYS, false);
     if (next.due_at == 0) {
         return;
     }
     ledger_heading(call, LT(call, MSG_DAY_OFF_TITLE));
-    if (!next.is_chosen) {
+    if (next.as == CARE_AS_STEWARD && !one->plan->has_duty_calls) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_DAY_OFF_ASK),
                     LF(call, MSG_DAY_OFF_ASK_LINE, say_time(call, next.due_at)));
     }
-    for (size_t i = 0; i < off.staff.len; i++) {
-        const struct member *member = &off.staff.all[i];
+    put_duty_choice(call);
+    struct colleagues staff = colleagues_read(call->store, call->arena);
+    for (size_t i = 0; next.as != CARE_AS_ON_DUTY && i < staff.len; i++) {
+        const struct member *member = &staff.all[i];
         if (!member->is_active || !care_may(member, &one->file)) {
             continue;
         }
@@ -39,11 +103,12 @@ void care_day_off_ask(struct ledger_call *call, const struct care_case *one)
                                    .id = LP(call, "caller.%s", member->id),
                                    .icon = "phone",
                                    .label = member->name};
-        if (next.is_chosen && str_equal(member->id, next.caller)) {
+        if (next.as == CARE_AS_CHOSEN && str_equal(member->id, next.member)) {
             row.tag = LT(call, MSG_DAY_OFF_CHOSEN);
         } else {
-            json_t *body = json_pack("{ss ss ss}", "person", one->file.person.id, "care", next.kind,
-                                     "caller", member->id);
+            json_t *body = json_pack("{ss ss ss}", "person", one->file.person.id, "care",
+                                     care_due_by(&one->standing, CARE_BY_CALL)->kind->id, "caller",
+                                     member->id);
             row.deed = ledger_deed(call, OP_CARE_BEGIN, body, NULL, NULL,
                                    LF(call, MSG_DAY_OFF_CALLER_IS, member->name));
         }
@@ -51,10 +116,7 @@ void care_day_off_ask(struct ledger_call *call, const struct care_case *one)
     }
 }
 
-static bool is_own(const struct ledger_call *call, struct care_off_call next)
-{
-    return next.caller[0] == '\0' || str_equal(next.caller, call->member->id);
-}
+/* ---- reminders ---- */
 
 static void put_reminder(struct ledger_call *call, const char *id, const char *label)
 {
@@ -66,49 +128,130 @@ static void put_reminder(struct ledger_call *call, const char *id, const char *l
                                            .go = "care/off"});
 }
 
-void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
+/* When the call is due that the member still owes today, or 0. An alert has its own reminder. */
+static instant find_own_today(const struct ledger_call *call, const struct care_case *one)
 {
-    struct care_days_off off = read_days(call, cases.n > 0 ? REMINDED_DAYS : 0);
-    int64_t own = 0, open = 0;
+    day_number today = day_of_instant(call->now);
+    const struct care_kind *kind = care_find_call(&one->standing, today, call->now);
+    return kind != NULL && one->owes_call && one->standing.alert == CARE_CALM
+               ? instant_of_day(today, kind->until_s)
+               : 0;
+}
+
+/* The member's earliest calls, or NULL if she owes none on a day off. Tomorrow's deadline is never
+ * shown while a call of today is open. */
+static const char *say_own(struct ledger_call *call, struct care_cases cases)
+{
+    const struct care_owed *next = list_next(call, cases, REMINDED_DAYS, true);
+    int64_t n = 0;
     instant first_at = INT64_MAX;
-    for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
-        struct care_off_call next = care_days_off_find_call(&off, &one->file, &one->standing);
-        if (next.due_at == 0 || !one->may) {
-            continue;
-        }
-        open += !next.is_chosen && (is_own(call, next) || call->member->role == MEMBER_HEAD);
-        if (is_own(call, next) && next.due_at <= first_at) {
-            own = next.due_at == first_at ? own + 1 : 1;
-            first_at = next.due_at;
+    bool has_any = false;
+    for (size_t i = 0; i < cases.n; i++) {
+        bool owes = next[i].due_at != 0 && cases.all[i].standing.alert == CARE_CALM;
+        instant at = find_own_today(call, &cases.all[i]);
+        at = at == 0 && owes ? next[i].due_at : at;
+        has_any = has_any || owes;
+        if (at != 0 && at <= first_at) {
+            n = at == first_at ? n + 1 : 1;
+            first_at = at;
         }
     }
-    if (own > 0) {
-        put_reminder(call, "care.off",
-                     LF(call, MSG_DAY_OFF_DUE_N, LN(call, own), say_time(call, first_at)));
+    return !has_any ? NULL
+           : day_of_instant(first_at - 1) == day_of_instant(call->now)
+               ? LF(call, MSG_CARE_CALLS_TODAY, LN(call, n), text_clock(call->arena, first_at))
+               : LF(call, MSG_DAY_OFF_DUE_N, LN(call, n), say_time(call, first_at));
+}
+
+void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
+{
+    const struct care_owed *next = list_next(call, cases, REMINDED_DAYS, false);
+    const char *own = say_own(call, cases);
+    int64_t open = 0;
+    for (size_t i = 0; i < cases.n; i++) {
+        open += next[i].due_at > call->now && next[i].as == CARE_AS_STEWARD &&
+                !cases.all[i].plan->has_duty_calls &&
+                (is_own(call, &cases.all[i], &next[i]) || call->member->role == MEMBER_HEAD);
+    }
+    if (own != NULL) {
+        put_reminder(call, "care.off", own);
     }
     if (open > 0) {
         put_reminder(call, "care.off_open", LF(call, MSG_DAY_OFF_OPEN_N, LN(call, open)));
     }
 }
 
-static void put_call(struct ledger_call *call, struct care_case *one, struct care_off_call next)
+/* ---- the page ---- */
+
+static bool is_of_today(const struct ledger_call *call, const struct care_case *one)
+{
+    return one->task != CARE_TASK_NONE && care_owes(call, one, CARE_BY_CALL) &&
+           care_due_by(&one->standing, CARE_BY_CALL) != NULL;
+}
+
+/* A call that is made stays in its place, so that a second tap meets nobody else. */
+static void put_today(struct ledger_call *call, struct care_case *one)
+{
+    const struct care_latest *latest = &one->standing.latest;
+    bool is_alert = one->standing.alert != CARE_CALM;
+    bool is_due = care_due_by(&one->standing, CARE_BY_CALL)->day <= day_of_instant(call->now);
+    care_case_open(call, one);
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_ROW,
+                         .id = LP(call, "call.%d", (int)one->file.person.number),
+                         .icon = "phone",
+                         .label = one->label,
+                         .line = one->address,
+                         .tag = is_alert ? care_alert_words(call, &one->standing)
+                                : is_due ? LT(call, MSG_CARE_TO_CALL)
+                                         : care_result_words(call, latest->way, latest->result),
+                         .tone = is_alert ? OUTLINE_WRONG
+                                 : is_due ? OUTLINE_CAUTION
+                                          : OUTLINE_GOOD,
+                         .go = LP(call, "%s/%s", care_path(call, "enter", one),
+                                  one->standing.failed_on != 0 ? "visit" : "call"),
+                         .is_personal = true});
+}
+
+static void put_next(struct ledger_call *call, struct care_case *one, const struct care_owed *next)
 {
     int number = (int)one->file.person.number;
     care_case_open(call, one);
-    const char *who =
-        next.is_chosen ? ledger_member_name(call, next.caller) : LT(call, MSG_DAY_OFF_OPEN);
+    const char *who = next->as != CARE_AS_STEWARD ? ledger_member_name(call, next->member)
+                                                  : care_steward_words(call, &one->file);
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_ROW,
                                      .id = LP(call, "off.%d", number),
                                      .icon = "phone",
                                      .label = one->label,
-                                     .line = care_join(call, say_time(call, next.due_at), who),
+                                     .line = care_join(call, say_time(call, next->due_at), who),
                                      .go = LP(call, "%s/call", care_path(call, "enter", one)),
                                      .is_personal = true});
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
-                                           .id = LP(call, "choose.%d", number),
-                                           .label = LT(call, MSG_DAY_OFF_CHOOSE),
-                                           .go = care_path(call, "kinds", one)});
+    if (next->as != CARE_AS_ON_DUTY) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                               .id = LP(call, "choose.%d", number),
+                                               .label = LT(call, MSG_DAY_OFF_CHOOSE),
+                                               .go = care_path(call, "kinds", one)});
+    }
+}
+
+static void put_callers(struct ledger_call *call, struct care_cases cases,
+                        const struct care_owed *next)
+{
+    size_t shown = 0;
+    ledger_heading(call, LT(call, MSG_DAY_OFF_ASK));
+    put_duty_choice(call);
+    for (int own_first = 1; own_first >= 0; own_first--) {
+        for (size_t i = 0; i < cases.n; i++) {
+            if (next[i].due_at != 0 && cases.all[i].may &&
+                is_own(call, &cases.all[i], &next[i]) == (own_first != 0)) {
+                put_next(call, &cases.all[i], &next[i]);
+                shown++;
+            }
+        }
+    }
+    if (shown == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_DAY_OFF_NONE), NULL);
+    }
 }
 
 bool care_page_day_off(struct ledger_call *call)
@@ -117,21 +260,34 @@ bool care_page_day_off(struct ledger_call *call)
         return false;
     }
     struct care_cases cases = care_cases_of(call, false);
-    struct care_days_off off = read_days(call, CARE_OFF_DAYS_AHEAD);
-    size_t shown = 0;
+    const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
+    const char *own = say_own(call, cases);
+    bool has_files = care_may_be_steward(call->member, call->station), has_today = false,
+         has_open = false;
+    for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+        has_today = has_today || is_of_today(call, one);
+        has_open = has_open ||
+                   (is_of_today(call, one) &&
+                    (one->standing.alert != CARE_CALM ||
+                     care_due_by(&one->standing, CARE_BY_CALL)->day <= day_of_instant(call->now)));
+    }
     ledger_title(call, LT(call, MSG_DAY_OFF_TITLE), NULL);
-    call->page.up = "care";
-    for (int own_first = 1; own_first >= 0; own_first--) {
-        for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
-            struct care_off_call next = care_days_off_find_call(&off, &one->file, &one->standing);
-            if (next.due_at != 0 && one->may && is_own(call, next) == (own_first != 0)) {
-                put_call(call, one, next);
-                shown++;
-            }
+    call->page.up = has_files ? "care" : LEDGER_TO_DESK;
+    if (has_today && !has_open) {
+        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_CARE_CALLS_DONE), NULL);
+    } else if (own != NULL) {
+        ledger_note(call, OUTLINE_INFO, own,
+                    has_today || has_files ? NULL : LT(call, MSG_CARE_CALLS_ON_WEB));
+    } else if (!has_today && !has_files) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NONE_DUE), NULL);
+    }
+    for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+        if (is_of_today(call, one)) {
+            put_today(call, one);
         }
     }
-    if (shown == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_DAY_OFF_NONE), NULL);
+    if (has_files) {
+        put_callers(call, cases, next);
     }
     return true;
 }

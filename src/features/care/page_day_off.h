@@ -1,4 +1,4 @@
-/* What staff see of the calls on days off (day_off.h). An offline kiosk shows none of it. */
+/* What staff see of the calls on days off (task.h). An offline kiosk shows none of it. */
 #ifndef FEATURES_CARE_PAGE_DAY_OFF_H
 #define FEATURES_CARE_PAGE_DAY_OFF_H
 

@@ -121,6 +121,12 @@ static struct ledger_deed *wish_deed(struct ledger_call *call, const struct care
 
 /* ---- the form ---- */
 
+/* A member who only has the task gets the results at once, and the form if she asks for it. */
+static bool is_brief(const struct ledger_call *call, const struct care_case *one)
+{
+    return !one->may && one->is_called && call->is_browser && !str_equal(call->args[5], "notes");
+}
+
 static int32_t ask_day(struct ledger_call *call, int32_t days_ago)
 {
     struct ledger_option days[DAYS_OFFERED];
@@ -173,6 +179,9 @@ static struct choices ask_findings(struct ledger_call *call, const struct care_c
                                    struct choices chosen)
 {
     struct jot_form jot;
+    if (is_brief(call, one)) {
+        return chosen;
+    }
     chosen.days_ago = ask_day(call, chosen.days_ago);
     for (size_t i = 0; is_noted(one->plan, chosen.way) && i < one->plan->notes_len; i++) {
         chosen.notes[i] = ask_note(call, &one->plan->notes[i], i, chosen.notes[i]);
@@ -220,22 +229,35 @@ static struct ledger_deed *make_entry(struct ledger_call *call, const struct car
 static void put_results(struct ledger_call *call, const struct care_case *one,
                         const struct choices *chosen, const char *here)
 {
+    if (is_brief(call, one)) {
+        ledger_heading(call, LT(call, MSG_CARE_RESULT));
+    }
     for (enum care_result result = 0; result < CARE_RESULT_COUNT; result++) {
         bool is_in_hospital = one->standing.stay.since != 0;
         if (!care_result_fits(result, chosen->way) || result == CARE_GOING ||
             (result == CARE_HOME && !is_in_hospital) ||
-            !care_may_enter(call->member, &one->file, &one->standing, chosen->way, result)) {
+            (result == CARE_ELSEWHERE &&
+             (one->standing.away_on == 0 || one->standing.expected_on != 0)) ||
+            !care_case_may_enter(call, one, chosen->way, result)) {
             continue;
         }
         const char *id = LP(call, "result.%s", care_result_word(result));
-        const char *label = result == CARE_HOSPITAL && is_in_hospital
-                                ? LT(call, MSG_CARE_STILL_HOSPITAL)
-                                : care_result_words(call, chosen->way, result);
+        const char *label = care_label_result(call, one, chosen->way, result);
         const char *then = call->page.up;
-        if (result == CARE_NO_ANSWER && one->standing.alert != CARE_CALM) {
+        if ((result == CARE_NO_ANSWER && one->standing.alert != CARE_CALM) ||
+            (!one->may && (result == CARE_NO_ANSWER || result == CARE_UNANSWERED))) {
             then = care_path(call, "enter", one); /* It says what to do next. */
         }
-        if (result == CARE_AWAY || result == CARE_MOVED) {
+        if (is_brief(call, one)) {
+            ledger_add(call, (struct outline_part){
+                                 .kind = OUTLINE_CHOICE,
+                                 .id = id,
+                                 .label = label,
+                                 .go = result == CARE_AWAY ? LP(call, "%s/away", here) : NULL,
+                                 .deed = result == CARE_AWAY
+                                             ? NULL
+                                             : make_entry(call, one, chosen, result, 0, then)});
+        } else if (result == CARE_AWAY || result == CARE_MOVED) {
             ledger_add(
                 call, (struct outline_part){.kind = OUTLINE_TOOL,
                                             .id = id,
@@ -244,7 +266,10 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
                                             .submits = true,
                                             .opens_here = true});
         } else {
-            ledger_submit(call, id, result == CARE_SEEN ? LF(call, MSG_CARE_SAVE_AS, label) : label,
+            ledger_submit(call, id,
+                          one->standing.away_on == 0 && result == CARE_SEEN
+                              ? LF(call, MSG_CARE_SAVE_AS, label)
+                              : label,
                           make_entry(call, one, chosen, result, 0, then));
         }
     }
@@ -252,30 +277,24 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
 
 static void put_return(struct ledger_call *call, const struct care_case *one, struct choices chosen)
 {
-    static const int32_t days[] = {0, 1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 88};
-    enum { DAYS = sizeof days / sizeof days[0] };
-    struct ledger_option options[DAYS];
-    day_number today = day_of_instant(call->now);
+    day_number today = day_of_instant(call->now), last = today + CARE_EVERY_DAYS_MAX - DAYS_OFFERED;
     const char *then = call->page.up;
+    struct date date;
     call->page.up = path_of(call, one, chosen);
-    for (size_t i = 0; i < DAYS; i++) {
-        options[i] = (struct ledger_option){.id = LN(call, days[i]),
-                                            .label = care_day_words(call, today + days[i])};
-    }
-    int64_t back_in = 0;
-    (void)str_to_int(
-        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+    const char *typed =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
                                                  .name = "back",
                                                  .label = LT(call, MSG_FOLLOW_BACK_WHEN),
                                                  .hint = LT(call, MSG_FOLLOW_BACK_HINT),
-                                                 .width = 4,
-                                                 .options = options,
-                                                 .options_len = DAYS}),
-        0, CARE_EVERY_DAYS_MAX, &back_in);
+                                                 .width = 4});
+    day_number back_on = date_parse(typed, &date) ? day_of_date(date) : today;
+    if (back_on < today || back_on > last) {
+        ledger_field_error(call, "back", LF(call, MSG_CARE_BACK_RANGE, care_day_words(call, last)));
+    }
     chosen = ask_findings(call, one, chosen);
     ledger_submit(call, "care.save",
                   LF(call, MSG_CARE_SAVE_AS, care_result_words(call, chosen.way, CARE_AWAY)),
-                  make_entry(call, one, &chosen, CARE_AWAY, today + (day_number)back_in, then));
+                  make_entry(call, one, &chosen, CARE_AWAY, back_on, then));
 }
 
 /* A resident who has moved is on no list any more; in the file it can be taken back. */
@@ -296,15 +315,13 @@ static void put_situation(struct ledger_call *call, const struct care_case *one,
         ledger_add(call, (struct outline_part){.kind = OUTLINE_NOTE,
                                                .tone = OUTLINE_INFO,
                                                .label = absence,
-                                               .line = one->standing.stay.since == 0
-                                                           ? LT(call, MSG_CARE_AWAY_ENDS)
-                                                           : NULL,
+
                                                .is_personal = true});
     }
     bool has_case =
         (way != CARE_BY_CURTAIN || one->standing.alert != CARE_CALM) && care_put_case(call, one);
-    if (!has_case && way == CARE_BY_CALL && one->details != NULL) {
-        ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, one->details->phone));
+    if (!has_case && (way == CARE_BY_CALL || !one->may) && way != CARE_BY_CURTAIN) {
+        care_put_phones(call, one);
     }
 }
 
@@ -322,22 +339,37 @@ static void put_more(struct ledger_call *call, const struct care_case *one, stru
     ledger_add(call, file);
 }
 
+/* Where the member goes on after the entry. A report that she has taken is still to be closed. */
+static const char *find_list(struct ledger_call *call, const struct care_case *one,
+                             enum care_way way)
+{
+    char ticket[TICKET_SIZE];
+    bool is_own = str_equal(one->file.steward, call->member->id);
+    if (call->is_browser && one->standing.failed_on != 0 &&
+        care_find_taken_report(call->store, call->member->id, one->file.person.id, call->now,
+                               ticket)) {
+        return LP(call, LEDGER_TO_MATTER "%s", ticket);
+    }
+    if (!one->may && one->owes_call && call->is_browser) {
+        return "care/off";
+    }
+    return !one->may || one->standing.alert != CARE_CALM ||
+                   (!is_own && (one->standing.is_unseen || care_has_follow_up(call, one)))
+               ? "care/alerts"
+               : LP(call, "care/day/%s/%s/%d", is_own ? "mine" : "all", care_way_word(way),
+                    (int)one->file.person.number);
+}
+
 bool care_page_enter(struct ledger_call *call, const struct care_case *one)
 {
     struct choices chosen = choices_of(call, one->plan);
     ledger_form(call, MSG_CARE_FORM, care_path(call, "enter", one));
     bool is_curtain = chosen.way == CARE_BY_CURTAIN;
-    bool is_alert = one->standing.alert != CARE_CALM;
-    if (!care_may_enter(call->member, &one->file, &one->standing, chosen.way, CARE_SEEN) ||
+    if (!care_case_may_enter(call, one, chosen.way, CARE_SEEN) ||
         (is_curtain && care_due_by(&one->standing, CARE_BY_CURTAIN) == NULL)) {
         return false;
     }
-    bool is_own = str_equal(one->file.steward, call->member->id);
-    call->page.up =
-        is_alert || (!is_own && (one->standing.is_unseen || care_has_follow_up(call, one)))
-            ? "care/alerts"
-            : LP(call, "care/day/%s/%s/%d", is_own ? "mine" : "all", care_way_word(chosen.way),
-                 (int)one->file.person.number);
+    call->page.up = find_list(call, one, chosen.way);
     if (str_equal(call->args[5], "away") && !is_curtain) {
         put_return(call, one, chosen);
         return true;
@@ -352,6 +384,9 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
     put_results(call, one, &found, path_of(call, one, chosen));
     if (one->may) {
         put_more(call, one, found);
+    } else if (is_brief(call, one)) {
+        ledger_tool(call, "care.notes", "pen", MSG_CARE_WORDS,
+                    LP(call, "%s/notes", path_of(call, one, chosen)));
     }
     care_put_entries(call, one, ENTRIES_SHOWN, false);
     return true;

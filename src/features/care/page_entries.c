@@ -164,7 +164,7 @@ void care_put_own_results(struct ledger_call *call, struct care_cases cases)
     struct query *row =
         db_query(call->store->db,
                  "SELECT e.person, e.id FROM care_file f JOIN care_entry e ON e.person = f.person"
-                 " WHERE f.station = ?1 AND e.result IN('seen', 'phoned', 'away', 'hospital')"
+                 " WHERE f.station = ?1 AND e.result IN" CARE_NEWS_RESULTS
                  " AND e.day >= ?3 AND e.member = ?2 AND e.undone = '' ORDER BY e.turn DESC",
                  "ssi", call->station, call->member->id, (int64_t)day_of_instant(call->now) - 1);
     while (query_next(row)) {

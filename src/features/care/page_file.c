@@ -5,7 +5,6 @@
 #include "core/domain/number.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
-#include "features/care/day_off.h"
 #include "features/care/move_pages.h"
 #include "features/care/page_family.h"
 

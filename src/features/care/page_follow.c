@@ -6,7 +6,8 @@
 
 unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_case *one)
 {
-    return care_is_mine(call, one) || (one->may && one->standing.rings_at != 0)
+    return care_is_mine(call, one) ||
+                   (one->may && (one->standing.rings_at != 0 || one->standing.is_evacuated))
                ? care_find_follow_ups(&one->standing, call->now)
            : one->may ? care_find_concerns(&one->file, &one->standing, call->now) & CARE_FOLLOW_UPS
                       : 0;
@@ -35,6 +36,9 @@ const char *care_say_absence(struct ledger_call *call, const struct care_standin
 {
     if (standing->stay.since != 0) {
         return LF(call, MSG_CARE_HOSPITAL_SINCE, say_date(call, standing->stay.since));
+    }
+    if (standing->away_on != 0 && standing->is_evacuated) {
+        return LF(call, MSG_CARE_EVACUATED_ON, say_date(call, standing->away_on));
     }
     if (standing->back_on != 0) {
         return LF(call, MSG_CARE_AWAY_UNTIL, say_date(call, standing->away_on),
@@ -88,6 +92,14 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
             CARE_CONCERN_HOSPITAL, LT(call, MSG_CARE_TAG_HOSPITAL), say_stay(call, standing),
             LT(call, standing->stay.sign != CARE_SIGN_NONE ? MSG_CARE_ASK_SIGN : MSG_CARE_ASK_HOME),
             (late & CARE_CONCERN_HOSPITAL) != 0};
+    }
+    if ((follow_ups & CARE_CONCERN_RETURN) != 0) {
+        return (struct care_follow_up){
+            CARE_CONCERN_RETURN, LT(call, MSG_CARE_TAG_RETURN),
+            standing->is_evacuated
+                ? LT(call, MSG_CARE_WAS_EVACUATED)
+                : LF(call, MSG_CARE_EXPECTED_ON, say_date(call, standing->expected_on)),
+            LF(call, MSG_CARE_RETURN_ADVICE, say_date(call, standing->expected_on + 1)), false};
     }
     return (struct care_follow_up){CARE_CONCERN_UNKEPT, LT(call, MSG_CARE_TAG_UNKEPT),
                                    care_say_unkept(call, one), LT(call, MSG_CARE_UNKEPT_ADVICE),
@@ -145,6 +157,12 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
     if (follow_up->concern == CARE_CONCERN_HOSPITAL) {
         put_answer(call, one, row.id, CARE_HOME, MSG_CARE_RESULT_HOME);
         put_answer(call, one, row.id, CARE_HOSPITAL, MSG_CARE_STILL_HOSPITAL);
+    } else if (follow_up->concern == CARE_CONCERN_RETURN) {
+        put_answer(call, one, row.id, CARE_PHONED, MSG_CARE_PHONED_HOME);
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                               .id = LP(call, "%s.away", row.id),
+                                               .label = LT(call, MSG_CARE_NOT_BACK),
+                                               .go = LP(call, "%s/0/0/away", row.go)});
     } else if (follow_up->concern == CARE_CONCERN_FAILED) {
         struct outline_part raise = care_alarm_make_button(call, one);
         raise.kind = OUTLINE_BUTTON;
@@ -181,7 +199,7 @@ static void put_follow_up(struct ledger_call *call, struct care_case *one,
 size_t care_put_follow_ups(struct ledger_call *call, struct care_cases cases)
 {
     size_t n = 0;
-    for (unsigned concern = CARE_CONCERN_FAILED; concern <= CARE_CONCERN_UNKEPT; concern *= 2) {
+    for (unsigned concern = CARE_CONCERN_FAILED; concern <= CARE_CONCERN_RETURN; concern *= 2) {
         for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
             if (!care_has_follow_up(call, one)) {
                 continue;

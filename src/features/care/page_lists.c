@@ -62,8 +62,8 @@ static bool tag_entry(struct ledger_call *call, const struct care_case *one, enu
         int way = care_way_parse(query_text(query, 0));
         int result = care_result_parse(query_text(query, 1));
         if (way >= 0 && result >= 0 && list_of((enum care_way)way) == list) {
-            bool is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN ||
-                           result == CARE_REACHED;
+            care_update_result(call, one, &way, &result);
+            bool is_well = care_result_is_contact(result) || result == CARE_OPEN;
             row->tag = care_result_words(call, (enum care_way)way, (enum care_result)result);
             row->tone = is_well ? OUTLINE_GOOD : OUTLINE_CAUTION;
         }
@@ -166,14 +166,10 @@ static bool show_lists(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_CARE_TITLE), NULL);
     call->page.up = "";
     care_put_troubles(call, cases);
-    for (size_t i = 0; i < cases.n; i++) {
-        if (is_all ? cases.all[i].may : care_is_mine(call, &cases.all[i])) {
-            shown.all[shown.n++] = cases.all[i];
-        }
-    }
     for (size_t k = 0; k < sizeof lists / sizeof lists[0]; k++) {
-        for (size_t i = 0; i < shown.n; i++) {
-            n[lists[k]] += due_in(call, &shown.all[i], lists[k]) != NULL;
+        for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+            n[lists[k]] += (is_all ? one->may : care_owes(call, one, lists[k])) &&
+                           due_in(call, one, lists[k]) != NULL;
         }
         chosen = chosen < 0 && n[lists[k]] > 0 ? (int)lists[k] : chosen;
     }
@@ -189,6 +185,11 @@ static bool show_lists(struct ledger_call *call)
               LT(call, is_all ? MSG_CARE_ONLY_MINE : MSG_CARE_EVERYBODYS),
               LP(call, "care/day/%s/%s", is_all ? "mine" : "all", care_way_word(list)));
     care_tool(call, "care.files", "doc", LT(call, MSG_CARE_FILES), "care/files");
+    for (size_t i = 0; i < cases.n; i++) {
+        if (is_all ? cases.all[i].may : care_owes(call, &cases.all[i], list)) {
+            shown.all[shown.n++] = cases.all[i];
+        }
+    }
     if (!put_list(call, shown, list)) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NONE_DUE),
                     cases.n == 0 ? LT(call, MSG_CARE_BEGIN_WITH_FILE) : NULL);
@@ -214,7 +215,7 @@ static bool is_sought(const struct care_case *one)
 static bool is_in_scope(const struct ledger_call *call, const struct care_case *one,
                         const struct scope *scope, enum care_way way)
 {
-    return (scope->is_all ? one->may : care_is_mine(call, one)) &&
+    return ((scope->is_all && one->may) || care_owes(call, one, way)) &&
            (scope->estate[0] == '\0' || str_equal(scope->estate, one->file.person.estate)) &&
            (scope->way[0] == '\0' || str_equal(scope->way, care_way_word(way)));
 }

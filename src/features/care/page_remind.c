@@ -3,13 +3,15 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/store/internal.h"
 #include "core/store/vault.h"
+#include "features/care/alarm.h"
 #include "features/care/page_day_off.h"
 
-enum { TROUBLES_MAX = 7 };
+enum { TROUBLES_MAX = 8 };
 
 struct counts {
-    int64_t alerts, taken, unseen, failed, hospital, unkept, without, lost;
+    int64_t alerts, taken, unseen, failed, hospital, returns, unkept, without, lost;
     unsigned late; /* the concerns of any file that the member may see */
 };
 
@@ -40,6 +42,7 @@ static struct counts count(struct ledger_call *call, struct care_cases cases)
         n.unseen += one->standing.is_unseen;
         n.failed += (follow_ups & CARE_CONCERN_FAILED) != 0;
         n.hospital += (follow_ups & CARE_CONCERN_HOSPITAL) != 0;
+        n.returns += (follow_ups & CARE_CONCERN_RETURN) != 0;
         n.unkept += (follow_ups & CARE_CONCERN_UNKEPT) != 0;
         n.without += (concerns & CARE_CONCERN_NO_STEWARD) != 0;
         n.lost += (concerns & CARE_CONCERN_LOST_KIND) != 0;
@@ -85,6 +88,8 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
                               .tone = is_unanswered ? OUTLINE_CAUTION : OUTLINE_INFO,
                               .icon = "medkit",
                               .line = is_unanswered ? LT(call, MSG_CARE_HOSPITAL_LATE) : NULL});
+    add(call, &list, n.returns, MSG_CARE_RETURN_N,
+        (struct outline_part){.id = "care.returns", .tone = OUTLINE_CAUTION, .icon = "home"});
     add(call, &list, n.unkept, MSG_CARE_UNKEPT_N,
         (struct outline_part){.id = "care.unkept", .tone = OUTLINE_CAUTION, .icon = "visit"});
     return list;
@@ -158,7 +163,8 @@ void care_put_other_stations(struct ledger_call *call)
 static bool is_due(const struct ledger_call *call, const struct care_case *one)
 {
     for (size_t i = 0; i < one->standing.dues_len; i++) {
-        if (one->standing.dues[i].day <= day_of_instant(call->now)) {
+        if (one->standing.dues[i].day <= day_of_instant(call->now) &&
+            care_owes(call, one, one->standing.dues[i].kind->way)) {
             return true;
         }
     }
@@ -179,6 +185,32 @@ static bool is_missed_by_colleague(const struct ledger_call *call, const struct 
            standing->stay.since == 0 && care_find_follow_ups(standing, call->now) == 0;
 }
 
+/* A result that was sent from a phone's round has not led to the question. */
+static void remind_of_whistles(struct ledger_call *call, struct care_cases cases)
+{
+    struct care_file file;
+    struct query *query =
+        db_query(call->store->db,
+                 "SELECT id FROM alarm WHERE closed_at = 0 AND kind = 'care' AND station = ?1"
+                 " AND ?2 IN(taken_by, raised_by) ORDER BY id",
+                 "ss", call->station, call->member->id);
+    for (int n = 1; query_next(query); n++) {
+        bool has_file = care_alarm_find_file(call->store, query_text(query, 0), &file);
+        for (const struct care_case *one = cases.all; has_file && one < cases.all + cases.n;
+             one++) {
+            if (str_equal(one->file.person.id, file.person.id) &&
+                care_alarm_is_answered(call, one)) {
+                ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                                       .id = LP(call, "care.help.%d", n),
+                                                       .tone = OUTLINE_CAUTION,
+                                                       .icon = "whistle",
+                                                       .label = LT(call, MSG_CARE_HELP_ASK),
+                                                       .go = care_path(call, "help", one)});
+            }
+        }
+    }
+}
+
 static void remind_here(struct ledger_call *call)
 {
     struct care_cases cases = care_cases_of(call, false);
@@ -188,7 +220,10 @@ static void remind_here(struct ledger_call *call)
         ledger_add(call,
                    has_several_stations(call) ? name_station(call, list.all[i]) : list.all[i]);
     }
-    care_day_off_remind(call, cases);
+    if (call->keys != NULL && cases.n > 0) {
+        remind_of_whistles(call, cases);
+        care_day_off_remind(call, cases);
+    }
     if (vault_has_gaps(call->store)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "care.gaps",
@@ -198,7 +233,16 @@ static void remind_here(struct ledger_call *call)
                                                .go = "care/alerts"});
     }
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
-        due += care_is_mine(call, one) && is_due(call, one);
+        if (one->task == CARE_TASK_DOOR && one->standing.alert == CARE_CALM) {
+            ledger_add(call, (struct outline_part){
+                                 .kind = OUTLINE_ROW,
+                                 .id = LP(call, "care.door.%d", (int)one->file.person.number),
+                                 .tone = OUTLINE_CAUTION,
+                                 .icon = "phone",
+                                 .label = LT(call, MSG_CARE_DOOR_TASK),
+                                 .go = care_path(call, "enter", one)});
+        }
+        due += one->may && is_due(call, one);
         missed += call->member->role == MEMBER_HEAD && is_missed_by_colleague(call, one);
     }
     if (missed > 0) {

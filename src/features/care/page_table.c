@@ -50,7 +50,7 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
                           care_result_words_with(call, (enum care_way)way, (enum care_result)result,
                                                  (day_number)query_int(query, 4)));
             value.line = notes;
-            is_contact = result == CARE_SEEN || result == CARE_PHONED || result == CARE_REACHED;
+            is_contact = care_result_is_contact(result);
         } else if (notes[0] != '\0') {
             value.line = LP(call, "(%s) %s", day, notes);
         }
@@ -110,7 +110,7 @@ void care_table_add_actions(struct ledger_call *call, const struct care_case *on
     const enum care_result usual[] = {is_call ? CARE_PHONED : CARE_OPEN,
                                       is_call ? CARE_UNANSWERED : CARE_SHUT};
     for (size_t i = 0; is_due && (is_call || way == CARE_BY_CURTAIN) && i < 2; i++) {
-        if (care_may_enter(call->member, &one->file, &one->standing, way, usual[i])) {
+        if (care_case_may_enter(call, one, way, usual[i])) {
             ledger_add(call, (struct outline_part){
                                  .kind = OUTLINE_BUTTON,
                                  .id = LP(call, "%s.%s", id, care_result_word(usual[i])),

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/pages/privacy.h"
+#include "features/care/alarm.h"
 #include "features/care/page.h"
 #include "features/care/page_day_off.h"
 #include "features/care/page_family.h"
@@ -22,6 +23,7 @@ static const struct page_row {
     bool (*show)(struct ledger_call *call, const struct care_case *one);
 } pages[] = {
     {"enter", NEEDS_OPEN, care_page_enter},
+    {"help", NEEDS_OPEN, care_page_help},
     {"undo", NEEDS_FILE, care_page_undo},
     {"wish", NEEDS_RIGHT | NEEDS_OPEN, care_page_wish},
     {"file", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_file},
@@ -88,15 +90,16 @@ static bool show(struct ledger_call *call)
     if (catalogue_find_care(call->catalogue, call->station) == NULL) {
         return false;
     }
+    if (str_equal(word, "off")) {
+        return care_page_day_off(call);
+    }
     if (str_equal(word, "alerts")) {
         return care_page_alerts(call);
     }
     if (!care_may_be_steward(call->member, call->station)) {
         return false;
     }
-    if (str_equal(word, "off")) {
-        return care_page_day_off(call);
-    }
+
     if (str_equal(word, "pick")) {
         call->page.up = call->args[1][0] == '\0' ? "care/files" : call->page.up;
         return call->keys != NULL && people_pick(call, "care/pick", 1, "care/new");

@@ -32,12 +32,14 @@ bool care_result_fits(enum care_result result, enum care_way way)
     case CARE_UNANSWERED:
         return way == CARE_BY_CALL;
     case CARE_PHONED:
+    case CARE_ELSEWHERE:
     case CARE_AWAY:
     case CARE_HOSPITAL:
     case CARE_HOME:
         return way != CARE_BY_CURTAIN;
     case CARE_REACHED:
     case CARE_UNREACHED:
+    case CARE_EVACUATED:
         return false; /* Only the op `reach` enters them. */
     default:
         return is_at_door;
@@ -48,4 +50,10 @@ bool care_result_tells_register(int result)
 {
     return result == CARE_SEEN || result == CARE_HOME || result == CARE_HOSPITAL ||
            result == CARE_MOVED;
+}
+
+bool care_result_is_contact(int result)
+{
+    return result == CARE_SEEN || result == CARE_PHONED || result == CARE_REACHED ||
+           result == CARE_ELSEWHERE || result == CARE_EVACUATED;
 }

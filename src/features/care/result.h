@@ -19,6 +19,8 @@
     X(HOME, "home")             /* 出院回家了: somebody has said so, which is no contact */   \
     X(REACHED, "reached")       /* in an emergency response; it counts like `phoned` */            \
     X(UNREACHED, "unreached")   /* in an emergency response */                                     \
+    X(ELSEWHERE, "elsewhere")   /* 联系上了，还在外面: a contact that ends no absence */  \
+    X(EVACUATED, "evacuated")   /* 已转移: a contact, and an absence until the response ends */ \
     X(GOING, "going")           /* 我去: the member takes the case */
 #define CARE_RESULT_ENUM(name, word) CARE_##name,
 enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
@@ -32,5 +34,22 @@ bool care_result_fits(enum care_result result, enum care_way way);
 /* Whether it sets the resident's state in the register; and the same results as a list in SQL. */
 bool care_result_tells_register(int result);
 #define CARE_REGISTER_RESULTS "('seen', 'home', 'hospital', 'moved')"
+/* Whether somebody has seen or heard the resident; and the same results as a list in SQL. */
+bool care_result_is_contact(int result);
+#define CARE_CONTACT_WORDS "'seen', 'phoned', 'reached', 'elsewhere', 'evacuated'"
+#define CARE_CONTACT_RESULTS "(" CARE_CONTACT_WORDS ")"
+/* A contact, or word of where she is. */
+#define CARE_NEWS_RESULTS "(" CARE_CONTACT_WORDS ", 'away', 'hospital')"
+/* The contacts that the list of an emergency response records. */
+#define CARE_CHECK_RESULTS "('reached', 'elsewhere', 'evacuated')"
+/* The contacts that the figures count. */
+#define CARE_COUNTED_RESULTS "('seen', 'phoned')"
+
+/* Version 0.6 lacks these results. Ops and the feed therefore give a contact that it knows, and
+ * put the result into the field `exact`. */
+static inline bool care_result_needs_exact(int result)
+{
+    return result == CARE_ELSEWHERE || result == CARE_EVACUATED;
+}
 
 #endif

@@ -30,7 +30,8 @@ static struct ledger_call begin_call(const struct ledger_asker *asker, const cha
                                 .lang = asker->lang,
                                 .arena = arena,
                                 .catalogue = store_catalogue(asker->store),
-                                .station = station};
+                                .station = station,
+                                .is_browser = true};
 }
 
 static void add(struct ledger_call *call, struct candidates *list, struct care_case *resident,
@@ -63,9 +64,10 @@ static bool find_entry(struct ledger_call *call, const struct care_case *residen
         result = care_result_parse(query_text(query, 0));
     }
     if (result >= 0) {
-        stop->what = care_result_words(call, stop->way, (enum care_result)result);
-        stop->is_well = result == CARE_SEEN || result == CARE_PHONED || result == CARE_OPEN ||
-                        result == CARE_REACHED;
+        int way = (int)stop->way;
+        care_update_result(call, resident, &way, &result);
+        stop->what = care_result_words(call, (enum care_way)way, (enum care_result)result);
+        stop->is_well = care_result_is_contact(result) || result == CARE_OPEN;
     }
     return result >= 0;
 }
@@ -91,7 +93,6 @@ static bool add_follow_up(struct ledger_call *call, struct candidates *list,
 static void add_stops(struct ledger_call *call, struct candidates *list, struct care_case *resident)
 {
     const struct care_standing *standing = &resident->standing;
-    bool is_mine = care_is_mine(call, resident);
     if (standing->alert != CARE_CALM) {
         /* A visit settles whatever else is due. */
         add(call, list, resident,
@@ -106,7 +107,7 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
         struct care_stop stop = {.state = CARE_STOP_DONE, .way = way};
         bool has_hour = way == CARE_BY_CURTAIN || way == CARE_BY_CALL;
         if (due == NULL || (has_visit && !has_hour) ||
-            !(is_mine || (way == CARE_BY_CURTAIN && standing->is_unseen))) {
+            !(care_owes(call, resident, way) || (way == CARE_BY_CURTAIN && standing->is_unseen))) {
             continue;
         }
         if (due->day <= day_of_instant(call->now)) {
@@ -125,19 +126,28 @@ static void add_station(struct ledger_call *call, struct candidates *list)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
     bool is_on_duty =
-        care_is_on_duty(call, call->station) && care_may_be_steward(call->member, call->station);
+        care_is_on_duty(call->catalogue, call->station, call->member->id, call->now) &&
+        care_may_be_steward(call->member, call->station);
     bool has_taken =
         db_int(
             call->store->db, 0,
             "SELECT 1 FROM care_file f JOIN care_entry e ON e.person = f.person WHERE f.station = ?1"
             " AND e.result = 'going' AND e.day >= ?3 AND e.member = ?2 LIMIT 1",
             "ssi", call->station, call->member->id, (int64_t)day_of_instant(call->now) - 1) != 0;
+    const struct care_plan *plan = catalogue_find_care(call->catalogue, call->station);
+    bool is_day_off = false;
+    for (const struct care_kind *kind = plan->kinds; kind < plan->kinds + plan->kinds_len; kind++) {
+        is_day_off = is_day_off ||
+                     (kind->way == CARE_BY_CALL &&
+                      care_is_day_off(call->catalogue, call->station,
+                                      instant_of_day(day_of_instant(call->now), kind->until_s)));
+    }
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         bool is_near = (str_equal(file->steward, call->member->id) ||
                         member_has_grid(call->member, file->person.grid)) &&
                        care_may(call->member, file);
 
-        if (!is_near && !is_on_duty && !has_taken) {
+        if (!is_near && !is_on_duty && !has_taken && !is_day_off) {
             continue;
         }
         struct care_case *resident = arena_alloc(call->arena, sizeof *resident);
@@ -175,10 +185,9 @@ static void offer_results(struct ledger_call *call, const struct care_case *resi
     }
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
         if (stop->results_len < CARE_STOP_RESULTS_MAX && care_result_fits(usual[i], stop->way) &&
-            care_may_enter(call->member, &resident->file, &resident->standing, stop->way,
-                           usual[i])) {
-            stop->results[stop->results_len++] =
-                (struct care_offered){usual[i], care_result_words(call, stop->way, usual[i])};
+            care_case_may_enter(call, resident, stop->way, usual[i])) {
+            stop->results[stop->results_len++] = (struct care_offered){
+                usual[i], care_label_result(call, resident, stop->way, usual[i])};
         }
     }
 }

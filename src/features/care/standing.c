@@ -4,241 +4,17 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/ops/replica.h"
+#include "features/care/tally.h"
 
-enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2, UNKEPT_VISIT_DAYS = 7 };
+enum { UNKEPT_VISIT_DAYS = 7, MORNING_S = 8 * HOUR_S };
 
 day_number care_find_last_contact(struct store *store, const char *person)
 {
     return (day_number)db_int(store->db, 0,
                               "SELECT day FROM care_entry WHERE person = ?1 AND undone = ''"
-                              " AND result IN('seen', 'phoned', 'reached')"
-                              " ORDER BY day DESC LIMIT 1",
+                              " AND result IN" CARE_CONTACT_RESULTS " ORDER BY day DESC LIMIT 1",
                               "s", person);
 }
-
-/* ---- entry by entry, the oldest first ---- */
-
-struct entry {
-    day_number day;
-    enum care_way way;
-    enum care_result result;
-    instant at;
-    day_number back_on; /* 0: not known */
-};
-
-struct tally {
-    struct care_standing *out;
-    const struct care_file *file;
-    day_number failed_on, away_on, back_on;
-    struct care_stay stay;
-    unsigned spent; /* a bit for each way in which the visit cannot be put off any more */
-    day_number seen_on, looked_on, unseen_on, rests_until;
-    int shut, shut_before; /* looks in a row; … before the day of the last one */
-    bool has_no_reply;
-    struct entry knock;     /* the unanswered door from which the time runs */
-    bool is_knock_in_alert; /* The curtain or a call had raised an alert by then. */
-    instant silent_at, rings_at, taken_at;
-    char taker[CONTENT_ID_SIZE];
-};
-
-static int32_t least(int32_t a, int32_t b)
-{
-    return a < b ? a : b;
-}
-
-static day_number later_of(day_number a, day_number b)
-{
-    return a > b ? a : b;
-}
-
-/* The first day on which care goes on. Nobody knows the hour of a return, so its day is free. */
-static day_number end_of_absence(const struct entry *entry)
-{
-    return entry->back_on != 0 ? entry->back_on + 1 : entry->day + AWAY_DAYS;
-}
-
-static bool is_absent(const struct tally *tally, day_number day)
-{
-    return day < tally->rests_until || tally->stay.since != 0;
-}
-
-static day_number next_due(const struct tally *tally, const struct care_due *due,
-                           const struct entry *entry)
-{
-    bool is_resting = entry->day < tally->rests_until;
-    enum care_way way = due->kind->way;
-    int32_t every = due->kind->every_days;
-    bool is_same = way == entry->way;
-    /* Who is back early is looked after again at once. */
-    day_number back = is_resting ? least(due->day, entry->day + 1) : due->day;
-    switch (entry->result) {
-    case CARE_SEEN: /* in passing is no visit */
-        return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
-    case CARE_PHONED:
-        return way == CARE_BY_CALL ? entry->day + every
-               : is_same           ? later_of(back, entry->day + (every + 1) / 2)
-                                   : back;
-    case CARE_NO_ANSWER:
-        return is_same && !is_absent(tally, entry->day) ? least(due->day, entry->day) : due->day;
-    case CARE_LATER:
-        return is_same && (tally->spent >> way & 1U) == 0 ? entry->day + least(every, LATER_DAYS)
-                                                          : due->day;
-    case CARE_HOME:
-        return way == CARE_BY_CALL || way == CARE_BY_CURTAIN ? entry->day + 1
-                                                             : least(due->day, entry->day + 1);
-    case CARE_AWAY:
-        return later_of(back, end_of_absence(entry));
-    case CARE_HOSPITAL:
-        return later_of(back, entry->day + HOSPITAL_DAYS);
-    case CARE_MOVED: /* until a terminal hears it of the register */
-        return entry->day + CARE_REACH_DAYS;
-    case CARE_OPEN:
-    case CARE_SHUT:
-        return is_same ? later_of(due->day, entry->day + every) : due->day;
-    default:
-        return due->day;
-    }
-}
-
-/* The last look of a day counts for it. A day without one does not break a row. */
-static void count_look(struct tally *tally, const struct entry *entry)
-{
-    if (entry->day != tally->looked_on) {
-        tally->looked_on = entry->day;
-        tally->shut_before = tally->shut;
-    }
-    tally->unseen_on = 0;
-    tally->shut = tally->shut_before >= SHUT_LOOKS ? tally->shut_before
-                  : entry->result == CARE_SHUT     ? tally->shut_before + 1
-                                                   : 0;
-}
-
-/* The way of a lost kind is not known. It may have been this one, so its entries still count. */
-static bool is_in_watch(const struct care_standing *standing, const struct entry *entry)
-{
-    const struct care_due *watch = care_due_by(standing, entry->way);
-    return (watch != NULL && entry->day >= watch->since) ||
-           (standing->lost[0] != '\0' && entry->day >= standing->lost_since);
-}
-
-static void count_failure(struct tally *tally, const struct entry *entry)
-{
-    if (tally->failed_on == 0 && !is_absent(tally, entry->day)) {
-        tally->failed_on = entry->day;
-    }
-}
-
-static void count_sign(struct care_stay *stay, enum care_sign sign, instant at)
-{
-    if (stay->since != 0 && (stay->sign == CARE_SIGN_NONE || at < stay->sign_at)) {
-        stay->sign = sign;
-        stay->sign_at = at;
-    }
-}
-
-static struct care_stay begin_stay(day_number day, instant at)
-{
-    return (struct care_stay){.since = day, .told_on = day, .told_at = at};
-}
-
-/* The entry says how or where the resident is, which ends every doubt but that about a hospital. */
-static void count_news(struct tally *tally, const struct entry *entry)
-{
-    struct tally next = {.out = tally->out,
-                         .file = tally->file,
-                         .seen_on = tally->seen_on,
-                         .silent_at = tally->silent_at};
-    if (entry->result == CARE_SEEN) {
-        next.seen_on = entry->day;
-    } else if (entry->result == CARE_PHONED) {
-        next.stay = tally->stay;
-        count_sign(&next.stay, CARE_SIGN_PHONE, entry->at);
-    } else if (entry->result == CARE_AWAY) {
-        next.stay = tally->stay;
-        next.rests_until = end_of_absence(entry);
-        next.away_on =
-            entry->day < tally->rests_until && tally->away_on != 0 ? tally->away_on : entry->day;
-        next.back_on = entry->back_on;
-    } else if (entry->result == CARE_HOSPITAL) {
-        bool goes_on = tally->stay.since != 0 && entry->at > tally->file->person.state_at;
-        next.stay = begin_stay(entry->day, entry->at);
-        next.stay.since = goes_on ? tally->stay.since : entry->day;
-        next.rests_until = entry->day + HOSPITAL_DAYS;
-    }
-    *tally = next;
-}
-
-/* Nothing is missed on the day on which it was agreed. */
-static instant missed_at(const struct care_due *due)
-{
-    return instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);
-}
-
-static bool is_after(const struct entry *entry, instant at)
-{
-    return at != 0 && entry->at >= at && entry->day >= day_of_instant(at);
-}
-
-/* A door that stayed shut on a routine visit before the alert says little. */
-static bool does_knock_count(const struct tally *tally)
-{
-    const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
-    const struct entry *knock = &tally->knock;
-    return tally->is_knock_in_alert || is_after(knock, call != NULL ? missed_at(call) : 0) ||
-           is_after(knock, tally->silent_at) || is_after(knock, tally->rings_at);
-}
-
-static void count_entry(struct tally *tally, const struct entry *entry)
-{
-    bool is_resting = entry->day < tally->rests_until;
-    for (size_t i = 0; i < tally->out->dues_len; i++) {
-        tally->out->dues[i].day = next_due(tally, &tally->out->dues[i], entry);
-    }
-    bool is_watched = is_in_watch(tally->out, entry) && !is_resting;
-    switch (entry->result) {
-    case CARE_OPEN:
-    case CARE_SHUT:
-        if (entry->result == CARE_OPEN) {
-            count_sign(&tally->stay, CARE_SIGN_CURTAIN, entry->at);
-        }
-        if (is_watched && entry->day != tally->seen_on) {
-            count_look(tally, entry);
-        }
-        return;
-    case CARE_UNSEEN:
-        tally->unseen_on = entry->day;
-        return;
-    case CARE_UNANSWERED:
-        tally->has_no_reply = tally->has_no_reply || is_watched;
-        count_failure(tally, entry);
-        return;
-    case CARE_UNREACHED:
-        if (tally->rings_at == 0 && !is_absent(tally, entry->day)) {
-            tally->rings_at = entry->at + CARE_UNREACHED_MINUTES * (instant)MINUTE_S;
-        }
-        count_failure(tally, entry);
-        return;
-    case CARE_GOING:
-        tally->taken_at = entry->at;
-        return;
-    case CARE_NO_ANSWER:
-        /* Knocking again must not put off the call to the police. */
-        if (entry->day != tally->knock.day || !does_knock_count(tally)) {
-            tally->knock = *entry;
-        }
-        tally->is_knock_in_alert = tally->shut >= SHUT_LOOKS || tally->has_no_reply;
-        tally->spent |= 1U << entry->way;
-        count_failure(tally, entry);
-        return;
-    case CARE_LATER:
-        tally->spent |= 1U << entry->way;
-        return;
-    default:
-        count_news(tally, entry);
-    }
-}
-
-/* ---- reading ---- */
 
 static void read_rhythms(struct store *store, const struct care_file *file,
                          const struct care_plan *plan, struct care_standing *out)
@@ -306,7 +82,8 @@ static void count_register(struct store *store, struct tally *tally, const struc
     }
     tally->rests_until = 0;
     if (person->state == PERSON_IN_HOSPITAL) {
-        count_entry(tally, &(struct entry){day, CARE_BY_VISIT, CARE_HOSPITAL, person->state_at, 0});
+        care_tally_count(tally,
+                         &(struct entry){day, CARE_BY_VISIT, CARE_HOSPITAL, person->state_at, 0});
     }
 }
 
@@ -345,9 +122,25 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
 /* A kiosk cannot make an entry of its op `reach`, so it reads the op until the hub sends one. */
 #define UNSENT_CHECKS                                                                              \
     " UNION ALL SELECT (judged_at + 28800) / 86400, 'call',"                                       \
-    " replace(body ->> 'word', 'moved', 'reached'), judged_at, 0, n, '', turn FROM op"             \
+    " coalesce(body ->> 'exact', replace(body ->> 'word', 'moved', 'reached')),"                   \
+    " judged_at, 0, n, body ->> 'by', turn FROM op"                                                \
     " WHERE acked = 0 AND kind = 'reach' AND code = 'accepted' AND body ->> 'ref' = ?1"
 #define IN_ORDER " ORDER BY day, at, turn"
+
+static void note_latest(struct care_standing *out, const struct entry *entry, const char *member)
+{
+    instant day_end = instant_of_day(entry->day + 1, 0) - 1;
+    if (entry->way == CARE_BY_CURTAIN || entry->result == CARE_GOING ||
+        entry->result == CARE_LATER) {
+        return;
+    }
+    out->latest = (struct care_latest){entry->at < day_end ? entry->at : day_end, entry->way,
+                                       entry->result, ""};
+    str_copy(out->latest.member, sizeof out->latest.member, member);
+    if (entry->result == CARE_REACHED || care_result_needs_exact((int)entry->result)) {
+        out->checked_at = out->latest.at;
+    }
+}
 
 static void read_entries(struct store *store, const struct person *person, instant now,
                          day_number last, struct tally *tally)
@@ -362,7 +155,6 @@ static void read_entries(struct store *store, const struct person *person, insta
         day_number day = (day_number)query_int(query, 0);
         int way = care_way_parse(query_text(query, 1));
         int result = care_result_parse(query_text(query, 2));
-        result = result == CARE_REACHED ? CARE_PHONED : result;
         if (result == CARE_GOING) {
             str_copy(tally->taker, sizeof tally->taker, query_text(query, 6));
         }
@@ -392,9 +184,10 @@ static void read_entries(struct store *store, const struct person *person, insta
                      : result == CARE_MOVED                     ? PERSON_MOVED
                                                                 : by_entries;
         if (way >= 0 && result >= 0) { /* else a later release's */
-            count_entry(tally,
-                        &(struct entry){day, (enum care_way)way, (enum care_result)result,
-                                        query_int(query, 3), (day_number)query_int(query, 4)});
+            struct entry entry = {day, (enum care_way)way, (enum care_result)result,
+                                  query_int(query, 3), (day_number)query_int(query, 4)};
+            care_tally_count(tally, &entry);
+            note_latest(tally->out, &entry, query_text(query, 6));
         }
     }
     if (is_register_due) {
@@ -418,7 +211,7 @@ static instant find_silence(struct store *store, const struct care_file *file)
                   "SELECT s.at FROM care_silence s WHERE s.person = ?1 AND s.at >= ?2"
                   " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.person = ?1"
                   " AND " CARE_NEWS_AT " >= s.at AND e.undone = ''"
-                  " AND e.result IN('seen', 'phoned', 'reached', 'away', 'hospital'))",
+                  " AND e.result IN" CARE_NEWS_RESULTS ")",
                   "si", file->person.id, file->person.state_at);
 }
 
@@ -496,6 +289,35 @@ static struct care_file correct_times(struct store *store, struct care_file file
     return file;
 }
 
+/* A silence from the time of an absence wakes nobody at midnight. It counts from the morning, or
+ * from an earlier hour at which calls are due. */
+static instant find_watch_start(const struct tally *tally, const struct care_plan *plan)
+{
+    instant midnight = instant_of_day(tally->rests_until, 0);
+    int32_t second = MORNING_S;
+    for (size_t i = 0; plan != NULL && i < plan->kinds_len; i++) {
+        second =
+            plan->kinds[i].way == CARE_BY_CALL ? least(second, plan->kinds[i].until_s) : second;
+    }
+    bool can_wait = tally->away_on != 0 && tally->silent_at < midnight && tally->failed_on == 0;
+    return midnight + (can_wait ? second : 0);
+}
+
+static void find_absence(const struct tally *tally, day_number today)
+{
+    struct care_standing *out = tally->out;
+    if (tally->away_on == 0 || today > tally->rests_until) {
+        return;
+    }
+    out->is_evacuated = tally->is_evacuated;
+    out->expected_on =
+        out->stay.since == 0 && today >= tally->rests_until - 1 ? tally->rests_until - 1 : 0;
+    if (today < tally->rests_until) {
+        out->away_on = tally->away_on;
+        out->back_on = tally->back_on;
+    }
+}
+
 static void stand_under(struct store *store, const struct care_file *stored,
                         const struct care_plan *plan, instant now, struct care_standing *out)
 {
@@ -524,27 +346,25 @@ static void stand_under(struct store *store, const struct care_file *stored,
     const struct care_due *curtain = is_home ? care_due_by(out, CARE_BY_CURTAIN) : NULL;
     const struct care_due *call = is_home ? care_due_by(out, CARE_BY_CALL) : NULL;
     out->rings_at = is_home ? tally.rings_at : 0;
+    out->watched_from = lacks_sign && tally.rests_until != 0 ? find_watch_start(&tally, plan) : 0;
     const bool holds[CARE_ALERT_COUNT] = {
         [CARE_STILL_SHUT] = tally.shut >= SHUT_LOOKS,
         [CARE_NO_REPLY] = tally.has_no_reply,
         [CARE_NOT_CALLED] = is_missed(call, now) && !tally.has_no_reply,
-        [CARE_NO_SIGN] = lacks_sign && day_of_instant(now) >= tally.rests_until,
+        [CARE_NO_SIGN] = lacks_sign && now >= out->watched_from,
         [CARE_NOT_REACHED] = out->rings_at != 0 && now >= out->rings_at};
     for (enum care_alert cause = CARE_ALERT_COUNT - 1; cause != CARE_CALM; cause--) {
         out->alert = holds[cause] ? cause : out->alert;
         out->causes |= holds[cause] ? 1U << cause : 0U;
     }
-    out->knocked_at = out->alert != CARE_CALM && does_knock_count(&tally) ? tally.knock.at : 0;
+    out->knocked_at = out->alert != CARE_CALM && care_tally_has_knock(&tally) ? tally.knock.at : 0;
     find_taking(store, &tally, now);
     out->is_unseen =
         out->alert == CARE_CALM &&
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
     out->failed_on = is_home ? tally.failed_on : 0;
     out->unkept_on = find_unkept(&tally, day_of_instant(now));
-    if (day_of_instant(now) < tally.rests_until) {
-        out->away_on = tally.away_on;
-        out->back_on = tally.back_on;
-    }
+    find_absence(&tally, day_of_instant(now));
 }
 
 void care_stand(struct store *store, const struct care_file *file, instant now,
@@ -563,7 +383,8 @@ struct care_unsettled care_find_unsettled(struct store *store, const struct care
     if (file->person.state == PERSON_HERE) {
         read_entries(store, &file->person, at, day, &tally);
     }
-    return day < tally.rests_until
+    /* The new station does not hear when this one's response ends. */
+    return day < tally.rests_until && !tally.is_evacuated
                ? (struct care_unsettled){CARE_AWAY, tally.away_on, tally.rests_until - 1}
                : (struct care_unsettled){CARE_NO_ANSWER, tally.failed_on, 0};
 }

@@ -45,6 +45,17 @@ struct care_stay {
     instant sign_at;
 };
 
+/* An evacuation pauses care for at most this long, even if nobody ends the response. */
+enum { CARE_EVACUATED_DAYS = 7 };
+
+/* The latest visit or call, by whichever way it was recorded. */
+struct care_latest {
+    instant at; /* as CARE_NEWS_AT; 0: there is none */
+    enum care_way way;
+    enum care_result result;
+    char member[CONTENT_ID_SIZE];
+};
+
 struct care_standing {
     struct care_due {
         const struct care_kind *kind; /* of the store's catalogue */
@@ -71,6 +82,11 @@ struct care_standing {
     day_number unkept_on; /* when a check was due that has been left undone for too long, or 0 */
     struct care_stay stay;
     day_number away_on, back_on; /* 0: the resident is not away; the return is not known */
+    bool is_evacuated;           /* That is why she is or was away. */
+    day_number expected_on; /* She was due back today or yesterday, and there is no news; or 0. */
+    instant watched_from;   /* when her silent sensors count again after an absence, or 0 */
+    struct care_latest latest;
+    instant checked_at; /* the last of CARE_CHECK_RESULTS, or 0 */
 };
 
 /* Whether the case rings, or will by itself. Its file must then be neither closed nor moved. */

@@ -16,9 +16,9 @@
 #include "features/emergency/alarm_current.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/alarm_row.h"
+#include "features/emergency/alarm_trust.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
-#include "features/emergency/response.h"
 
 enum { AHEAD_MAX = 8 };
 
@@ -193,7 +193,7 @@ static void raise_judge(struct application *a)
     struct alarm news;
     if (!news_of_raising(a, &news)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
-    } else if (a->kind == OP_WHISTLE && !response_signer_may(a, RIGHT_ANSWER, news.station)) {
+    } else if (a->kind == OP_WHISTLE && !alarm_signer_may(a, RIGHT_ANSWER, news.station)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     } else {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);

@@ -90,6 +90,9 @@ bool alarm_is_told(struct store *store, const struct alarm *alarm);
 /* False if its words give no more than a grid, or say that the place must be found out. */
 bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue);
 
+/* Hub: when its taker arrived, or 0. For a whistle about a resident, her entry that she has seen
+ * the resident counts. That is not copied into the alarm, so it can be taken back. */
+instant alarm_find_arrival(struct store *store, const struct alarm *alarm);
 /* When the member who has taken it must have arrived. */
 instant alarm_arrive_by(const struct alarm *alarm);
 /* Whether the account of the member who has taken it has ended. */

@@ -87,13 +87,14 @@ const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm)
     if (alarm_is_overdue(call->store, alarm, call->now)) {
         return LF(call, MSG_FOLLOW_NOT_ARRIVED, name_of(call, alarm->taken_by));
     }
+    bool is_there = alarm_find_arrival(call->store, alarm) != 0;
     const char *who = alarm->taken_at == 0 ? LT(call, MSG_ALARM_NOBODY)
                                            : LF(call,
-                                                alarm->arrived_at != 0 ? MSG_ALARM_THERE
-                                                : alarm->is_by_link    ? MSG_ALARM_GOING_BY_LINK
-                                                                       : MSG_ALARM_GOING,
+                                                is_there            ? MSG_ALARM_THERE
+                                                : alarm->is_by_link ? MSG_ALARM_GOING_BY_LINK
+                                                                    : MSG_ALARM_GOING,
                                                 name_of(call, alarm->taken_by));
-    if (alarm->arrived_at != 0) {
+    if (is_there) {
         return who;
     }
     return LP(call, "%s · %s", who,
@@ -394,6 +395,7 @@ static bool show_one(struct ledger_call *call)
     if (!find_concerning(call, call->args[1], alarm)) {
         return false;
     }
+    alarm->arrived_at = alarm_find_arrival(call->store, alarm);
     /* The brief page has only the buttons, for a member whom the details have failed. */
     bool is_brief = str_equal(call->args[2], "brief");
     if (call->args[2][0] != '\0' && !is_brief) {

@@ -10,6 +10,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/content.h"
 
@@ -76,11 +77,27 @@ bool alarm_is_overdue_at(const struct alarm *alarm, bool is_taker_gone, instant 
            alarm->closed_at == 0 && (is_taker_gone || now >= alarm_arrive_by(alarm));
 }
 
+instant alarm_find_arrival(struct store *store, const struct alarm *alarm)
+{
+    if (alarm->arrived_at != 0 || alarm->taken_at == 0 || alarm->is_by_link ||
+        !str_equal(alarm->kind, "care")) {
+        return alarm->arrived_at;
+    }
+    return db_int(
+        store->db, 0,
+        "SELECT coalesce(min(e.at), 0) FROM care_file f JOIN care_event w ON w.person = f.person"
+        " JOIN care_entry e ON e.person = f.person WHERE f.station = ?4 AND w.kind = 'whistle'"
+        " AND w.ref = ?1 AND e.result = 'seen' AND e.member = ?2 AND e.undone = ''"
+        " AND e.turn > w.turn AND " CARE_NEWS_AT " >= ?3",
+        "ssis", alarm->id, alarm->taken_by, alarm->raised_at, alarm->station);
+}
+
 /* The taker's account is read only if it decides the answer. */
 bool alarm_is_overdue(struct store *store, const struct alarm *alarm, instant now)
 {
-    return alarm_is_overdue_at(alarm, false, now) ||
-           (alarm_is_overdue_at(alarm, true, now) && alarm_is_taker_gone(store, alarm));
+    return (alarm_is_overdue_at(alarm, false, now) ||
+            (alarm_is_overdue_at(alarm, true, now) && alarm_is_taker_gone(store, alarm))) &&
+           alarm_find_arrival(store, alarm) == 0;
 }
 
 instant alarm_last_taking(const struct alarm *alarm)
@@ -95,4 +112,16 @@ void alarm_drop_taking(struct store *store, const struct alarm *alarm, instant n
     snprintf(body, sizeof body, "{\"op\":\"%s\",\"after\":%" PRId64 "}", alarm->id,
              alarm_last_taking(alarm));
     due_submit(store, OP_ALARM_LINK_LAPSE, key, now, body, now);
+}
+
+bool alarm_signer_may(struct application *a, enum right right, const char *station)
+{
+    struct member member;
+    if (a->context->member == NULL) {
+        return true;
+    }
+    return right_signer(a, &member) &&
+           (member.station[0] == '\0' || str_equal(member.station, station)) &&
+           member_may(member.role, right,
+                      &(struct right_matter){.is_of_station = true, .is_of_own_grid = true});
 }

@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "features/care/entry.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/alarm_trust.h"
 #include "features/emergency/care_link.h"
 #include "features/emergency/pages.h"
 
@@ -52,18 +53,6 @@ const struct response *response_find_on(struct store *store, const struct catalo
     }
     struct response_word said = response_read(store, station, OP_RESPOND, "");
     return emergency_find_response(emergency, said.word);
-}
-
-bool response_signer_may(struct application *a, enum right right, const char *station)
-{
-    struct member member;
-    if (a->context->member == NULL) {
-        return true;
-    }
-    return right_signer(a, &member) &&
-           (member.station[0] == '\0' || str_equal(member.station, station)) &&
-           member_may(member.role, right,
-                      &(struct right_matter){.is_of_station = true, .is_of_own_grid = true});
 }
 
 /* Of one second what came last counts; a terminal follows its hub in that. */
@@ -110,7 +99,7 @@ static void judge(struct application *a)
                                              : RIGHT_CALL_OFF;
     if (!take_saying(a, &one)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
-    } else if (!response_signer_may(a, right, one.station)) {
+    } else if (!alarm_signer_may(a, right, one.station)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     } else if (!a->has_clock) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB); /* which says when it was */
@@ -119,24 +108,65 @@ static void judge(struct application *a)
     }
 }
 
+/* Returns whether the entry is the op's only record. */
+static bool enter_check(struct application *a, const struct saying *one)
+{
+    int exact = care_result_parse(row_text(a->body.json, "exact"));
+    enum care_result result = str_equal(one->said.word, "unreached") ? CARE_UNREACHED
+                              : care_result_needs_exact(exact)       ? (enum care_result)exact
+                                                                     : CARE_REACHED;
+    return a->kind == OP_REACH && row_int(a->body.json, "case") == 1 &&
+           (care_enter_check(a, result, one->said.at) || !is_hub(a->store)) && exact >= 0;
+}
+
+/* An evacuation lasts as long as the response that it belongs to. */
+static void limit_evacuations(struct store *store, const char *station)
+{
+    struct response_word on = response_read(store, station, OP_RESPOND, "");
+    care_limit_evacuations(store, station,
+                           on.word[0] != '\0' ? on.at - RESPONSE_REACHED_BEFORE_S : INT64_MAX,
+                           day_of_instant(on.at));
+}
+
 static void effect(struct application *a)
 {
     struct saying one;
     char key[ROW_KEY_SIZE];
-    if (take_saying(a, &one)) {
-        if (a->kind == OP_REACH && row_int(a->body.json, "case") == 1) {
-            care_enter_check(a,
-                             str_equal(one.said.word, "unreached") ? CARE_UNREACHED : CARE_REACHED,
-                             one.said.at);
-        }
+    if (!take_saying(a, &one)) {
+        return;
+    }
+    if (enter_check(a, &one)) {
+        db_run(
+            a->store->db,
+            "DELETE FROM response_word WHERE station = ?1 AND topic = ?2 AND ref = ?3 AND at <= ?4",
+            "sssi", one.station, one.topic, one.ref, one.said.at);
+    } else {
         /* What is said here follows all that is known here, whatever the clocks say. */
         instant known = read_word(a->store, one.station, one.topic, one.ref).at;
         if (known > one.said.at && (!is_hub(a->store) || str_equal(a->op->kiosk, "hub"))) {
             one.said.at = known;
         }
         keep(a->store, &one);
-        snprintf(key, sizeof key, "%s/%s/%s", one.station, one.topic, one.ref);
-        feed_mark(a->store, "response", key);
+    }
+    if (is_hub(a->store) && a->kind != OP_INSPECT) {
+        limit_evacuations(a->store, one.station);
+    }
+    snprintf(key, sizeof key, "%s/%s/%s", one.station, one.topic, one.ref);
+    feed_mark(a->store, "response", key);
+}
+
+/* The row that older kiosks have of a check follows its entry. */
+static void follow_undo(struct application *a)
+{
+    struct person person;
+    char key[ROW_KEY_SIZE];
+    if ((a->kind == OP_CARE_UNDO || a->kind == OP_CARE_RESTORE) && is_hub(a->store) &&
+        people_find(a->store, row_text(a->body.json, "person"), &person)) {
+        snprintf(key, sizeof key, "%s/reach/%s", person.station, person.id);
+        if (db_int(a->store->db, 0, "SELECT 1 FROM feed WHERE tbl = 'response' AND key = ?1", "s",
+                   key) != 0) {
+            feed_mark(a->store, "response", key);
+        }
     }
 }
 
@@ -154,6 +184,26 @@ static bool take_key(const char *key, struct saying *out)
     return str_copy(out->ref, sizeof out->ref, ref + 1);
 }
 
+/* Kiosks up to version 0.6 make their offline list of words, so the hub sends them the last check
+ * as one. Later kiosks drop such a row, which has `of_entry`. */
+static struct response_word read_check(struct store *store, const char *person)
+{
+    struct response_word said = {.at = 0};
+    struct query *query =
+        db_query(store->db,
+                 "SELECT CASE result WHEN 'evacuated' THEN 'moved' WHEN 'elsewhere' THEN 'reached'"
+                 " ELSE result END, member, at FROM care_entry WHERE person = ?1 AND undone = ''"
+                 " AND (result = 'unreached' OR result IN" CARE_CHECK_RESULTS ")"
+                 " ORDER BY at DESC, turn DESC LIMIT 1",
+                 "s", person);
+    while (query_next(query)) {
+        (void)str_copy(said.word, sizeof said.word, query_text(query, 0));
+        (void)str_copy(said.member, sizeof said.member, query_text(query, 1));
+        said.at = query_int(query, 2);
+    }
+    return said;
+}
+
 static void put_word(struct store *store, const char *key)
 {
     char scope[48];
@@ -163,9 +213,14 @@ static void put_word(struct store *store, const char *key)
         return;
     }
     struct response_word said = read_word(store, one.station, one.topic, one.ref);
+    bool is_of_entry = said.at == 0 && str_equal(one.topic, op_kind_word(OP_REACH));
+    said = is_of_entry ? read_check(store, one.ref) : said;
     buf_printf(&body, "{\"at\":%lld", (long long)said.at);
     put_text(&body, "word", said.word);
     put_text(&body, "member", said.member);
+    if (is_of_entry) {
+        put_int(&body, "of_entry", 1);
+    }
     buf_putc(&body, '}');
     snprintf(scope, sizeof scope, "station:%s", one.station);
     feed_put(store, "response", key, scope, body.data);
@@ -187,7 +242,9 @@ static void merge_word(struct store *store, const char *key, const char *text, c
                "DELETE FROM response_word WHERE station = ?1 AND topic = ?2 AND ref = ?3"
                " AND " NONE_ON_ITS_WAY,
                "sss", one.station, one.topic, one.ref);
-        keep(store, &one);
+        if (row_int(body, "of_entry") == 0) {
+            keep(store, &one);
+        }
     }
 }
 
@@ -203,7 +260,8 @@ static bool is_over(struct store *store, const char *key, instant before)
 {
     struct saying one;
     return take_key(key, &one) && str_equal(one.topic, op_kind_word(OP_REACH)) &&
-           read_word(store, one.station, one.topic, one.ref).at < before;
+           read_word(store, one.station, one.topic, one.ref).at < before &&
+           read_check(store, one.ref).at < before;
 }
 
 static void forget(struct store *store, instant before)
@@ -232,5 +290,6 @@ const struct mechanism mechanism_response = {.ops = ops,
                                              .rows = rows,
                                              .derived = derived,
                                              .due = due,
+                                             .attend = follow_undo,
                                              .heard = care_link_hear,
                                              .ledger = &response_ledger};

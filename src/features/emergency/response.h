@@ -8,15 +8,16 @@
  *
  * Bodies: by station ref word. With `case`: 1, a `reach` is also an entry in the care file. The
  * body says so because a kiosk decides this op alone. When the hub repeats one (care_link.h),
- * `said_at` gives its time. */
+ * `said_at` gives its time.
+ *
+ * With `exact`, which is the entry's result, the entry is the only record. The table response_word
+ * keeps a `reach` only if an earlier release made it, or if the hub has no file for it. */
 #ifndef FEATURES_EMERGENCY_RESPONSE_H
 #define FEATURES_EMERGENCY_RESPONSE_H
 
 #include "core/domain/member.h"
 #include "core/store/store.h"
 #include "features/emergency/content.h"
-
-struct application;
 
 /* Who was reached just before the switch went on, or before it was set right, need not be again. */
 enum { RESPONSE_REACHED_BEFORE_S = 6 * HOUR_S };
@@ -30,8 +31,5 @@ struct response_word response_read(struct store *store, const char *station, enu
 /* NULL: none is on, or content has it no more. */
 const struct response *response_find_on(struct store *store, const struct catalogue *catalogue,
                                         const char *station);
-
-/* Whether who signed the op has this right, in whichever grid, at that station. */
-bool response_signer_may(struct application *a, enum right right, const char *station);
 
 #endif

@@ -38,7 +38,10 @@ static void drop_taking(struct store *store, const struct due_row *due, instant 
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     if (!watch_has_channels(store) && alarm_find(store, due->key, &alarm) && is_awaited(&alarm) &&
         now < alarm_arrive_by(&alarm) + DAY_S) {
-        alarm_drop_taking(store, &alarm, now);
+        /* An entry that says she is there may yet be taken back, so the timer stays. */
+        if (alarm_find_arrival(store, &alarm) == 0) {
+            alarm_drop_taking(store, &alarm, now);
+        }
         /* The op's id is made of the time, so a second drop in one second has no effect. */
         if (alarm_find(store, due->key, &alarm) && is_awaited(&alarm)) {
             due_set(store, due->kind, due->key, now + MINUTE_S);

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/care/standing.h"
+#include "features/care/task.h"
 
 enum care_alert_change care_alert_check(struct store *store, const char *person, instant now,
                                         char station[KIOSK_ID_SIZE])
@@ -17,6 +18,9 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
     instant knocked_at = standing.knocked_at;
     const char *taker = standing.taken_until != 0 ? standing.taker : "";
     instant next_at = standing.taken_until != 0 ? standing.taken_until : standing.rings_at;
+    if (standing.watched_from > now && (next_at <= now || standing.watched_from < next_at)) {
+        next_at = standing.watched_from;
+    }
     if (next_at > now) {
         due_set(store, CARE_ALERT_DUE, person, next_at);
     }
@@ -99,7 +103,7 @@ bool care_alert_covers_report(struct store *store, const char *ticket, bool has_
         " FROM request r JOIN warden_report w ON w.op = r.op"
         " JOIN care_entry e ON e.person = w.person WHERE r.ticket = ?1 AND w.is_door = 1"
         " AND e.undone = '' AND (" CARE_NEWS_AT " >= r.filed_at OR e.result = 'going' AND ?2 <> 0)"
-        " AND e.result IN('seen', 'phoned', 'reached', 'away', 'hospital', 'going')"
+        " AND (e.result = 'going' OR e.result IN" CARE_NEWS_RESULTS ")"
         " ORDER BY 2 DESC LIMIT 1",
         "si", ticket, (int64_t)has_rung);
     bool has_entry = query_next(query) && care_file_find(store, query_text(query, 0), &file);
@@ -127,6 +131,35 @@ size_t care_alert_list_stewards(struct store *store, const char *station, struct
     *out = arena_array(arena, most + 1, sizeof **out);
     while (n < most && query_next(query)) {
         (*out)[n++] = arena_strdup(arena, query_text(query, 0));
+    }
+    query_end(query);
+    return n;
+}
+
+size_t care_alert_list_callers(struct store *store, const char *station, instant now,
+                               struct arena *arena, const char ***out)
+{
+    size_t n = 0,
+           most = (size_t)db_int(store->db, 0, "SELECT count(*) FROM care_alert WHERE station = ?1",
+                                 "s", station);
+    const struct care_plan *plan = catalogue_find_care(store_catalogue_locked(store), station);
+    struct query *query = db_query(
+        store->db,
+        "SELECT a.person, r.kind FROM care_alert a JOIN care_rhythm r ON r.person = a.person"
+        " WHERE a.station = ?1 AND a.taker = '' ORDER BY a.person, r.kind",
+        "s", station);
+    *out = arena_array(arena, most + 1, sizeof **out);
+    while (n < most && query_next(query)) {
+        struct care_file file;
+        const struct care_kind *kind = care_find_kind(plan, query_text(query, 1));
+        if (kind == NULL || kind->way != CARE_BY_CALL ||
+            !care_file_find(store, query_text(query, 0), &file)) {
+            continue;
+        }
+        struct care_owed owed = care_find_owed(store, &file, kind, day_of_instant(now), now);
+        if (owed.as != CARE_AS_STEWARD && (n == 0 || !str_equal((*out)[n - 1], owed.member))) {
+            (*out)[n++] = arena_strdup(arena, owed.member);
+        }
     }
     query_end(query);
     return n;

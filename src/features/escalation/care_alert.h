@@ -28,5 +28,8 @@ bool care_alert_covers_report(struct store *store, const char *ticket, bool has_
 /* The members who are paired with the residents whose alert is not taken, in the arena. */
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
                                 const char ***out);
+/* The other members who owe those residents' calls today. */
+size_t care_alert_list_callers(struct store *store, const char *station, instant now,
+                               struct arena *arena, const char ***out);
 
 #endif

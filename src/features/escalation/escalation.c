@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "features/care/entry.h"
 #include "features/escalation/care_alert.h"
+#include "features/escalation/care_news.h"
 #include "features/escalation/incident.h"
 #include "features/escalation/job_back.h"
 #include "features/escalation/ladder.h"
@@ -122,6 +123,14 @@ static void check_case(struct store *store, const char *person, instant now)
     while (query_next(reports)) {
         ladder_wake(store, REACH_REQUEST, query_text(reports, 0));
     }
+    struct query *whistles =
+        db_query(store->db,
+                 "SELECT a.id FROM care_event e JOIN alarm a ON a.id = e.ref WHERE e.person = ?1"
+                 " AND e.kind = 'whistle' AND a.closed_at = 0 AND a.taken_at <> 0 ORDER BY e.turn",
+                 "s", person);
+    while (query_next(whistles)) {
+        ladder_wake(store, REACH_ALARM, query_text(whistles, 0));
+    }
 }
 
 static void run_case(struct store *store, const struct due_row *due, instant now)
@@ -130,12 +139,29 @@ static void run_case(struct store *store, const struct due_row *due, instant now
     check_case(store, due->key, now);
 }
 
+/* The end of a response brings forward the day on which care resumes for those evacuated. */
+static void hear_response(struct application *a, instant now)
+{
+    struct query *people = db_query(
+        a->store->db,
+        "SELECT DISTINCT e.person FROM care_file f JOIN care_entry e ON e.person = f.person"
+        " WHERE f.station = ?1 AND e.result = 'evacuated' AND e.day >= ?2 ORDER BY e.person",
+        "si", a->body.station, (int64_t)day_of_instant(now) - CARE_EVACUATED_DAYS);
+    while (query_next(people)) {
+        due_set(a->store, CARE_ALERT_DUE, query_text(people, 0), now);
+    }
+    care_news_send_response(a->store, a->body.station, now);
+}
+
 static void hear_other(struct application *a, instant now)
 {
     const char *person = row_text(a->body.json, "person");
     if (a->body.ticket[0] != '\0') {
         ladder_wake_known(a->store, REACH_REQUEST, a->body.ticket);
         hear_outcome(a, now);
+    }
+    if (a->kind == OP_RESPOND) {
+        hear_response(a, now);
     }
     if (a->kind == OP_JOB_PASS && a->body.to[0] != '\0') {
         news_add_request(a->store, NEWS_PASSED, a->body.ticket, a->turn, a->judged_at, now);

@@ -71,6 +71,7 @@ static bool read_alarm(struct store *store, struct arena *arena, struct incident
     if (!alarm_find(store, out->ref, alarm)) {
         return false;
     }
+    alarm->arrived_at = alarm_find_arrival(store, alarm);
     bool is_sos = alarm->kind[0] == '\0';
     out->station = alarm->station;
     out->state = alarm->closed_at != 0  ? INCIDENT_CLOSED

@@ -84,6 +84,11 @@ static void call_stewards(const struct recipients *to)
     for (size_t i = 0; i < n; i++) {
         recipients_call_member(to, to->context->station, stewards[i]);
     }
+    n = care_alert_list_callers(to->context->store, to->context->station, to->context->now,
+                                to->context->arena, &stewards);
+    for (size_t i = 0; i < n; i++) {
+        recipients_call_member(to, to->context->station, stewards[i]);
+    }
 }
 
 /* Sending a round again adds only what a new channel, number or shift makes possible. */
@@ -369,7 +374,12 @@ static void note_taking(const struct message_context *context, const struct inci
     if ((is_new && !is_told) || (ladder->step == STEP_ASKED && alarm->arrived_at != 0)) {
         stop(context, incident, ladder);
     }
-    if (is_new) {
+    /* The care entry that counted as her arrival has been taken back. */
+    bool is_undone = ladder->step == STEP_REMINDING && alarm->arrived_at == 0 &&
+                     str_equal(alarm->kind, INCIDENT_CARE) &&
+                     context->now < arrive_by + LADDER_LASTS_S;
+    ladder->step = is_undone ? STEP_USUAL : ladder->step;
+    if (is_new || is_undone) {
         /* A taking lies in the future if the clock has been set back since. */
         instant ahead_s = alarm->taken_at > context->now ? alarm->taken_at - context->now : 0;
         ladder->taken_at = alarm->taken_at;

@@ -12,7 +12,6 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/care/concern.h"
-#include "features/care/day_off.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
@@ -170,6 +169,8 @@ struct bundle {
     struct buf lines;
     int64_t left_out;
     uint32_t texted_kinds;
+    const char *addressee; /* If it is set, the post is for this member only. */
+    bool is_urgent;
 };
 
 static struct bundle begin_bundle(const struct message_context *context)
@@ -379,7 +380,7 @@ static void send_bundle(struct bundle *bundle, const char *name, instant at)
         .station = context->station,
         .topic = TOPIC,
         .ref = context->station,
-        .priority = NOTIFICATION_ROUTINE,
+        .priority = bundle->is_urgent ? NOTIFICATION_URGENT : NOTIFICATION_ROUTINE,
         .expires_at = context->now + HOUR_S}; /* so that no retry runs far into the quiet hours */
     if (bundle->left_out > 0) {
         buf_printf(&bundle->lines, "\n%s",
@@ -388,13 +389,18 @@ static void send_bundle(struct bundle *bundle, const char *name, instant at)
     }
     if (bundle->lines.len > 0) {
         struct notification post = common;
+        if (bundle->addressee != NULL) {
+            post.key = arena_printf(context->arena, "%s/for/%s", common.key, bundle->addressee);
+        }
         post.way = MESSAGING_POST;
         post.audience = NOTIFICATION_ROBOTS;
-        post.text = arena_printf(context->arena, "%s%s",
-                                 text_fmt(context->arena, lang, MSG_ESCALATION_HEAD,
-                                          text_get(lang, MSG_ESCALATION_TAG_NEWS),
-                                          message_station_name(context, lang)),
-                                 bundle->lines.data);
+        post.text =
+            arena_printf(context->arena, "%s%s",
+                         text_fmt(context->arena, lang, MSG_ESCALATION_HEAD,
+                                  text_get(lang, bundle->is_urgent ? MSG_RESPONSE_TITLE
+                                                                   : MSG_ESCALATION_TAG_NEWS),
+                                  message_station_name(context, lang)),
+                         bundle->lines.data);
         notification_add(context->store, &post, context->now);
     }
     for (size_t i = 0; i < bundle->staff_len; i++) {
@@ -480,35 +486,34 @@ void news_send_care(struct store *store, const char *station, instant now)
     arena_fini(&arena);
 }
 
-void news_send_calls(const struct message_context *context, instant due_at)
+void news_send_to_member(const struct message_context *context, const char *name, instant at,
+                         const char *member, const char *line)
 {
-    struct store *store = context->store;
-    struct arena *arena = context->arena;
-    enum lang lang = context->settings->lang;
-    struct care_days_off off = care_days_off_read(store, context->station, context->now, 1, arena);
-    struct care_files files = care_files_of(store, context->station, false, arena);
     struct bundle bundle = begin_bundle(context);
-    int64_t n = 0;
     bundle.texted_kinds = 1U << NEWS_CARE;
-    for (size_t i = 0; i < files.n; i++) {
-        struct care_standing standing;
-        care_stand(store, &files.all[i], context->now, &standing);
-        struct care_off_call call = care_days_off_find_call(&off, &files.all[i], &standing);
-        if (call.due_at != due_at || standing.alert != CARE_CALM) {
-            continue;
-        }
-        n++;
-        if (!name_member(&bundle, call.caller) || !staff_phone_is_known(store, call.caller)) {
-            name_managers(&bundle);
-        }
+    bundle.addressee = member;
+    if (!name_member(&bundle, member) || !staff_phone_is_known(context->store, member)) {
+        name_managers(&bundle);
     }
-    if (n > 0) {
-        add_item(&bundle, NEWS_CARE,
-                 text_fmt(arena, lang, MSG_DAY_OFF_DUE_N, text_number(arena, n),
-                          text_moment(arena, lang, due_at, context->now)),
-                 true);
-        send_bundle(&bundle, arena_printf(arena, "calls/%s", context->station), due_at);
+    add_item(&bundle, NEWS_CARE, line, true);
+    send_bundle(&bundle, arena_printf(context->arena, "%s/%s", name, context->station), at);
+    buf_fini(&bundle.lines);
+}
+
+void news_send_to_all(const struct message_context *context, const char *type, instant at,
+                      const char *line, json_t *data, bool is_urgent)
+{
+    struct bundle bundle = begin_bundle(context);
+    bundle.is_urgent = is_urgent;
+    for (size_t i = 0; i < bundle.staff_len; i++) {
+        bundle.texted[i] = is_urgent;
     }
+    buf_printf(&bundle.lines, "\n%s", line);
+    post_event(
+        context,
+        &(struct event){
+            .word = type, .ref = context->station, .type = type, .number = at, .data = data});
+    send_bundle(&bundle, arena_printf(context->arena, "all/%s/%s", type, context->station), at);
     buf_fini(&bundle.lines);
 }
 

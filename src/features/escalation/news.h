@@ -9,6 +9,7 @@
 #include "core/store/mechanism.h"
 #include "features/escalation/content.h"
 
+struct json_t;
 struct message_context;
 
 #define NEWS_DUE "staff_news"
@@ -27,9 +28,14 @@ void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const 
  * (features/care/concern.h). It does so by day only, and once a day however often it is called. */
 void news_send_care(struct store *store, const char *station, instant now);
 
-/* Reminds those who still have to make calls by then on a day off (features/care/day_off.h). Each
- * is reminded once, however often this is called. */
-void news_send_calls(const struct message_context *context, instant due_at);
+/* Posts the line for this member and texts her, or the managers if she has no phone. Each member
+ * gets one post and one text under the same `name` and `at`. */
+void news_send_to_member(const struct message_context *context, const char *name, instant at,
+                         const char *member, const char *line);
+/* Posts the line and the event `type` at once, also in the quiet hours, and once under `at`. With
+ * `is_urgent` it also texts all the station's staff. It takes over `data`. */
+void news_send_to_all(const struct message_context *context, const char *type, instant at,
+                      const char *line, struct json_t *data, bool is_urgent);
 
 /* Posts the line for the station's managers, and texts them. It does so once a day under one name.
  * The caller keeps out of the quiet hours. */

@@ -7,9 +7,10 @@
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "features/care/content.h"
-#include "features/care/day_off.h"
+#include "features/care/task.h"
 #include "features/emergency/care_link.h"
 #include "features/escalation/care_alert.h"
+#include "features/escalation/care_news.h"
 #include "features/escalation/incident.h"
 #include "features/escalation/ladder.h"
 #include "features/escalation/message.h"
@@ -70,19 +71,22 @@ static void watch_requests(const struct window *window)
 
 /* ---- daily calls ---- */
 
-/* The reminder comes three hours before the calls are due. It waits for the end of the quiet hours,
- * but always leaves one hour. It looks again hourly, because the station may close at short notice.
- */
+/* On a day off the reminder comes three hours before the calls are due. It waits for the end of the
+ * quiet hours, but always leaves one hour. On a working day staff see their list, so it comes only
+ * in the last half hour. The calls can change hands, so it looks again hourly, and in that half
+ * hour at every run. */
 static void remind_of_calls(const struct window *window, const char *station, instant due_at)
 {
     struct arena arena = {0};
     struct message_context context = message_begin(window->store, &arena, station, window->now);
     instant at = escalation_after_quiet(context.settings, due_at - 3 * (instant)HOUR_S);
     at = at < due_at - HOUR_S ? at : due_at - HOUR_S;
-    if (window->now >= at && window->now < due_at &&
-        (window->from < at || window->from / HOUR_S != window->now / HOUR_S) &&
-        care_is_day_off(context.catalogue, station, due_at)) {
-        news_send_calls(&context, due_at);
+    bool is_hour =
+        window->now >= at && (window->from < at || window->from / HOUR_S != window->now / HOUR_S);
+    if (window->now < due_at &&
+        (window->now >= due_at - HOUR_S / 2 ||
+         (is_hour && care_is_day_off(context.catalogue, station, due_at)))) {
+        care_news_send_calls(&context, due_at);
     }
     arena_fini(&arena);
 }
@@ -175,6 +179,7 @@ void watch_run(struct store *store, const struct due_row *due, instant now)
         /* It reads every file, so it looks only once an hour. */
         if (watched_at / HOUR_S != now / HOUR_S) {
             news_send_care(store, plan->station, now);
+            care_news_send_returns(store, plan->station, now);
         }
     }
     window.from = restored_at > window.from ? restored_at : window.from;

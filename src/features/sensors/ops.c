@@ -277,7 +277,7 @@ static void notice_late_sign(struct application *a)
     if (a->kind == OP_CARE_ENTER) {
         made_at = db_int(a->store->db, INT64_MAX,
                          "SELECT " CARE_NEWS_AT " FROM care_entry e"
-                         " WHERE id = ?1 AND result IN" SENSOR_SIGN_RESULTS,
+                         " WHERE id = ?1 AND result IN" CARE_NEWS_RESULTS,
                          "s", id);
     }
     if (made_at < find_silence(a->store, person)) {

@@ -499,11 +499,10 @@ static instant find_last_sign(struct store *store, const struct care_file *file)
                "SELECT coalesce(max(life_at), 0) FROM sensor_device JOIN sensor_seen ON device = id"
                " WHERE person = ?1",
                "s", person);
-    instant by_staff =
-        db_int(store->db, 0,
-               "SELECT coalesce(max(" CARE_NEWS_AT "), 0) FROM care_entry e"
-               " WHERE person = ?1 AND undone = '' AND result IN" SENSOR_SIGN_RESULTS,
-               "s", person);
+    instant by_staff = db_int(store->db, 0,
+                              "SELECT coalesce(max(" CARE_NEWS_AT "), 0) FROM care_entry e"
+                              " WHERE person = ?1 AND undone = '' AND result IN" CARE_NEWS_RESULTS,
+                              "s", person);
     instant opened_at = db_int(
         store->db, 0,
         "SELECT coalesce(max(at), 0) FROM care_event WHERE person = ?1 AND kind = 'care_open'", "s",

@@ -11,8 +11,6 @@
 #define SENSOR_LATE_SIGN_DUE "sensor_sign"
 /* Of a sensor_event: a sign of life from the home of a resident who is recorded as in hospital. */
 #define SENSOR_EVENT_HOME "home"
-/* The results of a care entry that say how the resident is, as a list in SQL. */
-#define SENSOR_SIGN_RESULTS "('seen', 'phoned', 'reached', 'away', 'hospital')"
 
 enum sensor_news {
     SENSOR_NO_NEWS,    /* sensor_receive would change nothing */

@@ -41,6 +41,9 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
     care_stand(reader->store, file, reader->now, &standing);
     const struct care_due *due = care_due_by(&standing, CARE_BY_VISIT);
     struct warden_visits visits = {.has_alert = standing.alert != CARE_CALM,
+                                   .is_away = standing.away_on != 0 && standing.expected_on == 0 &&
+                                              standing.alert == CARE_CALM,
+                                   .is_evacuated = standing.is_evacuated,
                                    .next_on = due != NULL ? due->day : 0};
     struct query *last = db_query(
         reader->store->db,
@@ -62,9 +65,9 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
         }
         query_end(last);
     }
-    visits.is_due =
-        visits.has_alert || (visits.seen_at == 0 && file->person.state == PERSON_HERE &&
-                             (visits.knocked_at != 0 || (due != NULL && due->day <= today)));
+    visits.is_due = visits.has_alert ||
+                    (visits.seen_at == 0 && !visits.is_away && file->person.state == PERSON_HERE &&
+                     (visits.knocked_at != 0 || (due != NULL && due->day <= today)));
     return visits;
 }
 

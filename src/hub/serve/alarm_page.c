@@ -306,7 +306,8 @@ static void write_taken(struct link_page *page)
         return;
     }
     begin(page, "taken",
-          FMT(page, alarm->arrived_at != 0 ? MSG_ALARM_THERE : MSG_ALARM_GOING, name),
+          FMT(page, alarm_find_arrival(html->store, alarm) != 0 ? MSG_ALARM_THERE : MSG_ALARM_GOING,
+              name),
           is_own       ? TEXT(page, MSG_ALARM_LINK_YOURS)
           : was_second ? FMT(page, MSG_ALARM_LINK_SECOND, name)
                        : FMT(page, MSG_ALARM_LINK_TAKEN_AT,

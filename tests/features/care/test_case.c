@@ -265,6 +265,9 @@ static void play_case(struct play *play, enum opening opening, enum role role, c
         expect_event(play, 1, "care.escalated");
         compare(play, RINGING);
     }
+    if (str_equal(ending, "ward.moved")) {
+        respond(scene, "cold"); /* Without one, staff are asked at once whether she is back. */
+    }
     if (str_equal(ending, "away")) {
         enter(scene, "visit", "away");
     } else {

@@ -22,5 +22,6 @@ add_test(NAME care_month_of_calls COMMAND ${YIZHAN_JOURNEYS}/test_care_day_off -
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_extra_tests(care_ordinary_month care_month_of_calls)
 yizhan_test(test_care_absence SOURCES test_care_absence.c stage.c LINKS store_fixture)
-yizhan_long_tests(test_care_follow test_care_absence)
+yizhan_test(test_care_whereabouts SOURCES test_care_whereabouts.c stage.c LINKS store_fixture)
+yizhan_long_tests(test_care_follow test_care_absence test_care_whereabouts)
 yizhan_long_tests(test_staff_news test_care_content test_absent_staff)

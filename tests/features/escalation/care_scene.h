@@ -192,4 +192,67 @@ static inline struct ledger_page follow(struct scene *scene, const struct member
     return open_path(scene, member, part != NULL && part->go != NULL ? part->go : "");
 }
 
+static inline const char *recall_nothing(void *ctx, const char *subject, const char *name)
+{
+    (void)ctx;
+    (void)subject;
+    (void)name;
+    return "";
+}
+
+static inline struct ledger_page browse(struct scene *scene, const struct clerk *by,
+                                        const char *path)
+{
+    static const struct ledger_memory memory = {.recall = recall_nothing};
+    struct ledger_asker asker = ask_as(scene, &by->member);
+    struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
+    CHECK(str_copy(place->station, sizeof place->station, "demo") &&
+          str_copy(place->path, sizeof place->path, path));
+    return ledger_make_with(&asker, place, &memory, &scene->arena);
+}
+
+/* The hub judges the op with this member's rights, one second later. */
+static inline enum reason submit_as(struct scene *scene, const struct clerk *by, enum op_kind kind,
+                                    const char *body)
+{
+    struct verdict verdict;
+    struct apply_context context = {
+        .arrived_at = ++scene->stage.world.clock.wall, .by_staff = true, .member = by->member.id};
+    CHECK_INT(store_submit(scene->hub, kind, body, NULL, &context, NULL, &verdict), OK);
+    return verdict.reason;
+}
+
+/* Presses a button of a page about the scene's resident in a browser. Returns where it leads. */
+static inline const char *click(struct scene *scene, const struct clerk *by, const char *path,
+                                const char *id)
+{
+    struct ledger_page page =
+        browse(scene, by, arena_printf(&scene->arena, "%s/%s", path, scene->person));
+    const struct outline_part *part = ledger_page_part(&page, id);
+    if (part == NULL || part->deed == NULL) {
+        check_fail("%s has no button %s for %s", page.path, id, by->member.id);
+        return "";
+    }
+    const struct ledger_deed *deed = part->deed;
+    CHECK_INT(submit_as(scene, by, deed->kind, deed->body), REASON_NONE);
+    return deed->then;
+}
+
+/* "cold" starts a response, and "" ends it. */
+static inline void respond(struct scene *scene, const char *id)
+{
+    scene->stage.world.clock.wall++;
+    submit(scene, OP_RESPOND, json_pack("{ss ss ss}", "station", "demo", "ref", "", "word", id),
+           NULL);
+}
+
+static inline void go_away(struct scene *scene, int days)
+{
+    int today = (int)day_of_instant(now(scene));
+    submit(scene, OP_CARE_ENTER,
+           json_pack("{ss ss ss si si}", "person", scene->person, "way", "visit", "result", "away",
+                     "day", today, "back", today + days),
+           NULL);
+}
+
 #endif

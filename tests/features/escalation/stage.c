@@ -23,7 +23,8 @@ enum { DELIVERIES_MAX = 16, CLAIMS_MAX = 100, TICK_S = 30, ROUTES_MAX = 2000 };
 static const char content[] =
     "['station','next',{'id':'next','name':'Next','phone':'000',"
     "'desk':{'opens':'08:30','closes':'17:30'}}],"
-    "['emergency','e',{'id':'e','station':'demo','neighbours':['next']}],"
+    "['emergency','e',{'id':'e','station':'demo','neighbours':['next'],"
+    "'responses':[{'id':'cold','name':'Cold','steps':['Keep warm']}]}],"
     "['calendar','2026',{'id':'2026','holidays':"
     "[{'name':'H','from':'2026-11-26','until':'2026-11-26'}]}],"
     "['duty','eve',{'id':'eve','station':'demo','name':'Evening','phone':'010-65529988',"
@@ -48,8 +49,9 @@ static const char content[] =
     "['request','voice',{'id':'voice','station':'demo','name':'Voice',"
     "'in_public':{'answer_hours':2}," URGENCIES "}],"
     "['request','talk',{'id':'talk','station':'demo','name':'" MARKER " talk',"
-    "'confidential':true,'shown':'Appointment'," URGENCIES "}],"
-    "['care','c',{'id':'c','station':'demo','erase_days':10,'kinds':["
+    "'confidential':true,'shown':'Appointment'," URGENCIES "}]";
+static const char care[] =
+    ",['care','c',{'id':'c','station':'demo','erase_days':10,'kinds':["
     "{'id':'week','name':'W','way':'visit','every_days':7},"
     "{'id':'blue','name':'B','way':'curtain','every_days':1,'until':'10:00','consent':true},"
     "{'id':'ring','name':'C','way':'call','every_days':1,'until':'10:00'}]}]";
@@ -87,6 +89,7 @@ void stage_start_with(struct stage *stage, const char *settings, const char *mor
     struct buf objects = {0};
     *stage = (struct stage){.failing = NULL};
     buf_puts(&objects, content);
+    buf_puts(&objects, strstr(more, "['care','c',") == NULL ? care : "");
     buf_puts(&objects, more);
     if (settings != NULL) {
         buf_printf(&objects, ",['escalation','x',{'id':'x','station':'demo'%s}]", settings);

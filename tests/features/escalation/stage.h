@@ -38,7 +38,8 @@ struct stage {
 
 /* `settings` are more keys of the station's escalation, each after a comma; NULL: it has none. */
 void stage_start(struct stage *stage, const char *settings);
-/* The same with further objects of content, each after a comma. */
+/* The same with further objects of content, each after a comma. They may replace the care plan "c".
+ */
 void stage_start_with(struct stage *stage, const char *settings, const char *more);
 void stage_stop(struct stage *stage);
 /* A provider gets all templates for staff. */

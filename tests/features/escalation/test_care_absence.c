@@ -72,7 +72,7 @@ static void test_pages_say_what_an_entry_would_end(void)
     press(&scene, liu, open_page(&scene, liu, "enter"), "care.raise");
     CHECK(says(open_page(&scene, liu, "enter"), "alarm is still open"));
     enter(&scene, "visit", "away");
-    CHECK(says(open_page(&scene, liu, "enter"), "ends the absence"));
+    CHECK(says(open_page(&scene, liu, "enter"), "Phoned, back home"));
     submit(&scene, OP_CARE_STOP, json_pack("{ss ss}", "person", scene.person, "care", "week"),
            NULL);
     CHECK(says(open_page(&scene, liu, "file"), "nobody is reminded"));

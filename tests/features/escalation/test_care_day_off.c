@@ -34,7 +34,7 @@ static void test_a_call_that_is_not_due_needs_no_reminder(void)
     add_elder(&scene, "ring");
     enter(&scene, "call", "hospital");
     add_elder(&scene, "ring");
-    enter(&scene, "call", "away");
+    go_away(&scene, 3);
     CHECK_STR(leap(&scene, 2, 9), "");
     stop(&scene);
 }

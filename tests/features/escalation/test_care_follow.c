@@ -115,7 +115,8 @@ static void test_an_absence_is_no_silence(void)
     enter(&scene, "visit", "hospital");
     enter(&scene, "visit", "no_answer");
     add_elder(&scene, "week");
-    CHECK_STR(leap(&scene, 2, 10), "");
+    CHECK_STR(leap(&scene, 2, 10), "robot bundle, text " LIU_MOBILE);
+    CHECK(stage_has_said(&scene.stage, "要问问回家没有"));
     CHECK_INT(list_concerns(&scene), 0);
     struct ledger_page list = open_path(&scene, &scene.stage.head.member, "response/who");
     CHECK(says(list, "2 more in hospital or away") && says(list, "Recorded as in hospital"));

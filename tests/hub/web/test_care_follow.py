@@ -88,7 +88,8 @@ class CareFollowTest(PageTest):
         self.take_pictures(gao, ringing=LEDGER + "care/alerts")
         page = page.press("sought.3.take")
         self.assertRegex(page.page, "(?s)应急时没联系上.*gao在路上.*tel:13900000004")
-        self.assertNotIn("宋", page.text())
+        self.assertIn("宋金花", page.text())
+        self.assertNotRegex(page.text(), "宋小梅|看档案")
         self.assertTrue(self.hub.rows("SELECT 1 FROM op WHERE kind = 'read'"
                                       " AND body ->> 'by' = 'gao'"))
         self.take_pictures(gao, case=case)

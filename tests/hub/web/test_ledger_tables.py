@@ -108,7 +108,7 @@ class LedgerTablesTest(PageTest):
 
     def away(self):
         page = self.at("care").open("sought.3.enter").send("result.away", words="去女儿家")
-        self.assertRegex(page.send("care.save", back="3").row("宋金花"), "(?s)1月15日.*去女儿家")
+        self.assertRegex(page.send("care.save", back="2027-01-15").row("宋金花"), "(?s)1月15日.*去女儿家")
 
     def rota(self):
         late = self.at("rota").open("shift.7.1300")

@@ -123,14 +123,14 @@ static struct markup format_more(struct html *html, const struct officer_request
                              html_say(html, MSG_PHONE_REQUESTS_MORE, list->total - list->n));
 }
 
-static void put_jobs(struct officer_page *page, const struct officer_requests *list)
+static void put_jobs(struct officer_page *page, const struct officer_requests *list, bool is_needed)
 {
     struct html *html = page->html;
     html_write(html, "<div class=\"stack\" id=\"jobs\" data-live>");
     for (size_t i = 0; i < list->n; i++) {
         put_job(page, &list->items[i], i == 0);
     }
-    if (list->n == 0) {
+    if (list->n == 0 && !is_needed) {
         html_write(html, "<div class=\"card\"><p class=\"body muted\">%s</p></div>",
                    html_say(html, MSG_PHONE_NO_JOBS));
     }
@@ -223,6 +223,19 @@ static void put_news(const struct officer_page *page)
     }
 }
 
+/* Whether an emergency or a resident waits for her, whatever her requests are. */
+static bool has_other_work(struct html *html, const json_t *overview)
+{
+    struct outline all =
+        ledger_page_take(json_object_get(overview, "reminders"), html->arena).outline;
+    for (const struct outline_part *part = all.parts; part < all.parts + all.n; part++) {
+        if (part->tone == OUTLINE_WRONG || (part->id != NULL && str_starts(part->id, "care."))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The desk's page lists these among its reminders, and may ask this very member to go. */
 static void put_care_reminders(struct html *html, const json_t *overview)
 {
@@ -241,9 +254,8 @@ static void put_care_reminders(struct html *html, const json_t *overview)
 
 /* What concerns everybody at the station, such as an emergency response, and her unfinished forms.
  * The alert for a visitor who calls the desk also leads here. */
-static void put_banners(const struct officer_page *page)
+static void put_banners(const struct officer_page *page, const json_t *overview)
 {
-    json_t *overview = counter_ask_desk(page->turn, "overview", "", "");
     html_write(page->html, "<div id=\"banners\" data-live>");
     page_warnings(page->html, overview);
     put_care_reminders(page->html, overview);
@@ -259,7 +271,6 @@ static void put_banners(const struct officer_page *page)
     }
     draft_put_list(page->html);
     html_write(page->html, "</div>");
-    json_decref(overview);
 }
 
 /* An alarm is never kept for later, so the phone on duty is beside it. */
@@ -297,8 +308,10 @@ enum counter_next phone_show_today(struct turn *turn)
     const char *station = put_head(&page);
     html_write(&html, "<div class=\"stack\">\n");
     put_news(&page);
-    put_banners(&page);
-    put_jobs(&page, &day.lists[OFFICER_TODAY]);
+    json_t *overview = counter_ask_desk(turn, "overview", "", "");
+    put_banners(&page, overview);
+    put_jobs(&page, &day.lists[OFFICER_TODAY], has_other_work(&html, overview));
+    json_decref(overview);
     put_list(&page, &day.lists[OFFICER_WAITING], true);
     phone_put_round(&html, &page.reader, ROUND_MAX, page.nonce);
     put_list(&page, &day.lists[OFFICER_LATER], false);

@@ -134,17 +134,23 @@ static void put_care_case(const struct request_view *view, struct ledger_call *c
 {
     struct html *html = view->html;
     struct care_case one;
-    if (request_is_open(view->summary.status.state) &&
-        care_find_reported(call, view->summary.ticket, &one)) {
+    if (care_find_reported(call, view->summary.ticket, &one) &&
+        (request_is_open(view->summary.status.state) || one.task == CARE_TASK_DOOR)) {
         bool is_alert = one.standing.alert != CARE_CALM;
-        struct markup link = html_format(html, "<a href=\"%s\">%s</a>",
-                                         ledger_link(html->arena, care_path(call, "enter", &one)),
-                                         html_say(html, MSG_CARE_ENTER));
-        html_notice_box(html, (struct web_notice){
-                                  is_alert ? "bad" : "warn",
-                                  .content = html_format(html, "<b>%s</b> %s",
-                                                         care_describe_case(call, &one).state,
-                                                         is_alert || one.may ? link : MARKUP(""))});
+        bool is_open = is_alert || one.standing.failed_on != 0;
+        struct web_button enter = {
+            html_say(html, is_open ? MSG_CARE_CALL_AND_ENTER : MSG_CARE_ENTER),
+            .classes = is_open ? "primary" : NULL,
+            .href = ledger_link(html->arena, care_path(call, "enter", &one))};
+        struct markup link = is_alert || one.may || one.task != CARE_TASK_NONE
+                                 ? markup_button(html, enter)
+                                 : MARKUP("");
+        html_notice_box(html, (struct web_notice){is_alert  ? "bad"
+                                                  : is_open ? "warn"
+                                                            : "good",
+                                                  .content = html_format(
+                                                      html, "<b>%s</b> %s",
+                                                      care_describe_case(call, &one).state, link)});
     }
 }
 

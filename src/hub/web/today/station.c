@@ -114,6 +114,10 @@ void today_put_duty(const struct turn *turn, struct html *html)
                 link, now != NULL || relief != 0 ? " · " : "", station,
                 html_say(html, MSG_CLOSURE_TITLE), station, html_say(html, MSG_LIVE_HOME_OPEN),
                 station, html_say(html, MSG_EDITOR_ACTIVITIES));
+            link = html_format(html,
+                               "%s · <a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_STUDIO
+                               "/%s/new/notice\">%s</a>",
+                               link, station, html_say(html, MSG_TODAY_LINK_NOTICE));
         }
         if (relief != 0) {
             const char *when = day_of_instant(relief) == day_of_instant(html->now)

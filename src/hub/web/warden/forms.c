@@ -14,7 +14,7 @@
 #include "service/staff_api/desk.h"
 
 /* What job->form says. */
-enum { ENTRY_IS_IN = 1, REPORT_IS_IN = 2, NEEDS_REPORT = 4 };
+enum { ENTRY_IS_IN = 1, REPORT_IS_IN = 2, NEEDS_REPORT = 4, IS_AWAY = 8 };
 
 static const char *take(const struct turn *turn, const char *name)
 {
@@ -158,16 +158,17 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                             ? (job->verdict.is_danger ? "done=alarmed" : "done=reported")
                         : (state & ENTRY_IS_IN) == 0  ? "why=failed"
                         : (state & NEEDS_REPORT) != 0 ? "why=untold"
+                        : (state & IS_AWAY) != 0      ? "done=away"
                         : job->kind == OP_CARE_UNDO   ? "done=undone"
                                                       : "done=noted";
     counter_redirect(answer, counter_add_query(arena, COUNTER_ROOT, query));
 }
 
-static enum counter_next start_job(struct turn *turn, bool needs_report)
+static enum counter_next start_job(struct turn *turn, uint64_t form)
 {
     static const struct job_steps steps = {.change = store_ops, .finish = finish};
     turn->job->steps = &steps;
-    turn->job->form = needs_report ? NEEDS_REPORT : 0;
+    turn->job->form = form;
     return COUNTER_CHANGES;
 }
 
@@ -179,7 +180,7 @@ static const struct warden_elder *find_elder(const struct warden_page *page, con
     return file != NULL ? &page->elders[file - page->charge.elders] : NULL;
 }
 
-/* An unanswered door is also a report, unless today's report of it is still open. */
+/* An unanswered door is also a report, unless she is away or today's report of it is still open. */
 enum counter_next warden_take_visit(struct turn *turn)
 {
     const struct warden_page *page = warden_open_page(turn, LANG_ZH);
@@ -190,19 +191,23 @@ enum counter_next warden_take_visit(struct turn *turn)
     if (elder != NULL && hex_decode(undo, entry.bytes, sizeof entry.bytes)) {
         sign(turn, OP_CARE_UNDO,
              json_pack("{sssssisi}", "person", person, "op", undo, "restores", 1, "keeps", 1));
-        return start_job(turn, false);
+        return start_job(turn, 0);
     }
     if (elder == NULL || (result != CARE_SEEN && result != CARE_NO_ANSWER)) {
         return turn_go(turn, "?why=failed");
     }
     sign_entry(turn, page, person, (enum care_result)result);
+    if (result == CARE_NO_ANSWER &&
+        warden_find_visits(&page->reader, turn->member.id, elder->file).is_away) {
+        return start_job(turn, IS_AWAY);
+    }
     bool needs_report = result == CARE_NO_ANSWER &&
                         !warden_has_reported_door(&page->reader, turn->member.id, person);
     if (needs_report) {
         (void)sign_report(turn, page, elder,
                           &(struct warden_answers){person, "door", "soon", "", false});
     }
-    return start_job(turn, needs_report);
+    return start_job(turn, needs_report ? NEEDS_REPORT : 0);
 }
 
 enum counter_next warden_take_report(struct turn *turn)
@@ -226,5 +231,5 @@ enum counter_next warden_take_report(struct turn *turn)
     if (elder != NULL && answers.has_met) {
         sign_entry(turn, page, answers.about, CARE_SEEN);
     }
-    return start_job(turn, true);
+    return start_job(turn, NEEDS_REPORT);
 }

@@ -1,6 +1,7 @@
 /* 我的楼 and 报个情况. */
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "features/emergency/response.h"
 #include "hub/web/warden/warden.h"
 
 /* ---- what both pages have ---- */
@@ -85,6 +86,9 @@ static struct markup markup_standing(struct html *html, const struct warden_elde
         words = html_say(html, MSG_WARDEN_SEEN_AT, text_clock(html->arena, visits->seen_at));
     } else if (elder->file->person.state == PERSON_IN_HOSPITAL && !visits->has_alert) {
         words = html_say(html, MSG_WARDEN_HOSPITAL);
+    } else if (visits->is_away) {
+        tone = "muted";
+        words = html_say(html, visits->is_evacuated ? MSG_WARDEN_EVACUATED : MSG_WARDEN_AWAY);
     } else if (visits->knocked_at != 0) {
         words = html_say(html, MSG_WARDEN_KNOCKED,
                          visits->has_only_day
@@ -219,6 +223,30 @@ static void put_top(const struct turn *turn, struct html *html, const struct war
                 page->charge.estate == NULL ? html_say(html, MSG_WARDEN_NO_BUILDING) : NULL);
 }
 
+static void put_response(const struct turn *turn, struct html *html)
+{
+    const struct response *on =
+        response_find_on(turn->store, store_catalogue(turn->store), turn->member.station);
+    if (on == NULL) {
+        return;
+    }
+    size_t mark = html_mark(html);
+    html_write(html, "<b>%s</b><br>%s",
+               html_say(html, MSG_RESPONSE_BAR, text_in(on->name, html->lang)),
+               html_say(html, MSG_WARDEN_RESPONSE));
+    for (size_t i = 0; i < on->steps_len; i++) {
+        html_write(html, "<br>%s", on->steps[i]);
+    }
+    for (size_t i = 0; i < on->shelters_len; i++) {
+        html_write(html, "<br><b>%s</b> %s", on->shelters[i].name, on->shelters[i].line);
+    }
+    for (size_t i = 0; i < on->phones_len; i++) {
+        html_write(html, "<br><b>%s</b> %s", on->phones[i].name, on->phones[i].phone);
+    }
+    html_notice_box(html, (struct web_notice){"bad", .content = html_format(html, "<span>%s</span>",
+                                                                            html_cut(html, mark))});
+}
+
 static void put_foot(const struct turn *turn, struct html *html, const struct warden_page *page)
 {
     bool is_chinese = html->lang == LANG_ZH;
@@ -249,6 +277,7 @@ enum counter_next warden_show_home(struct turn *turn)
     }
     counter_begin_page(turn, &html);
     put_top(turn, &html, page, due);
+    put_response(turn, &html);
     put_elders(turn, &html, page, visits);
     warden_list_reports(&page->reader, turn->member.id, &matters);
     if (matters.n > 0) {

@@ -44,7 +44,17 @@ static struct points steps_of(const struct canvas *canvas, const struct response
 static size_t rows_of(const struct canvas *canvas, const struct response *response,
                       struct row out[ROWS_MAX])
 {
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
     size_t n = 0;
+    /* The station itself may be shut or flooded, so it is not promised as a shelter. */
+    if (response->shelters_len == 0 && station != NULL) {
+        out[n++] = (struct row){.icon = "pin",
+                                .title = T(canvas, MSG_CARE_RESPONSE_SHELTER),
+                                .line = canvas_text(canvas, text_is_empty(station->address)
+                                                                ? station->name
+                                                                : station->address)};
+    }
     for (size_t i = 0; i < response->shelters_len && n < ROWS_MAX; i++) {
         out[n++] = (struct row){.icon = "pin",
                                 .title = canvas_text(canvas, response->shelters[i].name),
@@ -173,6 +183,15 @@ static void put_response(const struct canvas *canvas, struct box box)
     }
     box = is_wide ? right : left;
     size_t n = rows_of(canvas, alert->response, rows);
+    struct desk_phone phone = desk_phone(canvas->app);
+    if (n < ROWS_MAX && phone.number[0] != '\0') {
+        rows[n++] = (struct row){.icon = "phone",
+                                 .title = phone.number,
+                                 .line = desk_phone_words(canvas, &phone, MSG_SOS_DUTY_PHONE)};
+    }
+    if (n < ROWS_MAX) {
+        rows[n++] = (struct row){.icon = "medkit", .title = T(canvas, MSG_CARE_RESPONSE_DANGER)};
+    }
     while (n > 0 && widget_rows(&dry, natural(box), ROWS_CARD, rows, n) > box.h) {
         n--;
     }

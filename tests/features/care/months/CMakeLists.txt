@@ -1,5 +1,5 @@
 yizhan_test(test_care_months
-  SOURCES main.c checks.c elders.c model.c staff.c ../../escalation/stage.c ../../../system/sim/rng.c
+  SOURCES main.c checks.c elders.c festival.c model.c staff.c ../../escalation/stage.c ../../../system/sim/rng.c
   LINKS store_fixture)
 yizhan_long_tests(test_care_months)
 yizhan_test_seconds(10 test_care_months)

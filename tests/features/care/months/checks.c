@@ -247,7 +247,8 @@ static void hear_station(struct run *run, int station, struct needs needs)
                                    " WHERE created_at > ?1 AND station = ?2"
                                    " AND state IN('sent', 'queued')"
                                    " AND topic NOT IN('chain', 'alarm', 'alarm_end')"
-                                   /* The reminder of a day off's calls has its own test. */
+                                   /* The reminders of calls and returns have their own tests. */
+                                   " AND substr(key, 1, 13) <> 'news/returns/'"
                                    " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
                                    "is", run->heard_until, station_ids[station]);
     while (query_next(query)) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "features/care/months/festival.h"
 #include "features/care/months/run.h"
 #include "features/residents/enter.h"
 #include "features/sensors/source.h"
@@ -203,6 +204,7 @@ int main(int argc, char **argv)
         run->is_verbose = str_equal(argv[argc - 1], "--verbose");
         play(run, (int)days);
         free(run);
+        festival_play(seed);
     }
     for (int i = 0; i < SITUATIONS; i++) {
         printf("%8" PRId64 " %s\n", met[i], words[i]);

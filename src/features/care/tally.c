@@ -1,0 +1,203 @@
+#include "features/care/tally.h"
+
+enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7 };
+
+/* The first day on which care goes on. Nobody knows the hour of a return, so its day is free. */
+static day_number end_of_absence(const struct entry *entry)
+{
+    return entry->back_on != 0 ? entry->back_on + 1 : entry->day + AWAY_DAYS;
+}
+
+static bool is_absent(const struct tally *tally, day_number day)
+{
+    return day < tally->rests_until || tally->stay.since != 0;
+}
+
+static day_number next_due(const struct tally *tally, const struct care_due *due,
+                           const struct entry *entry)
+{
+    bool is_resting = entry->day < tally->rests_until;
+    enum care_way way = due->kind->way;
+    int32_t every = due->kind->every_days;
+    bool is_same = way == entry->way;
+    /* Who is back early is looked after again at once. */
+    day_number back = is_resting ? least(due->day, entry->day + 1) : due->day;
+    switch (entry->result) {
+    case CARE_SEEN: /* in passing is no visit */
+        return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
+    case CARE_PHONED:
+        return way == CARE_BY_CALL ? entry->day + every
+               : is_same           ? later_of(back, entry->day + (every + 1) / 2)
+                                   : back;
+    case CARE_NO_ANSWER:
+        return is_same && !is_absent(tally, entry->day) ? least(due->day, entry->day) : due->day;
+    case CARE_LATER:
+        return is_same && (tally->spent >> way & 1U) == 0 ? entry->day + least(every, LATER_DAYS)
+                                                          : due->day;
+    case CARE_HOME:
+        return way == CARE_BY_CALL || way == CARE_BY_CURTAIN ? entry->day + 1
+                                                             : least(due->day, entry->day + 1);
+    case CARE_AWAY:
+        return later_of(back, end_of_absence(entry));
+    case CARE_HOSPITAL:
+        return later_of(back, entry->day + HOSPITAL_DAYS);
+    case CARE_MOVED: /* until a terminal hears it of the register */
+        return entry->day + CARE_REACH_DAYS;
+    case CARE_OPEN:
+    case CARE_SHUT:
+        return is_same ? later_of(due->day, entry->day + every) : due->day;
+    default:
+        return due->day;
+    }
+}
+
+/* The last look of a day counts for it. A day without one does not break a row. */
+static void count_look(struct tally *tally, const struct entry *entry)
+{
+    if (entry->day != tally->looked_on) {
+        tally->looked_on = entry->day;
+        tally->shut_before = tally->shut;
+    }
+    tally->unseen_on = 0;
+    tally->shut = tally->shut_before >= SHUT_LOOKS ? tally->shut_before
+                  : entry->result == CARE_SHUT     ? tally->shut_before + 1
+                                                   : 0;
+}
+
+/* The way of a lost kind is not known. It may have been this one, so its entries still count. */
+static bool is_in_watch(const struct care_standing *standing, const struct entry *entry)
+{
+    const struct care_due *watch = care_due_by(standing, entry->way);
+    return (watch != NULL && entry->day >= watch->since) ||
+           (standing->lost[0] != '\0' && entry->day >= standing->lost_since);
+}
+
+/* Nobody opens the door of an evacuated resident, but she must still answer her phone. */
+static bool is_excused(const struct tally *tally, const struct entry *entry)
+{
+    bool must_answer = tally->is_evacuated && tally->stay.since == 0 && entry->way == CARE_BY_CALL;
+    return is_absent(tally, entry->day) && !must_answer;
+}
+
+static void count_failure(struct tally *tally, const struct entry *entry)
+{
+    if (tally->failed_on == 0 && !is_excused(tally, entry)) {
+        tally->failed_on = entry->day;
+    }
+}
+
+/* The entry says how or where the resident is, which ends every doubt but that about a hospital. */
+static void count_news(struct tally *tally, const struct entry *entry)
+{
+    struct tally next = {.out = tally->out,
+                         .file = tally->file,
+                         .seen_on = tally->seen_on,
+                         .silent_at = tally->silent_at};
+    if (entry->result == CARE_SEEN) {
+        next.seen_on = entry->day;
+    } else if (entry->result == CARE_PHONED) {
+        next.stay = tally->stay;
+        count_sign(&next.stay, CARE_SIGN_PHONE, entry->at);
+    } else if (entry->result == CARE_AWAY) {
+        next.stay = tally->stay;
+        next.rests_until = end_of_absence(entry);
+        next.away_on =
+            entry->day < tally->rests_until && tally->away_on != 0 ? tally->away_on : entry->day;
+        next.back_on = entry->back_on;
+    } else if (entry->result == CARE_HOSPITAL) {
+        bool goes_on = tally->stay.since != 0 && entry->at > tally->file->person.state_at;
+        next.stay = begin_stay(entry->day, entry->at);
+        next.stay.since = goes_on ? tally->stay.since : entry->day;
+        next.rests_until = entry->day + HOSPITAL_DAYS;
+    }
+    *tally = next;
+}
+
+static bool is_after(const struct entry *entry, instant at)
+{
+    return at != 0 && entry->at >= at && entry->day >= day_of_instant(at);
+}
+
+/* A door that stayed shut on a routine visit before the alert says little. */
+bool care_tally_has_knock(const struct tally *tally)
+{
+    const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
+    const struct entry *knock = &tally->knock;
+    return tally->is_knock_in_alert || is_after(knock, call != NULL ? missed_at(call) : 0) ||
+           is_after(knock, tally->silent_at) || is_after(knock, tally->rings_at);
+}
+
+static void count_entry(struct tally *tally, const struct entry *entry)
+{
+    bool is_resting = entry->day < tally->rests_until;
+    for (size_t i = 0; i < tally->out->dues_len; i++) {
+        tally->out->dues[i].day = next_due(tally, &tally->out->dues[i], entry);
+    }
+    bool is_watched = is_in_watch(tally->out, entry) && !(is_resting && is_excused(tally, entry));
+    switch (entry->result) {
+    case CARE_OPEN:
+    case CARE_SHUT:
+        if (entry->result == CARE_OPEN) {
+            count_sign(&tally->stay, CARE_SIGN_CURTAIN, entry->at);
+        }
+        if (is_watched && entry->day != tally->seen_on) {
+            count_look(tally, entry);
+        }
+        return;
+    case CARE_UNSEEN:
+        tally->unseen_on = entry->day;
+        return;
+    case CARE_UNANSWERED:
+        tally->has_no_reply = tally->has_no_reply || is_watched;
+        count_failure(tally, entry);
+        return;
+    case CARE_UNREACHED:
+        if (tally->rings_at == 0 && !is_excused(tally, entry)) {
+            tally->rings_at = entry->at + CARE_UNREACHED_MINUTES * (instant)MINUTE_S;
+        }
+        count_failure(tally, entry);
+        return;
+    case CARE_GOING:
+        tally->taken_at = entry->at;
+        return;
+    case CARE_NO_ANSWER:
+        /* Knocking again must not put off the call to the police. */
+        if (entry->day != tally->knock.day || !care_tally_has_knock(tally)) {
+            tally->knock = *entry;
+        }
+        tally->is_knock_in_alert = tally->shut >= SHUT_LOOKS || tally->has_no_reply;
+        tally->spent |= 1U << entry->way;
+        count_failure(tally, entry);
+        return;
+    case CARE_LATER:
+        tally->spent |= 1U << entry->way;
+        return;
+    default:
+        count_news(tally, entry);
+    }
+}
+
+void care_tally_count(struct tally *tally, const struct entry *entry)
+{
+    const struct tally before = *tally;
+    struct entry step = *entry;
+    step.result = entry->result == CARE_REACHED || care_result_needs_exact((int)entry->result)
+                      ? CARE_PHONED
+                      : entry->result;
+    count_entry(tally, &step);
+    step.result = CARE_AWAY;
+    if (entry->result == CARE_EVACUATED) {
+        day_number last = entry->day + CARE_EVACUATED_DAYS;
+        step.back_on = entry->back_on != 0 ? least(entry->back_on, last) : last;
+        count_entry(tally, &step);
+        tally->back_on = entry->back_on;
+        tally->is_evacuated = true;
+    } else if (entry->result == CARE_ELSEWHERE && before.away_on != 0 &&
+               entry->day < before.rests_until) {
+        step.back_on = before.rests_until - 1;
+        count_entry(tally, &step);
+        tally->away_on = before.away_on;
+        tally->back_on = before.back_on;
+        tally->is_evacuated = before.is_evacuated;
+    }
+}

@@ -1,0 +1,65 @@
+/* Adds up a resident's entries, the oldest first. Only standing.c uses it. */
+#ifndef FEATURES_CARE_TALLY_H
+#define FEATURES_CARE_TALLY_H
+
+#include "features/care/standing.h"
+
+enum { SHUT_LOOKS = 2 };
+
+struct entry {
+    day_number day;
+    enum care_way way;
+    enum care_result result;
+    instant at;
+    day_number back_on; /* 0: not known */
+};
+
+struct tally {
+    struct care_standing *out;
+    const struct care_file *file;
+    day_number failed_on, away_on, back_on;
+    struct care_stay stay;
+    unsigned spent; /* a bit for each way in which the visit cannot be put off any more */
+    day_number seen_on, looked_on, unseen_on, rests_until;
+    int shut, shut_before; /* looks in a row; … before the day of the last one */
+    bool has_no_reply, is_evacuated;
+    struct entry knock;     /* the unanswered door from which the time runs */
+    bool is_knock_in_alert; /* The curtain or a call had raised an alert by then. */
+    instant silent_at, rings_at, taken_at;
+    char taker[CONTENT_ID_SIZE];
+};
+
+static inline int32_t least(int32_t a, int32_t b)
+{
+    return a < b ? a : b;
+}
+
+static inline day_number later_of(day_number a, day_number b)
+{
+    return a > b ? a : b;
+}
+
+static inline void count_sign(struct care_stay *stay, enum care_sign sign, instant at)
+{
+    if (stay->since != 0 && (stay->sign == CARE_SIGN_NONE || at < stay->sign_at)) {
+        stay->sign = sign;
+        stay->sign_at = at;
+    }
+}
+
+static inline struct care_stay begin_stay(day_number day, instant at)
+{
+    return (struct care_stay){.since = day, .told_on = day, .told_at = at};
+}
+
+/* Nothing is missed on the day on which it was agreed. */
+static inline instant missed_at(const struct care_due *due)
+{
+    return instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);
+}
+
+void care_tally_count(struct tally *tally, const struct entry *entry);
+/* Whether the last unanswered door belongs to the alert. */
+bool care_tally_has_knock(const struct tally *tally);
+
+#endif

@@ -1,0 +1,191 @@
+#include "features/care/task.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/presence.h"
+#include "core/domain/request_sql.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+
+/* A night duty that ends in the early morning rings no elder. */
+static instant find_calling_start(instant due_at)
+{
+    enum { CALLS_FROM_S = 9 * HOUR_S };
+    instant from = instant_of_day(day_of_instant(due_at - 1), CALLS_FROM_S);
+    return from < due_at - HOUR_S ? from : due_at - HOUR_S;
+}
+
+bool care_is_day_off(const struct catalogue *catalogue, const char *station, instant due_at)
+{
+    const struct station *found = catalogue_find_station(catalogue, station);
+    const struct calendar *calendar = &catalogue->calendar;
+    for (instant at = find_calling_start(due_at); found != NULL && at < due_at;
+         at = presence_find_edge(catalogue, found, at)) {
+        struct station_presence presence = presence_find(catalogue, found, at);
+        if (presence.is_desk_time && presence.closure == NULL) {
+            return days_contain(calendar->holidays, calendar->holidays_len,
+                                day_of_instant(due_at - 1));
+        }
+    }
+    return found != NULL;
+}
+
+/* A duty at the station comes before one by phone. */
+static bool find_duty_at(struct store *store, const struct station *station, instant at,
+                         struct member *out)
+{
+    struct present_duty duties[PRESENCE_DUTIES_MAX];
+    size_t n = presence_list_duties(store_catalogue_locked(store), station, at, duties);
+    for (int is_there = 1; is_there >= 0; is_there--) {
+        for (const struct present_duty *one = duties; one < duties + n; one++) {
+            if (one->is_at_station == (is_there != 0) && one->is_certain && !one->duty->is_vacant &&
+                member_find(store, one->duty->member, out) && out->is_active &&
+                care_works_at(out, station->id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A call that is overdue stays with the member who was on duty when it fell due. */
+static bool find_duty(struct store *store, const char *station, instant due_at, instant now,
+                      struct member *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct care_plan *plan = catalogue_find_care(catalogue, station);
+    const struct station *found = catalogue_find_station(catalogue, station);
+    if (plan == NULL || !plan->has_duty_calls) {
+        return false;
+    }
+    instant at = find_calling_start(due_at);
+    at = now >= due_at ? due_at - 1 : now > at ? now : at;
+    while (at < due_at && !find_duty_at(store, found, at, out)) {
+        at = presence_find_edge(catalogue, found, at);
+    }
+    return at < due_at;
+}
+
+/* A steward who was the chosen caller passes the calls on with the file. */
+static bool find_chosen(struct store *store, const struct care_file *file, struct member *out)
+{
+    char caller[CONTENT_ID_SIZE] = "", steward[CONTENT_ID_SIZE] = "";
+    struct query *query =
+        db_query(store->db,
+                 "SELECT kind, ref FROM care_event WHERE person = ?1"
+                 " AND kind IN('care_caller', 'care_steward') ORDER BY turn, kind",
+                 "s", file->person.id);
+    while (query_next(query)) {
+        bool is_choice = str_equal(query_text(query, 0), CARE_EVENT_CALLER);
+        if (is_choice || (caller[0] != '\0' && str_equal(caller, steward))) {
+            str_copy(caller, sizeof caller, query_text(query, 1));
+        }
+        if (!is_choice) {
+            str_copy(steward, sizeof steward, query_text(query, 1));
+        }
+    }
+    return caller[0] != '\0' && member_find(store, caller, out) && out->is_active &&
+           care_may(out, file);
+}
+
+struct care_owed care_find_owed(struct store *store, const struct care_file *file,
+                                const struct care_kind *kind, day_number day, instant now)
+{
+    struct care_owed owed = {.as = CARE_AS_STEWARD};
+    struct member member;
+    if (kind->way == CARE_BY_CALL) {
+        owed.due_at = instant_of_day(day, kind->until_s);
+        owed.is_day_off =
+            care_is_day_off(store_catalogue_locked(store), file->person.station, owed.due_at);
+    }
+    if (owed.is_day_off && is_hub(store)) {
+        owed.as = find_duty(store, file->person.station, owed.due_at, now, &member)
+                      ? CARE_AS_ON_DUTY
+                  : find_chosen(store, file, &member) ? CARE_AS_CHOSEN
+                                                      : CARE_AS_STEWARD;
+    }
+    str_copy(owed.member, sizeof owed.member,
+             owed.as == CARE_AS_STEWARD ? file->steward : member.id);
+    return owed;
+}
+
+const struct care_kind *care_find_call(const struct care_standing *standing, day_number day,
+                                       instant now)
+{
+    const struct care_due *due = care_due_by(standing, CARE_BY_CALL);
+    if (due == NULL || standing->stay.since != 0) {
+        return NULL;
+    }
+    day_number first = due->day > due->since ? due->day : due->since + 1;
+    first = first > day_of_instant(now) ? first : day_of_instant(now);
+    return day >= first && (day - first) % due->kind->every_days == 0 ? due->kind : NULL;
+}
+
+bool care_is_on_duty(const struct catalogue *catalogue, const char *station, const char *member,
+                     instant now)
+{
+    struct present_duty duties[PRESENCE_DUTIES_MAX];
+    const struct station *found = catalogue_find_station(catalogue, station);
+    size_t n = found != NULL ? presence_list_duties(catalogue, found, now, duties) : 0;
+    while (n > 0 && !str_equal(duties[n - 1].duty->member, member)) {
+        n--;
+    }
+    return n > 0;
+}
+
+bool care_find_taken_report(struct store *store, const char *member, const char *person,
+                            instant now, char ticket[TICKET_SIZE])
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT r.ticket, e.at FROM warden_report w JOIN request r ON r.op = w.op"
+                 " JOIN ticket_event e ON e.ticket = r.ticket WHERE w.person = ?1 AND w.is_door = 1"
+                 " AND r.owner = ?2 AND (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
+                 " AND e.kind IN('take', 'hand_over')"
+                 " ORDER BY e.turn DESC, r.op LIMIT 1",
+                 "ss", person, member);
+    bool is_found = query_next(query) && now < query_int(query, 1) + DAY_S &&
+                    str_copy(ticket, TICKET_SIZE, query_text(query, 0));
+    query_end(query);
+    return is_found;
+}
+
+static bool has_taken_door(struct store *store, const char *member, const char *person, instant now)
+{
+    char ticket[TICKET_SIZE];
+    instant taken_at =
+        db_int(store->db, 0,
+               "SELECT coalesce(max(a.taken_at), 0) FROM care_event e JOIN alarm a ON a.id = e.ref"
+               " WHERE e.person = ?1 AND e.kind = 'whistle' AND a.closed_at = 0 AND a.taken_by = ?2"
+               " AND a.is_by_link = 0",
+               "ss", person, member);
+    return now < taken_at + DAY_S || care_find_taken_report(store, member, person, now, ticket);
+}
+
+enum care_task care_find_task(struct store *store, const struct member *member,
+                              const struct care_file *file, const struct care_standing *standing,
+                              instant now)
+{
+    const char *station = file->person.station;
+    day_number today = day_of_instant(now);
+    bool is_alert = standing->alert != CARE_CALM;
+    if (!care_works_at(member, station)) {
+        return CARE_TASK_NONE;
+    }
+    if (is_alert && (str_equal(standing->taker, member->id) ||
+                     (standing->taken_until == 0 &&
+                      care_is_on_duty(store_catalogue_locked(store), station, member->id, now)))) {
+        return CARE_TASK_ALERT;
+    }
+    if (is_hub(store) && (is_alert || standing->failed_on != 0) && !care_may(member, file) &&
+        has_taken_door(store, member->id, file->person.id, now)) {
+        return CARE_TASK_DOOR;
+    }
+    const struct care_due *call = care_due_by(standing, CARE_BY_CALL);
+    bool has_called = day_of_instant(standing->latest.at) == today &&
+                      str_equal(standing->latest.member, member->id);
+    if (call == NULL || !(has_called || (call->day <= today && standing->stay.since == 0))) {
+        return CARE_TASK_NONE;
+    }
+    struct care_owed owed = care_find_owed(store, file, call->kind, today, now);
+    return str_equal(owed.member, member->id) ? CARE_TASK_CALL : CARE_TASK_NONE;
+}
