@@ -76,11 +76,11 @@ class HomeClicks(PageTest):
 
     def post_a_notice(self, browser, kiosk):
         browser.open(self.page + "/counter")
-        browser.follow("#duty [href*='/notice/new']")
-        for name, words in ("title", "后天上午停水"), ("until", "2027-01-14"):
-            browser.run(f"document.querySelector('[name=\"f.{name}\"]').value = '{words}'")
-        self.look(browser, "notice")
-        browser.follow("#editor [value=publish]")
+        browser.follow("#duty [href$='/new/notice']")
+        browser.click("#zh")
+        browser.type("后天上午停水")
+        for selector in ".write button", "[data-part=week]", "[data-part=review]":
+            browser.follow(selector)
         self.look(browser, "review")
         browser.follow("[data-part^='dates.']")
         pressed = self.find_box(browser, "publish")
@@ -88,7 +88,7 @@ class HomeClicks(PageTest):
         self.check_apart(pressed, self.find_box(browser, "back"))
         kiosk.wait(lambda tree: "1月14日上午停水" in tree.text(), "the notice")
         self.assertIn("1月12日发布", kiosk.tap("home.notices").text())
-        browser.open(browser.value("location.href"))
+        browser.wait_for(".notice.good")
         self.look(browser, "record")
 
 

@@ -256,7 +256,7 @@ static void put_condition(struct lending_place *place, const struct lending_item
     const struct away_item *where = &item->where;
     struct web_button button = {
         html_say(html, item->is_broken ? MSG_LOAN_DESK_MEND : MSG_LOAN_DESK_BREAK),
-        .classes = item->is_broken ? "primary" : "plain little", .name = "move",
+        .classes = item->is_broken ? "primary" : "plain little end", .name = "move",
         .value = item->is_broken ? "back" : "broken"};
     if (item->lies_elsewhere) {
         html_write(
@@ -272,7 +272,7 @@ static void put_condition(struct lending_place *place, const struct lending_item
     if (!item->lies_elsewhere && !item->is_broken) {
         html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_LOAN_DESK_UNHEARD));
     }
-    begin_item_form(place, item, "");
+    begin_item_form(place, item, "line"); /* 坏了 is at the right, and 修好了 at the left. */
     html_button(html, button);
     html_write(html, "</form>\n");
 }

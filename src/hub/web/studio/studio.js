@@ -35,7 +35,7 @@ if (drag) {
   });
 }
 
-/* ---- a button that moves a tile stays under the finger, or keeps the focus ---- */
+/* ---- a button that moves or hides a tile stays under the finger, or keeps the focus ---- */
 
 const pressed = tabStorage.getItem(own + "pressed");
 tabStorage.removeItem(own + "pressed");
@@ -44,7 +44,8 @@ if (studio) {
   const findButton = part => buttons.find(button => button.dataset.part === part);
   const again = findButton(pressed);
   const isRefused = studio.querySelector(".notice.bad, .in-force [data-part=publish]");
-  if (again && ["earlier", "later"].includes(pressed) && !isRefused) {
+  const isHidden = pressed === "hide" && !studio.querySelector(".notice.caution");
+  if (again && (pressed === "earlier" || pressed === "later" || isHidden) && !isRefused) {
     again.focus({preventScroll: true});
     scrollBy(0, again.getBoundingClientRect().top - tabStorage.getItem(own + "pressed-top"));
   } else if (again && !again.matches(".final")) {
