@@ -20,7 +20,7 @@ from make_8f451ba1 import LEDGER, third  # noqa: E402
 
 import stage  # noqa: E402
 from ledger_forms import fill  # noqa: E402
-from users import expect, sign_in  # noqa: E402
+from users import expect, publish, sign_in  # noqa: E402
 
 STOPPED_PHONE = "13900000015"
 
@@ -51,6 +51,13 @@ class Recording(fifth.Recording):
             self.close("shut", first="2026-11-27", starts="14:00", last="2026-11-27", ends="17:00")
         self.first("SELECT 1 FROM booking WHERE ticket = ? AND state = 'cancelled'",
                    work["called_off"])
+
+    def make_web_content(self):
+        """The new form's time limit is changed, so the hub keeps the former one."""
+        super().make_web_content()
+        path = "/counter/content/request/edit/" + self.facts["web_made"]["request"]
+        publish(self.manager, self.manager.get(path), {"f.urgencies.0.within.n": "5"})
+        self.first("SELECT 1 FROM former_urgency")
 
     def take_a_case(self):
         elder = self.facts["elders"]["no_reply"]
