@@ -30,9 +30,11 @@ always: [emergency, escalation, hardships, reports/street-monthly]
 # stands for the event or form that it opens. A question applies to the sections in `of`, if the example
 # has the key `if` and none of the keys in `unless`. service/setup/question.h lists the types.
 # A `required` question starts empty, and any other starts with the example's value. `says` words the
-# answer for the programme's summary, and `unsaid` leaves it out.
+# answer for the programme's summary, and `unsaid` leaves it out. A question with `for` is asked only by that
+# programme, and the first question of an id replaces the later ones.
 questions:
   - {id: name, of: teams rooms, key: name, type: text, unsaid: true, label: {zh: 叫什么, en: Name}}
+  - {id: name, of: services series requests lendables supplies, key: name, type: name, folded: true, unsaid: true, label: {zh: 叫什么, en: Name}}
   - {id: days, of: series rooms queues services, key: repeat, type: rhythm, required: true, label: {zh: 哪天, en: Days}}
   - {id: dates, of: series, key: repeat.dates, required: true, label: {zh: 哪天办, en: Dates}, hint: {zh: 如 5月1日、10月1日, en: "YYYY-MM-DD, …"}}
   - {id: hours, of: series rooms queues services, key: starts, type: hours, required: true, label: {zh: 几点到几点, en: Hours}, hint: {zh: 如 9:00-11:00, en: "9:00-11:00"}}
@@ -57,10 +59,14 @@ questions:
   - {id: count, of: lendables supplies, key: count, unsaid: true, label: {zh: 起初有多少, en: Starting stock}}
   - {id: period, of: lendables, key: days, type: period, choices: "hours:2 hours:4 hours:6 hours:24 days:3 days:7 days:14 days:30", label: {zh: 能借多久, en: Loan period}, says: {zh: "#内还", en: "return within #"}}
   - {id: months, of: supplies, key: months, folded: true, label: {zh: 哪几个月发, en: Months}, says: {zh: "# 月发", en: "in months #"}}
+  - {id: cost, for: series.canteen, of: series, key: cost, type: price, required: true, label: {zh: 每份多少钱, en: Price of a meal}, hint: {zh: 如 8 元, en: 8 yuan}}
+  - {id: places, for: series.canteen, of: series, key: capacity, label: {zh: 每天最多几份, en: Meals a day}, says: {zh: "最多 # 份", en: "up to # meals"}}
+  - {id: deadline, for: series.canteen, of: series, key: closes_minutes, type: eve, label: {zh: 前一天几点前订, en: Order by (the day before)}, says: {zh: "前一天 # 前订", en: "order by # the day before"}}
   - {id: cost, of: series rooms requests services, unless: target, key: cost, type: price, folded: true, label: {zh: 费用, en: Cost}}
   - {id: places, of: series, unless: turn_minutes, key: capacity, folded: true, label: {zh: 名额, en: Places}, says: {zh: "# 个位子", en: "room for #"}}
   - {id: places, of: rooms, if: party_max, key: capacity, folded: true, label: {zh: 名额, en: Places}, says: {zh: "# 个位子", en: "room for #"}}
   - {id: turn, of: series, key: turn_minutes, folded: true, label: {zh: 每位几分钟, en: Minutes each}, says: {zh: "每位 # 分钟", en: "# minutes each"}}
+  - {id: places, of: series, if: turn_minutes, key: capacity, type: turns, folded: true, label: {zh: 名额, en: Places}, hint: {zh: 不填就按钟点排满, en: As many as there are turns}, says: {zh: "# 个位子", en: "room for #"}}
   - {id: whom, of: series rooms requests services supplies, unless: target, key: whom, type: text, folded: true, unsaid: true, label: {zh: 给谁, en: For whom}}
   - {id: who, of: series rooms requests services, unless: target, key: who, type: text, folded: true, unsaid: true, label: {zh: 谁来办, en: Run by}}
 
@@ -91,6 +97,7 @@ groups:
       - {each: {pages: [old-age, low-income, care-elsewhere, residence, work-injury]}, takes: [pages/policies]}
   - name: {zh: 老人, en: Seniors}
     programmes:
+      - {takes: [series/canteen]}
       - {takes: [services/errand-paper]}
       - takes: [care/demo-care]
         name: {zh: 关爱档案, en: Care files}
@@ -409,6 +416,27 @@ content:
     - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for riders}, when: {zh: 驿站开着的时候, en: When the station is open}, not_done: {zh: 贵重东西请随身带, en: "Keep valuables with you"}}
     - {id: shared-rooms, with: rooms, line: {zh: 按小时预约, en: Book by the hour}, when: "", cost: {zh: 请看各个房间, en: "See each room"}}
   series:
+    - id: canteen
+      category: together
+      icon: bowl
+      audiences: [elder, resident]
+      name: {zh: 老年食堂, en: "Seniors' canteen"}
+      line: {zh: 先订餐，一位一份, en: "Order ahead, one meal each"}
+      subjects: [meals]
+      found_by: {zh: 订餐 订饭 助餐 长者饭堂, en: lunch meals}
+      whom: {zh: 60 岁以上, en: Ages 60 and over}
+      where: {zh: 驿站, en: At the station}
+      cost: {zh: 请问工作人员, en: Please ask staff}
+      not_done: {zh: 订餐时不收钱；不送上门, en: No payment when you order; no delivery}
+      repeat: {every: working-day}
+      starts: "11:00"
+      ends: "12:30"
+      capacity: 40
+      party_max: 4
+      opens_days: 7
+      closes_minutes: 1140
+      by_phone: true
+      contact: {phone: optional, name: full}
     - {id: [calligraphy, haircut-day, haircut-nails, clay-time, clean-home, holiday-care, new-year-prints], who: {zh: 志愿者, en: Volunteers}}
     - {id: elder-univ-7, name: {zh: 老年大学, en: "Seniors' college"}, line: {zh: 每次学一样新东西, en: "Something new each time"}}
     - {id: half-past-four, name: {zh: 课后课堂, en: "After-school class"}}

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/studio/new_promises.h"
 
 /* ---- paths ---- */
 
@@ -351,6 +352,13 @@ void doing_make_id(const struct doing *doing, const char *kind, const char *word
 void maker_put_edit(struct maker *maker, const struct edit *edit)
 {
     struct edit_words words = words_of_edit(&maker->wording, edit);
+    const struct studio *studio = maker->studio;
+    /* A kiosk's row has no room for them. */
+    if (!studio->is_at_kiosk && str_equal(maker->place.page, STUDIO_REVIEW)) {
+        words.where = new_promises_append(
+            &maker->wording, catalogue_find_station(&studio->catalogue, studio->station), edit,
+            words.where);
+    }
     maker_put(maker,
               (struct outline_part){.kind = OUTLINE_ROW, .label = words.what, .line = words.where});
 }

@@ -3,6 +3,7 @@
 #ifndef FEATURES_STUDIO_OBJECT_BATCH_H
 #define FEATURES_STUDIO_OBJECT_BATCH_H
 
+#include "core/content/diff/copy.h"
 #include "features/studio/objects.h"
 
 /* The content with the draft (core/content/diff/copy.h). It is valid until the draft changes. */
@@ -13,6 +14,17 @@ json_t *objects_read_lasting_content(const struct studio *studio);
 /* Returns the content with the draft, less up to so many ended tiles on each home screen that is
  * full in the copy `crowded`. The caller owns it. */
 json_t *objects_make_room(const struct studio *studio, const json_t *crowded, size_t tiles);
+/* The tiles of each changed object get its new name, line and icon, unless staff gave them their
+ * own. */
+void objects_update_tiles(const struct studio *studio, json_t *after, struct arena *arena);
+enum tile_room { TILE_UNWANTED, TILE_FITS, TILE_CROWDED_OUT };
+/* A tile is unwanted if there is no such home screen, it has one already, or none can open the
+ * object. */
+enum tile_room objects_find_tile_room(const struct studio *studio, const json_t *after,
+                                      const struct thing *thing, enum visitor visitor);
+/* Adds a tile that fits to the end of the usual home screen. */
+void objects_append_tile(const struct studio *studio, json_t *after, const struct thing *thing,
+                         enum visitor visitor, struct arena *arena);
 /* The content without the draft. */
 const json_t *objects_published_content(const struct studio *studio);
 /* Says what objects_affected would say if this copy were the draft, and changes nothing. */

@@ -194,6 +194,8 @@ static bool apply(struct attempt *attempt)
     }
     json_t *object = normalise_object(change->object);
     objects_name_entries(studio, change->kind, object);
+    follow_new_limits(change->seen != NULL ? change->seen : current, object,
+                      attempt->wording.arena);
     if (change->kind == CONTENT_SERIES) {
         follow_room(studio, is_new ? change->seen : current, object);
     }
@@ -353,7 +355,7 @@ static void place_tiles(struct attempt *attempt)
 {
     const struct object_change *change = attempt->change;
     json_t *without = json_copy(attempt->after);
-    objects_update_tiles(attempt->studio, attempt->after, &attempt->thing, attempt->wording.arena);
+    objects_update_tiles(attempt->studio, attempt->after, attempt->wording.arena);
     for (enum visitor visitor = 0; visitor < VISITOR_COUNT; visitor++) {
         if ((change->homes >> visitor & 1U) != 0) {
             add_problem(attempt, CONTENT_ERROR, OBJECT_PATH_HOMES,

@@ -217,8 +217,8 @@ static void update_menus(json_t *after, const char *kind, const json_t *was, con
     json_decref(menus);
 }
 
-void objects_update_tiles(const struct studio *studio, json_t *after, const struct thing *thing,
-                          struct arena *arena)
+static void update_tiles_of(const struct studio *studio, json_t *after, const struct thing *thing,
+                            struct arena *arena)
 {
     json_t *was = offer_for(studio->features, studio->copy, thing->kind, thing->id),
            *now = offer_for(studio->features, after, thing->kind, thing->id);
@@ -230,4 +230,37 @@ void objects_update_tiles(const struct studio *studio, json_t *after, const stru
     }
     json_decref(was);
     json_decref(now);
+}
+
+void objects_update_tiles(const struct studio *studio, json_t *after, struct arena *arena)
+{
+    const char *name;
+    json_t *was;
+    json_object_foreach(studio->copy, name, was)
+    {
+        const json_t *now = json_object_get(after, name);
+        if (now != was && !json_equal(now, was)) {
+            const char *kind = arena_strndup(arena, name, strcspn(name, "/"));
+            update_tiles_of(studio, after, &(struct thing){kind, json_word(was, "id"), "", ""},
+                            arena);
+        }
+    }
+}
+
+enum tile_room objects_find_tile_room(const struct studio *studio, const json_t *after,
+                                      const struct thing *thing, enum visitor visitor)
+{
+    const json_t *menu = copy_menu(after, audiences[visitor]);
+    json_t *offer =
+        menu != NULL ? offer_for(studio->features, after, thing->kind, thing->id) : NULL;
+    bool is_wanted = offer != NULL && !tiles_has_offer(menu, offer);
+    json_decref(offer);
+    return !is_wanted ? TILE_UNWANTED : tiles_are_full(studio, menu) ? TILE_CROWDED_OUT : TILE_FITS;
+}
+
+void objects_append_tile(const struct studio *studio, json_t *after, const struct thing *thing,
+                         enum visitor visitor, struct arena *arena)
+{
+    const struct wording wording = {studio->features, after, LANG_ZH, studio_today(studio), arena};
+    (void)objects_add_tile(studio, &wording, after, thing, visitor, (struct object_place){0});
 }

@@ -73,8 +73,5 @@ unsigned objects_find_homes(const struct studio *studio, const struct object_men
 const char *objects_add_tile(const struct studio *studio, const struct wording *wording,
                              json_t *after, const struct thing *thing, enum visitor visitor,
                              struct object_place place);
-/* The object's tiles get its new name, line and icon, unless staff gave them their own. */
-void objects_update_tiles(const struct studio *studio, json_t *after, const struct thing *thing,
-                          struct arena *arena);
 
 #endif

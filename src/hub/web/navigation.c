@@ -255,12 +255,16 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     }
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == navigation->entry && is_at_or_below(path, page->path) &&
+        /* A tab stays in its own section, even if another section's route serves it. */
+        bool is_borrowed = page->is_used && page->entry != NAV_TODAY;
+        if ((page->entry == navigation->entry || is_borrowed) && is_at_or_below(path, page->path) &&
             (navigation->current == NULL ||
              strlen(page->path) > strlen(navigation->current->path))) {
             navigation->current = page;
         }
     }
+    navigation->entry =
+        navigation->current != NULL ? navigation->current->entry : navigation->entry;
 }
 
 static int64_t count_waiting(const struct desk *desk, const struct queue *queue)

@@ -216,6 +216,56 @@ static const char *write_hours(struct slot slot, const char *typed)
                : NULL;
 }
 
+/* ---- answers that depend on the hours ---- */
+
+json_int_t question_count_turns(const json_t *event, struct arena *arena)
+{
+    const struct bookable times = stated_read_times(event, arena);
+    json_int_t minutes = get_number(event, "turn_minutes");
+    return minutes > 0 ? (times.ends_s - times.starts_s) / MINUTE_S / minutes : -1;
+}
+
+static const char *read_turns(struct slot slot)
+{
+    return get_number(slot.holder, slot.key) == question_count_turns(slot.holder, slot.arena)
+               ? ""
+               : read_value(slot);
+}
+
+static const char *write_turns(struct slot slot, const char *typed)
+{
+    json_int_t turns = question_count_turns(slot.holder, slot.arena);
+    if (typed[0] != '\0' || turns < 0) {
+        return write_value(slot, typed);
+    }
+    json_object_set_new(slot.holder, slot.key, json_integer(turns));
+    return NULL;
+}
+
+static const char *read_eve(struct slot slot)
+{
+    return stated_say_eve(slot.holder, slot.arena);
+}
+
+static const char *write_eve(struct slot slot, const char *typed)
+{
+    enum { DAWN_S = 7 * HOUR_S };
+    const char *problem = NULL;
+    int32_t second = 0;
+    json_t *clock =
+        content_key_read(rule_find(slot.question->example->section->shape, "starts"), typed,
+                         slot.question->examples->today, slot.lang, slot.arena, &problem);
+    bool is_read = clock_parse(json_text(clock, LANG_ZH), &second);
+    json_decref(clock);
+    if (!is_read || second < DAWN_S || second >= DAY_S) {
+        return text_get(slot.lang, MSG_QUESTIONS_EVE);
+    }
+    int32_t starts_s = stated_read_times(slot.holder, slot.arena).starts_s;
+    json_object_set_new(slot.holder, slot.key,
+                        json_integer((DAY_S - second + starts_s) / MINUTE_S));
+    return NULL;
+}
+
 /* ---- time limits and loan periods ---- */
 
 static const char *read_limit(struct slot slot)
@@ -285,11 +335,14 @@ static const struct {
     [QUESTION_WEEKDAYS] = {"weekdays", "working", read_rhythm, write_weekdays},
     [QUESTION_LIMIT] = {"limit", "", read_limit, write_length},
     [QUESTION_PERIOD] = {"period", "hours", read_period, write_length},
+    [QUESTION_NAME] = {"name", "", read_words, write_words},
+    [QUESTION_TURNS] = {"turns", "", read_turns, write_turns},
+    [QUESTION_EVE] = {"eve", "", read_eve, write_eve},
 };
 
 enum question_type question_parse_type(const char *word)
 {
-    enum question_type type = QUESTION_PERIOD;
+    enum question_type type = QUESTION_TYPES - 1;
     while (type != QUESTION_VALUE && !str_equal(types[type].word, word)) {
         type--;
     }
@@ -306,6 +359,10 @@ const char *question_read(const struct question *question, const json_t *object,
 const char *question_write(const struct question *question, json_t *object)
 {
     const char *typed = question->typed != NULL ? question->typed : "";
+    /* The same answer gives another value once the hours have changed. */
+    if (question->type == QUESTION_TURNS || question->type == QUESTION_EVE) {
+        return types[question->type].write(find_slot(question, object), typed);
+    }
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         if (question->present[lang] != NULL && str_equal(question->present[lang], typed)) {
             return NULL;

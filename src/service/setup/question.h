@@ -14,6 +14,9 @@ enum question_type {
     QUESTION_WEEKDAYS, /* "mon,thu" */
     QUESTION_LIMIT,    /* "working-days:3", "desk-hours:2" */
     QUESTION_PERIOD,   /* "days:3", "hours:6" */
+    QUESTION_NAME,     /* a text, which a service shares with the event or form that it opens */
+    QUESTION_TURNS,    /* a number of places, or "" for one in each turn */
+    QUESTION_EVE,      /* "16:00" on the day before, which is stored as minutes before the start */
     QUESTION_TYPES
 };
 
@@ -45,6 +48,8 @@ size_t question_list_choices(const struct question *question, const struct quest
 enum question_type question_parse_type(const char *word);
 /* The value at a path such as "urgencies.usual.within", or NULL. */
 json_t *question_find_value(const json_t *object, const char *path, struct arena *arena);
+/* Returns -1 for an event without turns. */
+json_int_t question_count_turns(const json_t *event, struct arena *arena);
 /* Returns NULL if the question cannot be asked of this object. */
 const char *question_read(const struct question *question, const json_t *object, enum lang lang);
 /* Changes the object in place. Returns what is wrong with the answer, or NULL. */

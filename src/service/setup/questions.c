@@ -8,6 +8,7 @@
 #include "core/content/facts/follow.h"
 #include "core/content/load/json_tree.h"
 #include "core/content/load/key_forms.h"
+#include "service/setup/origin.h"
 #include "service/setup/rhythm_codes.h"
 
 enum { QUESTIONS_MOST = 16 };
@@ -77,16 +78,21 @@ static bool applies(const struct question *question, const json_t *object)
         does = question_find_value(object, path, arena) == NULL;
     }
     const char *answer = does ? question_read(question, object, LANG_ZH) : NULL;
-    return answer != NULL && (question->is_required || answer[0] != '\0');
+    return answer != NULL &&
+           (question->is_required || question->type == QUESTION_TURNS || answer[0] != '\0');
 }
 
-static void ask_about(struct questions *questions, const struct example *example)
+/* It adds either the question about the name or all others, as they may concern two objects. */
+static void ask_about(struct questions *questions, const struct example *example, bool is_name)
 {
     const struct examples *examples = questions->examples;
     json_t *object = NULL;
     for (const struct node *entry = yaml_first(examples->plan, "questions"); entry != NULL;
          entry = entry->next) {
-        if (!key_list_has(node_word(entry, "of"), example->section->key)) {
+        const char *only = node_word(entry, "for");
+        if (!key_list_has(node_word(entry, "of"), example->section->key) ||
+            (only[0] != '\0' && !str_equal(only, questions->programme->key)) ||
+            (question_parse_type(node_word(entry, "type")) == QUESTION_NAME) != is_name) {
             continue;
         }
         struct question question = {
@@ -137,6 +143,17 @@ static bool is_installed(const struct example *example)
     return example != NULL && example->own != NULL && !example->is_new;
 }
 
+/* Confidential programmes hide behind the name of an ordinary form, so that name stays. */
+static bool can_rename(const struct examples *examples, const struct example *example)
+{
+    const char *name = examples_text(yaml_get(example->node, "name"), LANG_ZH);
+    const struct example *one = example->section->kind == CONTENT_REQUEST ? examples->all : NULL;
+    while (one != NULL && !str_equal(examples_text(yaml_get(one->node, "shown"), LANG_ZH), name)) {
+        one = one->next;
+    }
+    return one == NULL && !example->is_shared;
+}
+
 struct questions questions_list(const struct examples *examples, const struct programme *programme,
                                 enum lang lang)
 {
@@ -157,8 +174,13 @@ struct questions questions_list(const struct examples *examples, const struct pr
         bool is_reused = name != examples_first(about) && is_installed(home) &&
                          !is_installed(find_home(examples, examples_first(about)->text));
         if (home != NULL && !home->is_shared && !is_reused) {
-            ask_about(&questions, home);
+            ask_about(&questions, home, false);
         }
+    }
+    const struct example *named = examples_find(examples, first->text, NULL);
+    if (named != NULL && yaml_get(programme->entry, "name") == NULL &&
+        can_rename(examples, named)) {
+        ask_about(&questions, named, true);
     }
     return questions;
 }
@@ -191,24 +213,16 @@ static json_int_t get_number(const json_t *object, const char *key)
     return json_integer_value(json_object_get(object, key));
 }
 
-static json_int_t count_turns(const json_t *event, struct arena *arena)
-{
-    const struct bookable times = stated_read_times(event, arena);
-    json_int_t minutes = get_number(event, "turn_minutes");
-    return minutes > 0 ? (times.ends_s - times.starts_s) / MINUTE_S / minutes : -1;
-}
-
-/* An event that had one place for each turn keeps that, and the limits of a booking follow the
- * number of places. Returns false if no turn fits. */
+/* The limits of a booking follow the number of places. Returns false if no turn fits. */
 static bool fit_places(const json_t *was, json_t *now, struct arena *arena)
 {
-    json_int_t before = get_number(was, "capacity");
-    json_int_t places =
-        count_turns(was, arena) == before ? count_turns(now, arena) : get_number(now, "capacity");
+    json_int_t before = get_number(was, "capacity"), places = get_number(now, "capacity");
+    if (question_count_turns(now, arena) == 0) {
+        return false;
+    }
     if (places == before || before == 0) {
         return true;
     }
-    json_object_set_new(now, "capacity", json_integer(places));
     if (get_number(now, "party_max") > places) {
         json_object_set_new(now, "party_max", json_integer(places));
     }
@@ -216,7 +230,7 @@ static bool fit_places(const json_t *was, json_t *now, struct arena *arena)
         json_object_set_new(now, "kiosk_places",
                             json_integer(get_number(now, "kiosk_places") * places / before));
     }
-    return places > 0;
+    return true;
 }
 
 /* A new event or room pauses on holidays if the door is shut then, and a queue if nobody is there.
@@ -323,6 +337,32 @@ static void match_twins(const json_t *ordinary, json_t *content, struct arena *a
     json_decref(forms);
 }
 
+/* A programme that gets a new name has only that one. */
+static void spread_name(const struct questions *questions, const json_t *before, json_t *content)
+{
+    const struct examples *examples = questions->examples;
+    const char *key = questions->programme->key,
+               *first = examples_first(questions->programme->takes)->text;
+    const struct example *named = examples_find(examples, first, NULL),
+                         *home = find_home(examples, first);
+    const json_t *now = named != NULL ? find_object(content, named) : NULL;
+    if (now == NULL || stated_is_same(find_object(before, named), now, "name")) {
+        return;
+    }
+    json_t *name = json_object_get(now, "name");
+    if (origin_find(content, json_word(now, "station"), key) != NULL) {
+        origin_set(content, json_word(now, "station"), key, "name", json_incref(name));
+    }
+    if (home != NULL && home != named && can_rename(examples, home)) {
+        struct thing thing = name_object(home);
+        const char *target = arena_printf(examples->arena, "%s/%s", thing.kind, thing.id);
+        thing.key = "name";
+        if (follow_is_only_way(content, now, target)) {
+            (void)copy_set(content, &thing, name);
+        }
+    }
+}
+
 /* Takes `before`. */
 static void spread_answers(const struct questions *questions, json_t *before, json_t *content)
 {
@@ -334,6 +374,7 @@ static void spread_answers(const struct questions *questions, json_t *before, js
             match_twins(find_object(content, example), content, examples->arena);
         }
     }
+    spread_name(questions, before, content);
     follow_changes(before, content, FOLLOW_EVERYWHERE, examples->arena);
     json_decref(before);
 }

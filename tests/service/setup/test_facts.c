@@ -56,6 +56,7 @@ static const struct {
     {"live", {{"https://a.test", "", ""}, {"https://b.test", "", ""}}},
     {"count", {{"13", "", ""}, {"19", "", ""}}},
     {"places", {{"1", "", ""}, {"37", "", ""}}},
+    {"deadline", {{"15:10", "", ""}, {"下午5点", "", ""}}},
     {"turn", {{"30", "", ""}, {"45", "", ""}}},
     {"months", {{"3、4", "", ""}, {"10", "", ""}}},
     {"period", {{"days:14", "", ""}, {"hours:2", "", ""}}},
@@ -323,6 +324,8 @@ static void test_bad_answers(void)
         {"series.choir", "places", "0", "1"},
         {"rooms.meeting", "hours", "9 - 10:30", "60 分钟"},
         {"services.law-advice", "hours", "9:00-9:10", "排不下"},
+        {"series.canteen", "deadline", "4:00", "16:00"},
+        {"series.canteen", "cost", "", "请填"},
         {"series.feast-show", "dates", "2020-01-01", "已经过了"},
         {"series.holiday-care", "until", "2027-08-01", "8"},
         {"services.live-room", "live", "tomorrow", "http"},
@@ -351,6 +354,9 @@ static void test_summaries(void)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct questions questions;
         (void)answer_with(&questions, "services.law-advice", "days", cases[i][0]);
+        for (struct question *one = questions.all; one < questions.all + questions.n; one++) {
+            one->typed = one->type == QUESTION_TURNS ? "" : one->typed;
+        }
         json_t *content = adopt(bare, questions.programme);
         fill(&questions, content);
         CHECK_STR(questions_summarise(&questions, content),

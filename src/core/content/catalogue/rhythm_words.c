@@ -82,6 +82,12 @@ const char *rhythm_say_clock(struct arena *arena, int32_t second)
     return arena_printf(arena, "%d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
 }
 
+const char *rhythm_say_eve(struct arena *arena, const struct bookable *bookable)
+{
+    int32_t second = DAY_S + bookable->starts_s - bookable->closes_minutes * MINUTE_S;
+    return second >= 0 && second < DAY_S ? rhythm_say_clock(arena, second) : NULL;
+}
+
 static const char *say_all(struct arena *arena, enum lang lang, const struct bookable *bookable)
 {
     const struct recurrence *days = &bookable->recurrence;
@@ -92,6 +98,9 @@ static const char *say_all(struct arena *arena, enum lang lang, const struct boo
     words = text_fmt(arena, lang, MSG_RHYTHM_HOURS, words,
                      arena_printf(arena, "%s\u2013%s", rhythm_say_clock(arena, bookable->starts_s),
                                   rhythm_say_clock(arena, bookable->ends_s)));
+    /* Each slot of a room closes at another time. */
+    const char *eve = bookable->slot_s == 0 ? rhythm_say_eve(arena, bookable) : NULL;
+    words = eve != NULL ? text_fmt(arena, lang, MSG_QUESTIONS_BOOK_BY, words, eve) : words;
     /* A first day alone is soon history, and the list of dates shows it until then. */
     if (days->from != 0 && days->until != 0) {
         words = text_fmt(arena, lang, MSG_RHYTHM_FROM, words,

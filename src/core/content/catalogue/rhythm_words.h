@@ -11,6 +11,8 @@ const char *rhythm_pick_word(struct arena *arena, enum lang lang, enum msg list,
 const char *rhythm_say_days(struct arena *arena, enum lang lang, const struct recurrence *days);
 /* "9:00", from the seconds of a day. */
 const char *rhythm_say_clock(struct arena *arena, int32_t second);
+/* The time at which booking closes, or NULL unless that is on the day before. */
+const char *rhythm_say_eve(struct arena *arena, const struct bookable *bookable);
 /* The days, the hours, and the first and last day if it has them. */
 struct text rhythm_say(struct arena *arena, const struct bookable *bookable);
 

@@ -36,6 +36,18 @@ static void follow_details(const struct change *change, struct follower follower
     }
 }
 
+static void follow_name(const struct change *change, struct follower follower)
+{
+    const char *old = json_text(json_object_get(change->was, "name"), LANG_ZH),
+               *own = json_text(json_object_get(follower.now, "name"), LANG_ZH);
+    json_t *name = json_object_get(change->now, "name");
+    if (!str_equal(old, json_text(name, LANG_ZH)) &&
+        stated_is_same(follower.was, follower.now, "name") &&
+        (strstr(old, own) != NULL || strstr(own, old) != NULL)) {
+        json_object_set(follower.now, "name", name);
+    }
+}
+
 /* A written sentence may lack the "every" before its weekdays. */
 static bool states_only(const char *written, const char *times)
 {
@@ -80,6 +92,11 @@ static void replace_limit(struct follower follower, const char *key, const json_
         const char *text = json_text_only(json_object_get(follower.now, key), lang);
         const char *old = say_within(was, lang, arena), *words = say_within(now, lang, arena);
         const char *at = words[0] != '\0' ? stated_find_words(text, old) : NULL;
+        if (at == NULL && words[0] != '\0' && str_equal(key, "promise")) { /* It lacks "within". */
+            old = stated_say_limit(json_object_get(was, "within"), lang, arena);
+            words = stated_say_limit(json_object_get(now, "within"), lang, arena);
+            at = stated_find_words(text, old);
+        }
         if (at == NULL && (lang == LANG_ZH || text[0] != '\0')) {
             return;
         }
@@ -115,6 +132,24 @@ static void follow_limits(const struct change *change, struct follower follower)
     }
 }
 
+void follow_new_limits(const json_t *model, json_t *form, struct arena *arena)
+{
+    json_t *suggested = json_pack("{s{ss si} ss}", "within", "unit", "working-days", "n", 3,
+                                  "promise", text_get(LANG_ZH, MSG_EDITOR_DEFAULT_PROMISE));
+    const json_t *all = json_object_get(form, "urgencies");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *now = json_array_get(all, i);
+        const json_t *was =
+            stated_find_entry(json_object_get(model, "urgencies"), json_word(now, "id"));
+        was = was != NULL ? was : suggested;
+        if (str_equal(json_text(json_object_get(was, "promise"), LANG_ZH),
+                      json_text(json_object_get(now, "promise"), LANG_ZH))) {
+            replace_limit((struct follower){now, now}, "promise", was, now, arena);
+        }
+    }
+    json_decref(suggested);
+}
+
 /* ---- who follows ---- */
 
 static size_t count_services(const json_t *content, const char *target)
@@ -127,6 +162,12 @@ static size_t count_services(const json_t *content, const char *target)
         n += stated_leads_to(object, target);
     }
     return n;
+}
+
+bool follow_is_only_way(const json_t *content, const json_t *service, const char *target)
+{
+    return stated_leads_to(service, target) && json_object_get(service, "ways") == NULL &&
+           count_services(content, target) == 1;
 }
 
 /* Returns the object as it follows the change, or NULL if the two are unrelated. */
@@ -148,6 +189,10 @@ static json_t *follow_one(const struct change *change, const char *name, const j
     }
     if (is_service || is_target) {
         follow_details(change, follower);
+    }
+    if (follow_is_only_way(change->before, object, change->name) ||
+        (is_target && follow_is_only_way(change->before, change->now, name))) {
+        follow_name(change, follower);
     }
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         json_t *tile = json_array_get(tiles, i);

@@ -1,6 +1,7 @@
 /* Keeps the copies of a fact in step when an edit changes it:
  *
  * - A service and the event or form that it opens share the details in which they agreed.
+ * - A new name also replaces a longer or shorter form of the old one, such as 理发日 for 理发.
  * - The English of a plain price follows the Chinese.
  * - A `when` that only stated the days and hours states the new ones.
  * - "Within 3 working days" in a form's, service's or tile's sentences follows the time limit.
@@ -18,5 +19,10 @@ enum follow_scope { FOLLOW_EVERYWHERE, FOLLOW_OUTSIDE_FORMS };
 /* Adds to `after` what follows from its differences to `before`. */
 void follow_changes(const json_t *before, json_t *after, enum follow_scope scope,
                     struct arena *arena);
+/* Rewords each promise that is still that of `model`, or the editor's suggestion, for its present
+ * limit. It serves new forms and urgencies, which have no earlier version. `model` may be NULL. */
+void follow_new_limits(const json_t *model, json_t *form, struct arena *arena);
+/* Whether the service opens only the object KIND/ID, and no other service does. */
+bool follow_is_only_way(const json_t *content, const json_t *service, const char *target);
 
 #endif

@@ -109,3 +109,10 @@ bool stated_leads_to(const json_t *link, const char *name)
     return copy_is_of_kind(name, kind) &&
            str_equal(name + strlen(kind) + 1, json_word(link, "ref"));
 }
+
+const char *stated_say_eve(const json_t *event, struct arena *arena)
+{
+    struct bookable times = stated_read_times(event, arena);
+    times.closes_minutes = (int32_t)json_integer_value(json_object_get(event, "closes_minutes"));
+    return rhythm_say_eve(arena, &times);
+}

@@ -21,5 +21,7 @@ json_t *stated_find_entry(const json_t *list, const char *id);
 bool stated_is_same(const json_t *a, const json_t *b, const char *key);
 /* Whether this service or tile opens the object with the name "KIND/ID". */
 bool stated_leads_to(const json_t *link, const char *name);
+/* The time at which an event's booking closes, or NULL unless that is on the day before. */
+const char *stated_say_eve(const json_t *event, struct arena *arena);
 
 #endif

@@ -8,6 +8,7 @@
 #include "hub/form/form.h"
 #include "hub/web/administration/mention_card.h"
 #include "hub/web/administration/parts.h"
+#include "hub/web/administration/steward_offer.h"
 #include "hub/web/login/login.h"
 
 /* The form's value of "works_at" for a colleague of all stations. No station has this id. */
@@ -210,6 +211,7 @@ static enum counter_next show(struct turn *turn, const struct account_form *form
         html_notice(&html, "", html_say(&html, MSG_ADMIN_NOT_ON_LINKED_PHONE));
     }
     if (stored != NULL) {
+        steward_offer_put(&html, stored);
         mention_card_put(&html, stored, false);
         put_access(turn, &html, stored);
     }

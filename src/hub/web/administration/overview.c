@@ -10,6 +10,7 @@
 #include "core/staff/member.h"
 #include "hub/web/administration/mention_card.h"
 #include "hub/web/administration/parts.h"
+#include "hub/web/administration/steward_offer.h"
 #include "lib/db/rehearsal.h"
 #include "service/setup/station.h"
 
@@ -210,6 +211,9 @@ enum counter_next admin_show_overview(struct turn *turn)
     }
     put_head(turn, &html, active_accounts, active_kiosks);
     html_write(&html, "<div class=\"split wide\"><div class=\"stack\">\n");
+    for (size_t i = 0; i < n; i++) {
+        steward_offer_put(&html, &accounts[i]);
+    }
     mention_card_put_departed(&html, station);
     put_accounts(turn, &html, accounts, n);
     admin_put_wardens(turn, &html, station);

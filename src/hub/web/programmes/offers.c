@@ -18,6 +18,11 @@ static const char *lower(struct arena *arena, const char *text)
     return copy;
 }
 
+bool programme_has_words(const char *text, const char *words, struct arena *arena)
+{
+    return strstr(lower(arena, text), lower(arena, words)) != NULL;
+}
+
 /* Whether the text has one of the words, which have spaces between them. A Chinese word may be a
  * part of a longer one. */
 static bool has_word_of(const char *text, const char *words)
@@ -110,6 +115,19 @@ static void put_groups(const struct programme_page *page, struct html *html,
     html_write(html, "</div></div>");
 }
 
+void programme_put_search(const struct programme_page *page, struct html *html, enum msg label,
+                          const char *anchor)
+{
+    html_write(
+        html,
+        "<div class=\"body\"><form class=\"search\" action=\"" COUNTER_ROOT COUNTER_CONTENT
+        "%s\">%s<input type=\"search\" name=\"words\" aria-label=\"%s\" placeholder=\"%s\"%a>",
+        ENCODED(anchor), markup_icon(html, "search"), html_say(html, label), html_say(html, label),
+        html_attribute(html, "value", turn_query(page->turn, "words")));
+    html_hidden(html, "station", page->adoption.station);
+    html_write(html, "</form></div>");
+}
+
 void programme_put_offers(const struct programme_page *page, struct html *html)
 {
     const struct examples *examples = &page->examples;
@@ -117,14 +135,7 @@ void programme_put_offers(const struct programme_page *page, struct html *html)
     const struct programme *chosen = examples_find_programme(examples, group != NULL ? group : "");
     struct query_words words = read_words(examples, lower(html->arena, typed != NULL ? typed : ""));
     html_card_begin(html, (struct web_card){html_say(html, MSG_PROGRAMMES_OPEN), .id = "offers"});
-    html_write(
-        html,
-        "<div class=\"body\"><form class=\"search\" action=\"" COUNTER_ROOT COUNTER_CONTENT
-        "#offers\">%s<input type=\"search\" name=\"words\" aria-label=\"%s\" placeholder=\"%s\"%a>",
-        markup_icon(html, "search"), html_say(html, MSG_PROGRAMMES_FIND),
-        html_say(html, MSG_PROGRAMMES_FIND), html_attribute(html, "value", typed));
-    html_hidden(html, "station", page->adoption.station);
-    html_write(html, "</form></div>");
+    programme_put_search(page, html, MSG_PROGRAMMES_FIND, "#offers");
     size_t mark = html_mark(html);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct programme *one = &examples->programmes[i];

@@ -147,10 +147,16 @@ void programme_begin_form(const struct programme_page *page, struct html *html, 
 
 void programme_put_questions(struct html *html, const struct questions *questions)
 {
-    for (size_t i = 0; i < questions->n; i++) {
-        questions->all[i].is_folded = false;
+    /* The name is the last question, and is shown first. */
+    struct questions shown = *questions;
+    size_t shift = shown.n > 0 && shown.all[shown.n - 1].type == QUESTION_NAME;
+    shown.all = arena_array(html->arena, shown.n, sizeof *shown.all);
+    for (size_t i = 0; i < shown.n; i++) {
+        struct question *one = &shown.all[(i + shift) % shown.n];
+        *one = questions->all[i];
+        one->is_folded = false;
     }
-    question_fields_put(html, questions);
+    question_fields_put(html, &shown);
 }
 
 const char *programme_take_field(const struct programme_page *page, const char *name)

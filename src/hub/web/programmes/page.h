@@ -57,8 +57,23 @@ bool programme_put_obstacles(const struct programme_page *page, struct html *htm
 void programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
                           enum msg message);
 
+/* ---- home_tiles.c ---- */
+
+struct programme_tiles {
+    enum tile_room room[VISITOR_COUNT];
+};
+/* Adds the ticked tiles of the page's programme, and returns the choices that there were. */
+struct programme_tiles programme_add_tiles(const struct programme_page *page, json_t *after);
+void programme_put_tiles(const struct programme_page *page, struct html *html,
+                         const struct programme_tiles *tiles);
+
 /* ---- offers.c, page_start.c, page_change.c and page_stop.c ---- */
 
+/* Whether the text has these words, whatever their case. */
+bool programme_has_words(const char *text, const char *words, struct arena *arena);
+/* Writes a box that searches both the station's programmes and those on offer. */
+void programme_put_search(const struct programme_page *page, struct html *html, enum msg label,
+                          const char *anchor);
 void programme_put_offers(const struct programme_page *page, struct html *html);
 enum counter_next programme_handle_start(const struct programme_page *page);
 enum counter_next programme_handle_change(const struct programme_page *page);

@@ -16,13 +16,15 @@ static const char *make_stamp(const struct questions *questions, struct arena *a
 }
 
 static void put_facts(const struct programme_page *page, struct html *html,
-                      const struct questions *questions, const char *stamp)
+                      const struct questions *questions, const struct programme_tiles *tiles,
+                      const char *stamp)
 {
     programme_begin_form(page, html, "change", stamp);
     html_hidden(html, "change", "1");
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_PROGRAMMES_FACTS)});
     html_write(html, "<div class=\"body stack\">");
     programme_put_questions(html, questions);
+    programme_put_tiles(page, html, tiles);
     html_write(html, "</div><footer>");
     html_button(html,
                 (struct web_button){html_say(html, MSG_EDITOR_TO_REVIEW), .classes = "primary"});
@@ -86,6 +88,9 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     bool is_sent = questions.n > 0 && programme_take_field(page, "change") != NULL &&
                    question_fields_take(turn, &questions);
     bool is_filled = is_sent && questions_fill(&questions, after);
+    objects_update_tiles(page->place.sitting->studio, after, turn->arena);
+    const struct programme_tiles tiles =
+        questions.n > 0 ? programme_add_tiles(page, after) : (struct programme_tiles){0};
     if (is_filled &&
         (json_equal(after, page->adoption.content) ||
          (programme_is_confirmed(page, stamp) &&
@@ -104,7 +109,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     }
     json_decref(after);
     if (questions.n > 0) {
-        put_facts(page, &html, &questions, stamp);
+        put_facts(page, &html, &questions, &tiles, stamp);
     }
     put_objects(page, &html);
     return frame_end(turn, &html);

@@ -260,23 +260,66 @@ static enum filter put_tabs(const struct programme_page *page, struct html *html
     return chosen;
 }
 
+static const char *name_group(const struct html *html, const struct row *row)
+{
+    const struct programme *programme = row->installed->programme;
+    return row->is_unpublished || row->untold > 0 || row->is_in[SHOW_UPDATED]
+               ? text_get(html->lang, MSG_PROGRAMMES_GROUP_WAITING)
+           : row->is_in[SHOW_STOPPED] ? text_get(html->lang, MSG_PROGRAMMES_IS_STOPPED)
+           : programme != NULL        ? programme->group
+                                      : text_get(html->lang, MSG_PROGRAMMES_GROUP_OTHER);
+}
+
+/* Each group is written where its first row is. */
+static void put_groups(const struct programme_page *page, struct html *html, const struct row *rows,
+                       size_t n)
+{
+    bool *is_written = arena_array(html->arena, n, sizeof *is_written);
+    for (size_t first = 0; first < n; first++) {
+        if (is_written[first]) {
+            continue;
+        }
+        const char *group = name_group(html, &rows[first]);
+        html_write(html, "<h2 class=\"group-name\">%s</h2><ul class=\"rows\">\n", group);
+        for (size_t i = first; i < n; i++) {
+            if (str_equal(name_group(html, &rows[i]), group)) {
+                is_written[i] = true;
+                put_row(page, html, &rows[i]);
+            }
+        }
+        html_write(html, "</ul>");
+    }
+}
+
+static bool is_found(const struct programme_page *page, const struct html *html,
+                     const struct row *row, const char *words)
+{
+    const struct installed *one = row->installed;
+    const json_t *first = one->objects_len > 0 ? one->objects[0].json : NULL;
+    const char *text =
+        arena_printf(html->arena, "%s %s %s %s", programme_name(page, one),
+                     one->programme != NULL ? one->programme->name : "", name_group(html, row),
+                     json_text(json_object_get(first, "found_by"), html->lang));
+    return programme_has_words(text, words, html->arena);
+}
+
 static void put_rows(const struct programme_page *page, const json_t *marks, struct html *html)
 {
     struct row *rows = arena_array(html->arena, page->list.len, sizeof *rows);
     size_t n = make_rows(page, marks, html, rows);
     html_write(html, "<div class=\"card\" id=\"installed\">");
     enum filter filter = put_tabs(page, html, rows, n);
-    size_t mark = html_mark(html);
+    const char *words = turn_query(page->turn, "words");
+    programme_put_search(page, html, MSG_PROGRAMMES_FIND_OWN, "");
+    size_t shown = 0;
     for (size_t i = 0; i < n; i++) {
-        if (rows[i].is_in[filter]) {
-            put_row(page, html, &rows[i]);
+        if (rows[i].is_in[filter] && (words == NULL || is_found(page, html, &rows[i], words))) {
+            rows[shown++] = rows[i];
         }
     }
-    struct markup shown = html_cut(html, mark);
-    if (markup_is_empty(shown)) {
+    put_groups(page, html, rows, shown);
+    if (shown == 0) {
         html_write(html, "<p class=\"empty\">%s</p>", html_say(html, MSG_PROGRAMMES_NONE));
-    } else {
-        html_write(html, "<ul class=\"rows\">\n%s</ul>", shown);
     }
     if (page->turn->member.role == MEMBER_HEAD) {
         html_write(html, "<footer><a href=\"" COUNTER_ROOT "%s\">%s</a></footer>",

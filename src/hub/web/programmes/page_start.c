@@ -12,6 +12,7 @@ struct start {
     struct addition addition;
     json_t *roomier; /* the content that it was added to, if the first try left tiles out */
     struct questions questions; /* A programme that restarts has its facts already. */
+    struct programme_tiles tiles;
     bool is_answered;
     const char *stamp; /* "" until it is answered */
 };
@@ -57,6 +58,7 @@ static struct start make_start(const struct programme_page *page, const struct s
         bool is_sent = question_fields_take(page->turn, &start.questions);
         start.is_answered = questions_fill(&start.questions, start.addition.content);
         fit_to_hours(page, kinds, start.addition.content);
+        start.tiles = programme_add_tiles(page, start.addition.content);
         for (size_t i = 0; !is_sent && i < start.questions.n; i++) {
             start.questions.all[i].problem = NULL;
         }
@@ -76,6 +78,7 @@ static void put_form(const struct programme_page *page, struct html *html,
     if (start->questions.n > 0) {
         programme_put_questions(html, &start->questions);
     }
+    programme_put_tiles(page, html, &start->tiles);
     html_write(html, "</div><footer>");
     if (can_add) {
         enum msg label = page->row != NULL ? MSG_PROGRAMMES_RESTART_DO : MSG_PROGRAMMES_ADD;

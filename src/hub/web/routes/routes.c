@@ -11,6 +11,7 @@
 #include "hub/form/upload.h"
 #include "hub/route/passed_link.h"
 #include "hub/web/administration/administration.h"
+#include "hub/web/administration/steward_offer.h"
 #include "hub/web/alarm_chain/alarm_chain.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/data_rights/data_rights.h"
@@ -183,6 +184,7 @@ static const struct route {
     {ADMIN_ROOT "/renew/*", admin_show_renew, admin_take_renew, NAV_ADMIN, 0},
     {ADMIN_ROOT "/end/*", admin_show_end, admin_take_end, NAV_ADMIN, 0},
     {ADMIN_ROOT "/badge/*", admin_show_badge, admin_take_proof, NAV_ADMIN, 0},
+    {STEWARD_OFFER, NULL, steward_offer_take, NAV_ADMIN, ROUTE_NO_DRAFT},
     {ADMIN_ROOT "/enrol", admin_show_enrol, admin_take_enrol, NAV_ADMIN, 0},
     {ADMIN_ROOT "/name/*", admin_show_name, admin_take_name, NAV_ADMIN, 0},
     {ADMIN_ROOT "/kiosk/*", admin_show_kiosk, admin_take_command, NAV_ADMIN, 0},

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/describe.h"
+#include "core/content/facts/stated.h"
 #include "core/content/load/key_forms.h"
 
 /* No visitor reads these keys, and they decide nothing that is promised. */
@@ -204,10 +205,20 @@ static void put_object(struct html *html, const struct wording *wording,
     for (const struct rule *rule = shape->rules; rule < shape->rules + shape->len; rule++) {
         const json_t *old = json_object_get(was, rule->key),
                      *value = json_object_get(now, rule->key);
-        if (value != NULL && !json_equal(old, value) && !str_equal(rule->key, "name") &&
-            !key_list_has(technical_keys, rule->key)) {
+        const char *eve =
+            section->kind == CONTENT_SERIES && was == NULL && str_equal(rule->key, "closes_minutes")
+                ? stated_say_eve(now, html->arena)
+                : NULL;
+        if (eve != NULL) {
+            html_fact(html, html_say(html, MSG_PROGRAMMES_EVE), eve);
+        } else if (value != NULL && !json_equal(old, value) && !str_equal(rule->key, "name") &&
+                   !key_list_has(technical_keys, rule->key)) {
             put_key(html, wording, (struct slot){shape, rule->key, rule}, old, value);
         }
+    }
+    if (was == NULL && section->kind == CONTENT_LENDABLE) {
+        html_fact(html, html_say(html, MSG_PROGRAMMES_ALSO_TOLD),
+                  html_say(html, MSG_PROGRAMMES_LOAN_TERMS));
     }
     struct markup facts = html_cut(html, mark);
     html_card_begin(

@@ -1,0 +1,78 @@
+#include "features/studio/new_promises.h"
+
+#include "core/content/catalogue/promise_words.h"
+#include "core/content/facts/stated.h"
+#include "core/content/load/key_forms.h"
+
+static const char *join(const struct wording *wording, const char *line, const char *more)
+{
+    return line[0] == '\0'   ? more
+           : more[0] == '\0' ? line
+                             : arena_printf(wording->arena, "%s · %s", line, more);
+}
+
+static const char *say_text(const struct wording *wording, const json_t *object, const char *key)
+{
+    return arena_strdup(wording->arena, json_text(json_object_get(object, key), wording->lang));
+}
+
+static const char *say_times(const struct wording *wording, const struct edit *edit)
+{
+    const char *when = say_text(wording, edit->now, "when");
+    if (when[0] != '\0' || json_object_get(edit->now, "repeat") == NULL) {
+        return when;
+    }
+    const struct bookable times = stated_read_times(edit->now, wording->arena);
+    const char *eve = thing_kind(&edit->thing) == CONTENT_SERIES
+                          ? stated_say_eve(edit->now, wording->arena)
+                          : NULL;
+    when = text_in(rhythm_say(wording->arena, &times), wording->lang);
+    return eve != NULL ? text_fmt(wording->arena, wording->lang, MSG_QUESTIONS_BOOK_BY, when, eve)
+                       : when;
+}
+
+static const char *say_loan(const struct wording *wording, const json_t *lendable)
+{
+    const char *unit = json_object_get(lendable, "days") != NULL ? "days" : "hours";
+    json_t *period = json_pack("{ss sO*}", "unit", unit, "n", json_object_get(lendable, unit));
+    const char *length = stated_say_limit(period, wording->lang, wording->arena);
+    json_decref(period);
+    return join(wording,
+                length[0] != '\0'
+                    ? text_fmt(wording->arena, wording->lang, MSG_PROGRAMMES_LOAN_PERIOD, length)
+                    : "",
+                text_get(wording->lang, MSG_PROGRAMMES_LOAN_TERMS));
+}
+
+const char *new_promises_append(const struct wording *wording, const struct station *station,
+                                const struct edit *edit, const char *line)
+{
+    const uint64_t promising = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(QUEUE) |
+                               KIND(REQUEST) | KIND(LENDABLE) | KIND(SUPPLY);
+    enum content_kind kind = thing_kind(&edit->thing);
+    if (!edit_is_whole(edit) || edit->now == NULL || (promising >> kind & 1U) == 0) {
+        return line;
+    }
+    line = join(wording, line, say_times(wording, edit));
+    for (const char *keys = "where cost whom who bring not_done", *key = NULL;
+         (key = key_list_next(&keys, wording->arena)) != NULL;) {
+        line = join(wording, line, say_text(wording, edit->now, key));
+    }
+    json_int_t places = json_integer_value(json_object_get(edit->now, "capacity"));
+    if (kind == CONTENT_SERIES && places > 0) {
+        line = join(wording, line,
+                    text_fmt(wording->arena, wording->lang, MSG_PROGRAMMES_PLACES,
+                             text_number(wording->arena, places)));
+    }
+    const json_t *urgencies = json_object_get(edit->now, "urgencies");
+    for (size_t i = 0; i < json_array_size(urgencies); i++) {
+        line = join(wording, line,
+                    promise_words_fit(station,
+                                      say_text(wording, json_array_get(urgencies, i), "promise"),
+                                      instant_of_day(wording->today, 0), wording->arena));
+    }
+    return join(wording, line,
+                kind == CONTENT_LENDABLE ? say_loan(wording, edit->now)
+                : kind == CONTENT_SUPPLY ? text_get(wording->lang, MSG_QUESTIONS_FREE)
+                                         : "");
+}

@@ -1,0 +1,66 @@
+#include "hub/web/outline/after_publishing.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/edit.h"
+#include "features/publishing/publication.h"
+
+#define RECORD_PATH "record/_/"
+
+static const struct publishing_step {
+    enum content_kind kind;
+    enum msg label, line;
+    const char *path;
+} steps[] = {
+    {CONTENT_LENDABLE, MSG_SETUP_THEN_LABELS, MSG_SETUP_THEN_LABELS_LINE, "/shelf/labels"},
+    {CONTENT_SUPPLY, MSG_SHELF_TITLE, MSG_PROGRAMMES_THEN_STOCK, "/shelf"},
+    {CONTENT_SERIES, MSG_PARTICIPANTS_TITLE, MSG_PROGRAMMES_THEN_LIST, "/sessions"},
+};
+
+static bool is_needed(const struct publishing_step *step, const json_t *edits)
+{
+    bool is = false;
+    for (size_t i = 0; !is && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        is =
+            edit_is_whole(&edit) && edit.now != NULL && thing_kind(&edit.thing) == step->kind &&
+            (step->kind != CONTENT_LENDABLE || str_equal(json_word(edit.now, "lent"), "scanned")) &&
+            (step->kind != CONTENT_SERIES ||
+             json_integer_value(json_object_get(edit.now, "capacity")) > 0);
+    }
+    return is;
+}
+
+static void put_steps(struct html *html, const struct publication *publication)
+{
+    json_t *edits = json_loads(publication->edits, 0, NULL);
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        if (is_needed(&steps[i], edits)) {
+            const struct web_button button = {
+                html_say(html, steps[i].label), .classes = "little",
+                .href = html_address(html->arena, COUNTER_ROOT "%s?station=%s",
+                                     ENCODED(steps[i].path), publication->station)};
+            struct markup content =
+                html_format(html, "<span class=\"grow text\">%s</span>%s",
+                            html_say(html, steps[i].line), markup_button(html, button));
+            html_notice_box(html, (struct web_notice){"next-step", .content = content});
+        }
+    }
+    json_decref(edits);
+}
+
+void after_publishing_put(struct html *html, const struct studio_view *view)
+{
+    enum { RECENT = 3 };
+    const struct publication *all = NULL;
+    size_t n = str_starts(view->path, RECORD_PATH)
+                   ? publication_list(html->store, view->station, RECENT, html->arena, &all)
+                   : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (all[i].state == PUBLICATION_IN_FORCE &&
+            str_starts(view->path + strlen(RECORD_PATH), all[i].id)) {
+            put_steps(html, &all[i]);
+        }
+    }
+}
