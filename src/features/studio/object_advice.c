@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/offer.h"
+#include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
 
 struct advisor {
@@ -161,18 +162,25 @@ static bool leads_to(const json_t *value, const json_t *object, const char *list
     return false;
 }
 
-static void check_way(struct advisor *advisor, const json_t *after, const struct thing *thing)
+static bool lacks_way(const struct mechanism *const *features, const json_t *after,
+                      const struct thing *thing, const json_t *object)
 {
-    const json_t *object = copy_holder(after, thing);
-    const char *list = offer_list_target(advisor->wording->features, thing->kind);
+    const char *list = offer_list_target(features, thing->kind);
     enum content_kind kind = thing_kind(thing);
     /* Home screens list the coming activities, an activity's page offers the queue that is held
      * during it, and the list of services has the forms too. */
     bool is_listed = kind == CONTENT_SERIES || json_object_get(object, "during") != NULL ||
                      (kind == CONTENT_REQUEST && leads_to(after, object, "services"));
-    if ((list != NULL || kind == CONTENT_PAGE) && !is_listed && !leads_to(after, object, list)) {
-        warn(advisor, OBJECT_PATH_HOMES, text_get(advisor->wording->lang, MSG_OBJECTS_NO_WAY));
-    }
+    return (list != NULL || kind == CONTENT_PAGE) && !is_listed && !leads_to(after, object, list);
+}
+
+bool objects_needs_tile(const struct studio *studio, enum content_kind kind)
+{
+    json_t *object = json_pack("{ss}", "id", "?");
+    bool does = lacks_way(studio->features, studio->copy,
+                          &(struct thing){.kind = content_kind_word(kind)}, object);
+    json_decref(object);
+    return does;
 }
 
 size_t objects_advise(const struct wording *wording, const json_t *after, const struct thing *thing,
@@ -180,8 +188,9 @@ size_t objects_advise(const struct wording *wording, const json_t *after, const 
 {
     struct advisor advisor = {wording, out, 0};
     const json_t *object = copy_holder(after, thing);
-    if (copy_holder(wording->copy, thing) == NULL) {
-        check_way(&advisor, after, thing);
+    if (copy_holder(wording->copy, thing) == NULL &&
+        lacks_way(wording->features, after, thing, object)) {
+        warn(&advisor, OBJECT_PATH_HOMES, text_get(wording->lang, MSG_OBJECTS_NO_WAY));
     }
     check_promises(&advisor, json_object_get(earlier, "urgencies"),
                    json_object_get(object, "urgencies"));

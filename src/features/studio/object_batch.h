@@ -17,6 +17,8 @@ json_t *objects_make_room(const struct studio *studio, const json_t *crowded, si
 /* The tiles of each changed object get its new name, line and icon, unless staff gave them their
  * own. */
 void objects_update_tiles(const struct studio *studio, json_t *after, struct arena *arena);
+/* Whether no screen would lead to a new object of this kind. */
+bool objects_needs_tile(const struct studio *studio, enum content_kind kind);
 enum tile_room { TILE_UNWANTED, TILE_FITS, TILE_CROWDED_OUT };
 /* A tile is unwanted if there is no such home screen, it has one already, or none can open the
  * object. */

@@ -36,12 +36,14 @@ set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YI
 yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
-add_test(NAME stations_nearby
-  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_nearby.py
-  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(stations_nearby PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
-yizhan_long_tests(stations_nearby)
-yizhan_test_seconds(10 stations_nearby)
+foreach(name nearby one_form)
+  add_test(NAME stations_${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(stations_${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+  yizhan_long_tests(stations_${name})
+  yizhan_test_seconds(10 stations_${name})
+endforeach()
 
 yizhan_sample(stations_first_week the_point_says_when_staff_are_there
   today_lists_a_confidential_session_by_its_neutral_name the_rest_stop)

@@ -46,6 +46,10 @@ class Nearby(test_programmes.StationTest):
                 "f.a.what": "leak", "f.name": "李梅", "phone": "1390000010%d" % len(room),
                 place + ".at": "estate/" + estate, place + ".building": "3",
                 place + ".unit": unit, place + ".room": room}), says)
+        doors = "".join(text(submit(self.client, self.open("matter/" + row["ticket"]), '/open"'))
+                        for row in self.hub.rows("SELECT ticket FROM report_request"))
+        self.assertIn("3 号楼 12 单元 2806", doors)
+        self.assertIn("3 号楼 7 室", doors)
 
     def check_the_register(self, estate):
         table = pathlib.Path(self.stage.folder, "table.csv")

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "features/studio/object_batch.h"
 #include "hub/web/editor/sheet.h"
 
 enum { YEARS_AHEAD = 50 };
@@ -113,6 +114,25 @@ static const char *find_free_year(const struct sheet *sheet)
     return arena_printf(sheet->arena, "%d", year);
 }
 
+/* An object that visitors could not reach otherwise gets a tile on the main home screen. */
+static void suggest_home(struct sheet *sheet)
+{
+    struct object_home home;
+    if (!key_form_of(sheet->shape).has_tile || !objects_needs_tile(sheet->studio, sheet->kind)) {
+        return;
+    }
+    bool has_residents =
+        objects_find_home(sheet->studio, VISITOR_RESIDENT, sheet->lang, sheet->arena, &home);
+    if ((has_residents ||
+         objects_find_home(sheet->studio, VISITOR_RIDER, sheet->lang, sheet->arena, &home)) &&
+        !home.is_full) {
+        values_set(
+            sheet->values,
+            values_path(sheet->arena, OBJECT_PATH_HOMES, has_residents ? "resident" : "rider"),
+            "1");
+    }
+}
+
 void sheet_note_seen(struct sheet *sheet)
 {
     char *seen = json_dumps(sheet->seen, JSON_COMPACT | JSON_ENSURE_ASCII);
@@ -130,6 +150,7 @@ void sheet_fill(struct sheet *sheet)
         return;
     }
     fill_defaults(sheet, sheet_top(sheet));
+    suggest_home(sheet);
     if (sheet->kind == CONTENT_CALENDAR) {
         values_set(sheet->values, "id", find_free_year(sheet));
     }

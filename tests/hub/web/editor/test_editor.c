@@ -374,7 +374,8 @@ static void test_a_warning_stops_the_saving_once(void)
         {"page", "f.name=须知|f.sections.0.heading=带什么|f.sections.0.body=\uf0b7 身份证",
          "不容易找到"},
         {"request",
-         "f.name=代办|f.line=跑腿|f.fields.0.label=什么事？|f.fields.0.kind=text|f.urgencies.0.within.n=7",
+         "f.name=代办|f.line=跑腿|f.fields.0.label=什么事？|f.fields.0.kind=text|f.urgencies.0.within.n=7"
+         "|f.urgencies.0.promise=2 天办好",
          "和下面的时限不一样"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

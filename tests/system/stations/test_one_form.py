@@ -1,0 +1,116 @@
+"""One form makes a ready-made programme ready, and the pages around it say what follows."""
+
+import re
+
+import ending
+import stations
+from system.stations import test_programmes
+from system.upgrade.users import expect, submit, text
+
+
+class OneForm(test_programmes.StationTest):
+    def review(self, key, **facts):
+        typed = {f"f.{key}.{name}": value for name, value in facts.items()}
+        page = submit(self.client, self.open("programmes/" + key), 'class="ask"',
+                      {**typed, "f.homes.resident": "1"})
+        return submit(self.client, page, 'class="adopt"')
+
+    def read_haircut(self):
+        """Returns the names of its service, event and tile, and its places."""
+        objects, own = self.read_objects(), self.own.id
+        event = objects[f"series/{own}-haircut-day"]
+        tile, = (one for one in objects[f"menu/{own}-resident"]["items"]
+                 if "haircut" in one.get("ref", ""))
+        names = {str(one["name"]) for one in (objects[f"service/{own}-haircut"], event, tile)}
+        return names, event["capacity"]
+
+    def the_haircut_has_one_name(self):
+        review = self.review("services.haircut", name="爱心义剪", days="thu", hours="9:00-11:00",
+                             where="东屋", places="8")
+        self.assertRegex(text(review), "每周四 9:00–11:00 · 东屋 · 免费.*名额 8")
+        self.manager.publish(review)
+        self.assertEqual(self.read_haircut(), ({"爱心义剪"}, 8))
+        self.publish(self.open("programmes/services.haircut"), "change",
+                     {"f.services.haircut.name": "剪头发", "f.services.haircut.places": ""})
+        self.assertEqual(self.read_haircut(), ({"剪头发"}, 12))
+        form = self.open(f"content/series/edit/{self.own.id}-haircut-day")
+        self.manager.publish(submit(self.client, form, 'id="editor"',
+                                    {"f.name": "便民理发", "do": "publish"}))
+        self.assertEqual(self.read_haircut(), ({"便民理发"}, 12))
+
+    def a_loan_shows_its_terms_and_leads_to_labels(self):
+        page = expect(self.open("programmes/lendables.wheelchairs"), "弄丢了不用赔")
+        page = expect(submit(self.client, page, 'class="adopt"'), "弄丢了不用赔")
+        page = submit(self.client, page, 'data-part="publish"')
+        link, = (one for one in page.links if "/labels" in one)
+        expect(self.client.get(link), "轮椅")
+
+    def defaults_raise_no_warning(self):
+        form = {"f.fields.0.label": "什么事", "f.fields.0.kind": "text", "f.urgencies.0.within.n": "5"}
+        for kind, typed, says in (("request", form, "5 个工作日内给您回话"), ("room", {}, "免费"),
+                                  ("supply", {}, "免费"), ("queue", {}, "工作日")):
+            page = submit(self.client, self.open(f"content/{kind}/new"), 'id="editor"',
+                          {"f.name": "试试", "f.line": "来试试", "do": "publish", **typed})
+            submit(self.client, expect(page, says), 'data-part="drop-all"')
+
+    def an_officer_is_offered_for_her_grid(self):
+        grid = self.own.id + "-grid-1"
+        submit(self.client, self.open("admin/add"), 'name="role"',
+               {"name": "周敏", "role": "officer", "grid." + grid: "1"})
+        self.assertNotIn("steward", self.read_objects()["grid/" + grid])
+        self.manager.publish(submit(self.client, self.open("admin"), "写上周敏"))
+        self.assertEqual(self.read_objects()["grid/" + grid]["steward"], "周敏")
+        self.assertNotIn("写上周敏", text(expect(self.open("admin"), "周敏")))
+
+    def the_list_has_groups_and_a_search(self):
+        expect(self.open("content"), ">反映问题</h2>")
+        found = text(self.client.get("/counter/content?words=%E4%BC%9E")).split('id="offers"')[0]
+        self.assertEqual(re.findall(r'"group-name">(\w+)|"open" [^>]*programmes/([\w.]+)', found),
+                         [("借东西", ""), ("", "lendables.umbrellas")])
+
+    def tabs_stay_in_their_section(self):
+        def list_links(page, nav):
+            markup = "".join(re.findall(f'<nav class="{nav}.*?</nav>', text(page), re.S))
+            return re.findall(r'href="([^"]+)"', markup)
+        tried = []
+        for entry in list_links(self.open("content"), "side"):
+            tabs = list_links(self.client.get(entry), "sections")
+            tried += tabs
+            for tab in tabs:
+                self.assertEqual(list_links(self.client.get(tab), "sections"), tabs, tab)
+        self.assertIn("/counter/content/series", tried)
+
+    def test_a_first_day(self):
+        self.begin(stations.CENTRE)
+        for step in (self.defaults_raise_no_warning, self.the_haircut_has_one_name,
+                     self.a_loan_shows_its_terms_and_leads_to_labels,
+                     self.an_officer_is_offered_for_her_grid,
+                     self.the_list_has_groups_and_a_search, self.tabs_stay_in_their_section):
+            with self.subTest(step.__name__):
+                step()
+
+    def test_the_canteen_takes_orders_until_its_hour_on_the_day_before(self):
+        self.begin(stations.CENTRE)
+        review = self.review("series.canteen", days="working-day", hours="11:00-12:30",
+                             where="一楼", cost="8", deadline="10:05")
+        self.manager.publish(expect(review, "前一天 10:05 前预约 · 一楼 · 8 元"))
+        self.publish(self.open("programmes/series.canteen"), "change",
+                     {"f.series.canteen.hours": "11:30-13:00"})
+        canteen, self.kiosk = self.own.id + "-canteen", self.own.start_kiosk()
+        self.assertIn("11:30–13:00，前一天 10:05 前预约", self.tap("menu." + canteen).text())
+        self.kiosk.stop()
+        page = self.open("new/book/" + canteen)
+        session = next(one for form in page.forms for one in form.fields.get("f.session", ()))
+        self.assertRegex(session, "2027-?01-?13")
+        order = {"f.session": session, "f.seats": "2", "f.name": "李梅"}
+        submit(self.client, page, "f.session", order)
+        page = self.open("new/book/" + canteen)
+        self.stage.clocks.pass_s(6 * 60)
+        expect(submit(self.client, page, "f.session", {**order, "f.name": "王芳"}), "截止")
+        kitchen = text(self.open("participants/" + session))
+        self.assertRegex(kitchen, r"(?s)2\D{1,8}40.*李梅")
+        self.assertNotIn("王芳", kitchen)
+
+
+if __name__ == "__main__":
+    ending.main()
