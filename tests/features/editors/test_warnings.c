@@ -138,7 +138,7 @@ static const struct claim rows[] = {
      "wait 76;sees 2月8日;tap #visitor.elder;tap #menu.queue;sees A1;"},
     {MSG_ON_SCREEN_SWAPPED, "set request property 'name':{'zh':'Stair trouble','en':'楼院问题'};"
      PUBLISH "tap #menu.report;sees Stair trouble;"},
-    {MSG_ON_SCREEN_OTHER_TERM, URGENCY "'promise':'3 个工作日内办好',"
+    {MSG_ON_SCREEN_OTHER_TERM, URGENCY "'promise':'2 个工作日内办好',"
      "'within':{'unit':'working-days','n':1}}];" PUBLISH REPORT "slip;sees 明天;"},
     {MSG_HOURS_STRANDED_LINE, REPORT "slip;sees 11月27日;set station demo 'hours':null,"
      "'week':{'mon':{'open':'8:30-20:00','staffed':'8:30-12:00'}};" PUBLISH "slip;lacks 11月27日;sees 等待接单;"},

@@ -18,6 +18,8 @@
 #define EDITOR_FOLLOW COUNTER_CONTENT ".follow"
 /* The page that lists all kinds. */
 #define EDITOR_SETTINGS "/settings"
+/* The page on which a running station lists its estates and streets. */
+#define EDITOR_NEARBY "/nearby"
 
 turn_handler editor_show_kinds, editor_show, editor_take, editor_follow;
 

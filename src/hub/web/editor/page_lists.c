@@ -331,8 +331,18 @@ enum counter_next editor_show_list(const struct editor_place *place)
     frame_begin(turn, &html, title, "editing column");
     place_begin_head(
         place, &html,
-        arena_printf(turn->arena, EDITOR_SETTINGS "?station=%s", place->sitting->station),
+        place->kind == CONTENT_SERIES
+            ? NULL
+            : arena_printf(turn->arena, EDITOR_SETTINGS "?station=%s", place->sitting->station),
         text_get(turn->lang, MSG_PROGRAMMES_SETTINGS), title);
+    if ((place->kind == CONTENT_ESTATE || place->kind == CONTENT_ROAD) &&
+        turn->member.role == MEMBER_HEAD) {
+        html_button(&html,
+                    (struct web_button){
+                        html_say(&html, MSG_NEARBY_SEVERAL),
+                        .href = html_address(turn->arena, COUNTER_ROOT EDITOR_NEARBY "?station=%s",
+                                             place->sitting->station)});
+    }
     html_write(&html, "%s</div>\n", make_add(place, &html, true));
     editor_put_unpublished(place, &html);
     html_write(&html, "<div class=\"card content-list\">");

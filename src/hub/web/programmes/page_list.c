@@ -146,7 +146,8 @@ static const char *say_line(const struct programme_page *page, struct html *html
     }
     struct questions questions = questions_list(&page->examples, one->programme, html->lang);
     questions_read(&questions, page->adoption.content);
-    const char *own = questions.n == 0 ? summarise(html, one->objects[0].json) : "";
+    bool has_facts = questions.n > 0 && questions.all[0].type != QUESTION_NAME;
+    const char *own = !has_facts ? summarise(html, one->objects[0].json) : "";
     return own[0] != '\0' ? own : questions_summarise(&questions, page->adoption.content);
 }
 

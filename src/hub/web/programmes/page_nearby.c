@@ -1,9 +1,9 @@
 /* Asks a running station the wizard's question about estates and streets. */
 #include "base/str.h"
 #include "hub/form/form.h"
+#include "hub/web/editor/editor.h"
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/nearby_fields.h"
-#include "hub/web/setup/setup.h"
 
 /* Returns the only grid or the chosen one, or else NULL. */
 static const char *find_grid(const json_t *grids, const char *chosen)
@@ -36,7 +36,7 @@ static void put_grids(struct html *html, const json_t *grids, const char *chosen
 static void put_form(const struct editor_place *place, struct html *html,
                      const struct nearby *nearby, const json_t *grids, const char *grid)
 {
-    html_form(html, SETUP_NEARBY, "card");
+    html_form(html, EDITOR_NEARBY, "card");
     html_hidden(html, "station", place->sitting->station);
     html_write(html, "<div class=\"body stack\"><p>%s</p>", html_say(html, MSG_NEARBY_LINE));
     nearby_fields_put(html, nearby, true);

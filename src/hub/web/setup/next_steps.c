@@ -7,6 +7,7 @@
 #include "features/escalation/reach.h"
 #include "features/lending/content.h"
 #include "features/notifications/pages.h"
+#include "hub/web/editor/editor.h"
 #include "hub/web/frame.h"
 #include "hub/web/setup/setup.h"
 #include "hub/web/usage.h"
@@ -48,7 +49,7 @@ static const struct step {
     {has_colleagues, "/admin/add", "users", MSG_SETUP_THEN_STAFF, MSG_SETUP_THEN_STAFF_LINE},
     {has_channel, COUNTER_LEDGER "/" MESSAGES_CHANNELS, "talk", MSG_SETUP_THEN_ALARMS,
      MSG_SETUP_THEN_ALARMS_LINE},
-    {has_places, SETUP_NEARBY, "building", MSG_NEARBY_TITLE, MSG_NEARBY_LINE},
+    {has_places, EDITOR_NEARBY, "building", MSG_NEARBY_TITLE, MSG_NEARBY_LINE},
 };
 
 enum { STEPS = sizeof steps / sizeof steps[0] };

@@ -8,8 +8,6 @@
 #define SETUP_ROOT "/setup"
 #define SETUP_FOLLOW SETUP_ROOT "/follow"
 #define SETUP_DONE SETUP_ROOT "/done"
-/* The page on which a running station lists its estates and streets. */
-#define SETUP_NEARBY "/nearby"
 
 /* Leads to the first step, or says who can start a station. */
 turn_handler setup_show_start;
