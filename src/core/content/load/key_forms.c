@@ -70,7 +70,7 @@ static const struct key_form forms[] = {
      .explains = true},
     {"roster", .front = "name | posts | courses | routines | abilities | backgrounds | requests",
      .defaults = "posts=+ backgrounds=+", .explains = true},
-    {"care", .front = "kinds | notes | needs | abilities | agreement | erase_days",
+    {"care", .front = "kinds | duty_calls | notes | needs | abilities | agreement | erase_days",
      .defaults = "kinds=+ needs=+ abilities=+ erase_days=90", .explains = true},
     {"hardship", .front = "name line | found_by | in_public", .explains = true},
     {"emergency", .front = "alarms | responses | stock | neighbours", .defaults = "alarms=+",
