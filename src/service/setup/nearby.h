@@ -4,8 +4,8 @@
  *     武江北路：惠民路口、菜市场   a street and its landmarks
  *
  * A landmark that names another of the streets is their crossing. */
-#ifndef SERVICE_EDITOR_NEARBY_H
-#define SERVICE_EDITOR_NEARBY_H
+#ifndef SERVICE_SETUP_NEARBY_H
+#define SERVICE_SETUP_NEARBY_H
 
 #include <jansson.h>
 

@@ -163,7 +163,7 @@ class Growing(StationTest):
         self.stage.clocks.pass_s(2 * 24 * 3600)
         self.client.sign_in(self.own.manager)
         stage.wait_until(lambda: "已排好" not in text(self.open("content")), "the last day to end")
-        self.assertEqual(text(expect(self.open("content"), "榕树厅")).count("已停办"), 2)
+        self.assertEqual(text(expect(self.open("content"), "榕树厅")).count("已停办</span>"), 2)
         self.assertNotIn(f"lendable/{self.own.id}-umbrellas", self.read_objects())
         self.assertEqual(self.read_objects()[menu], tiles)
         expect(self.open("programmes/" + tried), "老李")

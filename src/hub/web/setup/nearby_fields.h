@@ -1,6 +1,6 @@
 /* The two lists of service/setup/nearby.h as fields of a form. */
-#ifndef HUB_WEB_EDITOR_NEARBY_FIELDS_H
-#define HUB_WEB_EDITOR_NEARBY_FIELDS_H
+#ifndef HUB_WEB_SETUP_NEARBY_FIELDS_H
+#define HUB_WEB_SETUP_NEARBY_FIELDS_H
 
 #include "hub/html/components.h"
 #include "service/setup/nearby.h"
