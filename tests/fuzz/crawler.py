@@ -190,8 +190,9 @@ class Crawler:
             return self.random.choice(("1", "2", "3", "101"))
         if "find" in control["name"]:
             return self.random.choice(("王", "臧", "0001", "纺机", "漏水", TYPED))
-        moments = {"____-__-__": self.hub.stage.clocks.now().date().isoformat(), "__:__": "09:30"}
-        return moments.get(control.get("placeholder"), "%s%05d" % (TYPED, self.texts))
+        if "data-moment" in control:
+            return control.get("data-today", "09:30")
+        return "%s%05d" % (TYPED, self.texts)
 
     def answer(self, form):
         return answer_form(form, self.random, self.make_text)

@@ -4,12 +4,12 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/domain/calendar.h"
 #include "core/pages/steps.h"
+#include "core/parse/moment.h"
 
 #define DIGITS "0123456789"
 
-enum { NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64, YEAR_FIRST = 1900, YEAR_LAST = 2199 };
+enum { NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64 };
 
 bool ledger_value_has(const char *value, const char *id)
 {
@@ -39,60 +39,6 @@ static char *drop(struct arena *arena, const char *text, const char *letters)
     return kept;
 }
 
-static int read_digits(const char *text, size_t len)
-{
-    int number = 0;
-    for (size_t i = 0; i < len; i++) {
-        number = number * 10 + text[i] - '0';
-    }
-    return number;
-}
-
-/* Reads n numbers, of which the first has at most `first` digits and the others two. They are
- * written without anything between them, or with signs or Chinese characters, but no letters. */
-static bool read_numbers(const char *text, size_t first, int *numbers, size_t n)
-{
-    size_t len = strlen(text), tail = 2 * (n - 1);
-    if (strspn(text, DIGITS) == len) {
-        if (len <= tail || len > tail + first) {
-            return false;
-        }
-        numbers[0] = read_digits(text, len - tail);
-        for (size_t i = 1; i < n; i++) {
-            numbers[i] = read_digits(text + len - tail + 2 * (i - 1), 2);
-        }
-        return true;
-    }
-    for (size_t i = 0; i < n; i++) {
-        size_t digits = strspn(text, DIGITS);
-        if (digits == 0 || digits > (i == 0 ? first : 2)) {
-            return false;
-        }
-        numbers[i] = read_digits(text, digits);
-        for (text += digits;
-             *text != '\0' && ((unsigned char)*text >= 0x80 || strchr(" -./:", *text) != NULL);) {
-            text++;
-        }
-    }
-    return *text == '\0';
-}
-
-static const char *read_date(struct ledger_call *call, const char *text)
-{
-    int n[3];
-    return read_numbers(text, 4, n, 3) && n[0] >= YEAR_FIRST && n[0] <= YEAR_LAST &&
-                   date_is_valid((struct date){.year = n[0], .month = n[1], .day = n[2]})
-               ? LP(call, "%04d-%02d-%02d", n[0], n[1], n[2])
-               : NULL;
-}
-
-static const char *read_time(struct ledger_call *call, const char *text)
-{
-    int n[2];
-    return read_numbers(text, 2, n, 2) && n[0] < 24 && n[1] < 60 ? LP(call, "%02d:%02d", n[0], n[1])
-                                                                 : NULL;
-}
-
 static void read_text(struct ledger_call *call, struct ledger_field *field, const char *typed)
 {
     typed += strspn(typed, " ");
@@ -105,12 +51,12 @@ static void read_text(struct ledger_call *call, struct ledger_field *field, cons
     if (len == 0) {
         return;
     }
-    if (field->kind == LEDGER_FIELD_DATE) {
-        value = read_date(call, drop(call->arena, value, ""));
-        field->error = value == NULL ? LT(call, MSG_FIELDS_BAD_DATE) : NULL;
-    } else if (field->kind == LEDGER_FIELD_TIME) {
-        value = read_time(call, drop(call->arena, value, ""));
-        field->error = value == NULL ? LT(call, MSG_FIELDS_BAD_TIME) : NULL;
+    if (field->kind == LEDGER_FIELD_DATE || field->kind == LEDGER_FIELD_TIME) {
+        day_number today = day_of_instant(call->now);
+        field->error =
+            moment_respell(field->kind == LEDGER_FIELD_DATE ? MOMENT_DAY : MOMENT_TIME,
+                           field->is_past ? moment_look_back(today) : moment_look_ahead(today),
+                           call->lang, call->arena, &value);
     } else {
         if (is_number || field->kind == LEDGER_FIELD_CODE) {
             value = drop(call->arena, value, field->kind == LEDGER_FIELD_PHONE ? " -" : " ");

@@ -25,7 +25,7 @@ enum ledger_field_kind {
     LEDGER_FIELD_NUMBER, /* digits; `most` counts them */
     LEDGER_FIELD_PHONE,  /* digits; the feature checks that they are a phone number */
     LEDGER_FIELD_DATE,   /* the value is "2026-01-20", however it was typed */
-    LEDGER_FIELD_TIME,   /* the value is "09:30" */
+    LEDGER_FIELD_TIME,   /* the value is "09:30", up to "24:00" */
     LEDGER_FIELD_CODE,   /* a scanned or typed code; the value has no spaces */
     LEDGER_FIELD_SECRET, /* for browsers only: hidden, and never kept in a draft or shown again */
     LEDGER_FIELD_ONE,    /* the value is the id of one option */
@@ -50,6 +50,7 @@ struct ledger_field {
     bool is_default; /* `stored` is only a suggestion, so a change to it is not pointed out */
     int most;        /* characters; 0: LEDGER_TEXT_MOST, or what the kind needs */
     bool is_optional;
+    bool is_past; /* LEDGER_FIELD_DATE: a date without a year is the last such day, not the next */
     /* A kiosk asks for the required fields that have no value, and in a new record for optional
      * ones with this. The others are rows among the answers, which can be touched. */
     bool is_prompted;

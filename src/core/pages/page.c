@@ -118,6 +118,7 @@ void ledger_place_take(const json_t *question, struct ledger_place *out)
     (void)str_copy(out->station, sizeof out->station, row_text(question, "station"));
     (void)str_copy(out->path, sizeof out->path, ledger_path_is_good(path) ? path : "");
     out->lacks_closures = row_int(question, "content_keys") <= LATER_KEYS_OF_8F451BA1;
+    out->lacks_during = row_int(question, "content_keys") <= LATER_KEYS_OF_980583E1;
     out->keeps_few = row_int(question, "typed_most") < LEDGER_TYPED_MAX;
     json_object_foreach(typed, name, text)
     {

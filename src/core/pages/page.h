@@ -59,6 +59,7 @@ struct ledger_place {
     bool keeps_few;      /* the kiosk that asks keeps only LEDGER_TYPED_FIRST of them */
     bool lacks_closures; /* That kiosk would refuse to publish a `closure`, or a duty with
                             `attends`. */
+    bool lacks_during;   /* It would refuse `during`, and a duty without hours or a phone. */
 };
 
 /* What a touch does: an op that the member signs. */

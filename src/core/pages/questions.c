@@ -191,7 +191,10 @@ static void ask_text(const struct asking *asking, const struct ledger_field *fie
         input.kind = LEDGER_NUMBER;
         input.most = is_date ? DATE_DIGITS : TIME_DIGITS;
         input.text = keep_digits(call, field->value);
-        call->page.outline.line = LT(call, is_date ? MSG_FIELDS_DATE_HINT : MSG_FIELDS_TIME_HINT);
+        struct date today = date_of_day(day_of_instant(call->now));
+        call->page.outline.line =
+            is_date ? LF(call, MSG_MOMENT_DAY_DIGITS, LP(call, "%02d%02d", today.month, today.day))
+                    : LT(call, MSG_FIELDS_TIME_HINT);
     }
     call->page.input = input;
 }

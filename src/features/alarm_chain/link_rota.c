@@ -104,7 +104,8 @@ struct chain_link link_judge_rota(const struct chain_question *question, const s
 
 static bool can_dial(const struct chain_question *question, const struct on_duty *duty)
 {
-    return phone_is_national(duty->phone) || staff_phone_is_known(question->store, duty->member);
+    return (!duty->is_unanswered && phone_is_national(duty->phone)) ||
+           staff_phone_is_known(question->store, duty->member);
 }
 
 static bool find_undialable(const struct chain_question *question, instant at,

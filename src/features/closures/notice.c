@@ -2,6 +2,8 @@
 #include <inttypes.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/during.h"
+#include "core/pages/form.h"
 #include "features/closures/pages.h"
 #include "features/publishing/page_edit.h"
 
@@ -80,15 +82,73 @@ bool closures_is_same_time(const struct closure *a, const struct closure *b, ins
     return a->until == b->until && (a->from == b->from || (a->from <= now && b->from <= now));
 }
 
-struct ledger_deed *closures_publish(struct ledger_call *call, const struct closure *closure,
-                                     const char *sentence)
+const struct notice *closures_find(const struct ledger_call *call, const char *id)
 {
+    for (size_t i = 0; i < call->catalogue->notices_len; i++) {
+        const struct notice *notice = &call->catalogue->notices[i];
+        if (str_equal(notice->id, id) && notice->closure != NULL &&
+            notice->closure->until > call->now && str_equal(notice->station, call->station)) {
+            return notice;
+        }
+    }
+    return NULL;
+}
+
+bool closures_keeps_session(const struct closure_draft *draft, const struct session_change *change)
+{
+    return draft->replaced != NULL && closure_ids_have(change->during, draft->replaced->id) &&
+           change->starts_at < draft->closure.until && draft->closure.from < change->ends_at;
+}
+
+/* No editor may change `during`, so the object is replaced by one with a new id. */
+static void add_during(struct page_edit *edit, struct thing thing, struct closure_ids was,
+                       const char *closure)
+{
+    char id[CONTENT_NAME_MAX + 1];
+    json_t *object = json_deep_copy(copy_object(edit->after, thing.kind, thing.id));
+    json_t *during = was.n > 0 ? during_make_json(was) : json_array();
+    json_array_append_new(during, json_string(closure));
+    edit_make_id(thing.kind, thing.id, closure, id);
+    json_object_set_new(object, "during", during);
+    json_object_set_new(object, "id", json_string(id));
+    json_object_del(object, "order");
+    (void)copy_set(edit->after, &thing, NULL);
+    (void)copy_set(edit->after, &(struct thing){thing.kind, id, "", ""}, object);
+    json_decref(object);
+}
+
+static void add_exceptions(struct page_edit *edit, const struct closure_draft *draft,
+                           const char *id)
+{
+    const struct catalogue *catalogue = edit->call->catalogue;
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        const struct duty *duty = &catalogue->duties[i];
+        if (ledger_value_has(draft->duties, duty->id)) {
+            add_during(edit, (struct thing){"duty", duty->id, "", ""}, duty->during, id);
+        }
+    }
+    for (size_t i = 0; i < catalogue->changes_len; i++) {
+        const struct session_change *change = &catalogue->changes[i];
+        if (closures_keeps_session(draft, change)) {
+            add_during(edit, (struct thing){"change", change->id, "", ""}, change->during, id);
+        }
+    }
+}
+
+struct ledger_deed *closures_publish(struct ledger_call *call, const struct closure_draft *draft)
+{
+    const struct closure *closure = &draft->closure;
+    const char *sentence = draft->sentence;
     struct page_edit edit = page_edit_begin(call);
     char id[CONTENT_NAME_MAX + 1];
     edit_make_id(
         "notice", call->station,
         LP(call, "closure %" PRId64 " %" PRId64, call->catalogue->revision, closure->until), id);
     remove_outdated(&edit, closure);
+    if (draft->replaced != NULL) {
+        set_notice(&edit, draft->replaced->id, NULL);
+    }
+    add_exceptions(&edit, draft, id);
     set_notice(&edit, id,
                json_pack("{ss ss ss so so* so so so}", "id", id, "station", call->station, "kind",
                          "closed", "title",

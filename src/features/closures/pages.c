@@ -4,19 +4,20 @@
 
 #include "base/str.h"
 #include "core/pages/form.h"
+#include "core/parse/moment.h"
+#include "core/parse/value.h"
 #include "core/store/mechanism.h"
 #include "features/publishing/page_edit.h"
 #include "features/publishing/publication.h"
 
-static const char *make_path(struct ledger_call *call, instant from, instant until)
+static const char *make_path(struct ledger_call *call, instant from, instant until,
+                             const struct notice *changed)
 {
+    if (changed != NULL) {
+        return LP(call, "closures/%s/%" PRId64 "/%" PRId64 "/%s",
+                  changed->closure->is_shut ? "shut" : "away", from, until, changed->id);
+    }
     return LP(call, "closures/away/%" PRId64 "/%" PRId64, from, until);
-}
-
-static bool is_coming(const struct ledger_call *call, const struct notice *notice)
-{
-    return notice->closure != NULL && notice->closure->until > call->now &&
-           str_equal(notice->station, call->station);
 }
 
 static enum msg name_ending(const struct ledger_call *call, const struct notice *notice)
@@ -42,6 +43,10 @@ static void put_coming(struct ledger_call *call)
                              .label = closures_say(notice->closure, call->lang, call->arena),
                              .line = text_in(notice->body, call->lang)});
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                               .id = LP(call, "change.%d", n),
+                                               .label = LT(call, MSG_CLOSURE_CHANGE),
+                                               .go = LP(call, "closures/other/%s", notice->id)});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                .id = LP(call, "end.%d", n),
                                                .label = LT(call, name_ending(call, notice)),
                                                .go = LP(call, "closures/end/%s", notice->id)});
@@ -62,7 +67,7 @@ static void show_days(struct ledger_call *call)
                              .label = i > 0 ? text_day(call->arena, call->lang, from)
                                             : LT(call, MSG_CLOSURE_REST_OF_TODAY),
                              .tag = i == 1 ? LT(call, MSG_DAY_TOMORROW) : NULL,
-                             .go = make_path(call, from, instant_of_day(today + i + 1, 0))});
+                             .go = make_path(call, from, instant_of_day(today + i + 1, 0), NULL)});
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "day.other",
@@ -72,40 +77,61 @@ static void show_days(struct ledger_call *call)
 
 /* ---- other days or hours ---- */
 
-static const char *ask(struct ledger_call *call, enum ledger_field_kind kind, const char *name,
-                       enum msg label, const char *if_empty)
+/* `was` is the moment that the closure has so far, or 0. */
+static const char *ask(struct ledger_call *call, struct ledger_field field, instant was)
 {
-    return ledger_field(call, (struct ledger_field){.kind = kind,
-                                                    .name = name,
-                                                    .label = LT(call, label),
-                                                    .hint = if_empty,
-                                                    .is_optional = if_empty != NULL,
-                                                    .width = 2});
-}
-
-static instant read_moment(struct ledger_call *call, const char *date, const char *clock,
-                           int32_t otherwise_s)
-{
-    instant at = 0;
-    if (clock[0] == '\0' || !minute_read(LP(call, "%s %s", date, clock), &at)) {
-        at = minute_read(LP(call, "%s 00:00", date), &at) ? at + otherwise_s : 0;
+    if (was != 0 && field.kind == LEDGER_FIELD_DATE) {
+        field.stored = moment_write_day(day_of_instant(was), call->arena);
+    } else if (was != 0 && second_of_instant(was) != 0) {
+        field.stored = moment_write_time(second_of_instant(was), call->arena);
     }
-    return at;
+    field.is_optional = field.hint != NULL;
+    field.width = 2;
+    return ledger_field(call, field);
 }
 
-static void show_other(struct ledger_call *call)
+static instant read_moment(const char *day, const char *clock, int32_t otherwise_s)
 {
-    ledger_form(call, MSG_CLOSURE_TITLE, NULL);
-    ledger_title(call, LT(call, MSG_CLOSURE_OTHER), NULL);
-    const char *first = ask(call, LEDGER_FIELD_DATE, "first", MSG_KEY_CLOSURE_FIRST, NULL);
-    const char *starts = ask(call, LEDGER_FIELD_TIME, "starts", MSG_KEY_CLOSURE_STARTS,
-                             LT(call, MSG_KEY_HINT_CLOSURE_STARTS));
+    struct date date;
+    int32_t second = 0;
+    if (!date_parse(day, &date)) {
+        return 0;
+    }
+    return instant_of_day(day_of_date(date),
+                          typed_clock(clock, &second) == TYPED_READ ? second : otherwise_s);
+}
+
+/* `changed` is NULL for a new closure. */
+static void show_other(struct ledger_call *call, const struct notice *changed)
+{
+    const struct closure was = changed != NULL ? *changed->closure : (struct closure){0};
+    ledger_form(call, MSG_CLOSURE_TITLE,
+                changed != NULL ? LP(call, "closures/other/%s", changed->id) : NULL);
+    ledger_title(call,
+                 changed != NULL ? closures_say(&was, call->lang, call->arena)
+                                 : LT(call, MSG_CLOSURE_OTHER),
+                 NULL);
+    const char *first = ask(
+        call,
+        (struct ledger_field){LEDGER_FIELD_DATE, "first", .label = LT(call, MSG_KEY_CLOSURE_FIRST)},
+        was.from);
+    const char *starts =
+        ask(call,
+            (struct ledger_field){LEDGER_FIELD_TIME, "starts", LT(call, MSG_KEY_CLOSURE_STARTS),
+                                  .hint = LT(call, MSG_KEY_HINT_CLOSURE_STARTS)},
+            was.from);
     const char *last =
-        ask(call, LEDGER_FIELD_DATE, "last", MSG_KEY_NOTICE_UNTIL, LT(call, MSG_CLOSURE_LAST_HINT));
-    const char *ends = ask(call, LEDGER_FIELD_TIME, "ends", MSG_KEY_CLOSURE_ENDS,
-                           LT(call, MSG_KEY_HINT_CLOSURE_ENDS));
-    instant from = read_moment(call, first, starts, 0),
-            until = read_moment(call, last[0] != '\0' ? last : first, ends, DAY_S);
+        ask(call,
+            (struct ledger_field){LEDGER_FIELD_DATE, "last", LT(call, MSG_KEY_NOTICE_UNTIL),
+                                  .hint = LT(call, MSG_CLOSURE_LAST_HINT)},
+            changed != NULL ? was.until - 1 : 0);
+    const char *ends =
+        ask(call,
+            (struct ledger_field){LEDGER_FIELD_TIME, "ends", LT(call, MSG_KEY_CLOSURE_ENDS),
+                                  .hint = LT(call, MSG_KEY_HINT_CLOSURE_ENDS)},
+            was.until);
+    instant from = read_moment(first, starts, 0),
+            until = read_moment(last[0] != '\0' ? last : first, ends, DAY_S);
     const char *problem = ledger_form_is_good(call) ? closures_check_time(call, from, until) : NULL;
     if (problem != NULL) {
         ledger_field_error(call,
@@ -118,7 +144,7 @@ static void show_other(struct ledger_call *call)
                          .kind = OUTLINE_MAIN,
                          .id = "closure.next",
                          .label = LT(call, MSG_CLOSURE_NEXT),
-                         .go = make_path(call, from > 0 ? from : 0, until > 0 ? until : 0),
+                         .go = make_path(call, from > 0 ? from : 0, until > 0 ? until : 0, changed),
                          .submits = true});
 }
 
@@ -126,20 +152,17 @@ static void show_other(struct ledger_call *call)
 
 static bool show_end(struct ledger_call *call)
 {
-    for (size_t i = 0; i < call->catalogue->notices_len; i++) {
-        const struct notice *notice = &call->catalogue->notices[i];
-        if (is_coming(call, notice) && str_equal(notice->id, call->args[1])) {
-            ledger_title(call, closures_say(notice->closure, call->lang, call->arena), NULL);
-            ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_END_NOTE),
-                        LT(call, MSG_CLOSURE_END_LINE));
-            ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                                   .id = "closure.end",
-                                                   .label = LT(call, name_ending(call, notice)),
-                                                   .deed = closures_end(call, notice)});
-            return true;
-        }
+    const struct notice *notice = closures_find(call, call->args[1]);
+    if (notice != NULL) {
+        ledger_title(call, closures_say(notice->closure, call->lang, call->arena), NULL);
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_END_NOTE),
+                    LT(call, MSG_CLOSURE_END_LINE));
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "closure.end",
+                                               .label = LT(call, name_ending(call, notice)),
+                                               .deed = closures_end(call, notice)});
     }
-    return false;
+    return notice != NULL;
 }
 
 /* ---- the ledger ---- */
@@ -163,7 +186,9 @@ static bool show(struct ledger_call *call)
     } else if (page[0] == '\0') {
         show_days(call);
     } else if (str_equal(page, "other")) {
-        show_other(call);
+        const struct notice *changed = closures_find(call, call->args[1]);
+        show_other(call, changed);
+        return changed != NULL || call->args[1][0] == '\0';
     } else {
         return str_equal(page, "end") ? show_end(call) : closures_show_review(call);
     }

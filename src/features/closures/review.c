@@ -9,6 +9,7 @@
 #include "features/closures/pages.h"
 #include "features/escalation/reach.h"
 #include "features/lending/loan_list.h"
+#include "features/publishing/page_edit.h"
 
 enum { SENTENCE_MOST = 60, ROWS_MAX = 40, DATES_MAX = 6 };
 
@@ -238,13 +239,20 @@ static void put_warnings(struct ledger_call *call, const struct station *station
 static const struct notice *put_others(struct ledger_call *call, const struct station *station,
                                        const struct closure *closure)
 {
-    const struct notice *replaced = NULL;
+    const struct notice *changed = closures_find(call, call->args[3]), *replaced = changed;
+    if (changed != NULL) {
+        ledger_note(call, OUTLINE_INFO,
+                    LF(call, MSG_CLOSURE_REPLACES, text_in(changed->title, call->lang)), NULL);
+    }
     const struct notice **all =
         station_list_closures(station, closure->from > call->now ? closure->from : call->now,
                               closure->until, call->arena);
     for (size_t i = 0; all[i] != NULL; i++) {
+        if (str_equal(all[i]->id, call->args[3])) {
+            continue;
+        }
         bool replaces = closures_is_same_time(all[i]->closure, closure, call->now);
-        replaced = replaces ? all[i] : replaced;
+        replaced = replaces && changed == NULL ? all[i] : replaced;
         if (replaces || i < DATES_MAX) {
             ledger_note(call, OUTLINE_CAUTION,
                         LF(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
@@ -255,14 +263,20 @@ static const struct notice *put_others(struct ledger_call *call, const struct st
     return replaced;
 }
 
+static const char *make_path(struct ledger_call *call, const char *word)
+{
+    return LP(call, "closures/%s/%s/%s%s%s", word, call->args[1], call->args[2],
+              call->args[3][0] != '\0' ? "/" : "", call->args[3]);
+}
+
 static void put_tab(struct ledger_call *call, const char *word, enum msg label)
 {
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_TAB,
-                         .id = LP(call, "closure.%s", word),
-                         .label = LT(call, label),
-                         .state = str_equal(call->args[0], word) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                         .go = LP(call, "closures/%s/%s/%s", word, call->args[1], call->args[2])});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
+                                           .id = LP(call, "closure.%s", word),
+                                           .label = LT(call, label),
+                                           .state = str_equal(call->args[0], word) ? OUTLINE_CHOSEN
+                                                                                   : OUTLINE_PLAIN,
+                                           .go = make_path(call, word)});
 }
 
 bool closures_show_review(struct ledger_call *call)
@@ -272,22 +286,29 @@ bool closures_show_review(struct ledger_call *call)
     if ((!closure.is_shut && !str_equal(call->args[0], "away")) ||
         !str_to_int(call->args[1], 0, INT64_MAX, &closure.from) ||
         !str_to_int(call->args[2], 0, INT64_MAX, &closure.until) ||
+        (call->args[3][0] != '\0' && closures_find(call, call->args[3]) == NULL) ||
         closures_check_time(call, closure.from, closure.until) != NULL) {
         return false;
     }
     closure.from = closure.from > call->now ? closure.from : call->now - call->now % MINUTE_S;
-    ledger_form(call, MSG_CLOSURE_TITLE,
-                LP(call, "closures/%s/%s/%s", call->args[0], call->args[1], call->args[2]));
+    ledger_form(call, MSG_CLOSURE_TITLE, make_path(call, call->args[0]));
     ledger_title(call, closures_say(&closure, call->lang, call->arena), NULL);
     put_tab(call, "away", MSG_CLOSURE_AWAY);
     put_tab(call, "shut", MSG_KEY_CLOSURE_SHUT);
     const struct notice *replaced = put_others(call, station, &closure);
+    if (replaced != NULL && page_edit_lacks_during(call) &&
+        station_needs_during(call->catalogue, call->station, call->now)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ROTA_OLDER_KIOSK), NULL);
+        return true;
+    }
     put_warnings(call, station);
     put_requests(call, &closure);
     put_loans(call, &closure);
     ledger_heading(call, LT(call, MSG_CLOSURE_VISITORS));
     ask_programmes(call, &closure, replaced != NULL ? replaced->closure : NULL);
-    const char *sentence = ledger_field(
+    struct closure_draft draft = {.closure = closure, .replaced = replaced};
+    closures_ask_exceptions(call, &draft);
+    draft.sentence = ledger_field(
         call, (struct ledger_field){.name = "sentence",
                                     .label = LT(call, MSG_CLOSURE_SENTENCE),
                                     .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
@@ -296,6 +317,6 @@ bool closures_show_review(struct ledger_call *call)
                                     .is_optional = true,
                                     .width = 4});
     ledger_submit(call, "closure.publish", LT(call, MSG_CLOSURE_PUBLISH),
-                  ledger_form_is_good(call) ? closures_publish(call, &closure, sentence) : NULL);
+                  ledger_form_is_good(call) ? closures_publish(call, &draft) : NULL);
     return true;
 }

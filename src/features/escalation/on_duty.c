@@ -5,8 +5,8 @@
 
 struct on_duty on_duty_of_rota(struct present_duty present)
 {
-    return (struct on_duty){ON_DUTY_ROTA, present.duty, present.duty->phone, present.duty->member,
-                            present.is_certain};
+    return (struct on_duty){ON_DUTY_ROTA, present.duty, present.phone, present.duty->member,
+                            .is_certain = present.is_certain};
 }
 
 size_t on_duty_list(const struct catalogue *catalogue, const char *station, instant at,
@@ -19,18 +19,27 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
     }
     struct station_presence presence = presence_find(catalogue, found, at);
     struct present_duty duties[PRESENCE_DUTIES_MAX];
-    const struct on_duty night = {ON_DUTY_NIGHT, NULL, found->night_phone, "", true};
+    const struct on_duty night = {ON_DUTY_NIGHT, NULL, found->night_phone, "", .is_certain = true};
     size_t n = 0, len = presence_list_duties(catalogue, found, at, duties);
     if (presence.closure != NULL && night.phone[0] != '\0') {
         out[n++] = night;
     }
     for (size_t i = 0; i < len && n < ON_DUTY_MAX - 1; i++) {
-        if (!duties[i].duty->is_vacant) {
-            out[n++] = on_duty_of_rota(duties[i]);
+        if (duties[i].duty->is_vacant) {
+            continue;
         }
+        out[n] = on_duty_of_rota(duties[i]);
+        /* Without a public number, only the member's own phone can reach this person. */
+        if (out[n].phone[0] == '\0') {
+            out[n].phone = found->phone;
+            out[n].is_certain = out[n].is_certain && out[n].member[0] != '\0';
+            out[n].is_unanswered = true;
+        }
+        n++;
     }
     if (presence.phone.duty == NULL && presence.is_desk_time) {
-        out[n++] = (struct on_duty){ON_DUTY_DESK, NULL, found->phone, "", presence.is_there};
+        out[n++] =
+            (struct on_duty){ON_DUTY_DESK, NULL, found->phone, "", .is_certain = presence.is_there};
     } else if (presence.phone.is_night && presence.closure == NULL) {
         out[n++] = night;
     }
@@ -42,7 +51,7 @@ const char *on_duty_phone(const struct catalogue *catalogue, const char *station
     struct on_duty duties[ON_DUTY_MAX];
     size_t n = on_duty_list(catalogue, station, at, duties);
     for (size_t i = 0; i < n; i++) {
-        if (duties[i].is_certain && duties[i].phone[0] != '\0') {
+        if (duties[i].is_certain && !duties[i].is_unanswered && duties[i].phone[0] != '\0') {
             return duties[i].phone;
         }
     }

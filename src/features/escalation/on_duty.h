@@ -14,6 +14,7 @@ struct on_duty {
     const char *phone;
     const char *member; /* the staff account that the duty names, or "" */
     bool is_certain;    /* as in struct present_duty */
+    bool is_unanswered; /* The phone is the desk's, and this person is elsewhere. */
 };
 struct on_duty on_duty_of_rota(struct present_duty present);
 

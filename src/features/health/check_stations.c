@@ -239,6 +239,8 @@ static void check_week(const struct kiosk_check *check, const struct catalogue *
     const struct station *station = catalogue_find_station(catalogue, kiosk->station);
     if (station != NULL &&
         ((station->week != NULL && known_keys_lack(check->health->store, kiosk->id, "week")) ||
+         (station_needs_during(catalogue, station->id, check->health->now) &&
+          known_keys_lack(check->health->store, kiosk->id, "during")) ||
          (has_newer_hours(catalogue, station, check->health->now) &&
           known_keys_lack(check->health->store, kiosk->id, "closure")))) {
         add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,

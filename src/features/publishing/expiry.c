@@ -1,6 +1,7 @@
 /* Warns staff on their own page a month before the holiday calendar, the school terms or the dates
  * of the duty rota run out. */
 #include "base/str.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/pages/ledger.h"
 
 enum { WARNING_DAYS = 31, WARNINGS_MAX = 3 };
@@ -68,6 +69,22 @@ static uint32_t day_type(const struct calendar *calendar, day_number day)
     return 1U << (is_holiday ? (unsigned)HOLIDAY : (unsigned)weekday_of_day(day));
 }
 
+/* Whether the station plans this type of day by dates: it has done so three times, in the last
+ * month or, for holidays, the last year. A single swap is no such habit. */
+static bool is_planned_by_dates(const struct ledger_call *call, day_number day)
+{
+    enum { HABIT_DAYS = 3, YEAR_DAYS = 366 };
+    const struct calendar *calendar = &call->catalogue->calendar;
+    struct station_rota rota = {call->catalogue->duties, call->catalogue->duties_len};
+    bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
+    int n = 0;
+    for (day_number other = day - (is_holiday ? YEAR_DAYS : WARNING_DAYS); other < day; other++) {
+        n += day_type(calendar, other) == day_type(calendar, day) &&
+             station_rota_is_dated(rota, call->station, other);
+    }
+    return n >= HABIT_DAYS;
+}
+
 /* Weekly duties never run out. The dated ones do, on the first later day of a type that only they
  * have covered. */
 static const char *check_rota(struct ledger_call *call, day_number today)
@@ -87,7 +104,8 @@ static const char *check_rota(struct ledger_call *call, day_number today)
         }
     }
     for (day_number day = last + 1; day <= today + WARNING_DAYS; day++) {
-        if ((day_type(&catalogue->calendar, day) & dated & ~weekly) != 0) {
+        if ((day_type(&catalogue->calendar, day) & dated & ~weekly) != 0 &&
+            is_planned_by_dates(call, day)) {
             return LF(call, MSG_EXPIRY_ROTA, format_day(call, day));
         }
     }

@@ -8,6 +8,11 @@ bool page_edit_is_for_older_kiosk(const struct ledger_call *call)
     return call->place != NULL && call->place->lacks_closures;
 }
 
+bool page_edit_lacks_during(const struct ledger_call *call)
+{
+    return call->place != NULL && (call->place->lacks_during || call->place->lacks_closures);
+}
+
 /* A kiosk checks the edits against its own content, which lacks the keys that it does not know. */
 struct page_edit page_edit_begin(struct ledger_call *call)
 {

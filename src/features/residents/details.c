@@ -123,7 +123,7 @@ int32_t details_read_birth(const struct person_details *details)
     long year = strtol(details->born, &end, 10);
     long month = *end == '-' ? strtol(end + 1, &end, 10) : 0;
     long day = *end == '-' ? strtol(end + 1, &end, 10) : 0;
-    bool is_date = year >= 1 && year <= 9999 && month >= 1 && month <= 12 && day >= 0 && day <= 31;
+    bool is_date = year >= 1 && year <= 9999 && month >= 0 && month <= 12 && day >= 0 && day <= 31;
     return is_date ? (int32_t)(year * 10000 + month * 100 + day) : 0;
 }
 

@@ -147,7 +147,9 @@ static void find_duties(struct finder *finder)
             SAY(finder, MSG_MENTION_DUTY, text_in(duty->name, search->lang),
                 say_shift(search, duty)),
             editor_path(finder, CONTENT_DUTY, duty->id, duty->station));
-        compare_phone(finder, duty->station, duty->phone, has_left(finder, duty->station));
+        if (!duty->follows_phone) {
+            compare_phone(finder, duty->station, duty->phone, has_left(finder, duty->station));
+        }
     }
 }
 

@@ -4,6 +4,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/form.h"
+#include "core/parse/moment.h"
 #include "core/store/body.h"
 #include "features/roster/pages.h"
 
@@ -184,9 +186,25 @@ static void show_days(const struct roster_view *view, const char *path)
 
 static void ask_day(struct ledger_call *call, const char *path, bool was_wrong)
 {
-    ledger_title(call, LT(call, MSG_ROSTER_WHICH_DAY), LT(call, MSG_ROSTER_DAY_LINE));
+    ledger_title(call, LT(call, MSG_ROSTER_WHICH_DAY),
+                 call->is_browser ? NULL : LT(call, MSG_ROSTER_DAY_LINE));
     if (was_wrong) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_ROSTER_DAY_WRONG), NULL);
+    }
+    /* At a kiosk, a form would add a screen that only repeats the day. */
+    if (call->is_browser) {
+        ledger_form(call, MSG_ROSTER_WHICH_DAY, path);
+        const char *day =
+            ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
+                                                     .name = "day",
+                                                     .label = LT(call, MSG_RECAP_DATE),
+                                                     .is_past = true});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "training.day",
+                                               .label = LT(call, MSG_CLOSURE_NEXT),
+                                               .go = LP(call, "%s/%s", path, day),
+                                               .submits = true});
+        return;
     }
     ledger_ask(call, (struct ledger_input){.kind = LEDGER_NUMBER,
                                            .name = "day",
@@ -199,10 +217,9 @@ static day_number day_of_word(const struct roster_view *view, const char *word)
 {
     struct date date;
     if (str_equal(word, "typed")) {
-        const char *typed = ledger_typed(view->call, "day");
-        word = strlen(typed) == DAY_DIGITS
-                   ? LP(view->call, "%.4s-%.2s-%.2s", typed, typed + 4, typed + 6)
-                   : "";
+        word = ledger_typed(view->call, "day");
+        (void)moment_respell(MOMENT_DAY, moment_look_back(view->today), view->call->lang,
+                             view->call->arena, &word);
     }
     day_number day = date_parse(word, &date) ? day_of_date(date) : 0;
     return day > 0 && day <= view->today ? day : 0;

@@ -1,6 +1,7 @@
 #include "features/rota/change.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/during.h"
 #include "core/content/catalogue/presence.h"
 #include "core/domain/phone.h"
 #include "core/store/internal.h"
@@ -16,20 +17,22 @@ bool rota_is_person_of(const struct duty *duty, const struct rota_person *person
                : str_equal(duty->name.zh, person->name.zh);
 }
 
-const char *rota_find_phone(const struct ledger_call *call, const struct rota_change *change)
+const char *rota_find_kept_phone(const struct ledger_call *call, const struct duty *duty)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     char dialled[PHONE_SIZE];
-    if (change->person.mobile[0] != '\0') {
-        return change->person.mobile;
-    }
-    if (change->replaced != NULL &&
-        !(phone_dial(change->replaced->phone, dialled) && phone_is_mobile(dialled))) {
-        return change->replaced->phone;
-    }
-    bool is_by_day =
-        station->desk.opens_s <= change->starts_s && change->ends_s <= station->desk.closes_s;
-    return is_by_day || station->night_phone[0] == '\0' ? station->phone : station->night_phone;
+    bool is_kept = !str_equal(duty->phone, station->phone) &&
+                   !str_equal(duty->phone, station->night_phone) &&
+                   !(phone_dial(duty->phone, dialled) && phone_is_mobile(dialled));
+    return is_kept ? duty->phone : "";
+}
+
+const char *rota_name_attends(enum duty_attends attends)
+{
+#define WORD(name, word) word,
+    static const char *const words[] = {NULL, DUTY_ATTENDS_LIST(WORD)};
+#undef WORD
+    return words[attends];
 }
 
 /* ---- the copy ---- */
@@ -90,14 +93,14 @@ static void change_day(struct page_edit *editor, const char *id, day_number day,
 
 static bool is_alike(const json_t *a, const json_t *b)
 {
-    return json_equal(json_object_get(a, "name"), json_object_get(b, "name")) &&
-           (json_object_get(a, "dates") == NULL) == (json_object_get(b, "dates") == NULL) &&
-           str_equal(json_word(a, "station"), json_word(b, "station")) &&
-           str_equal(json_word(a, "member"), json_word(b, "member")) &&
-           str_equal(json_word(a, "phone"), json_word(b, "phone")) &&
-           str_equal(json_word(a, "attends"), json_word(b, "attends")) &&
-           str_equal(json_word(a, "starts"), json_word(b, "starts")) &&
-           str_equal(json_word(a, "ends"), json_word(b, "ends"));
+    static const char *const keys[] = {"name",   "station", "member",    "phone", "attends",
+                                       "starts", "ends",    "overnight", "during"};
+    bool is = (json_object_get(a, "dates") == NULL) == (json_object_get(b, "dates") == NULL);
+    for (size_t i = 0; is && i < sizeof keys / sizeof keys[0]; i++) {
+        const json_t *one = json_object_get(a, keys[i]), *other = json_object_get(b, keys[i]);
+        is = one == other || json_equal(one, other);
+    }
+    return is;
 }
 
 /* Gives the day to a duty like this one, which is taken over. It is new only if there is none. */
@@ -132,12 +135,23 @@ static void give(struct page_edit *editor, json_t *like, day_number day, bool is
 
 /* ---- changes ---- */
 
+/* An older kiosk publishes no duty without a phone, so it gets a copy of the station's. */
 static void set_person(const struct page_edit *editor, json_t *duty,
-                       const struct rota_change *change)
+                       const struct rota_person *person, const struct duty *shift)
 {
-    const struct rota_person *person = &change->person;
+    const struct ledger_call *call = editor->call;
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    bool is_night = station->night_phone[0] != '\0' &&
+                    (shift->attends == DUTY_BY_PHONE ||
+                     (shift->attends == DUTY_UNCHOSEN && shift->is_overnight));
     json_object_set_new(duty, "name", json_make_text(person->name.zh, person->name.en));
-    json_object_set_new(duty, "phone", json_string(rota_find_phone(editor->call, change)));
+    json_object_del(duty, "phone");
+    if (shift->phone[0] != '\0') {
+        json_object_set_new(duty, "phone", json_string(shift->phone));
+    } else if (page_edit_lacks_during(call)) {
+        json_object_set_new(duty, "phone",
+                            json_string(is_night ? station->night_phone : station->phone));
+    }
     json_object_del(duty, "member");
     if (person->member[0] != '\0') {
         json_object_set_new(duty, "member", json_string(person->member));
@@ -155,18 +169,20 @@ bool rota_exceeds_desk(const struct ledger_call *call, const struct duty *duty)
 static void replace_all(struct page_edit *editor, const struct rota_change *change)
 {
     const struct ledger_call *call = editor->call;
-    struct rota_person old = {change->replaced->name, change->replaced->member, ""};
+    struct rota_person old = {change->replaced->name, change->replaced->member};
     for (size_t i = 0; i < call->catalogue->duties_len; i++) {
         const struct duty *duty = &call->catalogue->duties[i];
-        bool is_over = duty->dates_len > 0 &&
-                       instant_of_day(duty->dates[duty->dates_len - 1], duty->ends_s) <= call->now;
-        if (str_equal(duty->station, call->station) && !is_over && rota_is_person_of(duty, &old)) {
+        if (str_equal(duty->station, call->station) && !duty_is_over(duty, call->now) &&
+            rota_is_person_of(duty, &old)) {
             json_t *object = take(editor, duty->id);
-            set_person(editor, object,
-                       &(struct rota_change){.starts_s = duty->starts_s,
-                                             .ends_s = duty->ends_s,
-                                             .replaced = duty,
-                                             .person = change->person});
+            struct duty shift = *duty;
+            /* The form has shown the replaced duty's phone, which her other shifts need not have.
+             */
+            shift.phone =
+                str_equal(change->shift.phone, rota_find_kept_phone(call, change->replaced))
+                    ? rota_find_kept_phone(call, duty)
+                    : change->shift.phone;
+            set_person(editor, object, &change->person, &shift);
             put(editor, object);
         }
     }
@@ -210,11 +226,14 @@ json_t *rota_edit(struct ledger_call *call, const struct rota_change *change)
     } else if (change->replaced != NULL) {
         change_day(&editor, change->replaced->id, change->day, false);
     }
-    json_t *duty = json_pack(
-        "{ss ss ss so* ss*}", "station", call->station, "starts",
-        write_clock(call, change->starts_s), "ends", write_clock(call, change->ends_s), "overnight",
-        change->ends_s >= DAY_S ? json_true() : NULL, "attends", change->attends);
-    set_person(&editor, duty, change);
+    const struct duty *shift = &change->shift;
+    json_t *duty =
+        json_pack("{ss ss* ss* so* ss* so*}", "station", call->station, "starts",
+                  shift->follows_hours ? NULL : write_clock(call, shift->starts_s), "ends",
+                  shift->follows_hours ? NULL : write_clock(call, shift->ends_s), "overnight",
+                  shift->is_overnight ? json_true() : NULL, "attends",
+                  rota_name_attends(shift->attends), "during", during_make_json(shift->during));
+    set_person(&editor, duty, &change->person, shift);
     give(&editor, duty, change->day, is_weekly);
     return page_edit_end(&editor);
 }
@@ -237,13 +256,20 @@ json_t *rota_edit_usual(struct ledger_call *call, day_number day)
     return page_edit_end(&editor);
 }
 
+static bool is_special(const struct ledger_call *call, day_number day)
+{
+    return week_is_holiday(call->catalogue, day) ||
+           station_find_closure(catalogue_find_station(call->catalogue, call->station),
+                                instant_of_day(day, 0), instant_of_day(day + 1, 0)) != NULL;
+}
+
 bool rota_can_repeat(const struct ledger_call *call, day_number day)
 {
     const struct catalogue *catalogue = call->catalogue;
     day_number later = day + WEEK_DAYS;
     return later >= day_of_instant(call->now) && week_is_dated(catalogue, call->station, day) &&
-           !week_is_dated(catalogue, call->station, later) && !week_is_holiday(catalogue, day) &&
-           !week_is_holiday(catalogue, later);
+           !week_is_dated(catalogue, call->station, later) && !is_special(call, day) &&
+           !is_special(call, later);
 }
 
 json_t *rota_edit_repeat(struct ledger_call *call, day_number monday)

@@ -5,44 +5,20 @@
 #include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
 
-#define WORD(name, word) word,
-static const char *const words[] = {NULL, DUTY_ATTENDS_LIST(WORD)};
-#undef WORD
-
-static const char *ask(struct ledger_call *call, struct ledger_field field)
+const char *rota_ask_place(struct ledger_call *call, struct ledger_field field, bool may_stay_away)
 {
     const struct ledger_option options[] = {
-        {words[DUTY_AT_STATION], LT(call, MSG_KEY_WORD_ATTENDS_AT_STATION),
+        {rota_name_attends(DUTY_AT_STATION), LT(call, MSG_KEY_WORD_ATTENDS_AT_STATION),
          LT(call, MSG_ROTA_AT_STATION_LINE), false},
-        {words[DUTY_BY_PHONE], LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE),
-         LT(call, MSG_ROTA_BY_PHONE_LINE), false}};
+        {rota_name_attends(DUTY_BY_PHONE), LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE),
+         LT(call, MSG_ROTA_BY_PHONE_LINE), false},
+        {"away", LT(call, MSG_ROTA_AWAY), LT(call, MSG_ROTA_AWAY_LINE), false}};
     field.kind = LEDGER_FIELD_ONE;
     field.is_default = true;
     field.width = 4;
     field.options = options;
-    field.options_len = sizeof options / sizeof options[0];
+    field.options_len = sizeof options / sizeof options[0] - !may_stay_away;
     return ledger_field(call, field);
-}
-
-const char *rota_ask_attends(struct ledger_call *call, const struct rota_change *change)
-{
-    const struct duty shift = {.starts_s = change->starts_s,
-                               .ends_s = change->ends_s,
-                               .dates = &change->day,
-                               .dates_len = 1};
-    enum duty_attends known = change->replaced != NULL && !page_edit_is_for_older_kiosk(call)
-                                  ? change->replaced->attends
-                                  : DUTY_UNCHOSEN;
-    if (change->scope == ROTA_ALL || !rota_exceeds_desk(call, &shift)) {
-        return words[known];
-    }
-    struct desk_hours desk = catalogue_find_station(call->catalogue, call->station)->desk;
-    bool is_by_day = desk.opens_s <= shift.starts_s && shift.ends_s <= desk.closes_s;
-    enum duty_attends likely = is_by_day ? DUTY_AT_STATION : DUTY_BY_PHONE;
-    return ask(call,
-               (struct ledger_field){.name = "attends",
-                                     .label = LT(call, MSG_KEY_DUTY_ATTENDS),
-                                     .stored = words[known != DUTY_UNCHOSEN ? known : likely]});
 }
 
 /* ---- the duties of earlier releases ---- */
@@ -69,7 +45,7 @@ void rota_remind_attends(struct ledger_call *call)
     }
 }
 
-static const char *say_days(struct ledger_call *call, const struct duty *duty)
+const char *rota_say_duty(struct ledger_call *call, const struct duty *duty)
 {
     const char *days[WEEK_DAYS];
     size_t n = 0;
@@ -83,7 +59,9 @@ static const char *say_days(struct ledger_call *call, const struct duty *duty)
             days[n++] = text_date(call->arena, call->lang, instant_of_day(duty->dates[i], 0));
         }
     }
-    return text_join(call->arena, call->lang, days, n);
+    return LP(call, "%s · %s %s", text_in(duty->name, call->lang),
+              text_join(call->arena, call->lang, days, n),
+              rota_say_hours(call, duty->starts_s, duty->ends_s));
 }
 
 bool rota_show_attends(struct ledger_call *call)
@@ -98,12 +76,11 @@ bool rota_show_attends(struct ledger_call *call)
         if (!is_open_question(call, duty)) {
             continue;
         }
-        const char *label =
-            LP(call, "%s · %s %s", text_in(duty->name, call->lang), say_days(call, duty),
-               rota_say_hours(call, duty->starts_s, duty->ends_s));
-        json_t *answer = json_string(
-            ask(call, (struct ledger_field){.name = LP(call, "d%s", rota_name_step(call, duty)),
-                                            .label = label}));
+        json_t *answer = json_string(rota_ask_place(
+            call,
+            (struct ledger_field){.name = LP(call, "d%s", rota_name_step(call, duty)),
+                                  .label = rota_say_duty(call, duty)},
+            false));
         (void)copy_set(edit.after, &(struct thing){"duty", duty->id, "", "attends"}, answer);
         json_decref(answer);
         asked++;

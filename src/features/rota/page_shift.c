@@ -1,10 +1,11 @@
 /* The form behind a cell of the week: who takes that shift, and how often. */
 #include "features/rota/pages.h"
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "base/utf8.h"
 
-#include "core/domain/phone.h"
 #include "core/pages/form.h"
 #include "core/staff/member.h"
 #include "features/notifications/staff_phone.h"
@@ -16,18 +17,10 @@ struct candidates {
     struct rota_person *people;
     struct ledger_option *options;
     size_t n;
+    const struct duty *replaced; /* Its person can be chosen again, for other hours. */
 };
 
-/* A shift gets one of the station's numbers if its person has none, and that may be a mobile. */
-static bool is_own_mobile(const struct ledger_call *call, const char *phone)
-{
-    const struct station *station = catalogue_find_station(call->catalogue, call->station);
-    char dialled[PHONE_SIZE];
-    return phone_dial(phone, dialled) && phone_is_mobile(dialled) &&
-           !str_equal(phone, station->phone) && !str_equal(phone, station->night_phone);
-}
-
-/* Her name and mobile number as the rota has them, if it does. */
+/* Her name as the rota has it, if it does. */
 static struct rota_person look_up(const struct ledger_call *call, struct rota_person person)
 {
     struct rota_person found = person;
@@ -36,9 +29,6 @@ static struct rota_person look_up(const struct ledger_call *call, struct rota_pe
         if (str_equal(duty->station, call->station) && !duty->is_vacant &&
             rota_is_person_of(duty, &person)) {
             found.name = duty->name;
-            if (is_own_mobile(call, duty->phone)) {
-                found.mobile = duty->phone;
-            }
         }
     }
     return found;
@@ -63,7 +53,7 @@ static void add(struct ledger_call *call, struct candidates *all, const struct w
         shifts += has(&week->rows[i / WEEK_DAYS].cells[i % WEEK_DAYS], &person);
     }
     person = look_up(call, person);
-    bool has_mobile = person.mobile[0] != '\0' || staff_phone_is_known(call->store, person.member);
+    bool has_mobile = staff_phone_is_known(call->store, person.member);
     all->people[all->n] = person;
     all->options[all->n++] = (struct ledger_option){
         .id = id,
@@ -71,26 +61,27 @@ static void add(struct ledger_call *call, struct candidates *all, const struct w
         .line = has(cell, &person) ? LT(call, MSG_ROTA_HAS_IT)
                                    : LF(call, has_mobile ? MSG_ROTA_LOAD : MSG_ROTA_LOAD_NO_MOBILE,
                                         LN(call, shifts)),
-        .is_disabled = has(cell, &person)};
+        .is_disabled = has(cell, &person) &&
+                       (all->replaced == NULL || !rota_is_person_of(all->replaced, &person))};
 }
 
 /* The colleagues who sign in here, and those whom the rota names without an account. */
 static struct candidates list_candidates(struct ledger_call *call, const struct week *week,
-                                         const struct week_cell *cell)
+                                         const struct week_cell *cell, const struct duty *replaced)
 {
     size_t room = member_list(call->store, call->station, NULL, 0) + 1;
     struct member *staff = arena_array(call->arena, room, sizeof *staff);
     size_t n = member_list(call->store, call->station, staff, room);
     size_t most = room + call->catalogue->duties_len;
     struct candidates all = {arena_array(call->arena, most, sizeof *all.people),
-                             arena_array(call->arena, most, sizeof *all.options), 0};
+                             arena_array(call->arena, most, sizeof *all.options), 0, replaced};
     for (struct member *one = staff; one < staff + (n < room ? n : room); one++) {
         char *name = arena_strdup(call->arena, one->name);
         while (utf8_count(name) > NAME_MOST) {
             utf8_drop_last(name);
         }
         if (one->is_active) {
-            add(call, &all, week, cell, one->id, (struct rota_person){{name, ""}, one->id, ""});
+            add(call, &all, week, cell, one->id, (struct rota_person){{name, ""}, one->id});
         }
     }
     for (size_t i = 0; i < call->catalogue->duties_len; i++) {
@@ -101,16 +92,16 @@ static struct candidates list_candidates(struct ledger_call *call, const struct 
         }
         if (is_new) {
             add(call, &all, week, cell, LP(call, "of.%s", duty->id),
-                (struct rota_person){duty->name, duty->member, ""});
+                (struct rota_person){duty->name, duty->member});
         }
     }
     return all;
 }
 
 static bool ask_person(struct ledger_call *call, const struct week *week,
-                       const struct week_cell *cell, struct rota_person *out)
+                       const struct week_cell *cell, struct rota_change *change)
 {
-    struct candidates all = list_candidates(call, week, cell);
+    struct candidates all = list_candidates(call, week, cell, change->replaced);
     const char *id = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                               .name = "who",
                                                               .label = LT(call, MSG_ROTA_WHO),
@@ -120,7 +111,7 @@ static bool ask_person(struct ledger_call *call, const struct week *week,
                                                               .options_len = all.n});
     for (size_t i = 0; i < all.n; i++) {
         if (str_equal(id, all.options[i].id)) {
-            *out = all.people[i];
+            change->person = all.people[i];
             return true;
         }
     }
@@ -140,9 +131,12 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
                 LF(call, MSG_ROTA_WEEKLY, text_weekday(call->lang, instant_of_day(cell->day, 0))),
             .line = LT(call, MSG_ROTA_WEEKLY_LINE)};
     }
-    if (replaced != NULL && cell->state != WEEK_HOLIDAY) {
+    if (replaced != NULL && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED) {
         options[n++] = (struct ledger_option){
             .id = "all", .label = LF(call, MSG_ROTA_ALL, text_in(replaced->name, call->lang))};
+    }
+    if (n == 1) {
+        return ROTA_ONCE;
     }
     const char *id = ledger_field(
         call,
@@ -151,6 +145,7 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
                               .label = LT(call, MSG_ROTA_SCOPE),
                               .stored = replaced != NULL && replaced->is_vacant ? "all" : "once",
                               .is_default = true,
+                              .refreshes = replaced != NULL,
                               .width = 4,
                               .options = options,
                               .options_len = n});
@@ -179,6 +174,25 @@ static const struct duty *choose_duty(struct ledger_call *call, const struct wee
     return chosen;
 }
 
+static struct ledger_deed *publish(struct ledger_call *call, const struct rota_change *change)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    const char *name = text_in(change->person.name, call->lang);
+    const char *phone =
+        change->shift.phone[0] != '\0' ? change->shift.phone
+        : change->shift.attends == DUTY_BY_PHONE ||
+                (change->shift.attends == DUTY_UNCHOSEN && change->shift.is_overnight)
+            ? station->night_phone
+            : station->phone;
+    json_t *edits = rota_edit(call, change);
+    if (json_array_size(edits) == 0) {
+        ledger_field_error(call, "who", LT(call, MSG_ROTA_HAS_IT));
+    }
+    return rota_publish(call, edits, change->day,
+                        phone[0] != '\0' ? LF(call, MSG_ROTA_SAID, name, phone)
+                                         : LF(call, MSG_ROTA_SAID_NO_PHONE, name));
+}
+
 bool rota_show_shift(struct ledger_call *call, const struct week *week,
                      const struct week_cell *cell)
 {
@@ -187,30 +201,22 @@ bool rota_show_shift(struct ledger_call *call, const struct week *week,
     if (replaced == NULL && (cell->n > 0 || !str_equal(call->args[2], "-"))) {
         return false;
     }
-    struct rota_change change = {.day = cell->day,
-                                 .starts_s = cell->starts_s,
-                                 .ends_s = replaced != NULL ? replaced->ends_s : cell->ends_s,
-                                 .replaced = replaced};
+    struct rota_change change = {.day = cell->day, .replaced = replaced};
     ledger_form(call, MSG_ROTA_TITLE, LP(call, "%s/%s", path, call->args[2]));
     ledger_title(call,
-                 replaced != NULL && cell->state != WEEK_HOLIDAY
+                 replaced != NULL && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED
                      ? LF(call, MSG_ROTA_REPLACE, text_in(replaced->name, call->lang))
                      : LT(call, MSG_ROTA_TAKE),
                  LP(call, "%s %s", text_day(call->arena, call->lang, instant_of_day(cell->day, 0)),
-                    rota_say_hours(call, change.starts_s, change.ends_s)));
+                    rota_say_cell(call, cell, replaced)));
     if (cell->state == WEEK_HOLIDAY) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_HOLIDAY), NULL);
     }
-    bool is_chosen = ask_person(call, week, cell, &change.person);
+    bool is_chosen = ask_person(call, week, cell, &change);
     change.scope = ask_scope(call, cell, replaced);
-    change.attends = rota_ask_attends(call, &change);
-    struct ledger_deed *deed = NULL;
-    if (is_chosen && ledger_form_is_good(call)) {
-        deed = rota_publish(call, rota_edit(call, &change), cell->day,
-                            LF(call, MSG_ROTA_SAID, text_in(change.person.name, call->lang),
-                               rota_find_phone(call, &change)));
-    }
-    ledger_submit(call, "rota.save", LT(call, MSG_ROTA_SAVE), deed);
+    rota_ask_shift(call, cell, &change);
+    ledger_submit(call, "rota.save", LT(call, MSG_ROTA_SAVE),
+                  is_chosen && ledger_form_is_good(call) ? publish(call, &change) : NULL);
     if (week_is_dated(call->catalogue, call->station, cell->day)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "rota.usual",

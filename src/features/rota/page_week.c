@@ -2,7 +2,6 @@
 
 #include <jansson.h>
 
-#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
 #include "core/parse/spans.h"
@@ -14,40 +13,16 @@
 
 enum { DAYS_AHEAD = 366 };
 
-const char *rota_path(struct ledger_call *call, day_number day)
+static bool is_too_new(const struct ledger_call *call)
 {
-    char date[DATE_TEXT_SIZE];
-    date_write(day, date);
-    return LP(call, "rota/%s", date);
-}
-
-const char *rota_name_step(struct ledger_call *call, const struct duty *duty)
-{
-    if (duty == NULL) {
-        return "-";
-    }
-    uint64_t hash =
-        hash_part(hash_part(hash_part(HASH_BEGIN, duty->id), duty->name.zh), duty->member);
-    return LP(call, "%08x", (unsigned)(hash_word(hash, 0) >> 32));
-}
-
-const char *rota_say_hours(struct ledger_call *call, int32_t starts_s, int32_t ends_s)
-{
-    instant from = instant_of_day(1, starts_s), until = instant_of_day(1, ends_s);
-    return ends_s > DAY_S ? LF(call, MSG_ROTA_OVERNIGHT, text_clock(call->arena, from),
-                               text_clock(call->arena, until))
-                          : text_span(call->arena, from, until);
-}
-
-struct ledger_deed *rota_publish(struct ledger_call *call, json_t *edits, day_number day,
-                                 const char *said)
-{
-    return page_edit_publish(call, edits, rota_path(call, day), said);
+    return page_edit_lacks_during(call) &&
+           station_needs_during(call->catalogue, call->station, call->now);
 }
 
 static bool may_change(const struct ledger_call *call)
 {
-    return call->keys != NULL && publication_may(call->store, call->member, call->station);
+    return call->keys != NULL && publication_may(call->store, call->member, call->station) &&
+           !is_too_new(call);
 }
 
 static const char *say_day(struct ledger_call *call, day_number day)
@@ -73,15 +48,41 @@ static const char *say_past_names(struct ledger_call *call, struct week_cell cel
     const struct catalogue *then = rota_recall(call, instant_of_day(cell.day, cell.ends_s) - 1);
     cell.duties = duties;
     cell.n = 0;
+    bool has_desk = week_find_desk(call->catalogue,
+                                   catalogue_find_station(call->catalogue, call->station), cell.day)
+                        .n > 0;
     for (size_t i = 0; then != NULL && i < then->duties_len && cell.n < WEEK_CELL_DUTIES_MAX; i++) {
         const struct duty *duty = &then->duties[i];
         if (!duty->is_vacant && duty->starts_s == cell.starts_s &&
-            week_lists(then, duty, call->station, cell.day) &&
+            (has_desk || !duty->follows_hours) && week_lists(then, duty, call->station, cell.day) &&
             (duty->dates_len > 0 || !week_is_holiday(then, cell.day))) {
             duties[cell.n++] = duty;
         }
     }
     return say_names(call, &cell);
+}
+
+/* Leaves out the people whom a closure keeps away. */
+static struct outline_part describe_manned(struct ledger_call *call, const struct week_row *row,
+                                           struct week_cell cell)
+{
+    const struct duty *duties[WEEK_CELL_DUTIES_MAX] = {cell.duties[0]};
+    size_t n = 0;
+    for (size_t i = 0; i < cell.n; i++) {
+        if (presence_say_shift(call->catalogue, cell.duties[i], cell.day, call->arena) != NULL) {
+            duties[n++] = cell.duties[i];
+        }
+    }
+    cell.duties = duties;
+    cell.n = n;
+    const char *hours = rota_say_cell(call, &cell, duties[0]);
+    return (struct outline_part){
+        .kind = OUTLINE_CELL,
+        .label = say_names(call, &cell),
+        .line = duties[0]->attends == DUTY_BY_PHONE ? LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE)
+                : !str_equal(hours, rota_say_hours(call, row->starts_s, row->ends_s)) ? hours
+                : instant_of_day(cell.day, cell.starts_s) <= call->now ? LT(call, MSG_ROTA_NOW)
+                                                                       : NULL};
 }
 
 static struct outline_part describe(struct ledger_call *call, const struct week_row *row,
@@ -99,12 +100,11 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
         part.label = part.label[0] != '\0' ? part.label : LT(call, MSG_ROTA_OVER);
         break;
     case WEEK_MANNED:
-        part.line =
-            cell->duties[0]->attends == DUTY_BY_PHONE ? LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE)
-            : closure != NULL                         ? text_in(closure->title, call->lang)
-            : cell->ends_s != row->ends_s ? rota_say_hours(call, cell->starts_s, cell->ends_s)
-            : instant_of_day(cell->day, cell->starts_s) <= call->now ? LT(call, MSG_ROTA_NOW)
-                                                                     : NULL;
+        return describe_manned(call, row, *cell);
+    case WEEK_CLOSED:
+        part.label = LT(call, closure != NULL && closure->closure->is_shut ? MSG_HOURS_SHUT
+                                                                           : MSG_ROTA_NOBODY);
+        part.line = may_change(call) ? LT(call, MSG_ROTA_FILL) : NULL;
         break;
     case WEEK_LEFT:
         part.mark = OUTLINE_RED;
@@ -180,6 +180,32 @@ static void put_table(struct ledger_call *call, const struct week *week)
     }
 }
 
+/* Returns the cell's lines on paper, each after a line break. */
+static const char *print_cell(struct ledger_call *call, const struct week_row *row,
+                              const struct week_cell *cell)
+{
+    const char *text = "";
+    if (cell->state == WEEK_OVER || cell->state == WEEK_OTHER || cell->state == WEEK_CLOSED) {
+        return text;
+    }
+    if (cell->state != WEEK_MANNED) {
+        struct outline_part part = describe(call, row, cell);
+        return LP(call, "\n%s %s",
+                  cell->state == WEEK_DESK && part.line != NULL
+                      ? part.line
+                      : rota_say_hours(call, cell->starts_s, cell->ends_s),
+                  cell->state == WEEK_LEFT ? part.line : part.label);
+    }
+    for (size_t i = 0; i < cell->n; i++) {
+        const struct duty *duty = cell->duties[i];
+        if (presence_say_shift(call->catalogue, duty, cell->day, call->arena) != NULL) {
+            text = LP(call, "%s\n%s %s %s", text, rota_say_cell(call, cell, duty),
+                      text_in(duty->name, call->lang), duty->phone);
+        }
+    }
+    return text;
+}
+
 static void print_days(struct ledger_call *call, const struct station *station,
                        const struct week *week)
 {
@@ -189,25 +215,13 @@ static void print_days(struct ledger_call *call, const struct station *station,
         const struct notice **closures = station_list_closures(
             station, from > call->now ? from : call->now, from + DAY_S, call->arena);
         for (; *closures != NULL && from + DAY_S > call->now; closures++) {
-            text = LP(call, "%s%s%s", text, text[0] != '\0' ? "\n" : "",
-                      text_in((*closures)->title, call->lang));
+            text = LP(call, "%s\n%s", text, text_in((*closures)->title, call->lang));
         }
         for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
-            const struct week_cell *cell = &row->cells[i];
-            if (cell->state == WEEK_OVER || cell->state == WEEK_OTHER) {
-                continue;
-            }
-            bool is_manned = cell->state == WEEK_MANNED;
-            struct outline_part part = describe(call, row, cell);
-            text = LP(call, "%s%s%s %s%s%s", text, text[0] != '\0' ? "\n" : "",
-                      cell->state == WEEK_DESK && part.line != NULL
-                          ? part.line
-                          : rota_say_hours(call, cell->starts_s, cell->ends_s),
-                      cell->state == WEEK_LEFT ? part.line : part.label, is_manned ? " " : "",
-                      is_manned ? cell->duties[0]->phone : "");
+            text = LP(call, "%s%s", text, print_cell(call, row, &row->cells[i]));
         }
         if (text[0] != '\0') {
-            (void)ledger_print(call, say_day(call, week->monday + i), text);
+            (void)ledger_print(call, say_day(call, week->monday + i), text + 1);
         }
     }
     call->page.paper.title = LT(call, MSG_ROTA_TITLE);
@@ -238,6 +252,8 @@ static void put_verdict(struct ledger_call *call, const struct station *station,
     }
     if (call->keys == NULL) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_OFFLINE), NULL);
+    } else if (is_too_new(call)) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_OLDER_KIOSK), NULL);
     }
 }
 
@@ -286,6 +302,7 @@ static void show_week(struct ledger_call *call, const struct station *station,
     call->page.up = "";
     put_verdict(call, station, week);
     rota_remind_attends(call);
+    rota_remind_copies(call, false);
     put_tools(call, week->monday);
     put_table(call, week);
     print_days(call, station, week);
@@ -351,6 +368,9 @@ static bool show(struct ledger_call *call)
     if (str_equal(call->args[0], "attends")) {
         return may_change(call) && rota_show_attends(call);
     }
+    if (str_equal(call->args[0], "copies")) {
+        return may_change(call) && rota_show_copies(call);
+    }
     if (call->args[0][0] != '\0') {
         day = date_parse(call->args[0], &date) ? day_of_date(date) : 0;
     }
@@ -380,5 +400,11 @@ static void offer(struct ledger_call *call)
                                            .go = "rota"});
 }
 
-static const struct ledger pages = {"rota", offer, rota_remind_attends, show};
+static void remind(struct ledger_call *call)
+{
+    rota_remind_attends(call);
+    rota_remind_copies(call, true);
+}
+
+static const struct ledger pages = {"rota", offer, remind, show};
 const struct mechanism mechanism_rota = {.ledger = &pages, .heard = rota_hear, .due = rota_due};

@@ -4,11 +4,12 @@
  *   rota/DATE/MINUTE/DUTY     who takes the shift that begins then, in the place of that duty
  *   rota/DATE/usual           the day goes back to the weekly duties
  *   rota/DATE/repeat          the week's dated duties are repeated in the next
- *   rota/attends              which of the stored duties are at the station */
+ *   rota/attends              which of the stored duties are at the station
+ *   rota/copies               which of them should follow the station's hours and phones */
 #ifndef FEATURES_ROTA_PAGES_H
 #define FEATURES_ROTA_PAGES_H
 
-#include "core/pages/ledger.h"
+#include "core/pages/form.h"
 #include "features/rota/change.h"
 #include "features/rota/week.h"
 
@@ -19,6 +20,9 @@
 
 const char *rota_path(struct ledger_call *call, day_number day);
 const char *rota_say_hours(struct ledger_call *call, int32_t starts_s, int32_t ends_s);
+/* The hours that this duty really has in the cell, or with NULL those of the cell itself. */
+const char *rota_say_cell(struct ledger_call *call, const struct week_cell *cell,
+                          const struct duty *duty);
 /* DUTY of a path. It changes with the duty's person, so that a form which was opened before a
  * colleague's change does not undo it. `duty` is NULL for a shift that has nobody. */
 const char *rota_name_step(struct ledger_call *call, const struct duty *duty);
@@ -28,9 +32,17 @@ struct ledger_deed *rota_publish(struct ledger_call *call, struct json_t *edits,
 bool rota_show_shift(struct ledger_call *call, const struct week *week,
                      const struct week_cell *cell);
 
-/* Asks whether the shift is at the station, if that matters. Returns the value for the change. */
-const char *rota_ask_attends(struct ledger_call *call, const struct rota_change *change);
-/* These ask the manager the same about the duties that do not say it yet. */
+/* Asks for the hours, the place and the phone, and fills in the change's `shift`. */
+void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
+                    struct rota_change *change);
+/* Asks where the person is. With `may_stay_away`, "away" is a third answer. */
+const char *rota_ask_place(struct ledger_call *call, struct ledger_field field, bool may_stay_away);
+/* The duty's person, days and hours. */
+const char *rota_say_duty(struct ledger_call *call, const struct duty *duty);
+/* These offer to correct the duties that have copies of the station's hours or phones. */
+void rota_remind_copies(struct ledger_call *call, bool is_only_if_misleading);
+bool rota_show_copies(struct ledger_call *call);
+/* These ask the manager about the duties that do not say yet where their person is. */
 void rota_remind_attends(struct ledger_call *call);
 bool rota_show_attends(struct ledger_call *call);
 

@@ -15,10 +15,11 @@ static json_t *pack_duty(const struct duty *duty)
     for (size_t i = 0; i < duty->dates_len; i++) {
         json_array_append_new(dates, json_integer(duty->dates[i]));
     }
-    return json_pack("{ss ss si si si si so}", "zh", text_in(duty->name, LANG_ZH), "en",
+    return json_pack("{ss ss si si si si so so*}", "zh", text_in(duty->name, LANG_ZH), "en",
                      text_in(duty->name, LANG_EN), "starts", (int)duty->starts_s, "ends",
                      (int)duty->ends_s, "weekdays", (int)duty->weekday_mask, "vacant",
-                     (int)duty->is_vacant, "dates", dates);
+                     (int)duty->is_vacant, "dates", dates, "follows",
+                     duty->follows_hours && !duty->is_overnight ? json_true() : NULL);
 }
 
 static void keep_station(struct db *db, const struct catalogue *catalogue, const char *station,
@@ -93,7 +94,8 @@ static struct duty unpack_duty(struct ledger_call *call, const json_t *row)
                          .weekday_mask = (uint32_t)row_int(row, "weekdays"),
                          .dates = days,
                          .dates_len = json_array_size(dates),
-                         .is_vacant = row_int(row, "vacant") != 0};
+                         .is_vacant = row_int(row, "vacant") != 0,
+                         .follows_hours = json_object_get(row, "follows") != NULL};
 }
 
 const struct catalogue *rota_recall(struct ledger_call *call, instant at)

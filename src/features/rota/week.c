@@ -33,6 +33,25 @@ bool week_is_holiday(const struct catalogue *catalogue, day_number day)
     return days_contain(catalogue->calendar.holidays, catalogue->calendar.holidays_len, day);
 }
 
+struct opening_day week_find_desk(const struct catalogue *catalogue, const struct station *station,
+                                  day_number day)
+{
+    /* Neither a holiday nor a closure shortens this duty. */
+    const struct duty duty = {
+        .dates = &day, .dates_len = 1, .attends = DUTY_BY_PHONE, .follows_hours = true};
+    return presence_find_shift(catalogue, station, &duty, day);
+}
+
+bool week_overlaps(const struct opening_day *hours, int32_t from_s, int32_t until_s)
+{
+    for (int32_t i = 0; i < hours->n; i++) {
+        if (hours->spans[i].from_s < until_s && from_s < hours->spans[i].until_s) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ---- rows ---- */
 
 static int compare_rows(const void *a, const void *b)
@@ -73,9 +92,36 @@ static void add_fillers(struct week *week)
     }
 }
 
+/* Whether weekly duties with hours of their own divide the desk's day into shifts. */
+static bool has_own_shifts(const struct catalogue *catalogue, const struct station *station)
+{
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        const struct duty *duty = &catalogue->duties[i];
+        for (int day = MONDAY; is_of(duty, station->id) && !duty->follows_hours && day <= SUNDAY;
+             day++) {
+            const struct opening_day office = {{{station->desk.opens_s, station->desk.closes_s}},
+                                               day < SATURDAY};
+            if ((duty->weekday_mask >> day & 1U) != 0 &&
+                week_overlaps(station->week != NULL ? &station->week->days[day][OPENING_STAFFED]
+                                                    : &office,
+                              duty->starts_s, duty->ends_s)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void list_rows(const struct catalogue *catalogue, const struct station *station,
                       struct week *week)
 {
+    if (!has_own_shifts(catalogue, station)) {
+        bool has_hours = station->desk.opens_s < station->desk.closes_s;
+        week->rows[week->n++] =
+            (struct week_row){.starts_s = has_hours ? station->desk.opens_s : 0,
+                              .ends_s = has_hours ? station->desk.closes_s : DAY_S,
+                              .duties = WEEK_DAYS};
+    }
     for (size_t i = 0; i < catalogue->duties_len; i++) {
         const struct duty *duty = &catalogue->duties[i];
         size_t days = 0;
@@ -85,12 +131,6 @@ static void list_rows(const struct catalogue *catalogue, const struct station *s
         if (days > 0 || (is_of(duty, station->id) && duty->weekday_mask != 0)) {
             add_duty(week, duty, days);
         }
-    }
-    if (week->n == 0) {
-        bool has_hours = station->desk.opens_s < station->desk.closes_s;
-        week->rows[week->n++] =
-            (struct week_row){.starts_s = has_hours ? station->desk.opens_s : 0,
-                              .ends_s = has_hours ? station->desk.closes_s : DAY_S};
     }
     qsort(week->rows, week->n, sizeof *week->rows, compare_rows);
     add_fillers(week);
@@ -149,11 +189,19 @@ static enum week_state judge_empty(const struct catalogue *catalogue, const stru
     instant from = instant_of_day(day, row->starts_s), until = instant_of_day(day, row->ends_s);
     bool is_exact = presence_find(catalogue, station, until - 1).is_exact;
     struct opening_day desk = week_find_staffed(catalogue, station, row, day);
+    if (is_within_others(week, row)) {
+        return WEEK_OTHER;
+    }
     if (is_exact ? desk.n > 0 : opening_day_covers(&desk, row->starts_s, row->ends_s)) {
         return WEEK_DESK;
     }
-    if (is_covered(catalogue, station, from, until) || is_within_others(week, row)) {
+    if (is_covered(catalogue, station, from, until)) {
         return WEEK_OTHER;
+    }
+    struct opening_day usual = week_find_desk(catalogue, station, day);
+    if (desk.n == 0 && week_overlaps(&usual, row->starts_s, row->ends_s) &&
+        station_find_closure(station, from, until) != NULL) {
+        return WEEK_CLOSED;
     }
     if (is_exact) {
         return station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_UNSTAFFED;
@@ -161,17 +209,34 @@ static enum week_state judge_empty(const struct catalogue *catalogue, const stru
     return row->is_filler && station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_GAP;
 }
 
-static void fill(const struct catalogue *catalogue, const char *station, struct week_cell *cell)
+static void fill(const struct catalogue *catalogue, const struct station *station,
+                 struct week_cell *cell)
 {
+    bool has_desk = week_find_desk(catalogue, station, cell->day).n > 0;
     for (int is_vacant = 1; is_vacant >= 0; is_vacant--) {
         for (size_t i = 0; i < catalogue->duties_len && cell->n < WEEK_CELL_DUTIES_MAX; i++) {
             const struct duty *duty = &catalogue->duties[i];
             if (duty->is_vacant == is_vacant && duty->starts_s == cell->starts_s &&
-                week_lists(catalogue, duty, station, cell->day)) {
+                (has_desk || !duty->follows_hours || duty->is_overnight) &&
+                week_lists(catalogue, duty, station->id, cell->day)) {
                 cell->duties[cell->n++] = duty;
             }
         }
     }
+}
+
+static enum week_state judge_filled(const struct catalogue *catalogue,
+                                    const struct station *station, const struct week_cell *cell)
+{
+    for (size_t i = 0; i < cell->n; i++) {
+        if (presence_find_shift(catalogue, station, cell->duties[i], cell->day).n > 0) {
+            return WEEK_MANNED;
+        }
+    }
+    return station_find_absence(station, cell->duties[0], instant_of_day(cell->day, cell->starts_s),
+                                instant_of_day(cell->day, cell->ends_s)) != NULL
+               ? WEEK_CLOSED
+               : WEEK_HOLIDAY;
 }
 
 struct week week_make(const struct catalogue *catalogue, const struct station *station,
@@ -186,7 +251,7 @@ struct week week_make(const struct catalogue *catalogue, const struct station *s
             *cell = (struct week_cell){.day = week.monday + i, .starts_s = row->starts_s};
             cell->duties = (const struct duty **)arena_array(arena, WEEK_CELL_DUTIES_MAX,
                                                              sizeof(const struct duty *));
-            fill(catalogue, station->id, cell);
+            fill(catalogue, station, cell);
             cell->ends_s = cell->n > 0 ? cell->duties[0]->ends_s : row->ends_s;
             int32_t last_s = cell->ends_s;
             for (size_t k = 1; k < cell->n; k++) {
@@ -199,9 +264,7 @@ struct week week_make(const struct catalogue *catalogue, const struct station *s
             } else if (cell->duties[0]->is_vacant) {
                 cell->state = WEEK_LEFT;
             } else {
-                bool is_weekly = cell->duties[0]->dates_len == 0;
-                cell->state =
-                    is_weekly && week_is_holiday(catalogue, cell->day) ? WEEK_HOLIDAY : WEEK_MANNED;
+                cell->state = judge_filled(catalogue, station, cell);
             }
         }
     }

@@ -13,6 +13,7 @@ enum week_state {
     WEEK_MANNED,
     WEEK_LEFT,      /* One of its duties names a colleague who has left. */
     WEEK_HOLIDAY,   /* It has only weekly duties, which do not count on a holiday. */
+    WEEK_CLOSED,    /* A closure keeps its people away. */
     WEEK_DESK,      /* It has no duty, and lies within the desk's hours. */
     WEEK_OTHER,     /* It has no duty, and another row says who is there. */
     WEEK_NIGHT,     /* The rota has no such shift, and the station has a night phone. */
@@ -53,6 +54,10 @@ bool week_lists(const struct catalogue *catalogue, const struct duty *duty, cons
                 day_number day);
 bool week_is_holiday(const struct catalogue *catalogue, day_number day);
 
+/* The desk's hours on this day, without regard to closures. */
+struct opening_day week_find_desk(const struct catalogue *catalogue, const struct station *station,
+                                  day_number day);
+bool week_overlaps(const struct opening_day *hours, int32_t from_s, int32_t until_s);
 /* The desk's hours that fall in this row on this day. */
 struct opening_day week_find_staffed(const struct catalogue *catalogue,
                                      const struct station *station, const struct week_row *row,

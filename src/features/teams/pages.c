@@ -171,6 +171,7 @@ bool teams_ask_day(struct ledger_call *call, const struct series *series, day_nu
         return teams_day_parse(date, out);
     }
     date = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
+                                                    .is_past = true,
                                                     .name = "date",
                                                     .label = LT(call, MSG_RECAP_DATE),
                                                     .refreshes = true});

@@ -1,4 +1,4 @@
-yizhan_test(test_presence_histories SOURCES test_histories.c model.c ../../system/sim/rng.c
+yizhan_test(test_presence_histories SOURCES test_histories.c model.c colleagues.c ../../system/sim/rng.c
   LINKS screens_world store_fixture)
 yizhan_long_tests(test_presence_histories)
 yizhan_test_seconds(15 test_presence_histories)

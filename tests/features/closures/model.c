@@ -64,7 +64,7 @@ unsigned model_list_duties(const struct model_station *model, int slot)
         int day = slot / DAY - (slot % DAY < duty->starts);
         if (is_published(duty, slot) && slot < day * DAY + duty->ends &&
             begins_on(model, duty, day, slot) &&
-            (!model->is_away[slot] || duty->place == MODEL_BY_PHONE)) {
+            (!model->is_away[slot] || duty->overrules || duty->place == MODEL_BY_PHONE)) {
             all |= 1U << i;
         }
     }

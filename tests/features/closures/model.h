@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { DAY = 48, DAYS = 120, SLOTS = DAY * DAYS, DUTIES = 4, HOLIDAY_ROW = 7 };
+enum { DAY = 48, DAYS = 120, SLOTS = DAY * DAYS, DUTIES = 8, HOLIDAY_ROW = 7 };
 enum { DESK_OPENS = 17, DESK_CLOSES = 35 };
 
 /* Each row is a set of slots. Without a week, the desk is staffed on working days. */
@@ -20,6 +20,8 @@ struct model_duty {
     unsigned weekdays; /* 0: it has `day` instead */
     int day, starts, ends;
     enum model_place place;
+    bool follows_phone;
+    bool overrules;  /* Staff have said that its person comes in spite of the closures. */
     int from, until; /* the slots in which the content has it */
 };
 

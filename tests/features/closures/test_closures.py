@@ -4,6 +4,7 @@ import datetime
 import os
 import pathlib
 import re
+import urllib.parse
 
 import database
 import ending
@@ -199,6 +200,83 @@ class Closures(PageTest):
         self.assertNotIn(question, text(expect(self.client.get("/counter"), "陈姐")))
         wait_until(lambda: "没人值班" not in self.kiosk.settled().text(), "the changed duty")
         self.assertIn("就在这里等", self.tap("nav.call").text())
+
+    def open_shift(self, day, row=0):
+        week = self.client.get(f"{LEDGER}rota/2027-01-{day}")
+        cells = re.findall(rf"rota/2027-01-{day}/\d+/[\w-]+", urllib.parse.unquote(text(week)))
+        return self.client.get(LEDGER + list(dict.fromkeys(cells))[row])
+
+    def take_shift(self, form, **fields):
+        who = re.search(r'name="f.who" value="([^"]+)"', text(form))[1]
+        return fill(self.client, form, "rota.save",
+                    {"f." + name: value for name, value in {"who": who, **fields}.items()})
+
+    def change_closure(self, last):
+        form = next(to for to in self.client.get(LEDGER + "closures").links if "/other/" in to)
+        review = fill(self.client, self.client.get(form), "closure.next", {"f.last": last})
+        return expect(fill(self.client, review, "closure.publish", {}), "发布了")
+
+    def test_a_duty_in_a_closure_is_asked_about_and_counts(self):
+        self.open_station(stations.CENTRE)
+        self.close(first="1月13日", last="0114")
+        asked = expect(self.take_shift(self.open_shift(13)), "那段时间人在哪里")
+        self.assertNotIn("已排给", text(asked))
+        expect(self.take_shift(asked, attends="at_station"), "已排给")
+        expect(self.take_shift(self.open_shift(13, 1)), "电话是 13900001111")
+        self.assertNotIn("用完了", text(expect(self.client.get("/counter"), "另排的班除外")))
+        self.assertNotIn("1月14日 周四 没人", text(self.change_closure("1月15日")))
+        self.kiosk.wait(lambda tree: "1月15日 周五 没人值班" in tree.text(), "the longer closure")
+        self.restart_at(13, 10)
+        self.assertIn("就在这里等", self.tap("nav.call").text())
+        self.read_kiosk("duty-in-closure")
+        self.restart_at(15, 10)
+        self.assertIn("1月18日 周一 8:30 起有人", self.tap("nav.call").text())
+
+    def test_a_cancelled_class_is_moved_into_the_closure_and_out_of_it(self):
+        self.open_station(stations.CENTRE)
+        client = self.client
+        session, = self.tap("menu.book", "day.3").ids("session.")
+        self.tap(session, "session.book", "contact.none", "submit")
+        review = fill(client, client.get(LEDGER + "closures/other"), "closure.next",
+                      {"f.first": "明天", "f.last": "1-15"})
+        fill(client, client.get(next(to for to in review.links if "/shut/" in to)),
+             "closure.publish", {})
+        self.hub.wait_report("booking", state="cancelled")
+        sheet = "/counter/sessions/move/" + session.partition(".")[2]
+        expect(client.get("/counter/sessions"), sheet)
+
+        asked = submit(client, client.get(sheet), 'name="version"', {"date": "1月14日"})
+        tick = re.search(r'name="anyway" value="([^"]*照常办吗[^"]*)"', text(asked))[1]
+        submit(client, asked, 'name="version"', {"date": "1月14日", "anyway": tick})
+        self.hub.wait_report("booking", state="booked")
+        self.change_closure("1月18日")
+        expect(client.get("/counter/sessions"), sheet.replace("move", "place"))
+        submit(client, client.get(sheet), 'name="version"', {"date": "1月20日"})
+        self.hub.wait_report("booking", state="booked", starts_at="2027-01-20T15:00:00+08:00")
+
+        notice, = self.hub.rows(
+            "SELECT id FROM content WHERE kind = 'notice' AND body LIKE '%01-18%'")
+        expect(client.get("/counter/content/notice/edit/" + notice["id"]), "closure.next")
+        review = submit(client, client.get("/counter/content/duty/new"), 'name="f.name',
+                        {"f.name": "陈姐", "f.dates": "1月14日", "do": "publish"})
+        self.assertRegex(text(review), "陈姐（1月14日 周四）赶上了")
+        self.hub.stop()
+        self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
+
+    def test_stored_copies_keep_their_meaning_until_they_are_corrected(self):
+        self.open_station(stations.CENTRE)
+        folder = self.own.export()
+        pathlib.Path(folder, self.own.id, "copies.yaml").write_text(
+            "duties: [{id: day, name: 陈姐, phone: 0751-8123456, weekdays: [wed],"
+            " attends: at_station, starts: '08:30', ends: '17:30'}]", "utf-8")
+        self.hub.ctl("load", folder)
+        self.restart_at(13, 12, 30)
+        wait_until(lambda: "没人值班" not in self.kiosk.settled().text(), "the stored duty")
+        expect(self.client.sign_in(self.own.manager), "rota/copies")
+        form = expect(self.client.get(LEDGER + "rota/copies"), "都改成跟着驿站")
+        week = expect(fill(self.client, form, "rota.save", {}), "陈姐")
+        self.assertNotIn("rota/copies", text(week))
+        wait_until(lambda: "没人值班" in self.kiosk.settled().text(), "the lunch break")
 
 
 if __name__ == "__main__":

@@ -1,12 +1,15 @@
-/* Draws a week, planned weeks, holidays, duties and closures, and publishes them. Then it compares
- * the sentences and times of the next weeks with model.h, at the hub and at a kiosk that stays
- * offline.
+/* Draws a week, planned weeks, holidays, duties and closures, and publishes them: the closures and
+ * the new duties through the staff's forms, and the other duties as an earlier release stored them.
+ * Then it compares the sentences and times of the next weeks with model.h, at the hub and at a
+ * kiosk that stays offline.
  *
  *   test_presence_histories [SEED [COUNT]] */
 #include <inttypes.h>
 
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
+#include "core/pages/form.h"
+#include "features/closures/colleagues.h"
 #include "features/closures/model.h"
 #include "features/escalation/on_duty.h"
 #include "features/lending/due.h"
@@ -21,6 +24,8 @@
 #define FORMAT(h, ...) arena_printf(&(h)->arena, __VA_ARGS__)
 
 enum { SLOT_S = 30 * MINUTE_S, START = 18, LIVED_DAYS = 16, CLASS = 20 };
+/* The model's duties are the stored ones, one that is planned, and those from the form. */
+enum { STORED_DUTIES = 3, FIRST_OF_FORM = 4 };
 
 static const char *const rows[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun", "holidays"};
 
@@ -135,7 +140,7 @@ static void submit(struct history *h, enum op_kind kind, json_t *body)
     json_decref(body);
 }
 
-static void load(struct history *h, json_t *week)
+static void load(struct history *h, json_t *week, int duties)
 {
     h->model.has_night_phone = pick(h, 0, 1) == 1;
     json_t *objects = json_pack(
@@ -145,7 +150,7 @@ static void load(struct history *h, json_t *week)
         "08:30", "closes", "17:30", "week", week, "calendar", "2026", draw_calendar(h), "series",
         "class", "id", "class", "station", "demo", "name", "C", "capacity", 2, "repeat", "every",
         "day", "starts", "10:00", "ends", "11:00");
-    for (int i = 0; i < DUTIES - 1; i++) {
+    for (int i = 0; i < duties; i++) {
         json_array_append_new(
             objects, json_pack("[sso]", "duty", FORMAT(h, "d%d", i), draw_duty(h, i, 0, SLOTS)));
     }
@@ -171,32 +176,127 @@ static void plan_week(struct history *h, int n, json_t *was, int first, int end)
     }
 }
 
-static void press(struct history *h, const char *path, const char *const *steps, const char *button)
+static const char *recall_nothing(void *ctx, const char *subject, const char *name)
+{
+    (void)ctx, (void)subject, (void)name;
+    return "";
+}
+
+static const char *answer(void *ctx, const char *subject, const struct ledger_field *field)
+{
+    (void)subject;
+    for (const char *const *pair = (const char *const *)ctx; pair != NULL && *pair != NULL;
+         pair += 2) {
+        if (str_equal(pair[0], field->name)) {
+            return pair[1];
+        }
+    }
+    return NULL;
+}
+
+/* Makes the page as for a browser. `fields` has names and answers in turn. */
+static struct ledger_page open_page(struct history *h, const char *path, const char *const *fields)
 {
     const struct member head = {.id = "head", .role = MEMBER_HEAD, .is_active = true};
     struct ledger_asker asker = {h->world.hub.store, &h->world.hub.keys, &head, h->world.clock.wall,
                                  LANG_EN};
-    struct ledger_page page = steps_walk(&asker, path, steps, &h->arena);
+    struct ledger_place *place = arena_alloc(&h->arena, sizeof *place);
+    CHECK(str_copy(place->path, sizeof place->path, path));
+    return ledger_make_with(
+        &asker, place, &(struct ledger_memory){recall_nothing, (void *)fields, .answer = answer},
+        &h->arena);
+}
+
+static const char *follow(struct history *h, const char *path, const char *const *fields,
+                          const char *link)
+{
+    struct ledger_page page = open_page(h, path, fields);
+    const struct outline_part *part = ledger_page_part(&page, link);
+    CHECK(part != NULL);
+    return part != NULL ? part->go : "";
+}
+
+static void press(struct history *h, const char *path, const char *const *fields,
+                  const char *button)
+{
+    struct ledger_page page = open_page(h, path, fields);
     const struct outline_part *part = ledger_page_part(&page, button);
     const struct ledger_deed *deed = part != NULL ? part->deed : NULL;
-    CHECK(deed != NULL);
     if (deed != NULL) {
         submit(h, deed->kind, json_loads(deed->body, 0, NULL));
+    } else {
+        check_fail("%s refuses %s", path, button);
     }
+}
+
+static const char *say_day(struct history *h, int day)
+{
+    struct date date = date_of_day(day_of_instant(TEST_NOW) + day);
+    return FORMAT(h, "%d-%02d-%02d", date.year, date.month, date.day);
+}
+
+static const char *enter_closure(struct history *h, const char *path, int from, int until)
+{
+    return follow(h, path,
+                  STEPS("first", text_date(&h->arena, LANG_ZH, at_slot(from)), "starts",
+                        say_clock(h, from % DAY), "last", say_day(h, until / DAY), "ends",
+                        say_clock(h, until % DAY)),
+                  "closure.next");
 }
 
 /* The model has the closure only until `ended`. */
 static void close_station(struct history *h, int from, int until, int ended)
 {
     bool is_shut = pick(h, 0, 1) == 1;
-    press(h,
-          FORMAT(h, "closures/%s/%" PRId64 "/%" PRId64, is_shut ? "shut" : "away", at_slot(from),
-                 at_slot(until)),
-          NULL, "closure.publish");
+    const char *review = enter_closure(h, "closures/other", from, until);
+    press(h, is_shut ? follow(h, review, NULL, "closure.shut") : review, NULL, "closure.publish");
     for (int slot = from; slot < ended; slot++) {
         h->model.is_away[slot] = true;
         h->model.is_shut[slot] |= is_shut;
     }
+}
+
+/* Returns the form behind the day's first cell that has nobody, or NULL. */
+static const char *find_empty_cell(struct history *h, int day)
+{
+    const char *path = FORMAT(h, "rota/%s", say_day(h, day));
+    struct ledger_page page = open_page(h, path, NULL);
+    for (size_t i = 0; i < page.outline.n; i++) {
+        const char *go = page.outline.parts[i].go;
+        if (go != NULL && str_starts(go, path) && go[strlen(go) - 1] == '-') {
+            return go;
+        }
+    }
+    return NULL;
+}
+
+/* The form gives the day's weekly duties a date too, which the model does not know of. */
+static bool has_weekly_duty(const struct history *h, int day)
+{
+    unsigned weekdays = 0;
+    for (int i = 0; i < STORED_DUTIES; i++) {
+        weekdays |= h->model.duties[i].weekdays;
+    }
+    return !h->model.is_holiday[day] && (weekdays >> (day + 1) % 7 & 1) != 0;
+}
+
+static void enter_duty(struct history *h, int i, int day)
+{
+    const char *form = find_empty_cell(h, day);
+    struct model_duty *duty = &h->model.duties[i];
+    if (form == NULL) {
+        return;
+    }
+    *duty = (struct model_duty){.day = day, .until = SLOTS, .overrules = true};
+    duty->starts = pick(h, 0, DAY - 2);
+    duty->ends = pick(h, duty->starts + 1, DAY);
+    duty->place = (enum model_place)pick(h, MODEL_AT_STATION, MODEL_BY_PHONE);
+    duty->follows_phone = pick(h, 0, 1) == 1;
+    press(h, form,
+          STEPS("who", "li", "starts", say_clock(h, duty->starts), "ends", say_clock(h, duty->ends),
+                "attends", duty->place == MODEL_BY_PHONE ? "by_phone" : "at_station", "phone",
+                duty->follows_phone ? "" : FORMAT(h, "1380000000%d", i)),
+          "rota.save");
 }
 
 /* Returns the slot from which the model holds. */
@@ -204,10 +304,10 @@ static int publish_all(struct history *h)
 {
     json_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
     int now = START + pick(h, 1, 8), first = pick(h, 1, 6), end = first + pick(h, 1, 4);
-    load(h, week);
+    load(h, week, STORED_DUTIES);
     close_station(h, START, 3 * DAY, now);
     h->world.clock.wall = at_slot(now);
-    press(h, "closures", STEPS("end.1"), "closure.end");
+    press(h, follow(h, "closures", NULL, "end.1"), NULL, "closure.end");
     plan_week(h, 1, week, first, end);
     int compared_from = now;
     if (pick(h, 0, 1) == 1) {
@@ -221,12 +321,20 @@ static int publish_all(struct history *h)
     end = first + pick(h, 1, 6);
     plan(h, first, end,
          json_pack("{ss ss so}", "kind", "duty", "id", "d3", "now",
-                   draw_duty(h, DUTIES - 1, first * DAY, end * DAY)));
+                   draw_duty(h, STORED_DUTIES, first * DAY, end * DAY)));
     for (int from = now + pick(h, 0, 4 * DAY); from < LIVED_DAYS * DAY;
          from += pick(h, DAY, 8 * DAY)) {
         int until = from + pick(h, 1, pick(h, 0, 9) == 0 ? 25 * DAY : 2 * DAY);
         until += pick(h, 0, 1) * (DAY - until % DAY);
         close_station(h, from, until, until);
+        first = from / DAY;
+    }
+    for (int i = FIRST_OF_FORM; i < DUTIES; i++) {
+        int day = i == FIRST_OF_FORM && first > 0 ? first : pick(h, 1, LIVED_DAYS);
+        while (has_weekly_duty(h, day)) { /* Every calendar has a holiday. */
+            day = day % LIVED_DAYS + 1;
+        }
+        enter_duty(h, i, day);
     }
     json_decref(week);
     return compared_from;
@@ -264,9 +372,17 @@ static void check_phones(struct history *h, const struct station *station, int s
     struct desk_phone phone = desk_phone(&h->app);
     struct on_duty called[ON_DUTY_MAX];
     unsigned duties = model_list_duties(model, slot);
-    bool is_empty = duties == 0 && !model_is_there(model, slot);
-    if (duties != 0) {
+    bool has_follower = false;
+    for (int i = 0; i < DUTIES; i++) {
+        if (model->duties[i].follows_phone && (duties >> i & 1) != 0) {
+            has_follower = true;
+            duties &= ~(1U << i);
+        }
+    }
+    bool is_empty = !model_is_there(model, slot);
+    if (duties != 0 && (!has_follower || str_starts(phone.number, "138"))) {
         CHECK(str_starts(phone.number, "138") && (duties >> (phone.number[10] - '0') & 1) != 0);
+        is_empty = false;
     } else {
         CHECK_STR(phone.number, is_empty && model->has_night_phone ? NIGHT_PHONE : DESK_PHONE);
     }
@@ -351,12 +467,62 @@ static void check_store(struct history *h, struct store *store, int slot)
     check_offers(h, slot);
 }
 
-static void run_history(uint64_t seed)
+/* ---- naming people ---- */
+
+/* The model learns of none of these duties, because they change nothing but the name. */
+static int name_everybody(struct history *h)
+{
+    json_t *week = pick(h, 0, 3) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
+    load(h, week, 0);
+    for (int i = 0; i < 2 * LIVED_DAYS; i++) {
+        int day = 1 + i / 2, staffed = day * DAY;
+        const struct catalogue *catalogue = store_catalogue(h->world.hub.store);
+        struct desk_hours desk = catalogue_find_station(catalogue, "demo")->desk;
+        bool is_night = i % 2 == 1;
+        while (staffed < (day + 1) * DAY && !model_is_working(&h->model, staffed)) {
+            staffed++;
+        }
+        if (pick(h, 0, 1) == 0 || (is_night ? desk.closes_s == DAY_S : staffed / DAY > day)) {
+            continue;
+        }
+        int32_t starts_s = is_night ? desk.closes_s : desk.opens_s;
+        const char *cell = FORMAT(h, "shift.%d.%02d%02d", (day + 1) % 7 + 1, starts_s / HOUR_S,
+                                  starts_s % HOUR_S / MINUTE_S);
+        press(h, follow(h, FORMAT(h, "rota/%s", say_day(h, day)), NULL, cell),
+              STEPS("who", day <= 7 ? "li" : "wu", "scope",
+                    day <= 7 && !is_night ? "weekly" : "once"),
+              "rota.save");
+        catalogue = store_catalogue(h->world.hub.store);
+        const struct duty *named =
+            presence_find(catalogue, catalogue_find_station(catalogue, "demo"),
+                          is_night ? at_slot(day * DAY) + starts_s : at_slot(staffed))
+                .phone.duty;
+        const char *expected = is_night && !h->model.has_night_phone ? "" : day <= 7 ? "li" : "wu";
+        /* On a holiday, the desk may still be staffed when the night begins. */
+        if (!is_night || !model_is_working(&h->model, day * DAY + starts_s / SLOT_S)) {
+            CHECK_STR(named != NULL ? named->member : "", expected);
+        }
+    }
+    plan_week(h, 1, week, pick(h, 8, 12), DAYS);
+    /* The closure is made longer or shorter afterwards. */
+    int from = pick(h, DAY, 6 * DAY), until = from + pick(h, 1, 3 * DAY);
+    press(h, enter_closure(h, "closures/other", from, from + DAY), NULL, "closure.publish");
+    press(h, enter_closure(h, follow(h, "closures", NULL, "change.1"), from, until), NULL,
+          "closure.publish");
+    while (from < until) {
+        h->model.is_away[from++] = true;
+    }
+    json_decref(week);
+    return START;
+}
+
+static void run_history(uint64_t seed, int (*publish)(struct history *h))
 {
     struct history *h = calloc(1, sizeof *h);
     rng_init(&h->rng, seed);
     world_start(&h->world, 1);
-    int slot = publish_all(h);
+    colleagues_hire(&h->world);
+    int slot = publish(h);
     world_settle(&h->world);
     for (int day = 1; day * DAY <= slot; day++) {
         h->world.clock.wall = at_slot(day * DAY);
@@ -384,11 +550,13 @@ int main(int argc, char **argv)
     uint64_t usual = (uint64_t)(argc > 1 ? 1 : sampling_choose(8, 60));
     uint64_t count = argc > 2 ? strtoull(argv[2], NULL, 10) : usual;
     for (uint64_t i = 0; i < count && check_failures == 0; i++) {
-        run_history(first + i);
+        run_history(first + i, publish_all);
+        run_history(first + i, name_everybody);
     }
     if (argc == 1) {
-        run_history(66); /* Two planned weeks overlap, and both close the same day. */
-        run_history(75); /* A station gets its first week while a loan's return is put off. */
+        run_history(66, publish_all); /* Two planned weeks overlap, and both close the same day. */
+        run_history(
+            75, publish_all); /* A station gets its first week while a loan's return is put off. */
     }
     return check_done();
 }

@@ -15,10 +15,13 @@ static const char later_keys[] = " subjects urgency.before duty.member by_phone 
                                  " field.weekdays urgency.as_chosen request.wording"
                                  " urgency.days_after_contact station.no_phone_lookup"
                                  " station.week station.declines request.replaces"
-                                 " urgency.danger_to_life estate.labels duty.attends ";
-/* These texts were required then. Kiosks of every release read a missing text as an empty one. */
+                                 " urgency.danger_to_life estate.labels duty.attends"
+                                 " duty.during ";
+/* These texts were required then. Kiosks of every release read a missing text as an empty one.
+ * They leave out a duty without hours or a phone, and show the station's own. */
 static const char optional_since[] =
-    " request.cost grid.portrait grid.plan grid.steward grid.steward_hours ";
+    " request.cost grid.portrait grid.plan grid.steward grid.steward_hours"
+    " duty.phone duty.starts duty.ends ";
 
 struct comparison {
     struct arena arena;

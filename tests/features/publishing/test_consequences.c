@@ -136,11 +136,11 @@ static void test_schedules_run_out(void)
     /* clang-format off */
     static const char content[] =
         THING("calendar", "2026", "\"announced\":true,\"known_until\":\"2026-12-31\",\"holidays\":["
-              "{\"name\":\"a\",\"from\":\"2026-05-01\",\"until\":\"2026-05-01\"},"
+              "{\"name\":\"a\",\"from\":\"2026-05-01\",\"until\":\"2026-05-03\"},"
               "{\"name\":\"b\",\"from\":\"2026-10-01\",\"until\":\"2026-10-01\"}],"
               "\"terms\":[{\"from\":\"2026-03-01\",\"until\":\"2026-07-10\"}]")
         DUTY("weekly", "\"weekdays\":[\"mon\",\"thu\",\"fri\"]")
-        DUTY("feast", "\"dates\":[\"2026-05-01\"]");
+        DUTY("feast", "\"dates\":[\"2026-05-01\",\"2026-05-02\",\"2026-05-03\",\"2026-05-05\"]");
     /* clang-format on */
     static const struct {
         const char *words, *quiet, *warned;

@@ -177,6 +177,9 @@ static void test_a_swap(void)
     /* A second change of a day that already has its own duties. */
     CHANGE(&stage, "shift.3.0800", "who.sun");
     CHANGE(&stage, "shift.3.0800", "who.liu");
+    /* Her mobile is shown for another shift only if it is typed there. */
+    CHECK_STR(called(&stage, 1, 9), "liu 000-0101;");
+    CHANGE(&stage, "shift.3.0800", "who.liu", "field.phone", LIUS_MOBILE);
     CHECK_STR(called(&stage, 1, 9), "liu " LIUS_MOBILE ";");
     CHECK_STR(called(&stage, 1, 23), "liu " LIUS_MOBILE ";");
     CHECK_STR(called(&stage, 8, 9), "Chen 000-0101;");
@@ -236,8 +239,35 @@ static void test_who_may_change_it(void)
     end(&stage);
 }
 
+static struct ledger_page open_at_older_kiosk(struct stage *stage, const char *path)
+{
+    struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
+                                 &stage->head.member, stage->world.clock.wall, LANG_EN};
+    struct ledger_place place = {.lacks_during = true};
+    CHECK(str_copy(place.path, sizeof place.path, path));
+    return ledger_make(&asker, &place, &stage->arena);
+}
+
+/* Such a kiosk would refuse to publish a duty without a phone. */
+static void test_an_older_kiosk(void)
+{
+    struct stage stage;
+    begin(&stage);
+    struct ledger_page page = open_at_older_kiosk(
+        &stage, walk(&stage, &stage.head, STEPS("shift.6.0800", "who.sun")).path);
+    const struct outline_part *part = ledger_page_part(&page, "rota.save");
+    CHECK(part != NULL &&
+          strstr(((const struct ledger_deed *)part->deed)->body, "\"phone\":\"000\"") != NULL);
+    CHANGE(&stage, "shift.6.0800", "who.sun");
+    page = open_at_older_kiosk(&stage, "rota");
+    CHECK_STR(page.outline.title, "Rota");
+    CHECK(ledger_page_part(&page, "shift.7.0800") == NULL);
+    end(&stage);
+}
+
 int main(void)
 {
+    test_an_older_kiosk();
     test_gaps();
     test_the_past_keeps_its_names();
     test_a_swap();

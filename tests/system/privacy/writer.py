@@ -12,7 +12,7 @@ from reader import ID, Walk, part_of
 # These would end the writer's login or the kiosk's, or discard what was typed.
 NOT_SENT = re.compile(r"/(out|in|link|unlink|draft)$|/admin/(end|retire|renew|kiosk|badge)\b")
 NUMBERS = ("1", "101", "1950", "19500101")
-MOMENTS = {"____-__-__": MORNING.date().isoformat(), "__:__": "09:30"}
+MOMENTS = {"day": MORNING.date().isoformat(), "days": MORNING.date().isoformat(), "time": "09:30"}
 TEXT_TYPES = ("textarea", "input", "text", "tel", "search", "password", "email", "url", "file")
 MAIN_BUTTON = re.compile(r"\b(filled|primary)\b")
 WAITING_BUTTON = re.compile(r"<button disabled[^>]*" + MAIN_BUTTON.pattern)
@@ -138,8 +138,8 @@ class Writer:
         # The register has plain fields for a stored room or number that is not all digits.
         if field == "f.room":
             return "101"
-        if control.get("placeholder") in MOMENTS:
-            needed = MOMENTS[control["placeholder"]] if "aria-required" in control else ""
+        if control.get("data-moment") in MOMENTS:
+            needed = MOMENTS[control["data-moment"]] if "aria-required" in control else ""
             return control.get("value") or needed
         if control.get("inputmode") == "numeric" and (attempt > 0 or "input" not in form.fields):
             return "101" if field.endswith("room") else NUMBERS[max(attempt - 1, 0) % len(NUMBERS)]
@@ -157,7 +157,7 @@ class Writer:
         for _ in range(4):
             if not any("data-refreshes" in one for one in form.controls):
                 break
-            kept = {one["name"]: self.type(page, form, one, 0) if one.get("placeholder") in MOMENTS
+            kept = {one["name"]: self.type(page, form, one, 0) if one.get("data-moment") in MOMENTS
                     else one.get("value", "") for one in filter(takes_text, form.controls)}
             page = self.reader.press(page, form, **{**kept, **choose(form), "part": "-refresh"})
             form = next(filter(has_several, list_forms(page)))

@@ -307,6 +307,12 @@ struct notice {
     bool has_periods; /* They decide which sessions fall out (timetable.h). */
 };
 
+/* The ids of the closures' notices in spite of which a duty or a moved session takes place. */
+struct closure_ids {
+    const char *const *all;
+    size_t n;
+};
+
 /* One session of a series at another time, be it another day. It keeps its id, so that who has
  * booked it comes along; all else is as its series says. */
 struct session_change {
@@ -317,6 +323,7 @@ struct session_change {
     struct text where; /* With neither this nor a room, the session stays in its usual place. */
     const char *room;
     bool has_periods; /* likewise */
+    struct closure_ids during;
 };
 
 /* Who may help at a terminal (帮办). */
@@ -346,6 +353,11 @@ struct duty {
     size_t dates_len;
     enum duty_attends attends;
     bool is_vacant; /* Its member has left (departed.h), so it counts for no hour. */
+    /* The content gives it no hours, or no phone. The fields above then have the station's usual
+     * ones, and presence.h has those of each moment. */
+    bool follows_hours, follows_phone;
+    bool is_overnight;
+    struct closure_ids during;
 };
 
 struct feast {

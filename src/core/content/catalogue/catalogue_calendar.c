@@ -154,9 +154,16 @@ void read_duty(struct reader *reader, const json_t *row, void *out)
     duty->attends = (enum duty_attends)read_word(
         &own, row, "attends", (struct words){ways, sizeof ways / sizeof ways[0]}, DUTY_UNCHOSEN);
     duty->starts_s = read_clock(&own, row, "starts");
-    duty->ends_s = read_clock(&own, row, "ends") + (read_bool(&own, row, "overnight") ? DAY_S : 0);
-    if (own.has_failed || duty->phone[0] == '\0' || duty->ends_s <= duty->starts_s ||
-        duty->ends_s > duty->starts_s + DAY_S) {
+    duty->is_overnight = read_bool(&own, row, "overnight");
+    duty->ends_s = read_clock(&own, row, "ends") + (duty->is_overnight ? DAY_S : 0);
+    duty->during.all = read_strings(&own, row, "during", &duty->during.n);
+    duty->follows_phone = duty->phone[0] == '\0';
+    duty->follows_hours = !own.has_failed && json_object_get(row, "starts") == NULL &&
+                          json_object_get(row, "ends") == NULL;
+    if (duty->follows_hours && duty->attends == DUTY_UNCHOSEN) {
+        duty->attends = duty->is_overnight ? DUTY_BY_PHONE : DUTY_AT_STATION;
+    }
+    if (own.has_failed || duty->ends_s <= duty->starts_s || duty->ends_s > duty->starts_s + DAY_S) {
         duty->starts_s = duty->ends_s = 0;
     }
 }

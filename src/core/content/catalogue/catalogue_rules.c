@@ -159,6 +159,7 @@ void read_change(struct reader *reader, const json_t *row, void *out)
     change->why = read_text(reader, row, "why");
     change->where = read_text(reader, row, "where");
     change->room = read_string(reader, row, "room");
+    change->during.all = read_strings(reader, row, "during", &change->during.n);
     if (!session_id_parse(change->session, &ref)) {
         read_fail(reader, "session", "a session's id");
         return;

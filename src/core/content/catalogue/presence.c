@@ -1,6 +1,7 @@
 #include "core/content/catalogue/presence.h"
 
 #include "base/str.h"
+#include "core/i18n/text.h"
 
 enum { AHEAD_S = 21 * DAY_S, AHEAD_MAX_S = 2 * CLOSURE_DAYS_MAX * DAY_S };
 
@@ -46,33 +47,52 @@ static struct station_presence find_by_hours(const struct catalogue *catalogue,
 
 /* ---- the rota ---- */
 
+/* The result has no duty unless the shift that begins on that day includes the instant. */
+static struct present_duty find_in_shift(const struct catalogue *catalogue,
+                                         const struct station *station, const struct duty *duty,
+                                         day_number day, instant at)
+{
+    const struct calendar *calendar = &catalogue->calendar;
+    struct opening_span bounds = duty_find_bounds(duty, station_find_hours(station, at).desk);
+    bool is_desks = duty->follows_hours && !duty->is_overnight;
+    if (is_desks) { /* A holiday's hours may lie outside the usual ones. */
+        bounds = (struct opening_span){0, DAY_S};
+    }
+    if (at < instant_of_day(day, bounds.from_s) || at >= instant_of_day(day, bounds.until_s)) {
+        return (struct present_duty){0};
+    }
+    bool is_desk_time = find_by_hours(catalogue, station, at).is_desk_time;
+    if (is_desks && !is_desk_time) {
+        return (struct present_duty){0};
+    }
+    bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
+    bool is_at_station =
+        duty->attends == DUTY_UNCHOSEN
+            ? is_desk_time || days_contain(duty->dates, duty->dates_len, day_of_instant(at))
+            : duty->attends == DUTY_AT_STATION;
+    return (struct present_duty){.duty = duty,
+                                 .is_certain =
+                                     (duty->dates_len > 0 || !is_holiday) &&
+                                     station_find_absence(station, duty, at, at + 1) == NULL,
+                                 .is_at_station = is_at_station,
+                                 .phone = !duty->follows_phone ? duty->phone
+                                          : is_at_station      ? station->phone
+                                                               : station->night_phone};
+}
+
 size_t presence_list_duties(const struct catalogue *catalogue, const struct station *station,
                             instant at, struct present_duty out[PRESENCE_DUTIES_MAX])
 {
-    const struct calendar *calendar = &catalogue->calendar;
     struct station_rota rota = station_find_rota(catalogue, station, at);
     day_number today = day_of_instant(at);
     size_t n = 0;
     /* A night shift of yesterday may still last. */
     for (day_number day = today; day >= today - 1; day--) {
-        instant second = at - instant_of_day(day, 0);
         for (size_t i = 0; i < rota.n && n < PRESENCE_DUTIES_MAX; i++) {
-            const struct duty *duty = &rota.all[i];
-            if (second < duty->starts_s || second >= duty->ends_s ||
-                !station_rota_lists(rota, duty, station->id, day)) {
-                continue;
+            if (str_equal(rota.all[i].station, station->id)) {
+                out[n] = find_in_shift(catalogue, station, &rota.all[i], day, at);
+                n += out[n].duty != NULL && station_rota_lists(rota, out[n].duty, station->id, day);
             }
-            bool is_dated = duty->dates_len > 0;
-            bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
-            bool is_away =
-                duty->attends != DUTY_BY_PHONE && station_find_closure(station, at, at + 1) != NULL;
-            out[n++] = (struct present_duty){
-                .duty = duty,
-                .is_certain = (is_dated || !is_holiday) && !is_away,
-                .is_at_station = duty->attends == DUTY_UNCHOSEN
-                                     ? days_contain(duty->dates, duty->dates_len, today) ||
-                                           find_by_hours(catalogue, station, at).is_desk_time
-                                     : duty->attends == DUTY_AT_STATION};
         }
     }
     return n;
@@ -86,7 +106,10 @@ struct station_presence presence_find(const struct catalogue *catalogue,
     const struct present_duty *first = NULL; /* A duty at the station comes before the others. */
     size_t n = presence_list_duties(catalogue, station, at, duties);
     for (const struct present_duty *one = duties; one < duties + n; one++) {
-        if (one->is_certain && !one->duty->is_vacant &&
+        /* The night phone does not replace that of a staffed desk. */
+        bool is_shown = one->is_at_station || !one->duty->follows_phone ||
+                        (!presence.is_there && one->phone[0] != '\0');
+        if (one->is_certain && !one->duty->is_vacant && is_shown &&
             (first == NULL || (one->is_at_station && !first->is_at_station))) {
             first = one;
         }
@@ -94,7 +117,7 @@ struct station_presence presence_find(const struct catalogue *catalogue,
     if (first != NULL) {
         presence.is_there = presence.is_there || first->is_at_station;
         presence.phone = (struct desk_phone){
-            .number = first->duty->phone, .duty = first->duty, .is_on_call = !first->is_at_station};
+            .number = first->phone, .duty = first->duty, .is_on_call = !first->is_at_station};
     } else if (!presence.is_there && station->night_phone[0] != '\0') {
         presence.phone = (struct desk_phone){.number = station->night_phone, .is_night = true};
     } else {
@@ -234,9 +257,48 @@ instant presence_find_change(const struct catalogue *catalogue, const struct sta
     return end < ahead.until ? end : 0;
 }
 
+struct opening_day presence_find_shift(const struct catalogue *catalogue,
+                                       const struct station *station, const struct duty *duty,
+                                       day_number day)
+{
+    struct opening_day hours = {0};
+    instant midnight = instant_of_day(day, 0), end = instant_of_day(day + 2, 0);
+    for (instant at = midnight; at < end;) {
+        struct edge edge = {at, find_edge(catalogue, station, PRESENCE_WORKING, at)};
+        offer_edges(&edge, midnight + duty->starts_s, midnight + duty->ends_s);
+        struct opening_span span = {(int32_t)(at - midnight), (int32_t)(edge.next - midnight)};
+        bool is_certain = find_in_shift(catalogue, station, duty, day, at).is_certain;
+        if (is_certain && hours.n > 0 && hours.spans[hours.n - 1].until_s == span.from_s) {
+            hours.spans[hours.n - 1].until_s = span.until_s;
+        } else if (is_certain && hours.n < OPENING_SPANS_MAX) {
+            hours.spans[hours.n++] = span;
+        }
+        at = edge.next;
+    }
+    return hours;
+}
+
+const char *presence_say_shift(const struct catalogue *catalogue, const struct duty *duty,
+                               day_number day, struct arena *arena)
+{
+    const struct station *station = catalogue_find_station(catalogue, duty->station);
+    struct opening_day hours = station != NULL ? presence_find_shift(catalogue, station, duty, day)
+                                               : (struct opening_day){0};
+    const char *text = NULL;
+    for (int32_t i = 0; i < hours.n; i++) {
+        const char *span = text_span(arena, instant_of_day(day, hours.spans[i].from_s),
+                                     instant_of_day(day, hours.spans[i].until_s));
+        text = i > 0 ? arena_printf(arena, "%s %s", text, span) : span;
+    }
+    return text;
+}
+
 bool presence_exceeds_desk(const struct catalogue *catalogue, const struct station *station,
                            const struct duty *duty, instant now)
 {
+    if (duty->follows_hours) {
+        return duty->is_overnight;
+    }
     /* A weekly duty is held against an ordinary week. */
     const struct catalogue ordinary = {0};
     bool is_weekly = duty->dates_len == 0;

@@ -10,7 +10,7 @@
 /* A station without a week does not say when its door is open. */
 enum station_door { STATION_DOOR_UNKNOWN, STATION_DOOR_OPEN, STATION_DOOR_SHUT };
 
-/* The duty's phone, or else the desk's while staff are there, or else the night phone. */
+/* The duty's own phone, or else the desk's while staff are there, or else the night phone. */
 struct desk_phone {
     const char *number;
     bool is_night;           /* It is the station's night phone. */
@@ -64,13 +64,23 @@ instant presence_find_edge(const struct catalogue *catalogue, const struct stati
 enum { PRESENCE_DUTIES_MAX = 64 };
 struct present_duty {
     const struct duty *duty;
-    /* False for a weekly duty on a holiday, and for a duty at the station during a closure. An
-     * alarm still tries that phone, but visitors are promised nothing. */
+    /* False for a weekly duty on a holiday, and for a duty at the station during a closure that it
+     * does not name. An alarm still tries that phone, but visitors are promised nothing. */
     bool is_certain;
     bool is_at_station;
+    const char *phone; /* It is "" for a duty by phone that has no public number. */
 };
 size_t presence_list_duties(const struct catalogue *catalogue, const struct station *station,
                             instant at, struct present_duty out[PRESENCE_DUTIES_MAX]);
+
+/* Returns the first hours in which the duty's shift of that day is certain. They may pass midnight.
+ * The caller has checked that the rota lists the duty on that day. */
+struct opening_day presence_find_shift(const struct catalogue *catalogue,
+                                       const struct station *station, const struct duty *duty,
+                                       day_number day);
+/* The same in words, or NULL if there are none. */
+const char *presence_say_shift(const struct catalogue *catalogue, const struct duty *duty,
+                               day_number day, struct arena *arena);
 
 /* Whether a coming shift of the duty reaches beyond the desk's hours. Only then does it matter
  * whether its person is at the station. */

@@ -140,9 +140,38 @@ struct station_rota station_find_rota(const struct catalogue *catalogue,
                           : (struct station_rota){catalogue->duties, catalogue->duties_len};
 }
 
+struct opening_span duty_find_bounds(const struct duty *duty, struct desk_hours desk)
+{
+    return !duty->follows_hours ? (struct opening_span){duty->starts_s, duty->ends_s}
+           : duty->is_overnight ? (struct opening_span){desk.closes_s, desk.opens_s + DAY_S}
+                                : (struct opening_span){desk.opens_s, desk.closes_s};
+}
+
 static bool is_of(const struct duty *duty, const char *station)
 {
     return duty->ends_s != 0 && str_equal(duty->station, station);
+}
+
+bool duty_is_over(const struct duty *duty, instant now)
+{
+    return duty->dates_len > 0 &&
+           instant_of_day(duty->dates[duty->dates_len - 1], duty->ends_s) <= now;
+}
+
+bool station_needs_during(const struct catalogue *catalogue, const char *station, instant now)
+{
+    bool needs = false;
+    for (size_t i = 0; !needs && i < catalogue->duties_len; i++) {
+        const struct duty *duty = &catalogue->duties[i];
+        needs = is_of(duty, station) && !duty_is_over(duty, now) &&
+                (duty->follows_hours || duty->follows_phone || duty->during.n > 0);
+    }
+    for (size_t i = 0; !needs && i < catalogue->changes_len; i++) {
+        const struct session_change *change = &catalogue->changes[i];
+        needs =
+            change->during.n > 0 && change->ends_at > now && str_equal(change->station, station);
+    }
+    return needs;
 }
 
 bool station_rota_is_dated(struct station_rota rota, const char *station, day_number day)
@@ -192,12 +221,35 @@ const struct notice *station_find_closure(const struct station *station, instant
     return found;
 }
 
+bool closure_ids_have(struct closure_ids ids, const char *id)
+{
+    for (size_t i = 0; i < ids.n; i++) {
+        if (str_equal(ids.all[i], id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct notice *station_find_absence(const struct station *station, const struct duty *duty,
+                                          instant from, instant until)
+{
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        if (duty->attends != DUTY_BY_PHONE && overlaps(one, CONTENT_NOTICE, from, until) &&
+            !closure_ids_have(duty->during, one->notice->id)) {
+            return one->notice;
+        }
+    }
+    return NULL;
+}
+
 const struct notice *station_find_call_off(const struct station *station,
                                            const struct session_plan *plan)
 {
     for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
         if (overlaps(one, CONTENT_NOTICE, plan->starts_at, plan->ends_at) &&
-            closure_calls_off(one->notice->closure, plan->series->id)) {
+            closure_calls_off(one->notice->closure, plan->series->id) &&
+            (plan->change == NULL || !closure_ids_have(plan->change->during, one->notice->id))) {
             return one->notice;
         }
     }

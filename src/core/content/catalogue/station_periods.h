@@ -19,7 +19,7 @@ enum {
     CLOSURE_NOTICE_DAYS = 7, /* Visitors learn of a closure so long before it. */
 };
 
-/* A time in which nobody is at the station, whatever its week and its rota say. */
+/* A time in which nobody is at the station, except in the duties that name it in `during`. */
 struct closure {
     instant from, until;
     bool is_shut; /* The door is locked too. */
@@ -27,8 +27,10 @@ struct closure {
      * these are called off. */
     const char *const *except;
     size_t except_len;
+    bool has_duties; /* A duty names it, and the title of its notice says so. */
 };
 bool closure_calls_off(const struct closure *closure, const char *programme);
+bool closure_ids_have(struct closure_ids ids, const char *id);
 
 struct station_hours {
     const struct opening_week *week; /* Without one, the desk is staffed on working days. */
@@ -75,6 +77,14 @@ bool station_is_ever_staffed(const struct station *station, unsigned weekdays, i
 
 struct station_rota station_find_rota(const struct catalogue *catalogue,
                                       const struct station *station, instant at);
+/* The duty's start and end. Without its own, a day shift has the desk's, and a night shift lasts
+ * from the desk's closing until its opening. */
+struct opening_span duty_find_bounds(const struct duty *duty, struct desk_hours desk);
+/* Whether a coming duty or moved session of the station is one that kiosks up to release 980583e1
+ * misread: it has `during`, or no hours or phone of its own. */
+bool station_needs_during(const struct catalogue *catalogue, const char *station, instant now);
+/* Whether the duty has no shift that ends after this instant. */
+bool duty_is_over(const struct duty *duty, instant now);
 /* Whether the day has duties with its date, which replace all weekly ones. */
 bool station_rota_is_dated(struct station_rota rota, const char *station, day_number day);
 /* Whether this duty begins on that day, also if it is vacant. */
@@ -85,6 +95,9 @@ bool station_rota_lists(struct station_rota rota, const struct duty *duty, const
  * locks the door. */
 const struct notice *station_find_closure(const struct station *station, instant from,
                                           instant until);
+/* The same for a closure that keeps the person of this duty away. */
+const struct notice *station_find_absence(const struct station *station, const struct duty *duty,
+                                          instant from, instant until);
 /* The same for a closure that calls off this session. */
 const struct notice *station_find_call_off(const struct station *station,
                                            const struct session_plan *plan);

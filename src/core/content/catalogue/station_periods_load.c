@@ -3,6 +3,7 @@
 
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/i18n/text.h"
 
 /* The stations lie in the caller's arena, so they may still be changed. */
 static void add(struct catalogue *catalogue, const char *id, struct station_period period,
@@ -65,6 +66,39 @@ static void add_timeline(struct catalogue *catalogue, int kind, const json_t *ti
     }
 }
 
+static void complete_duties(const struct catalogue *catalogue, struct station_rota rota)
+{
+    for (size_t i = 0; i < rota.n; i++) {
+        struct duty *duty = (struct duty *)&rota.all[i];
+        const struct station *station = catalogue_find_station(catalogue, duty->station);
+        if (station == NULL) {
+            continue;
+        }
+        struct opening_span bounds = duty_find_bounds(duty, station->desk);
+        duty->starts_s = bounds.from_s;
+        duty->ends_s = bounds.until_s;
+        if (duty->follows_phone) {
+            duty->phone = duty->attends == DUTY_BY_PHONE ? station->night_phone : station->phone;
+        }
+    }
+}
+
+/* Without this, a kiosk would say "no staff" beside the name of the person on duty. */
+static void complete_title(const struct catalogue *catalogue, struct notice *notice,
+                           struct arena *arena)
+{
+    struct closure *closure = notice != NULL ? (struct closure *)notice->closure : NULL;
+    for (size_t i = 0; closure != NULL && !closure->has_duties && i < catalogue->duties_len; i++) {
+        if (closure_ids_have(catalogue->duties[i].during, notice->id)) {
+            enum msg title = closure->is_shut ? MSG_CLOSURE_SHUT_DUTIES : MSG_CLOSURE_AWAY_DUTIES;
+            closure->has_duties = true;
+            notice->title =
+                (struct text){text_fmt(arena, LANG_ZH, title, text_in(notice->title, LANG_ZH)),
+                              text_fmt(arena, LANG_EN, title, text_in(notice->title, LANG_EN))};
+        }
+    }
+}
+
 void station_periods_load(struct catalogue *catalogue, const json_t *timelines, struct arena *arena)
 {
     const char *name = NULL;
@@ -83,6 +117,15 @@ void station_periods_load(struct catalogue *catalogue, const json_t *timelines, 
             add(catalogue, notice->station,
                 (struct station_period){CONTENT_NOTICE, INT64_MIN, INT64_MAX, .notice = notice},
                 arena);
+        }
+        complete_title(catalogue, (struct notice *)notice, arena);
+    }
+    complete_duties(catalogue, (struct station_rota){catalogue->duties, catalogue->duties_len});
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        for (const struct station_period *one = catalogue->stations[i].periods; one != NULL;
+             one = one->next) {
+            complete_duties(catalogue, one->rota);
+            complete_title(catalogue, (struct notice *)one->notice, arena);
         }
     }
 }

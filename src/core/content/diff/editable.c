@@ -19,7 +19,7 @@ static const struct editable_kind kinds[] = {
     {CONTENT_LENDABLE, false, true, SHELF_OFFERS, " group "},
     {CONTENT_SUPPLY, false, true, SHELF_OFFERS, " group "},
     {CONTENT_QUEUE, false, true, SHELF_OFFERS, ""},
-    {CONTENT_DUTY, false, true, SHELF_STATION, ""},
+    {CONTENT_DUTY, false, true, SHELF_STATION, " during "},
     {CONTENT_CALENDAR, false, true, SHELF_STATION, ""},
     {CONTENT_SUBJECT, false, true, SHELF_STATION, ""},
     {CONTENT_CATEGORY, false, true, SHELF_STATION, ""},

@@ -16,7 +16,7 @@ struct later_key {
 
 /* A kiosk knows the start of the list. These releases do not say how much of it. */
 enum { LATER_KEYS_OF_9652CF89 = 0, LATER_KEYS_OF_78D5200C = 7 };
-enum { LATER_KEYS_OF_8F451BA1 = 15 };
+enum { LATER_KEYS_OF_8F451BA1 = 15, LATER_KEYS_OF_980583E1 = 17 };
 
 size_t later_keys_count(void);
 const struct later_key *later_key_at(size_t n);

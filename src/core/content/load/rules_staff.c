@@ -42,6 +42,9 @@ void check_duty(struct checker *checker, const struct node *node)
     const struct node *weekdays = yaml_get(node, "weekdays");
     const struct node *dates = yaml_get(node, "dates");
     check_times(checker, node);
+    if ((yaml_get(node, "starts") == NULL) != (yaml_get(node, "ends") == NULL)) {
+        check_say(checker, node->at, MSG_ROTA_BOTH_TIMES);
+    }
     if (weekdays != NULL && dates != NULL) {
         check_say(checker, dates->key_at, MSG_FILE_DATES_WEEKDAYS);
     } else if (weekdays == NULL && dates == NULL) {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/parse/moment.h"
 #include "core/parse/sign.h"
 #include "core/parse/value.h"
 #include "features/residents/import/account.h"
@@ -287,6 +288,10 @@ const char *birth_read(const char *text, day_number today, struct arena *arena)
     const char *word = typed_word(arena, text);
     day_number day = 0;
     bool has_year = false;
+    int32_t year = moment_read_birth_year(word, today), age = date_of_day(today).year - year;
+    if (age >= 0 && age <= OLDEST_YEARS) {
+        return arena_printf(arena, "%d", year);
+    }
     if (typed_date(word, today, &day, &has_year) == TYPED_READ) {
         return has_year ? birth_words(day, today, arena) : NULL;
     }
@@ -323,7 +328,7 @@ const char *row_birth(const struct sheet_row *row, int column)
         }
     } else if ((is_number || whole == 5) && workbook_day(&import->book, text, &day)) {
         born = whole >= 4 ? birth_words(day, import->today, import->arena) : NULL;
-    } else {
+    } else if (whole >= 4 || text[whole] != '\0') { /* In this column, 46 may be a year. */
         born = birth_read(spreadsheet_digits(text, import->arena, &zeros), import->today,
                           import->arena);
     }

@@ -108,7 +108,8 @@ const char *row_birth(const struct sheet_row *row, int column);
 int32_t row_count(const struct sheet_row *row, int column, int32_t most);
 /* What an identity card's number tells, which is all that is kept of it. */
 void row_identity(const struct sheet_row *row, int column, const char **born, const char **sex);
-/* 1941-03-08, or 1941-03, of a date as people write it; NULL: nobody alive was born then. */
+/* 1941-03-08, 1941-03 or 1941, of a date or an age as people write it; NULL: nobody alive was born
+ * then. */
 const char *birth_read(const char *text, day_number today, struct arena *arena);
 
 /* ---- address.c ---- */

@@ -69,8 +69,8 @@ static bool open_traits(const struct count *count, const struct quick_reader *re
     struct person_details details = {.born = "", .sex = "", .classes = ""};
     bool is_open = quick_reader_open(reader, traits->op, scratch, &details);
     const char *born = details.born;
-    /* Of whom only the month is known counts from its first day. */
-    if (!date_parse(strlen(born) < DATE_TEXT_SIZE - 1 ? arena_printf(scratch, "%s-01", born) : born,
+    /* A birth of which only the month or the year is known counts from its first day. */
+    if (!date_parse(arena_printf(scratch, "%.10s", arena_printf(scratch, "%s-01-01", born)),
                     &traits->born)) {
         traits->born.year = 0;
     }

@@ -170,6 +170,7 @@ static void ask_day(struct ledger_call *call, struct form *form)
     day_number day = form->day;
     const char *date =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
+                                                 .is_past = true,
                                                  .name = "day",
                                                  .label = LT(call, MSG_RECAP_WHEN),
                                                  .stored = teams_date(call, day),

@@ -11,6 +11,7 @@
 #include "core/staff/member.h"
 #include "core/store/envelopes/typed.h"
 #include "features/residents/merged.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/ledger/ledger_private.h"
 #include "service/public/job_sheet.h"
@@ -19,6 +20,7 @@
 enum { LOG_PAGE_ROWS = 50, LOG_USUAL_DAYS = 30, RECORD_ID_LEN = 2 * OP_ID_SIZE };
 
 struct log_view {
+    const char *day_problem; /* why a typed day was not read, or NULL */
     struct audit_filter filter;
     char from[DATE_TEXT_SIZE], until[DATE_TEXT_SIZE];
     const char *typed_subject;
@@ -55,11 +57,17 @@ static const char *query_or(const struct turn *turn, const char *name, const cha
 static day_number take_day(const struct turn *turn, const char *name, day_number otherwise,
                            struct log_view *view)
 {
-    struct date date;
+    const struct env *env = turn->counter->env;
     const char *text = query_or(turn, name, "");
-    bool is_date = date_parse(text, &date);
-    view->is_bad = view->is_bad || (!is_date && text[0] != '\0');
-    return is_date ? day_of_date(date) : otherwise;
+    day_number day = otherwise, today = day_of_instant(env->wall(env->ctx));
+    const char *problem = text[0] != '\0' ? moment_read_day(text, moment_look_back(today),
+                                                            turn->lang, turn->arena, &day)
+                                          : NULL;
+    if (problem != NULL) {
+        view->is_bad = true;
+        view->day_problem = problem;
+    }
+    return day;
 }
 
 static bool is_record_id(const char *text)
@@ -202,7 +210,7 @@ static void put_filters(const struct turn *turn, struct html *html, const struct
         html_hidden(html, "station", view->filter.station);
     }
     put_who(turn, html, &view->filter);
-    struct attributes date = ATTRIBUTES(" type=\"date\"");
+    struct attributes date = html_moment(html, MOMENT_DAY);
     struct attributes about = html_attributes(
         html, " maxlength=\"40\" autocomplete=\"off\"%a",
         html_attribute(html, "class", view->typed_subject[0] != '\0' ? "set" : NULL));
@@ -406,7 +414,8 @@ enum counter_next admin_show_log(struct turn *turn)
     }
     if (view.is_bad) {
         html_write(&html, "<p class=\"body error\" role=\"alert\">%s</p>",
-                   html_say(&html, MSG_ADMIN_LOG_BAD));
+                   view.day_problem != NULL ? view.day_problem
+                                            : html_say(&html, MSG_ADMIN_LOG_BAD));
     } else {
         put_entries(turn, &html, &view);
     }

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/alarm_chain/parts.h"
 
 enum { DRILLS_SHOWN = 6, NONCE_BYTES = 12, FIELD_SIZE = 40 };
@@ -39,7 +40,7 @@ static void put_form(const struct turn *turn, struct html *html,
     html_write(html, "</div></fieldset>");
     html_input(html,
                (struct web_field){html_say(html, MSG_DRILL_TIME), "time", suggest_time(question),
-                                  .classes = "drill-time", .more = ATTRIBUTES(" type=\"time\"")});
+                                  .classes = "drill-time", .more = html_moment(html, MOMENT_TIME)});
     html_button(html,
                 (struct web_button){html_say(html, MSG_DRILL_START), "whistle", .classes = "full"});
     html_write(html, "</form>");
@@ -132,19 +133,14 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         why != NULL ? counter_add_query(arena, link, arena_printf(arena, "why=%s", why)) : link);
 }
 
-/* Returns the next moment at which the clock shows "HH:MM", or -1 if the text is no such time. */
-static instant parse_time(char *text, instant now)
+/* Returns the next moment at which the clock shows this time, or -1 if the text is no time. */
+static instant parse_time(const struct turn *turn, const char *text, instant now)
 {
-    char *colon = strchr(text, ':');
-    int64_t hour = 0, minute = 0;
-    if (colon == NULL || strlen(colon) != strlen(":00")) {
+    int32_t second = 0;
+    if (moment_read_time(text, turn->lang, turn->arena, &second) != NULL) {
         return -1;
     }
-    *colon = '\0';
-    if (!str_to_int(text, 0, 23, &hour) || !str_to_int(colon + 1, 0, 59, &minute)) {
-        return -1;
-    }
-    instant at = instant_of_day(day_of_instant(now), (int32_t)(hour * HOUR_S + minute * MINUTE_S));
+    instant at = instant_of_day(day_of_instant(now), second);
     return at > now ? at : at + DAY_S;
 }
 
@@ -166,8 +162,15 @@ enum counter_next alarm_chain_take_form(struct turn *turn)
     }
     if (counter_take_typed(turn, "when", when, sizeof when) && str_equal(when, "later")) {
         move->starts_at = counter_take_typed(turn, "time", time, sizeof time)
-                              ? parse_time(time, question.now)
+                              ? parse_time(turn, time, question.now)
                               : -1;
+    }
+    if (move->starts_at < 0) {
+        counter_redirect(turn->answer, counter_add_query(turn->arena,
+                                                         chain_page_address(turn, ALARM_CHAIN_ROOT,
+                                                                            question.station),
+                                                         "why=bad_time"));
+        return COUNTER_ANSWERS;
     }
     job->steps = &steps;
     job->member = turn->member;

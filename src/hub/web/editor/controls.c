@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/look.h"
 #include "core/content/diff/copy.h"
+#include "core/content/load/typed_key.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/pictures/field.h"
 #include "hub/web/shell/html.h"
@@ -111,16 +113,11 @@ static void put_typed(const struct box *box, struct attributes more)
         rule->type == VALUE_BODY || sheet_control(rule) == CONTROL_LINES ||
         sheet_control(rule) == CONTROL_TEXTS ||
         ((rule->type == VALUE_STRING || rule->type == VALUE_TEXT) && rule->max > LINE_MOST);
-    enum value_type type = rule->item != NULL ? rule->item->type : rule->type;
-    const char *example = type == VALUE_CLOCK        ? text_get(box->html->lang, MSG_EDITOR_CLOCK)
-                          : type != VALUE_DATE       ? NULL
-                          : rule->type == VALUE_LIST ? text_get(box->html->lang, MSG_EDITOR_DAYS)
-                                                     : text_get(box->html->lang, MSG_EDITOR_DAY);
     struct web_field field = make_field(box);
     field.value = values_get(box->sheet->values, box->path);
     field.more = html_attributes(
         box->html, "%a%a%a%a%a", html_attribute(box->html, "rows", has_lines ? "4" : NULL),
-        field.more, html_attribute(box->html, "placeholder", example), more,
+        field.more, html_moment(box->html, typed_key_find_moment(rule)), more,
         html_attribute(box->html, "aria-required", box->is_required ? "true" : NULL));
     (has_lines ? html_textarea : html_input)(box->html, field);
 }

@@ -420,9 +420,27 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     return frame_end(turn, &html);
 }
 
+/* A closure's notice is derived from its time, so it is changed on the closure's own page. Returns
+ * that page, or NULL for any other object. */
+static const char *find_closure_page(const struct editor_place *place)
+{
+    const struct catalogue *catalogue = store_catalogue(place->turn->store);
+    for (size_t i = 0; place->kind == CONTENT_NOTICE && i < catalogue->notices_len; i++) {
+        const struct notice *notice = &catalogue->notices[i];
+        if (notice->closure != NULL && str_equal(notice->id, place->id)) {
+            return arena_printf(place->turn->arena, COUNTER_LEDGER "/closures/other/%s?station=%s",
+                                notice->id, notice->station);
+        }
+    }
+    return NULL;
+}
+
 enum counter_next editor_show_form(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
+    if (find_closure_page(place) != NULL) {
+        return turn_go(turn, find_closure_page(place));
+    }
     struct web_draft draft = find_draft(place);
     const char *tab = turn_query(turn, "tab"), *checked = turn_query(turn, CHECKED);
     bool is_typed = draft.fields[0] != '\0';
@@ -535,6 +553,9 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet)
 enum counter_next editor_take_form(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
+    if (find_closure_page(place) != NULL) {
+        return turn_go(turn, find_closure_page(place));
+    }
     const char *form = turn->request->form;
     const char *command = form_take_pasted(form, "do", false, turn->arena);
     struct web_draft draft = find_draft(place);

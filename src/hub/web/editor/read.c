@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/privacy.h"
+#include "core/content/load/typed_key.h"
 #include "hub/form/pasted.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/pictures/field.h"
@@ -61,8 +62,9 @@ static day_number find_earliest(const struct sheet *sheet, struct level level, c
     }
     if (from != NULL) {
         const char *problem = NULL;
-        json_t *day = content_key_read(from, sheet_value(sheet, level, "from"), earliest,
-                                       sheet->lang, sheet->arena, &problem);
+        json_t *day = typed_key_read(from, sheet_value(sheet, level, "from"),
+                                     (struct moment_window){sheet->today, earliest}, sheet->lang,
+                                     sheet->arena, &problem);
         earliest = day != NULL ? json_day(day) : earliest;
         json_decref(day);
     }
@@ -81,8 +83,9 @@ static json_t *read_typed(struct sheet *sheet, const json_t *values, struct leve
     if (text[0] == '\0') {
         return NULL;
     }
-    json_t *value = content_key_read(rule, text, find_earliest(sheet, level, rule->key),
-                                     sheet->lang, sheet->arena, &problem);
+    json_t *value = typed_key_read(
+        rule, text, (struct moment_window){sheet->today, find_earliest(sheet, level, rule->key)},
+        sheet->lang, sheet->arena, &problem);
     if (problem != NULL && values == sheet->values) {
         sheet_add_problem(sheet, path, problem);
     }

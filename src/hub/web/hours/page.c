@@ -116,6 +116,7 @@ static bool has_weekly_duty(const struct catalogue *catalogue, const char *stati
 {
     for (size_t i = 0; i < catalogue->duties_len; i++) {
         if (catalogue->duties[i].weekday_mask != 0 &&
+            (!catalogue->duties[i].follows_hours || catalogue->duties[i].is_overnight) &&
             catalogue->duties[i].attends == DUTY_AT_STATION &&
             str_equal(catalogue->duties[i].station, station)) {
             return true;

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/outline/ledger_answers.h"
 #include "hub/web/outline/outline_drawing.h"
 
@@ -150,15 +151,14 @@ static void put_menu(struct html *html, const struct ledger_field *field,
     html_select_end(html, shown);
 }
 
-static struct attributes describe_kind(enum ledger_field_kind kind)
+static struct attributes describe_kind(struct html *html, enum ledger_field_kind kind)
 {
     return kind == LEDGER_FIELD_LINES    ? ATTRIBUTES(" rows=\"2\"")
            : kind == LEDGER_FIELD_NUMBER ? ATTRIBUTES(" inputmode=\"numeric\"")
            : kind == LEDGER_FIELD_PHONE  ? ATTRIBUTES(" type=\"tel\"")
-           : kind == LEDGER_FIELD_DATE
-               ? ATTRIBUTES(" inputmode=\"numeric\" placeholder=\"____-__-__\"")
-           : kind == LEDGER_FIELD_TIME ? ATTRIBUTES(" inputmode=\"numeric\" placeholder=\"__:__\"")
-           : kind == LEDGER_FIELD_CODE ? ATTRIBUTES(" spellcheck=\"false\" data-scanned")
+           : kind == LEDGER_FIELD_DATE   ? html_moment(html, MOMENT_DAY)
+           : kind == LEDGER_FIELD_TIME   ? html_moment(html, MOMENT_TIME)
+           : kind == LEDGER_FIELD_CODE   ? ATTRIBUTES(" spellcheck=\"false\" data-scanned")
            : kind == LEDGER_FIELD_SECRET ? ATTRIBUTES(" type=\"password\" autocomplete=\"off\"")
                                          : ATTRIBUTES("");
 }
@@ -175,10 +175,10 @@ static void put_field(struct form *form, const struct outline_part *part)
         return;
     }
     struct web_field shown = describe(form, field);
-    shown.more =
-        html_attributes(html, " data-part=\"%s\"%a%a%a%a", part->id, describe_kind(field->kind),
-                        html_attribute(html, "aria-required", field->is_optional ? NULL : "true"),
-                        html_flag(field->refreshes, "data-refreshes"), take_focus(form, &shown));
+    shown.more = html_attributes(
+        html, " data-part=\"%s\"%a%a%a%a", part->id, describe_kind(html, field->kind),
+        html_attribute(html, "aria-required", field->is_optional ? NULL : "true"),
+        html_flag(field->refreshes, "data-refreshes"), take_focus(form, &shown));
     if (is_menu(field)) {
         put_menu(html, field, &shown);
     } else if (field->kind == LEDGER_FIELD_LINES) {

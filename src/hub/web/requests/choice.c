@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/parse/moment.h"
 #include "features/record_search/find.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/forms/typed.h"
@@ -27,16 +28,25 @@ static const char *take_word(struct turn *turn, const char *name, struct request
     return is_word ? value : "";
 }
 
-/* Returns the start of that day, or 0 after it has emptied a text that is no date. */
-static instant take_day(const char **text, struct request_choice *choice)
+/* Returns the start of that day and sets its text. Without a date, they are 0 and "". */
+static instant take_day(struct turn *turn, const char *name, day_number today,
+                        struct request_choice *choice, const char **text)
 {
-    struct date date;
-    if (date_parse(*text, &date)) {
-        return instant_of_day(day_of_date(date), 0);
-    }
-    choice->is_wrong = choice->is_wrong || (*text)[0] != '\0';
+    const char *typed = turn_query(turn, name);
+    day_number day = 0;
     *text = "";
-    return 0;
+    if (typed == NULL || typed[0] == '\0') {
+        return 0;
+    }
+    const char *problem =
+        moment_read_day(typed, moment_look_back(today), turn->lang, turn->arena, &day);
+    if (problem != NULL) {
+        choice->is_wrong = true;
+        choice->day_problem = problem;
+        return 0;
+    }
+    *text = moment_write_day(day, turn->arena);
+    return instant_of_day(day, 0);
 }
 
 static day_number first_of_month(day_number day)
@@ -50,10 +60,8 @@ static void take_dates(struct turn *turn, instant now, struct request_choice *ch
     day_number today = day_of_instant(now), month = first_of_month(today);
     const char *date = choice->date = take_word(turn, "date", choice);
     if (str_equal(date, "own")) {
-        choice->from = take_word(turn, "from", choice);
-        choice->to = take_word(turn, "to", choice);
-        filter->filed_from = take_day(&choice->from, choice);
-        instant last = take_day(&choice->to, choice);
+        filter->filed_from = take_day(turn, "from", today, choice, &choice->from);
+        instant last = take_day(turn, "to", today, choice, &choice->to);
         filter->filed_before = last != 0 ? last + DAY_S : 0;
     } else if (str_equal(date, "last_month")) {
         filter->filed_from = instant_of_day(first_of_month(month - 1), 0);

@@ -26,7 +26,8 @@ struct request_choice {
     bool lacks_older;              /* The words were not matched against all older requests. */
     size_t page;
     bool is_filtered;
-    bool is_wrong; /* Something in the address made no sense, and was left out. */
+    const char *day_problem; /* why a typed day was not read, or NULL */
+    bool is_wrong;           /* Something in the address made no sense, and was left out. */
 };
 
 struct request_choice request_choice_read(struct turn *turn, instant now);

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/staff/member.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/requests/choice.h"
@@ -50,6 +51,7 @@ static void put_head(const struct list_page *page)
     }
     if (page->choice->is_wrong) {
         html_outcome(html, "warn", html_say(html, MSG_REQUESTS_BAD_FILTER));
+        html_outcome(html, "bad", page->choice->day_problem);
     }
 }
 
@@ -186,10 +188,11 @@ static void put_dates(const struct list_page *page)
     end_select(&select);
     html_write(html,
                "<span class=\"days line%s\">"
-               "<label>%s <input type=\"date\" name=\"from\" value=\"%s\"></label>"
-               "<label>%s <input type=\"date\" name=\"to\" value=\"%s\"></label></span>",
+               "<label>%s <input name=\"from\" value=\"%s\"%a></label>"
+               "<label>%s <input name=\"to\" value=\"%s\"%a></label></span>",
                str_equal(choice->date, "own") ? "" : " unchosen", html_say(html, MSG_REQUESTS_FROM),
-               choice->from, html_say(html, MSG_REQUESTS_TO), choice->to);
+               choice->from, html_moment(html, MOMENT_DAY), html_say(html, MSG_REQUESTS_TO),
+               choice->to, html_moment(html, MOMENT_DAY));
 }
 
 static enum msg find_order(enum request_tab tab)

@@ -6,6 +6,7 @@
 #include "core/content/catalogue/namesakes.h"
 #include "core/content/catalogue/timetable.h"
 #include "features/booking/session_off.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/residents/parts.h"
@@ -116,15 +117,17 @@ static void put_actions(struct timetable *page, const struct listed_session *ses
     if (plan->is_withdrawn) {
         if (notice != NULL && notice->is_sudden && may_call_off(page, session)) {
             timetable_put_call_on(html, session->id);
+        } else if (timetable_may_move(page->turn, session)) {
+            put_action(page, session, SHEET_MOVE, MSG_SESSIONS_MOVE);
         }
     } else {
         if (plan->starts_at <= html->now && html->now < plan->ends_at) {
             residents_put_button(html, "plain little", "/guests",
                                  html_say(html, MSG_SESSIONS_CHECK_IN));
-        } else if (timetable_may_move(page->turn, plan)) {
+        } else if (timetable_may_move(page->turn, session)) {
             put_action(page, session, SHEET_MOVE, MSG_SESSIONS_MOVE);
         }
-        if (timetable_may_move(page->turn, plan)) {
+        if (timetable_may_move(page->turn, session)) {
             put_action(page, session, SHEET_PLACE, MSG_SESSIONS_RELOCATE);
         }
         if (may_call_off(page, session)) {
@@ -146,7 +149,7 @@ static void put_sheet(struct timetable *page, const struct listed_session *sessi
     if (page->sheet == SHEET_OFF && is_held && may_call_off(page, session)) {
         timetable_put_call_off(page, session);
     } else if ((page->sheet == SHEET_MOVE || page->sheet == SHEET_PLACE) &&
-               timetable_may_move(page->turn, &session->plan)) {
+               timetable_may_move(page->turn, session)) {
         timetable_put_move(page, session);
     } else if (page->sheet != SHEET_ON || !may_call_off(page, session) ||
                !timetable_put_question_on(page, session)) {
@@ -223,18 +226,24 @@ struct view {
     instant from;
     const struct series *of; /* or NULL */
     bool is_untold;
+    const char *problem; /* of the typed day, or NULL */
 };
 
 static struct view read_view(struct timetable *page, instant now)
 {
     struct turn *turn = page->turn;
-    struct date date;
     const char *from = turn_query(turn, "from"), *of = turn_query(turn, "of");
     struct view view = {now, of != NULL ? timetable_find_programme(page->catalogue, of) : NULL,
-                        turn_query(turn, "untold") != NULL};
-    /* The list looks a year ahead and links back, and must stay within the calendar. */
-    bool has_from = from != NULL && date_parse(from, &date) && date.year > 2 && date.year < 9998;
-    view.from = has_from ? instant_of_day(day_of_date(date), 0) : now;
+                        turn_query(turn, "untold") != NULL, NULL};
+    day_number day = day_of_instant(now);
+    bool has_from = from != NULL && from[0] != '\0';
+    if (has_from) {
+        view.problem =
+            moment_read_day(from, moment_look_around(day), turn->lang, turn->arena, &day);
+        has_from = view.problem == NULL;
+        from = moment_write_day(day, turn->arena);
+    }
+    view.from = has_from ? instant_of_day(day, 0) : now;
     const char *filters =
         arena_printf(turn->arena, "%s%s%s%s%s%s%s", has_from ? "&from=" : "", has_from ? from : "",
                      view.of != NULL ? "&of=" : "", view.of != NULL ? view.of->id : "",
@@ -268,6 +277,7 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
     const char *query = page->turn->query;
     char from[DATE_TEXT_SIZE];
     date_write(day_of_instant(view->from), from);
+    html_outcome(html, "bad", view->problem);
     html_write(html,
                "<div class=\"views\"><nav class=\"tabs\" aria-label=\"%s\">"
                "<a href=\"" COUNTER_ROOT "/sessions%s\"%a>%s</a>"
@@ -283,9 +293,10 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
                          untold > 0 ? text_number(html->arena, (int64_t)untold) : NULL));
     html_write(html,
                "<form class=\"filters\" action=\"" COUNTER_ROOT "/sessions\"><label>%s "
-               "<input type=\"date\" name=\"from\" value=\"%s\"></label>"
+               "<input name=\"from\" value=\"%s\"%a></label>"
                "<select name=\"of\" aria-label=\"%s\">",
-               html_say(html, MSG_SESSIONS_FROM), from, html_say(html, MSG_SESSIONS_ACTIVITY));
+               html_say(html, MSG_SESSIONS_FROM), from, html_moment(html, MOMENT_DAY),
+               html_say(html, MSG_SESSIONS_ACTIVITY));
     html_option(html, "", html_say(html, MSG_SESSIONS_ALL_ACTIVITIES), view->of == NULL);
     const struct series *series = NULL;
     for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != NULL; i++) {

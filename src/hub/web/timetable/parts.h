@@ -26,6 +26,7 @@ enum timetable_sheet {
 struct move_form {
     day_number day;
     int32_t starts_s;
+    const char *unread_day; /* as it was typed, or NULL */
     const char *place;
     const char *own_place, *why;
     const char *error;
@@ -53,7 +54,7 @@ enum counter_next timetable_refuse(struct turn *turn, enum timetable_sheet sheet
                                    const struct listed_session *session, enum msg why);
 
 /* sheet_move.c */
-bool timetable_may_move(const struct turn *turn, const struct session_plan *plan);
+bool timetable_may_move(const struct turn *turn, const struct listed_session *session);
 /* Differs whenever the session's time or place does. */
 const char *timetable_make_version(struct arena *arena, const struct session_plan *plan);
 void timetable_put_move(struct timetable *page, const struct listed_session *session);

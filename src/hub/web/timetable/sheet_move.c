@@ -1,14 +1,20 @@
 /* The form that gives a session another time or place. */
 #include "base/str.h"
+#include "core/content/catalogue/during.h"
 #include "features/publishing/publication.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/timetable/parts.h"
 
 enum { DAYS_OFFERED = 7, DAYS_BEFORE = 2, STEP_S = 15 * MINUTE_S };
 
-bool timetable_may_move(const struct turn *turn, const struct session_plan *plan)
+bool timetable_may_move(const struct turn *turn, const struct listed_session *session)
 {
+    const struct session_plan *plan = &session->plan;
     const struct env *env = turn->counter->env;
-    return !plan->series->is_room && !plan->is_withdrawn && plan->ends_at > env->wall(env->ctx) &&
+    return !plan->series->is_room &&
+           (!plan->is_withdrawn ||
+            during_is_movable(store_catalogue(turn->store), session->id, plan)) &&
+           plan->ends_at > env->wall(env->ctx) &&
            publication_may(turn->store, &turn->member, plan->series->station);
 }
 
@@ -19,8 +25,10 @@ const char *timetable_make_version(struct arena *arena, const struct session_pla
 }
 
 /* The days around the session take one click, and any other is typed. */
-static void put_days(struct html *html, const struct session_plan *plan, day_number chosen)
+static void put_days(struct html *html, const struct session_plan *plan,
+                     const struct move_form *form)
 {
+    day_number chosen = form->day;
     char value[DATE_TEXT_SIZE];
     day_number today = day_of_instant(html->now), own = day_of_instant(plan->starts_at);
     day_number first = own - DAYS_BEFORE > today ? own - DAYS_BEFORE : today;
@@ -35,9 +43,11 @@ static void put_days(struct html *html, const struct session_plan *plan, day_num
     html_write(html, "</div></fieldset><div class=\"cols\">");
     date_write(chosen, value);
     bool is_offered = chosen >= first && chosen < first + DAYS_OFFERED;
-    html_input(html,
-               (struct web_field){html_say(html, MSG_SESSIONS_OTHER_DAY), "date",
-                                  is_offered ? "" : value, .more = ATTRIBUTES(" type=\"date\"")});
+    html_input(html, (struct web_field){html_say(html, MSG_SESSIONS_OTHER_DAY), "date",
+                                        form->unread_day != NULL ? form->unread_day
+                                        : is_offered             ? ""
+                                                                 : value,
+                                        .more = html_moment(html, MOMENT_DAY)});
 }
 
 static void put_times(struct html *html, const struct session_plan *plan, int32_t chosen_s)
@@ -126,7 +136,7 @@ void timetable_put_move(struct timetable *page, const struct listed_session *ses
                html_say(html, is_move ? MSG_SESSIONS_MOVE_TITLE : MSG_SESSIONS_RELOCATE_TITLE));
     put_problem(html, form);
     if (is_move) {
-        put_days(html, plan, form->day);
+        put_days(html, plan, form);
         put_times(html, plan, form->starts_s);
     }
     put_places(page, plan, form);

@@ -4,10 +4,12 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/during.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/content/diff/edit.h"
 #include "core/domain/public_words.h"
+#include "core/parse/moment.h"
 #include "core/store/internal.h"
 #include "features/booking/session_off.h"
 #include "hub/form/form.h"
@@ -42,7 +44,6 @@ static void read_form(struct move *move)
     const struct turn *turn = move->turn;
     const struct session_plan *plan = &move->session.plan;
     const char *day = take(turn, take(turn, "date")[0] != '\0' ? "date" : "day");
-    struct date date;
     int64_t starts_s = 0;
     if (!str_to_int(take(turn, "starts"), 0, DAY_S - 1, &starts_s)) {
         starts_s = second_of_instant(plan->starts_at);
@@ -52,10 +53,10 @@ static void read_form(struct move *move)
                                     .place = take(turn, "place"),
                                     .own_place = take(turn, "text"),
                                     .why = take(turn, "note")};
-    if (date_parse(day, &date)) {
-        move->form.day = day_of_date(date);
-    } else if (day[0] != '\0') {
-        move->form.error = text_get(turn->lang, MSG_SESSIONS_BAD_DAY);
+    if (day[0] != '\0') {
+        move->form.error = moment_read_day(day, moment_look_ahead(day_of_instant(move->now)),
+                                           turn->lang, turn->arena, &move->form.day);
+        move->form.unread_day = move->form.error != NULL ? day : NULL;
     }
 }
 
@@ -86,6 +87,16 @@ static void make_plan(struct move *move)
 
 /* ---- checks ---- */
 
+/* Returns the notice of a closure that would call off the session at its new time, or NULL. */
+static const struct notice *find_call_off(const struct move *move)
+{
+    const struct station *station =
+        catalogue_find_station(move->catalogue, move->wanted.series->station);
+    struct session_plan plan = move->wanted;
+    plan.change = NULL;
+    return station != NULL ? station_find_call_off(station, &plan) : NULL;
+}
+
 static bool is_same(const struct move *move)
 {
     struct arena *arena = move->turn->arena;
@@ -114,7 +125,7 @@ static const char *find_error(const struct move *move)
     if (public_words_have_phone(form->why) || public_words_have_phone(form->own_place)) {
         return text_get(lang, MSG_REASON_OFFER_PHONE);
     }
-    if (is_stale(move) || is_same(move)) {
+    if (is_stale(move) || (is_same(move) && !move->session.plan.is_withdrawn)) {
         return text_get(lang, is_stale(move) ? MSG_SESSIONS_STALE : MSG_SESSIONS_SAME);
     }
     if (move->wanted.is_elsewhere && text_is_empty(move->wanted.series->facts.where)) {
@@ -165,14 +176,27 @@ static const char *find_clash(const struct move *move)
     const struct session_plan *plan = &move->wanted;
     const char *clash = find_room_clash(move);
     bool is_twice = timetable_has_overlap(move->catalogue, move->session.id, plan);
-    if (plan->starts_at == move->session.plan.starts_at ||
-        !(is_twice ||
-          unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at))) {
+    if (plan->starts_at == move->session.plan.starts_at && !move->session.plan.is_withdrawn) {
         return clash;
     }
-    const char *more =
-        text_get(move->turn->lang, is_twice ? MSG_SESSIONS_TWICE : MSG_SESSIONS_SHUT);
-    return clash != NULL ? arena_printf(move->turn->arena, "%s %s", clash, more) : more;
+    struct arena *arena = move->turn->arena;
+    enum lang lang = move->turn->lang;
+    const struct station *station = catalogue_find_station(move->catalogue, move->station);
+    const struct notice *closure =
+        station != NULL ? station_find_closure(station, plan->starts_at, plan->ends_at) : NULL;
+    const char *more[] = {
+        is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : NULL,
+        closure != NULL
+            ? text_fmt(arena, lang, MSG_CLOSURE_MOVE_INTO, text_in(closure->title, lang))
+        : unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at)
+            ? text_get(lang, MSG_SESSIONS_SHUT)
+            : NULL};
+    for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
+        if (more[i] != NULL) {
+            clash = clash != NULL ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
+        }
+    }
+    return clash;
 }
 
 /* The tick carries the warning that it was given for. */
@@ -201,21 +225,29 @@ static json_t *make_change(const struct move *move, const char *id)
     bool is_on_time = session_id_parse(move->session.id, &ref) &&
                       instant_of_day(ref.day, usual_times->starts_s) == plan->starts_at &&
                       instant_of_day(ref.day, usual_times->ends_s) == plan->ends_at;
-    if (is_on_time && !plan->is_elsewhere) {
+    struct closure_ids during = {0};
+    if (find_call_off(move) != NULL) {
+        during = during_list(catalogue_find_station(move->catalogue, move->station),
+                             plan->starts_at, plan->ends_at, arena);
+    }
+    if (is_on_time && !plan->is_elsewhere && during.n == 0) {
         return NULL;
     }
-    enum msg usual = is_on_time ? MSG_SESSIONS_WHY_PLACE : MSG_STUDIO_MOVE_WHY;
+    enum msg usual = !is_on_time          ? MSG_STUDIO_MOVE_WHY
+                     : plan->is_elsewhere ? MSG_SESSIONS_WHY_PLACE
+                                          : MSG_CLOSURE_WHY_HELD;
     bool is_overnight = day_of_instant(plan->ends_at) > move->form.day;
     return json_pack(
-        "{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o, s:o*, s:s*}", "id", id, "station", move->station,
-        "session", move->session.id, "date", json_make_day(move->form.day), "starts",
+        "{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o, s:o*, s:s*, s:o*}", "id", id, "station",
+        move->station, "session", move->session.id, "date", json_make_day(move->form.day), "starts",
         write_clock(arena, plan->starts_at), "ends", write_clock(arena, plan->ends_at), "overnight",
         is_overnight ? json_true() : NULL, "why",
         move->form.why[0] != '\0'
             ? json_make_text(move->form.why, "")
             : json_make_text(text_get(LANG_ZH, usual), text_get(LANG_EN, usual)),
         "where", plan->is_elsewhere ? json_make_text(plan->where.zh, plan->where.en) : NULL, "room",
-        plan->is_elsewhere && plan->room[0] != '\0' ? plan->room : NULL);
+        plan->is_elsewhere && plan->room[0] != '\0' ? plan->room : NULL, "during",
+        during_make_json(during));
 }
 
 /* An earlier change is replaced as a whole, because kiosks cannot edit a change's place. If two
@@ -271,10 +303,10 @@ enum counter_next timetable_take_move(struct turn *turn)
         counter_refuse(turn, 404, MSG_REASON_UNKNOWN_SESSION);
         return COUNTER_ANSWERS;
     }
-    if (move.session.plan.is_withdrawn) {
+    if (move.session.plan.is_withdrawn && !timetable_may_move(turn, &move.session)) {
         return timetable_refuse(turn, SHEET_TELL, &move.session, MSG_SESSIONS_STALE_OFF);
     }
-    if (!timetable_may_move(turn, &move.session.plan)) {
+    if (!timetable_may_move(turn, &move.session)) {
         counter_refuse(turn, 409, MSG_REASON_NOT_ALLOWED_NOW);
         return COUNTER_ANSWERS;
     }

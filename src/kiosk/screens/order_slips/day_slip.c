@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/presence.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/fleet/name.h"
@@ -53,9 +54,12 @@ static void put_duties(struct day_slip *sheet)
     size_t n = catalogue_list_duties(canvas->app->setup.catalogue, canvas->app->setup.station,
                                      today, duties, room);
     for (size_t i = 0; i < n; i++) {
-        const char *from = text_clock(canvas->arena, instant_of_day(today, duties[i]->starts_s));
-        const char *until = text_clock(canvas->arena, instant_of_day(today, duties[i]->ends_s));
-        put(sheet, TF(canvas, MSG_DAY_DUTY, arena_printf(canvas->arena, "%s–%s", from, until)),
+        const char *hours =
+            presence_say_shift(canvas->app->setup.catalogue, duties[i], today, canvas->arena);
+        if (hours == NULL) {
+            continue;
+        }
+        put(sheet, TF(canvas, MSG_DAY_DUTY, hours),
             arena_printf(canvas->arena, "%s %s", canvas_text(canvas, duties[i]->name),
                          duties[i]->phone));
     }

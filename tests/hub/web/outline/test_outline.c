@@ -54,8 +54,9 @@ static void test_errors_and_saving(struct browser *head)
     look(head, EDIT_LI);
     CHECK(says(head, "split narrow") && lacks(head, "class=\"error\""));
     send_form(head, FORM, "part=save&f.phone=138&f.born=1946-02-30&f.at=25:00&f.needs.rides=1");
-    CHECK(says(head, "Eleven digits") && says(head, "日期不对") && says(head, "时间不对") &&
-          says(head, "请选一项") && says(head, "value=\"1946-02-30\""));
+    CHECK(says(head, "Eleven digits") && says(head, "没有“1946-02-30”这一天") &&
+          says(head, "没有“25:00”这个钟点") && says(head, "请选一项") &&
+          says(head, "value=\"1946-02-30\""));
     /* A choice brings a further field, which is not yet called missing. */
     send_form(head, FORM, "part=-refresh&f.phone=13800000001&f.side=west");
     CHECK(says(head, "name=\"f.gate\"") && lacks(head, "class=\"error\""));

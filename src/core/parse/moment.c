@@ -1,0 +1,212 @@
+#include "core/parse/moment.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "core/i18n/text.h"
+#include "core/parse/value.h"
+
+#define DIGITS "0123456789"
+
+enum { SLIP_DAYS = 31, YEAR_DAYS = 365, MONTHS = 12, YEAR_FIRST = 1900, YEAR_LAST = 2199 };
+
+struct moment_window moment_look_ahead(day_number today)
+{
+    return (struct moment_window){today, today - SLIP_DAYS};
+}
+
+struct moment_window moment_look_back(day_number today)
+{
+    return (struct moment_window){today, today + SLIP_DAYS - YEAR_DAYS};
+}
+
+struct moment_window moment_look_around(day_number today)
+{
+    return (struct moment_window){today, today - YEAR_DAYS / 2};
+}
+
+const char *moment_write_day(day_number day, struct arena *arena)
+{
+    char text[DATE_TEXT_SIZE];
+    date_write(day, text);
+    return arena_strdup(arena, text);
+}
+
+const char *moment_write_time(int32_t second, struct arena *arena)
+{
+    return arena_printf(arena, "%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
+}
+
+/* Returns the word's position in the message's list, in any language, or -1. */
+static int find_word(enum msg list, const char *word, size_t len, bool may_be_cut)
+{
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *at = text_get(lang, list);
+        for (int i = 0; *at != '\0'; i++) {
+            size_t whole = strcspn(at, "/");
+            if ((len == whole || (may_be_cut && len >= 3)) && strncmp(at, word, len) == 0) {
+                return i;
+            }
+            at += whole + (at[whole] == '/');
+        }
+    }
+    return -1;
+}
+
+/* ---- dates ---- */
+
+/* Respells "19 jan", "jan 19" and "19 january 2027" for typed_date. Returns NULL for other texts.
+ */
+static const char *expand_month_name(const char *word, struct arena *arena)
+{
+    const char *day = NULL, *year = "";
+    int month = -1;
+    for (size_t len = 0; *word != '\0'; word += len + strspn(word + len, " ,")) {
+        len = strcspn(word, " ,");
+        bool is_number = len > 0 && strspn(word, DIGITS) == len;
+        int named = find_word(MSG_MOMENT_MONTHS, word, len, true);
+        if (is_number && len <= 2 && day == NULL) {
+            day = arena_strndup(arena, word, len);
+        } else if (is_number && len == 4 && year[0] == '\0') {
+            year = arena_printf(arena, "%.4s-", word);
+        } else if (named >= 0 && month < 0) {
+            month = named;
+        } else {
+            return NULL;
+        }
+    }
+    return day != NULL && month >= 0 ? arena_printf(arena, "%s%d%s%s", year, month + 1,
+                                                    text_get(LANG_ZH, MSG_TYPED_MONTH), day)
+                                     : NULL;
+}
+
+/* Respells "0119", "1/19" and "2027 1 19". In English, 5/12 may be in May or in December, and stays
+ * as it is. */
+static const char *expand_numbers(const char *word, enum lang lang, struct arena *arena)
+{
+    const char *month = text_get(LANG_ZH, MSG_TYPED_MONTH);
+    size_t len = strlen(word), first = strspn(word, DIGITS);
+    if (first == len) {
+        return len == 4 ? arena_printf(arena, "%.2s%s%s", word, month, word + 2) : word;
+    }
+    if (first == 4 && strspn(word, DIGITS " ") == len) {
+        char *dashed = arena_strdup(arena, word);
+        for (char *at = strchr(dashed, ' '); at != NULL; at = strchr(at, ' ')) {
+            *at = '-';
+        }
+        return dashed;
+    }
+    const char *day = word + first + 1;
+    if (first == 0 || first > 2 || strchr("-/.", word[first]) == NULL ||
+        strpbrk(day, "-/.") != NULL || (lang != LANG_ZH && strtol(day, NULL, 10) <= MONTHS)) {
+        return word;
+    }
+    return arena_printf(arena, "%.*s%s%s", (int)first, word, month, day);
+}
+
+const char *moment_read_day(const char *text, struct moment_window window, enum lang lang,
+                            struct arena *arena, day_number *out)
+{
+    enum { TODAYS_POSITION = 2 };
+    const char *word = typed_word(arena, text), *named = expand_month_name(word, arena);
+    int near = find_word(MSG_MOMENT_NEAR_DAYS, word, strlen(word), false);
+    day_number day = window.today + near - TODAYS_POSITION;
+    bool has_year = false;
+    enum typed_result result =
+        near >= 0 ? TYPED_READ
+                  : typed_date(named != NULL ? named : expand_numbers(word, lang, arena),
+                               window.earliest, &day, &has_year);
+    if (result == TYPED_READ && date_of_day(day).year >= YEAR_FIRST &&
+        date_of_day(day).year <= YEAR_LAST) {
+        *out = day;
+        return NULL;
+    }
+    if (result == TYPED_OTHER_DAY) {
+        return text_fmt(arena, lang, MSG_FILE_OTHER_WEEKDAY, moment_write_day(day, arena),
+                        text_weekday(lang, instant_of_day(day, 0)));
+    }
+    if (result == TYPED_NO_SUCH || result == TYPED_AMBIGUOUS) {
+        return text_fmt(arena, lang,
+                        result == TYPED_NO_SUCH ? MSG_FILE_NO_SUCH_DAY : MSG_FILE_WHICH_DAY, word);
+    }
+    struct date today = date_of_day(window.today);
+    return text_fmt(arena, lang, MSG_MOMENT_BAD_DAY,
+                    text_date(arena, lang, instant_of_day(window.today, 0)),
+                    arena_printf(arena, "%d%02d%02d", today.year, today.month, today.day));
+}
+
+int32_t moment_read_birth_year(const char *word, day_number today)
+{
+    size_t digits = strspn(word, DIGITS);
+    const char *unit = word + digits + strspn(word + digits, " ");
+    enum msg units = digits == 4 ? MSG_TYPED_YEAR : MSG_MOMENT_YEARS_OLD;
+    if (digits == 0 || digits > 4 ||
+        (unit[0] != '\0' && find_word(units, unit, strlen(unit), false) < 0)) {
+        return 0;
+    }
+    int32_t number = (int32_t)strtol(word, NULL, 10);
+    return digits == 4 ? number : date_of_day(today).year - number;
+}
+
+/* ---- times ---- */
+
+const char *moment_read_time(const char *text, enum lang lang, struct arena *arena, int32_t *out)
+{
+    const char *word = typed_word(arena, text), *whole = word;
+    size_t len = strlen(word);
+    int32_t second = 0;
+    if (len <= 4 && strspn(word, DIGITS) == len) {
+        whole = len <= 2 ? arena_printf(arena, "%s:00", word)
+                         : arena_printf(arena, "%.*s:%s", (int)len - 2, word, word + len - 2);
+    }
+    switch (typed_clock(whole, &second)) {
+    case TYPED_READ:
+        *out = second;
+        return NULL;
+    case TYPED_AMBIGUOUS:
+        return text_fmt(arena, lang, MSG_FILE_WHICH_TIME, word,
+                        moment_write_time(second + DAY_S / 2, arena),
+                        moment_write_time(second, arena));
+    case TYPED_NO_SUCH:
+        return text_fmt(arena, lang, MSG_FILE_NO_SUCH_TIME, word);
+    default:
+        return text_get(lang, MSG_MOMENT_BAD_TIME);
+    }
+}
+
+/* ---- for content ---- */
+
+static const char *respell_day(struct moment_window window, enum lang lang, struct arena *arena,
+                               const char **text)
+{
+    day_number day = 0;
+    const char *problem = moment_read_day(*text, window, lang, arena, &day);
+    *text = problem == NULL ? moment_write_day(day, arena) : *text;
+    return problem;
+}
+
+const char *moment_respell(enum moment_kind kind, struct moment_window window, enum lang lang,
+                           struct arena *arena, const char **text)
+{
+    const char *problem = NULL;
+    if (kind == MOMENT_DAY) {
+        problem = respell_day(window, lang, arena, text);
+    } else if (kind == MOMENT_TIME) {
+        int32_t second = 0;
+        problem = moment_read_time(*text, lang, arena, &second);
+        *text = problem == NULL ? moment_write_time(second, arena) : *text;
+    } else if (kind == MOMENT_DAYS) {
+        struct buf all = {0};
+        const char *at = typed_word(arena, *text);
+        for (at += strspn(at, ",;[] "); problem == NULL && *at != '\0'; at += strspn(at, ",;[] ")) {
+            const char *day = arena_strndup(arena, at, strcspn(at, ",;]"));
+            at += strlen(day);
+            problem = respell_day(window, lang, arena, &day);
+            buf_printf(&all, "%s%s", all.len > 0 ? ", " : "", day);
+        }
+        *text = problem == NULL && all.len > 0 ? arena_strdup(arena, all.data) : *text;
+        buf_fini(&all);
+    }
+    return problem;
+}

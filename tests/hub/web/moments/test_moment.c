@@ -1,0 +1,53 @@
+/* The reader of dates and times gives each row of spellings.tsv its meaning. */
+#include <string.h>
+
+#include "base/file.h"
+#include "base/str.h"
+#include "core/parse/moment.h"
+#include "features/residents/details.h"
+#include "features/residents/import/sheet.h"
+#include "support/check.h"
+
+static const char *respell(enum moment_kind kind, struct moment_window window, const char *text,
+                           struct arena *arena)
+{
+    const char *problem = moment_respell(kind, window, LANG_ZH, arena, &text);
+    return problem != NULL ? problem : text;
+}
+
+static void test_the_table(day_number today, struct arena *arena)
+{
+    char *table = NULL, kind[8], typed[64], meant[64];
+    size_t len = 0, rows = 0;
+    CHECK_INT(file_read(arena, "tests/hub/web/moments/spellings.tsv", 1 << 16, &table, &len), OK);
+    for (const char *line = table; line != NULL && *line != '\0'; line = strchr(line, '\n') + 1) {
+        if (sscanf(line, "%7[a-z]\t%63[^\t]\t%63[^\n]", kind, typed, meant) == 3) {
+            const char *read = respell(str_equal(kind, "day") ? MOMENT_DAY : MOMENT_TIME,
+                                       moment_look_ahead(today), typed, arena);
+            if (meant[0] == '!' ? strstr(read, meant + 1) == NULL : !str_equal(read, meant)) {
+                check_fail("%s is read as %s", typed, read);
+            }
+            rows++;
+        }
+    }
+    CHECK(rows > 0);
+}
+
+int main(void)
+{
+    struct arena arena = {0};
+    day_number today = day_of_date((struct date){2027, 1, 12}), day = 0;
+    test_the_table(today, &arena);
+    CHECK_STR(respell(MOMENT_DAY, moment_look_ahead(today), "10月1日", &arena), "2027-10-01");
+    CHECK_STR(respell(MOMENT_DAY, moment_look_back(today), "10月1日", &arena), "2026-10-01");
+    CHECK_STR(respell(MOMENT_DAYS, moment_look_ahead(today), "后天、2-20", &arena),
+              "2027-01-14, 2027-02-20");
+    CHECK(moment_read_day("5/12", moment_look_ahead(today), LANG_EN, &arena, &day) != NULL);
+
+    CHECK_STR(birth_read("1946年", today, &arena), "1946");
+    CHECK(birth_read("2028", today, &arena) == NULL && birth_read("194", today, &arena) == NULL);
+    const struct person_details elder = {.born = birth_read("80 岁", today, &arena)};
+    CHECK_INT(details_find_age(details_read_birth(&elder), date_of_day(today)), 80);
+    arena_fini(&arena);
+    return check_done();
+}
