@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/staff/member.h"
 #include "features/publishing/publication.h"
+#include "hub/web/outline/after_publishing.h"
 
 /* ---- what is typed ---- */
 #include "hub/form/form.h"
@@ -142,6 +143,7 @@ void page_studio(struct html *html, const struct studio_view *view)
     struct markup tools = html_cut(html, mark);
     html_write(html, "%s</div>\n", html_some(html, "<div class=\"line end\">%s</div>", tools));
     put_outdated(html, view);
+    after_publishing_put(html, view);
     if (has_draft(view)) {
         draft_put_notice(html, view->draft);
     }
