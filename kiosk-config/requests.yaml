@@ -281,7 +281,6 @@ requests:
     name: {zh: 表扬、建议、投诉, en: Praise or complaint}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
     found_by: {zh: 提意见 感谢, en: thanks feedback}
-    whom: {zh: 所有人, en: Everyone}
     who: {zh: 站长, en: The station manager}
     fields:
       - id: words

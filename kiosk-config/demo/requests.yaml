@@ -6,7 +6,6 @@ requests:
     name: {zh: 请网格员联系我, en: Please contact me}
     line: {zh: 白天 2 小时内联系您, en: Within 2 hours in the daytime}
     found_by: {zh: 找人 回电话, en: call back}
-    whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
     when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
     who: {zh: 您的网格员或值班员, en: Local worker or duty staff}
     fields:

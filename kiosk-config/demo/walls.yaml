@@ -140,7 +140,6 @@ requests:
     icon: bulb
     name: {zh: 提件事，大家商量, en: Suggest a topic}
     line: {zh: 下次议事会前回话, en: Answered before the next meeting}
-    whom: {zh: 居民, en: Residents}
     when: {zh: 每月 15 日议事，最晚前一天提, en: We meet on the 15th; suggest it by the day before}
     who: {zh: 社区工作者和楼栋长, en: Community workers and building reps}
     fields:
@@ -171,7 +170,6 @@ requests:
     icon: sms
     name: {zh: 对议题说两句, en: Comment on a topic}
     line: {zh: 议事时替您带到, en: We'll take it to the meeting}
-    whom: {zh: 居民, en: Residents}
     who: {zh: 社区工作者, en: Community workers}
     fields:
       - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: What do you think?}}

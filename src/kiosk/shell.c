@@ -239,6 +239,9 @@ static void turn(struct shell *shell, int64_t latest_ms)
         shell_update(shell, &news);
     }
     remote_help_run(shell);
+    if (waits_n > 0 && app_is_settled(&shell->app)) {
+        glance_tell(&shell->app); /* The window must show what the answer will say. */
+    }
     shell_show(shell);
     shell_prepare_entry(shell);
     answer_inspections(shell, waits_n);

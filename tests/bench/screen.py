@@ -46,7 +46,7 @@ ITEMS_FEWEST = 4  # what a list has at least
 REGION = (120, 24)
 # From home to a text that is written, in the demo content.
 TO_A_TEXT = ("menu.report", "item.fire-risk", "item.go", "place.street", "place.wutong-road",
-             "place.station", "field.what.charging", "form.next", "field.agree")
+             "place.station", "field.what.charging", "form.next")
 
 
 def say(text):
@@ -370,6 +370,8 @@ def write_and_listen(kiosk):
     """A visit that opens what is opened on first use: both engines for Chinese, and the voice."""
     for what in TO_A_TEXT:
         kiosk.tap(what)
+    if kiosk.tree().has("field.agree"):  # A kiosk of 0.6 may be measured beside this one.
+        kiosk.tap("field.agree")
     for letter in "wanshang":
         kiosk.tap("key." + letter)
     kiosk.tap("key.space")

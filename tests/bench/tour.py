@@ -34,8 +34,8 @@ PARTS = {
     "a pinyin query": ["home.search", *("key." + key for key in "laorenshangmenlifa"), "nav.home"],
     "a form with handwriting": [
         "menu.report", "item.fire-risk", "item.go", "place.street", "place.wutong-road",
-        "place.station", "field.what.charging", "form.next", "field.agree", "pad.ink", STROKE,
-        "candidate.0", "form.next", "contact.none", "submit", "nav.end"],
+        "place.station", "field.what.charging", "form.next", "pad.ink", STROKE,
+        "candidate.0", "form.next", "contact.none", "contact.agree", "submit", "nav.end"],
     "large type": ["nav.large", "menu.book", "nav.home", "menu.services", "nav.next", "nav.home"],
 }
 TOUCHES = [(part, target) for part, targets in PARTS.items() for target in targets]

@@ -269,7 +269,6 @@ static void test_the_question_covers_the_page(struct world *world)
     to_contact(world);
     world_type(world, phone, 120);
     world_wait(world, 60);
-    tap(world, "#field.agree");
     tap(world, "#contact.next");
     CHECK_STR(app_screen_name(&world->app), "review");
     world_wait(world, (IDLE_AFTER_S - 1) * 1000);
@@ -294,9 +293,9 @@ static void test_the_question_covers_the_page(struct world *world)
 /* Who thinks about the next word is not disturbed. */
 static void test_a_writer_has_longer(struct world *world)
 {
-    static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",
-                                      "#place.street",        "#place.main-road", "#place.gate",
-                                      "#field.what.charging", "#field.agree"};
+    static const char *const way[] = {"#menu.report",        "#item.fire-risk",  "#item.go",
+                                      "#place.street",       "#place.main-road", "#place.gate",
+                                      "#field.what.charging"};
     for (size_t i = 0; i < sizeof way / sizeof way[0]; i++) {
         tap(world, way[i]);
     }
@@ -450,7 +449,6 @@ static void walk(struct world *world)
                                       "#place.main-road",
                                       "#place.gate",
                                       "#field.what.charging",
-                                      "#field.agree",
                                       "#form.next",
                                       "#field.name",
                                       "#nav.back",

@@ -19,7 +19,8 @@
 #include "support/check.h"
 #include "support/link.h"
 
-#define RICE "visitor.elder menu.errand item.go field.goods.rice detail.plain field.when.morning"
+#define RICE                                                                                       \
+    "visitor.elder menu.errand item.go field.goods.rice detail.plain form.next field.when.morning"
 #define DOOR "place.fangji place.3 place.2 place.301"
 #define NAME "field.name name.list key.王 field.address.1 name.done"
 
@@ -166,7 +167,7 @@ static void test_the_next_visitor_is_not_served_on_it(struct stage *s, const cha
 static void test_another_phone_gets_nothing_of_it(struct stage *s, const char *card)
 {
     come(s, card);
-    go(s, RICE " review.no_card place.fangji place.3 place.2 place.302 field.agree " NAME
+    go(s, RICE " review.no_card place.fangji place.3 place.2 place.302 " NAME
                " 13900000001 contact.next submit");
     CHECK(last_ticket_has(s, "13900000001") && !last_ticket_has(s, "301") &&
           !last_ticket_has(s, "card"));
@@ -243,7 +244,7 @@ static void test_a_confidential_request_never_meets_it(struct stage *s, const ch
     CHECK(works(s, card) && !shows(s, "#again.") && !shows(s, "#home.card"));
     for (int has_card = 0; has_card < 2; has_card++) {
         come(s, has_card ? card : NULL);
-        go(s, RICE " field.agree " DOOR " " NAME " 13800000001 contact.next submit");
+        go(s, RICE " " DOOR " " NAME " 13800000001 contact.next submit");
         CHECK_STR(screen(s), "result");
         CHECK(s->world.app.visit.offer.parts == 0 && !last_ticket_has(s, "card"));
     }
@@ -258,7 +259,7 @@ static void test_an_offline_request_is_typed(struct stage *s, const char *card)
     go(s, "submit");
     CHECK(shows(s, "#place.fangji") && shows(s, text_get(LANG_ZH, MSG_CARD_TYPE_OFFLINE)));
     come(s, card);
-    go(s, RICE " field.agree " DOOR " " NAME " 13900000001 contact.next");
+    go(s, RICE " " DOOR " " NAME " 13900000001 contact.next");
     CHECK(shows(s, "电话相同才") && !shows(s, "正在用驿站卡"));
     come(s, card);
     CHECK(!shows(s, "#home.card"));
@@ -779,7 +780,7 @@ static void test_a_repeated_order_can_be_changed(struct stage *s, const char *ca
 static void test_she_sees_what_is_saved(struct stage *s)
 {
     come(s, NULL);
-    go(s, RICE " field.agree " DOOR " " NAME " 13800000031 contact.next submit card.offer");
+    go(s, RICE " " DOOR " " NAME " 13800000031 contact.next submit card.offer");
     CHECK(shows(s, "这是您自己家吗") && shows(s, "是我家，同意") && shows(s, "#card.save"));
     CHECK(shows(s, "301") && shows(s, "王女士") && shows(s, "0031"));
     go(s, "card.door.other");
@@ -862,8 +863,8 @@ static void test_the_banner_means_that_it_is_listed(struct stage *s)
                                            "{\"contact\":{\"phone\":\"%s\",\"name\":\"none\"}}",
                                            asks ? "optional" : "none"));
         come(s, card);
-        go(s, RICE " field.agree " DOOR);
-        go(s, asks ? "contact.none" : "");
+        go(s, RICE " " DOOR);
+        go(s, asks ? "contact.none contact.agree" : "field.agree");
         CHECK(shows(s, "#submit") && shows(s, "#card.drop") == asks);
         go(s, "submit");
         come(s, card);
@@ -894,8 +895,7 @@ static void test_one_touch_checks_her_in(struct stage *s)
     go(s, "visitor.rider rider.card 13800000036 submit");
     const char *riders = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     come(s, riders);
-    go(s, "visitor.resident menu.haircut session.haircut-day.2026-12-10 session.book " NAME
-          " contact.next submit");
+    go(s, "visitor.resident menu.haircut session.haircut-day.2026-12-10 session.book submit");
     for (int is_rider = 0; is_rider <= 1; is_rider++) {
         come(s, NULL);
         set_link(s, LINK_OFFLINE);

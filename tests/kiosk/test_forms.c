@@ -101,7 +101,7 @@ static const struct request_kind *kind_of(const struct world *world, const char 
 static void give_door_and_phone(struct world *world)
 {
     char phone[sizeof "13900000000"];
-    touch(world, "field.agree place.fangji place.3 place.2 place.501 field.name key.王 name.done");
+    touch(world, "place.fangji place.3 place.2 place.501 field.name key.王 name.done");
     (void)snprintf(phone, sizeof phone, "139%08u", (unsigned)world->mono_ms % 100000000U);
     type(world, phone);
     touch(world, "contact.next");
@@ -200,9 +200,9 @@ static void test_something_else_is_never_joined(struct world *world)
 {
     for (int visitor = 0; visitor < 2; visitor++) {
         begin(world, SCREEN_FORM, "street-light");
-        touch(world, "place.street place.wutong-road place.station field.what.other field.agree");
+        touch(world, "place.street place.wutong-road place.station field.what.other");
         type(world, "POLE");
-        touch(world, "form.next contact.none submit");
+        touch(world, "form.next contact.none contact.agree submit");
         CHECK_STR(app_screen_name(&world->app), "result");
     }
     begin(world, SCREEN_SIGHTING, "report");
@@ -263,7 +263,7 @@ static void test_an_added_child_is_named(struct world *world)
     type(world, "13900002222");
     touch(world, "field.name");
     type(world, "TIAN");
-    touch(world, "name.done field.agree contact.next submit");
+    touch(world, "name.done contact.next submit");
     CHECK(shows(world, "记下了") && shows(world, "已写 1 个"));
     touch(world, "nav.back");
     CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
@@ -398,8 +398,7 @@ static void test_a_call_keeps_the_promise(struct world *world)
     struct arena arena = {0};
     struct slip_data slip = {0};
     begin(world, SCREEN_FORM, "key-keep");
-    touch(world,
-          "field.when.0 form.next field.agree place.fangji place.1 field.name key.王 name.done");
+    touch(world, "field.when.0 form.next place.fangji place.1 field.name key.王 name.done");
     type(world, "13900003333");
     touch(world, "contact.next submit");
     CHECK(submission_slip(&world->app, &arena, &slip));

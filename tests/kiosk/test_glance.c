@@ -84,14 +84,14 @@ static int count(const char *id)
 /* The result, with a number that no slip may bear, goes only after it could be read. */
 static void test_submitting_shows_the_result(void)
 {
-    static const int64_t gaps_ms[] = {60, 200, 390, 1000, 2000};
+    static const int64_t gaps_ms[] = {60, 200, 390, 790};
     for (size_t i = 0; i < sizeof gaps_ms / sizeof gaps_ms[0]; i++) {
         to_review();
         touch_twice("submit", gaps_ms[i]);
         CHECK_STR(screen(), "result");
     }
     /* And then at once. */
-    world_wait(world, 2500);
+    world_wait(world, 800);
     struct box done = box_of("result.done");
     touch(done.x + done.w / 2, done.y + done.h / 2);
     CHECK_STR(screen(), "home");
@@ -99,16 +99,55 @@ static void test_submitting_shows_the_result(void)
 
 static void test_the_review_is_seen(void)
 {
-    static const int64_t gaps_ms[] = {60, 390, 1000, 2000};
+    static const int64_t gaps_ms[] = {60, 390, 790};
     for (size_t i = 0; i < sizeof gaps_ms / sizeof gaps_ms[0]; i++) {
         to_session();
         tap("#session.book");
         world_type(world, "13800376021", 120);
         world_wait(world, 60);
-        tap("#field.agree");
-        touch_twice("contact.next", gaps_ms[i]);
+        touch_twice("contact.agree", gaps_ms[i]);
         CHECK_STR(screen(), "review");
     }
+}
+
+static bool is_faded(struct box box)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    const struct draw_cmd *last = &list->cmds[list->n - 1];
+    return last->kind == DRAW_RECT && last->box.x == box.x && last->box.y == box.y;
+}
+
+static void test_a_button_that_looks_ready_responds(void)
+{
+    for (int tremors = 0; tremors <= 6; tremors += 6) {
+        to_session();
+        tap("#session.book");
+        world_type(world, tremors == 0 ? "13800376022" : "13800376023", 120);
+        world_wait(world, 60);
+        tap("#contact.agree");
+        struct box box = box_of("submit");
+        for (int i = 0; i < tremors; i++) {
+            world_wait(world, 600);
+            touch(box.x + box.w / 2, box.y + box.h / 2);
+        }
+        world_wait(world, 740);
+        CHECK_STR(screen(), "review");
+        CHECK(is_faded(box));
+        CHECK(app_deadline_ms(&world->app) <= world->mono_ms + 60);
+        world_wait(world, 60);
+        CHECK(!is_faded(box));
+        touch(box.x + box.w / 2, box.y + box.h / 2);
+        CHECK_STR(screen(), "result");
+    }
+}
+
+static void test_the_whole_row_opens_an_event(void)
+{
+    to_session();
+    tap("#nav.back");
+    world_wait(world, 1000);
+    touch(200, box_of("session.photo-class.2026-11-25").y);
+    CHECK_STR(app_location(&world->app)->ref, "photo-class.2026-11-25");
 }
 
 static void to_street(void)
@@ -172,7 +211,7 @@ static void test_an_answer_is_not_given_twice(void)
 
 static void test_cancelling_is_asked(void)
 {
-    static const int64_t gaps_ms[] = {60, 390, 1500};
+    static const int64_t gaps_ms[] = {60, 390};
     to_review();
     tap("#submit");
     char qr[QR_TEXT_MAX + 1];
@@ -182,15 +221,8 @@ static void test_cancelling_is_asked(void)
         world_type(world, qr, 3);
         world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
         CHECK_STR(screen(), "ticket");
-        /* Where the button that does it will be. */
-        tap("#ticket.cancel");
-        struct box sends = box_of("submit");
-        tap("#ticket.keep");
-        int x = sends.x + sends.w / 2, y = sends.y + sends.h / 2;
         world_wait(world, 5000);
-        touch(x, y);
-        world_wait(world, gaps_ms[i]);
-        touch(x, y);
+        touch_twice("ticket.cancel", gaps_ms[i]);
         CHECK(!str_equal(world->app.visit.lookup.ticket.state, "cancelled"));
         CHECK_INT(count("ticket.keep"), 1);
     }
@@ -313,6 +345,8 @@ int main(void)
     test_a_key_changes_under_the_finger();
     test_what_stays_counts_each_time();
     test_a_program_loses_no_tap();
+    test_a_button_that_looks_ready_responds();
+    test_the_whole_row_opens_an_event();
     world_close(world);
     free(world);
     return check_done();

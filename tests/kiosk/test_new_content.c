@@ -344,7 +344,8 @@ static void test_confidential_meanwhile(void)
         CHECK(world_tap(world, way[i]));
     }
     world_type(world, "13900001111", 100);
-    CHECK(world_tap(world, "#field.agree") && world_tap(world, "#contact.next"));
+    world_wait(world, 100);
+    CHECK(world_tap(world, "#contact.agree"));
     CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, &no_note, intent));
     order_slip_begin(app, intent, &order);
     CHECK_STR(order.slip.phone.text, "139 0000 1111");

@@ -12,9 +12,9 @@
 static const char content_dir[] = "tests/kiosk/screens/content";
 static const char ogg[] = "OggS as it were";
 
-static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",
-                                  "#place.street",        "#place.main-road", "#place.gate",
-                                  "#field.what.charging", "#field.agree"};
+static const char *const way[] = {"#menu.report",        "#item.fire-risk",  "#item.go",
+                                  "#place.street",       "#place.main-road", "#place.gate",
+                                  "#field.what.charging"};
 
 static struct world *begin(void)
 {

@@ -94,7 +94,7 @@ static void test_grids_stay_together(struct world *world, bool is_large)
     (void)check_downwards(world, "session.");
     go(world, is_large,
        (const char *[]){"#menu.haircut", "#session.haircut-day.2026-12-10", "#session.book", NULL});
-    CHECK(shown(world, "field.phone") != NULL && shown(world, "field.agree") != NULL);
+    CHECK(shown(world, "field.phone") != NULL && shown(world, "contact.next") != NULL);
     CHECK(world_tap(world, "#field.name"));
     CHECK(check_downwards(world, "key.") >= 2);
 }

@@ -44,9 +44,9 @@ static void pass(struct desk *desk, int64_t ms)
     send(desk, (struct event){.kind = EVENT_TIME});
 }
 
-static const char *const way[] = {"#menu.report",         "#item.fire-risk",  "#item.go",
-                                  "#place.street",        "#place.main-road", "#place.gate",
-                                  "#field.what.charging", "#field.agree"};
+static const char *const way[] = {"#menu.report",        "#item.fire-risk",  "#item.go",
+                                  "#place.street",       "#place.main-road", "#place.gate",
+                                  "#field.what.charging"};
 
 static struct desk *desk_open(void)
 {
@@ -293,7 +293,7 @@ static void test_what_goes_with_whom(void)
     CHECK(typing_is_empty(&desk->world.app));
     CHECK_INT(desk->closes, 0);
     /* The way to write stays for the visit, and ends with it. */
-    tap(desk, "field.agree");
+    tap(desk, "form.next");
     CHECK(has(desk, "ink.pad"));
     tap(desk, "nav.end");
     tap(desk, "idle.end");

@@ -30,17 +30,17 @@
 /* A hub that is restored from a backup needs the op's own envelope again. */
 enum { KEPT_FOR_RESTORE_S = 31 * DAY_S };
 
-bool contact_needs_name(const struct contact_policy *policy, bool is_reachable)
+bool contact_needs_name(const struct contact_policy *policy, bool is_through_another)
 {
-    return policy->name == NAME_FULL || (policy->name == NAME_SURNAME && is_reachable);
+    return policy->name == NAME_FULL ||
+           (policy->name == NAME_SURNAME && (is_through_another || policy->phone == PHONE_NONE));
 }
 
 bool contact_is_required(struct store *store, const char *session)
 {
     struct session_plan plan;
     return catalogue_find_session(store_catalogue(store), session, &plan) &&
-           (plan.series->contact.phone == PHONE_REQUIRED ||
-            contact_needs_name(&plan.series->contact, false));
+           (plan.series->contact.phone == PHONE_REQUIRED || plan.series->contact.name == NAME_FULL);
 }
 
 bool contact_is_missing(struct store *store, const char *ticket)

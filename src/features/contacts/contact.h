@@ -14,8 +14,9 @@
 /* The staff page; the ticket follows. */
 #define CONTACT_PATH "contact/"
 
-/* A surname serves to address the visitor, so only a visitor who can be reached must give one. */
-bool contact_needs_name(const struct contact_policy *policy, bool is_reachable);
+/* A surname is optional, unless staff have nothing else to tell the visitor by: the form asks for
+ * no phone, or she is reached through another person. */
+bool contact_needs_name(const struct contact_policy *policy, bool is_through_another);
 /* Whether the ticket is a walk-in's that still lacks details which its event requires. A kiosk
  * knows only of its own walk-ins. */
 bool contact_is_missing(struct store *store, const char *ticket);

@@ -94,8 +94,7 @@ static void ask_children(struct ledger_call *call, struct slip_holder *holder)
     keys_wipe(joined, sizeof joined);
 }
 
-/* Returns whether the ticket will have a phone number. */
-static bool ask_phone(struct ledger_call *call, struct slip_holder *holder, bool is_optional)
+static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool is_optional)
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
@@ -114,7 +113,7 @@ static bool ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
                 .is_optional = is_optional,
                 .is_prompted = leads_to_door});
     if (typed[0] == '\0') {
-        return len > 0 || !is_optional;
+        return;
     }
     if (!phone_dial(typed, dialled)) {
         ledger_field_error(call, "phone", LT(call, MSG_INTAKE_BAD_PHONE));
@@ -123,7 +122,6 @@ static bool ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
     }
     /* It is sent even if it is the same, so that the form tells nobody what is stored. */
     json_object_set_new(holder->changes, "phone", json_string(dialled));
-    return true;
 }
 
 static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
@@ -135,7 +133,7 @@ static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
         ask_children(call, holder);
     }
     if (has_phone || policy->phone != PHONE_NONE) {
-        has_phone = ask_phone(call, holder, has_phone || policy->phone == PHONE_OPTIONAL);
+        ask_phone(call, holder, has_phone || policy->phone == PHONE_OPTIONAL);
     }
     enum msg label = is_collected                ? MSG_DETAILS_PARENT
                      : policy->name == NAME_FULL ? MSG_DETAILS_NAME
@@ -147,7 +145,7 @@ static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
                                   .label = LT(call, label),
                                   .stored = LP(call, "%s", row_text(holder->person, "name")),
                                   .most = NAME_MOST,
-                                  .is_optional = !contact_needs_name(policy, has_phone)}));
+                                  .is_optional = !contact_needs_name(policy, false)}));
 }
 
 /* A finder can use the card too, so staff ring the number on the card and not the ticket's. */
@@ -186,7 +184,7 @@ static const struct field *ask_phone_or_door(struct ledger_call *call, struct sl
                                              const struct request_kind *form)
 {
     if (!call->is_browser && row_text(holder->person, "phone")[0] != '\0') {
-        (void)ask_phone(call, holder, true);
+        ask_phone(call, holder, true);
     }
     return json_object_size(holder->changes) == 0 ? contact_choose_door(call, form, holder->person)
                                                   : NULL;
@@ -222,7 +220,7 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
         ask_booker(call, holder);
     } else if (is_new ? series->contact.phone != PHONE_NONE
                       : call->keys == NULL || row_text(holder->person, "phone")[0] != '\0') {
-        (void)ask_phone(call, holder, false);
+        ask_phone(call, holder, false);
     } else {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_NO_PHONE), NULL);
         return;

@@ -2,6 +2,7 @@
 #include "hub/form/fields.h"
 
 #include "base/str.h"
+#include "features/contacts/contact.h"
 
 const char *intake_value(const struct intake *intake, const char *name)
 {
@@ -98,7 +99,7 @@ void intake_put_name(struct intake *intake, const struct contact_policy *policy)
                                                   : policy->name == NAME_FULL ? MSG_INTAKE_FULL_NAME
                                                                               : MSG_CONTACT_NAME),
                     .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
-                    .is_optional = policy->name == NAME_NONE});
+                    .is_optional = !contact_needs_name(policy, false)});
     if (is_surname && intake->catalogue->addresses_len > 0) {
         intake_begin_select(
             intake,

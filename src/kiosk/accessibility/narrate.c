@@ -285,8 +285,8 @@ static void put_value(const struct listener *listener, const struct draw_cmd *cm
         if (secrecy == SECRECY_NONE && node->action.kind == ACT_CANDIDATE) {
             put_msg(listener, MSG_SPEAK_CANDIDATE, 0, cmd->seen, out);
         }
-        if (secrecy == SECRECY_NONE && (is_on || node->action.kind == ACT_AGREE)) {
-            put_msg(listener, is_on ? MSG_SPEAK_CHOSEN : MSG_SPEAK_UNCHOSEN, 0, cmd->seen, out);
+        if (secrecy == SECRECY_NONE && is_on) {
+            put_msg(listener, MSG_SPEAK_CHOSEN, 0, cmd->seen, out);
         }
     } else if (secrecy == SECRECY_NONE && node->role != ROLE_QR) {
         put_line(listener, node->value, cmd->seen, out);

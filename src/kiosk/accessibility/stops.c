@@ -171,8 +171,6 @@ static bool is_undoing(const struct draw_node *node)
     case ACT_ASK_REOPEN:
     case ACT_KEEP:
         return true;
-    case ACT_AGREE:
-        return str_equal(node->value, "on");
     default:
         return false;
     }
@@ -206,11 +204,6 @@ static bool is_empty_field(const struct draw_node *node)
 static bool is_filled_field(const struct draw_node *node)
 {
     return node->role == ROLE_INPUT && node->value[0] != '\0';
-}
-
-static bool is_answer(const struct draw_node *node)
-{
-    return stops_is_option(node) && node->action.kind != ACT_AGREE;
 }
 
 static bool is_harmless(const struct draw_node *node)
@@ -247,7 +240,7 @@ const struct draw_cmd *stops_first(const struct stops *stops)
         first_from(stops, 0, is_tile),
         is_filled_in(stops) ? NULL : first_from(stops, 0, is_empty_field),
         is_ready(stops) ? NULL : first_from(stops, 0, stops_is_input),
-        first_from(stops, 0, is_answer),
+        first_from(stops, 0, stops_is_option),
         !is_ready(stops) && first_from(stops, 0, is_filled_field) ? stops_first_key(stops) : NULL,
         is_ready(stops) ? stops->lead : NULL,
         first_from(stops, 0, is_way_on),
@@ -267,9 +260,6 @@ const struct draw_cmd *stops_after(const struct stops *stops, const struct draw_
     bool is_one_of_many = chosen->node.trait == TRAIT_MANY;
     if (!is_one_of_many && is_ready(stops)) {
         return stops->lead;
-    }
-    if (chosen->node.action.kind == ACT_AGREE) {
-        return stops_first(stops); /* to what is still missing */
     }
     for (int i = stops_index(stops, chosen) + 1; i < stops->n; i++) {
         const struct draw_node *node = &stops->at[i]->node;

@@ -9,7 +9,7 @@
 
 static void go(struct app *app, enum screen_id screen, const char *ref)
 {
-    if (screen == SCREEN_FORM && visit_has_kept(app, ref)) {
+    if (detour_skip_opening(app, screen, ref) == SCREEN_FORM && visit_has_kept(app, ref)) {
         visit_resume_form(app);
     } else {
         detour_go(app, screen, ref);

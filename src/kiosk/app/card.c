@@ -39,13 +39,19 @@ void card_drop(struct app *app)
 }
 
 /* Offline, staff read a request from the kiosk's own copy, so its details must be typed. */
-static bool suits_form(const struct app *app)
+bool card_could_fill(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
     bool is_errand = draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_LOAN ||
                      (draft->kind == DRAFT_REQUEST && app->link.state != LINK_OFFLINE);
-    return is_errand && card_is_in_use(app) && !clerk_is_in(&app->visit.staff.clerk) &&
-           card_can_save(app) && draft_asks(draft, app->setup.catalogue)->phone != PHONE_NONE;
+    return is_errand && !draft_is_discreet(draft, app->setup.catalogue) &&
+           !clerk_is_in(&app->visit.staff.clerk) && card_can_save(app) &&
+           draft_asks(draft, app->setup.catalogue)->phone != PHONE_NONE;
+}
+
+static bool suits_form(const struct app *app)
+{
+    return card_is_in_use(app) && card_could_fill(app);
 }
 
 void card_take(struct app *app, const struct code *code)

@@ -16,6 +16,8 @@ bool card_can_save(const struct app *app);
 /* Whether the errand at hand would be done with a card. */
 bool card_is_in_use(const struct app *app);
 
+/* Whether a card that was scanned now could fill in the form. */
+bool card_could_fill(const struct app *app);
 /* Has the form leave out what the card can fill in. Call it before choosing the form's next page.
  */
 void card_fill_draft(struct app *app);

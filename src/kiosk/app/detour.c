@@ -1,5 +1,7 @@
 #include "kiosk/app/detour.h"
 
+#include "base/str.h"
+#include "features/teams/content.h"
 #include "features/wall/content.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/screen.h"
@@ -19,6 +21,31 @@ static void go_directly(struct app *app, enum screen_id screen, const char *ref)
     app_go(app, screen, ref);
 }
 
+/* Anybody may make a report that can be joined, so its `whom` is no condition. */
+static bool needs_opening(const struct catalogue *catalogue, const struct request_kind *kind)
+{
+    const struct facts *facts = &kind->facts;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
+        if (str_equal(catalogue_occasions(catalogue)[i].request, kind->id)) {
+            return true;
+        }
+    }
+    return !text_is_empty(facts->cost) || !text_is_empty(facts->bring) ||
+           !text_is_empty(facts->not_done) || !text_is_empty(facts->where) ||
+           (!text_is_empty(facts->whom) && !kind->is_joinable) || kind->is_confidential ||
+           kind->answer_hours > 0 || kind->fields_len == 0;
+}
+
+enum screen_id detour_skip_opening(const struct app *app, enum screen_id screen, const char *ref)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct request_kind *kind =
+        screen == SCREEN_REQUEST && ref != NULL
+            ? catalogue_find_offered(catalogue, ref, app->setup.station)
+            : NULL;
+    return kind != NULL && !needs_opening(catalogue, kind) ? SCREEN_FORM : screen;
+}
+
 void detour_go(struct app *app, enum screen_id screen, const char *ref)
 {
     bool begins_request = screen == SCREEN_REQUEST ||
@@ -28,7 +55,7 @@ void detour_go(struct app *app, enum screen_id screen, const char *ref)
             ? catalogue_wall_answered_by(app->setup.catalogue, app->setup.station, ref)
             : NULL;
     if (wall == NULL) {
-        go_directly(app, screen, ref);
+        go_directly(app, detour_skip_opening(app, screen, ref), ref);
         return;
     }
     app_go(app, SCREEN_PAGE, wall->page);

@@ -11,4 +11,7 @@ enum { DETOUR_TO_ANSWER = 1 };
  * questions is skipped. */
 void detour_go(struct app *app, enum screen_id screen, const char *ref);
 
+/* Returns SCREEN_FORM in place of a request's opening page that has nothing to read first. */
+enum screen_id detour_skip_opening(const struct app *app, enum screen_id screen, const char *ref);
+
 #endif

@@ -44,9 +44,9 @@ uint64_t glance_target(const struct draw_cmd *cmd)
 
 void glance_begin(struct app *app)
 {
-    int64_t long_ago = app->setup.at_ms - GLANCE_BEFORE_MS - GLANCE_READ_MS;
+    int64_t long_ago = app->setup.at_ms - GLANCE_BEFORE_MS;
     app->glance = (struct glance){.page = page_of(app),
-                                  .since_ms = long_ago + GLANCE_BEFORE_MS,
+                                  .since_ms = long_ago,
                                   .last.at_ms = long_ago,
                                   .touched_for.at_ms = long_ago};
 }
@@ -98,30 +98,59 @@ static bool is_final(const struct app *app, const struct draw_cmd *hit)
     }
 }
 
-static bool is_unread(const struct app *app, const struct draw_cmd *hit, const struct event *event)
+static bool is_waiting(const struct app *app, const struct draw_cmd *cmd, int64_t at_ms)
 {
     const struct glance *glance = &app->glance;
-    const struct glance_spot *spot = &glance->touched_for;
-    return came_ms(event) - glance->since_ms < GLANCE_READ_MS &&
-           glance->since_ms - spot->at_ms < GLANCE_BEFORE_MS && is_final(app, hit) &&
-           (box_contains(hit->seen, spot->x, spot->y) || is_near(app, spot, event->x, event->y));
+    int reach = style_px(&app->style, GLANCE_SPOT_PX);
+    return at_ms < glance->ready_ms && cmd->kind == DRAW_NODE &&
+           cmd->node.enabled == NODE_ENABLED && is_final(app, cmd) &&
+           box_contains(box_inset(cmd->seen, -reach, -reach), glance->touched_for.x,
+                        glance->touched_for.y);
 }
 
 bool glance_refuses(struct app *app, const struct draw_cmd *hit, const struct event *event)
 {
-    const struct glance *glance = &app->glance;
+    struct glance *glance = &app->glance;
     if (!hit) {
         return false;
     }
-    if (is_replaced(app, hit, event)) {
+    if (is_waiting(app, hit, came_ms(event))) {
+        /* Staff who hurry to take an alarm must get through. */
+        if (app->model.alert.ringing == NULL || !clerk_is_in(&app->visit.staff.clerk)) {
+            glance->ready_ms = came_ms(event) + GLANCE_READ_MS;
+            app->is_stale = app->is_stale || !glance->is_faded;
+        }
         return true;
     }
-    if (glance->is_known) {
-        return false;
-    }
-    bool is_new = came_ms(event) - glance->since_ms < GLANCE_SEEN_MS;
+    bool is_new = !glance->is_known && came_ms(event) - glance->since_ms < GLANCE_SEEN_MS;
     bool is_same_spot = is_near(app, &glance->touched_for, event->x, event->y);
-    return (is_new && (is_same_spot || !glance->is_own)) || is_unread(app, hit, event);
+    return is_replaced(app, hit, event) || (is_new && (is_same_spot || !glance->is_own));
+}
+
+void glance_fade(struct app *app, struct draw_list *list)
+{
+    colour veil = (app->style.surface & 0xffffffU) | 0xb0000000U;
+    app->glance.is_faded = false;
+    for (size_t i = list->n; app->setup.at_ms < app->glance.ready_ms && i-- > 0;) {
+        if (list->cmds[i].kind == DRAW_DIM) {
+            return;
+        }
+        if (is_waiting(app, &list->cmds[i], app->setup.at_ms)) {
+            draw_rect(list, list->cmds[i].seen, app->style.radius_field_px, veil);
+            app->glance.is_faded = true;
+        }
+    }
+}
+
+int64_t glance_deadline_ms(const struct app *app)
+{
+    return app->glance.is_faded ? app->glance.ready_ms : INT64_MAX;
+}
+
+static void stop_fading(struct app *app)
+{
+    app->is_stale = app->is_stale || app->glance.is_faded;
+    app->glance.is_faded = false;
 }
 
 void glance_down(struct app *app, const struct event *event)
@@ -138,6 +167,11 @@ void glance_follow(struct app *app, const struct event *event)
 {
     struct glance *glance = &app->glance;
     uint64_t page = page_of(app);
+    if (event->at_ms >= glance->ready_ms) {
+        stop_fading(app);
+    }
+    glance->was_offline =
+        app->link.state == LINK_OFFLINE || (glance->was_offline && page == glance->page);
     if (page == glance->page) {
         return;
     }
@@ -146,10 +180,21 @@ void glance_follow(struct app *app, const struct event *event)
     glance->is_own = event->kind == EVENT_TOUCH_UP || event->kind == EVENT_KEY;
     glance->is_known = false;
     glance->touched_for = glance->last;
+    bool follows_touch = event->at_ms - glance->last.at_ms < GLANCE_BEFORE_MS;
+    glance->ready_ms = follows_touch ? event->at_ms + GLANCE_READ_MS : 0;
+    app->is_stale = true; /* Speech may have asked for the frame already. */
+}
+
+bool glance_has_reconnected(const struct app *app)
+{
+    return app->glance.was_offline && app->link.state == LINK_ONLINE &&
+           app->glance.page == page_of(app);
 }
 
 void glance_tell(struct app *app)
 {
     app->glance.is_known = true;
+    app->glance.ready_ms = 0;
+    stop_fading(app);
     app->visit.touch.tapped = 0;
 }

@@ -6,8 +6,9 @@
  *                      something else stands by now than what was tapped there. Keys of an
  *                      on-screen keyboard, steppers and pagers stay where they are: each tap counts
  *   a surprise         anywhere, within 400 ms of a page that came by itself: a question, an answer
- *   what is not read   what submits, undoes or ends, for 2.5 s, where it lies over the spot touched
- *                      just before its page came
+ *   an early tap       A button that submits or ends waits 0.8 s if it lies at the spot that was
+ *                      touched just before its page came. It is faded meanwhile, and each tap on it
+ *                      starts the time anew.
  *
  * A program that was told what a settled screen shows (inspect.h) knows it, and loses no tap. Main
  * thread. */
@@ -19,11 +20,12 @@
 
 struct app;
 struct draw_cmd;
+struct draw_list;
 struct event;
 
 enum {
     GLANCE_SEEN_MS = 400,
-    GLANCE_READ_MS = 2500,
+    GLANCE_READ_MS = 800,
     GLANCE_BEFORE_MS = 5000, /* “just before”: an answer may take that long */
     GLANCE_SPOT_PX = 60 /* of a panel 1080 wide: two taps of one finger are not further apart */
 };
@@ -36,6 +38,9 @@ struct glance_spot {
 struct glance {
     uint64_t page; /* the one shown, as a number */
     int64_t since_ms;
+    int64_t ready_ms;               /* Until then, buttons at `touched_for` wait. */
+    bool is_faded;                  /* The last frame shows such a button. */
+    bool was_offline;               /* The page has been shown without a network. */
     bool is_own;                    /* a finger or key led to it */
     bool is_known;                  /* a program was told what it shows */
     struct glance_spot last;        /* touched last */
@@ -50,6 +55,12 @@ void glance_down(struct app *app, const struct event *event);
 void glance_up(struct app *app, const struct event *event);
 /* After every update: another page may be there. */
 void glance_follow(struct app *app, const struct event *event);
+/* Fades the buttons of a new frame that would ignore a tap. */
+void glance_fade(struct app *app, struct draw_list *list);
+/* When the faded buttons become ready, or INT64_MAX. */
+int64_t glance_deadline_ms(const struct app *app);
+/* Whether the network has returned while this page was shown. Its buttons must then stay put. */
+bool glance_has_reconnected(const struct app *app);
 /* Whoever acts next knows what is shown now. */
 void glance_tell(struct app *app);
 /* Tells one touchable thing from another. */

@@ -272,6 +272,7 @@ int64_t app_deadline_ms(const struct app *app)
     int64_t others[] = {keys_deadline_ms(app),
                         record_at_ms > app->setup.at_ms ? record_at_ms : INT64_MAX,
                         touch_deadline_ms(app),
+                        glance_deadline_ms(app),
                         ring_deadline_ms(app),
                         typing_deadline_ms(app),
                         staff_deadline_ms(app),

@@ -138,9 +138,10 @@ struct column {
 };
 typedef void column_body(const struct canvas *canvas, struct column *column);
 /* Lays the body out inside rest, with its pager at the foot when it needs one. id, name: of the
- * list's node. */
-void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
-                   column_body *body);
+ * list's node. Returns the next page while a fact that would be submitted is still to come, else 0.
+ */
+int chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
+                  column_body *body);
 /* The same with a spare box at the right of rest, as wide as the column. A short page goes there.
  */
 void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
@@ -150,6 +151,8 @@ void chrome_column_spare(const struct canvas *canvas, struct box rest, struct bo
 void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
                           const char *name, column_body *body, const struct button *mains,
                           size_t n);
+/* That button, which leads to this page. */
+struct button chrome_read_on(const struct canvas *canvas, int page);
 /* A page that tells how something ended: its hero and its column (outcome.c). Where the body is
  * short, the hero grows into the room that would stay blank. */
 void chrome_outcome(const struct canvas *canvas, struct box rest, const struct page_hero *hero,
@@ -218,6 +221,9 @@ void column_figure(struct column *column, const struct readout *figure);
 void column_facts_if_room(struct column *column, enum facts_kind kind, const struct fact *facts,
                           size_t n);
 void column_banner(struct column *column, const struct banner *banner);
+/* Shows this banner while there is no network. When the network returns, a banner of the same
+ * height says so until the page is left. */
+void column_banner_offline(struct column *column, enum msg words);
 void column_banner_if_room(struct column *column, const struct banner *banner);
 void column_points(struct column *column, const struct points *points);
 void column_points_if_room(struct column *column, const struct points *points);

@@ -286,6 +286,20 @@ void column_banner(struct column *column, const struct banner *banner)
     column->wanted_mends.yielding_list = column_page(column) > page ? long_list : 0;
 }
 
+void column_banner_offline(struct column *column, enum msg words)
+{
+    const struct canvas *canvas = column->canvas;
+    struct banner banner = {TONE_YELLOW, "wifioff", T(canvas, words), NULL};
+    if (canvas->app->link.state == LINK_OFFLINE) {
+        column_banner(column, &banner);
+    } else if (glance_has_reconnected(canvas->app)) {
+        column_space(column);
+        struct box box = column_take(column, column_height(column, widget_banner, &banner));
+        widget_banner(&column->ui, box,
+                      &(struct banner){TONE_GOOD, "wifi", T(canvas, MSG_LINK_RETURNED), NULL});
+    }
+}
+
 void column_points(struct column *column, const struct points *points)
 {
     column_space(column);

@@ -20,7 +20,7 @@ static struct layout layout_across(struct box box, enum column_plan plan, int pa
     return layout;
 }
 
-/* How many pages the body takes like that; 0: it cannot be laid out so. In a wide window, headings
+/* How many pages the body takes like that; 0: it cannot be laid out so. Headings
  * that were left behind are moved on first. */
 static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
                        struct measured *out)
@@ -31,7 +31,7 @@ static int count_pages(const struct canvas *canvas, const struct layout *layout,
     for (int i = 1;; i++) {
         *run = column_run(canvas, &out->layout, &(struct column){.is_measuring = true}, body);
         uint64_t left = run->wanted_mends.headings & ~out->layout.mends.headings;
-        if (left == 0 || i == RUNS_MAX || !column_box_is_broad(&canvas->app->style, layout->box)) {
+        if (left == 0 || i == RUNS_MAX) {
             break;
         }
         out->layout.mends.headings |= left & (~left + 1); /* the first: it moves all others */
@@ -320,16 +320,24 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
     return matter > page ? page + 1 : 0;
 }
 
-void chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
-                   column_body *body)
+int chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
+                  column_body *body)
 {
-    (void)view_column(canvas, rest, (struct box){0}, id, name, body);
+    return view_column(canvas, rest, (struct box){0}, id, name, body);
 }
 
 void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
                          const char *id, const char *name, column_body *body)
 {
     (void)view_column(canvas, rest, spare, id, name, body);
+}
+
+struct button chrome_read_on(const struct canvas *canvas, int page)
+{
+    return (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, page, NULL}},
+                           .label = T(canvas, MSG_NAV_READ_ON),
+                           .icon = "down",
+                           .kind = BUTTON_FILLED};
 }
 
 void chrome_column_submit(const struct canvas *canvas, struct box rest, const char *id,
@@ -351,10 +359,7 @@ void chrome_column_submit(const struct canvas *canvas, struct box rest, const ch
     own.ui = canvas->ui;
     int next = view_column(&own, rest, (struct box){0}, id, name, body);
     bool is_early = own.is_submitting && next > 0;
-    shown[k++] = (struct button){.tap = {.id = "nav.on", .action = {ACT_PAGE, next, NULL}},
-                                 .label = T(canvas, MSG_NAV_READ_ON),
-                                 .icon = "down",
-                                 .kind = BUTTON_FILLED};
+    shown[k++] = chrome_read_on(canvas, next);
     chrome_bottom(canvas, &whole, is_early ? shown : mains, is_early ? k : n);
 }
 

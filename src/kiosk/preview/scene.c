@@ -7,6 +7,7 @@
 #include "core/crypto/env_real.h"
 #include "core/store/ops/parts.h"
 #include "core/store/revision.h"
+#include "kiosk/app/detour.h"
 #include "kiosk/preview/input.h"
 #include "kiosk/screens/forms/form.h"
 #include "kiosk/screens/screens.h"
@@ -357,7 +358,9 @@ static void show_object(struct scene *scene)
     if (session != NULL) {
         show_screen(scene, SCREEN_SESSION, session->id);
     }
-    show_screen(scene, screen_of(input->kind), input->id);
+    if (detour_skip_opening(&scene->app, screen_of(input->kind), input->id) != SCREEN_FORM) {
+        show_screen(scene, screen_of(input->kind), input->id);
+    }
     if (input->kind == CONTENT_NOTICE) {
         show_screen(scene, SCREEN_NOTICES, input->id);
     } else if (input->kind == CONTENT_LOOK) {

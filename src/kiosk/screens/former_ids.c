@@ -17,6 +17,7 @@ static const struct renaming {
     const char *now, *former;
 } renamings[] = {
     {"", "search.all", "search.services"},
+    {"", "contact.agree", "contact.next"},
 
     {"care/assess/", "ability.*", "ability.#"},
     {"care/assess/", "needs.*", "need.#"},

@@ -446,6 +446,8 @@ void widget_buttons(const struct ui *ui, struct box box, const struct button *bu
         return;
     }
     for (int i = 0; i < n; i++) {
-        widget_button(ui, box_column(box, i, n, gap), &buttons[i]);
+        if (buttons[i].label != NULL) {
+            widget_button(ui, box_column(box, i, n, gap), &buttons[i]);
+        }
     }
 }

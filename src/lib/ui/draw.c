@@ -358,13 +358,19 @@ bool draw_list_equal(const struct draw_list *a, const struct draw_list *b)
 
 const struct draw_cmd *draw_hit(const struct draw_list *list, int x, int y)
 {
+    const struct draw_cmd *touchable = NULL;
     for (size_t i = list->n; i-- > 0;) {
         const struct draw_cmd *cmd = &list->cmds[i];
         if (cmd->kind == DRAW_DIM && box_contains(cmd->seen, x, y)) {
             return NULL;
         }
-        if (cmd->kind == DRAW_NODE && cmd->node.action.kind != 0 && box_contains(cmd->seen, x, y)) {
-            return cmd->node.enabled == NODE_ENABLED ? cmd : NULL;
+        if (cmd->kind != DRAW_NODE ||
+            (cmd->node.action.kind == 0 && cmd->node.trait != TRAIT_LEADS)) {
+            continue;
+        }
+        touchable = cmd->node.action.kind != 0 ? cmd : touchable;
+        if (touchable != NULL && box_contains(cmd->seen, x, y)) {
+            return touchable->node.enabled == NODE_ENABLED ? touchable : NULL;
         }
     }
     return NULL;

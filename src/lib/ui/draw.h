@@ -55,11 +55,13 @@ enum secrecy { SECRECY_NONE, SECRECY_VALUE, SECRECY_ALL };
 /* What eyes tell by its look, for those who go by keys or by ear. */
 enum trait {
     TRAIT_NONE,
-    TRAIT_TILE,   /* one of the main ways on */
-    TRAIT_FILLED, /* a button that stands out */
-    TRAIT_MANY,   /* a choice of which several can be made */
-    TRAIT_ASIDE,  /* words that only help the eye about */
-    TRAIT_TERSE,  /* words that are too short for the ear; `about` is spoken in their place */
+    TRAIT_TILE,    /* one of the main ways on */
+    TRAIT_FILLED,  /* a button that stands out */
+    TRAIT_MANY,    /* a choice of which several can be made */
+    TRAIT_ASIDE,   /* words that only help the eye about */
+    TRAIT_HEADING, /* the title of a section */
+    TRAIT_LEADS,   /* a row on which a touch presses its button, the next node */
+    TRAIT_TERSE,   /* words that are too short for the ear; `about` is spoken in their place */
 };
 
 /* Something that can be found. Strings may be NULL going in; in the list they never are. */

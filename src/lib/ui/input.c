@@ -263,34 +263,6 @@ int input_choices(const struct ui *ui, struct box box, const struct choice *choi
     return n == 0 ? 0 : y - gap - box.y;
 }
 
-int input_tick(const struct ui *ui, struct box box, const struct choice *choice)
-{
-    int px = part_px(ui, 72);
-    struct look look = part_look(ui, &choice->tap, ui->style->line, ui->style->edge_px);
-    look.fill = ui->style->surface;
-    struct pair texts = choice_texts(ui, choice, &look);
-    texts.first.face = FACE_BOLD;
-    struct box text = {box.x + px + part_px(ui, 20), box.y, box.w - px - part_px(ui, 20), 0};
-    int height = words_pair_height(ui, text.w, &texts);
-    int least = px > ui->style->touch_px ? px : ui->style->touch_px;
-    height = height > least ? height : least;
-    text.h = height;
-    struct box at = {box.x, box.y, px, height};
-    bool is_on = choice->tap.state == TAP_CHOSEN;
-    if (part_is_pressed(ui, &choice->tap)) {
-        draw_rect(ui->list, box_inset((struct box){box.x, box.y, box.w, height}, 0, 0),
-                  ui->style->radius_field_px, ui->style->accent.tint);
-    }
-    check_paint(ui, at, px, is_on, choice->tap.state == TAP_DISABLED);
-    if (part_is_pressed(ui, &choice->tap)) {
-        texts.first.back = texts.second.back = 0;
-    }
-    words_pair(ui, text, &texts);
-    part_tap_node(ui, (struct box){box.x, box.y, box.w, height}, ROLE_CHECK, &choice->tap,
-                  choice->label, is_on ? "on" : "off");
-    return height;
-}
-
 static void stepper_button(const struct ui *ui, struct box box, const struct tap *tap,
                            const char *icon, const char *name)
 {

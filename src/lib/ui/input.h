@@ -37,9 +37,6 @@ int input_choices(const struct ui *ui, struct box box, const struct choice *choi
 int input_choice_columns(const struct ui *ui, struct box box, const struct choice *choices,
                          size_t n, int n_columns);
 
-/* A consent or other tick with its sentence, no box around it. */
-int input_tick(const struct ui *ui, struct box box, const struct choice *choice);
-
 struct stepper {
     struct tap less, more; /* disabled at the limits; the limit stands in line */
     enum secrecy secrecy;  /* of the number */

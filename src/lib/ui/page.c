@@ -339,6 +339,7 @@ int page_section(const struct ui *ui, struct box box, const char *title, const c
                                .type = TYPE_LEAD,
                                .face = FACE_BOLD,
                                .role = ROLE_TEXT,
+                               .trait = TRAIT_HEADING,
                                .back = ui->style->bg};
     struct text_block second = {.utf8 = hint,
                                 .type = TYPE_SMALL,

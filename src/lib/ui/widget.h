@@ -83,7 +83,8 @@ int widget_button(const struct ui *ui, struct box box, const struct button *butt
 /* The width its content asks for, padding included. */
 int widget_button_width(const struct ui *ui, const struct button *button);
 /* Buttons side by side in equal shares of box. If the last of several is an alarm's, it takes from
- * the others what it needs to keep its word on one line. */
+ * the others what it needs to keep its word on one line. One of two may have no label, and its
+ * place stays empty. */
 void widget_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n);
 
 enum tile_kind { TILE_PLAIN, TILE_FILLED };

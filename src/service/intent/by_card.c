@@ -63,7 +63,7 @@ void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int 
     struct draft_contact *contact = &draft->contact;
     bool uses = parts != 0;
     if (uses != draft->card.is_used) {
-        /* The review asks for the consent. A loan has none, so its contact step does. */
+        /* The review asks for the consent. A loan has none, so its own page does. */
         contact->has_agreed = uses && draft->kind != DRAFT_LOAN;
     }
     if (uses || contact->choice == PHONE_CHOICE_CARD) {

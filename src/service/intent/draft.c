@@ -356,7 +356,7 @@ bool draft_name_is_complete(const struct draft_contact *contact,
                             const struct contact_policy *policy)
 {
     return contact->name[0] != '\0' || contact->card_name != 0 ||
-           !contact_needs_name(policy, contact->choice != PHONE_CHOICE_NONE ||
+           !contact_needs_name(policy, contact->is_shared || contact->way == NOTIFY_FAMILY ||
                                            contact->way == NOTIFY_NEIGHBOUR);
 }
 

@@ -39,6 +39,7 @@ struct draft_place {
     char estate[CONTENT_ID_SIZE];
     int32_t building, unit; /* 0: not chosen yet */
     char room[DRAFT_ROOM_SIZE];
+    bool has_no_unit;  /* The visitor has skipped the entrance. */
     bool is_house;     /* the building has one door */
     bool is_crossings; /* STREET: it is looked for among the crossings of all roads */
     char road[CONTENT_ID_SIZE];
@@ -109,7 +110,8 @@ struct draft_contact {
     int address;                /* index of the form of address, -1: none (draft_set_address) */
     uint64_t addressed;         /* its words, hashed */
     enum phone_choice choice;
-    int card_name; /* the enum card_part that serves as the name, or 0 */
+    int card_name;  /* the enum card_part that serves as the name, or 0 */
+    bool is_shared; /* Another visitor has booked the session with this phone. */
     bool has_agreed;
 };
 
@@ -122,7 +124,6 @@ struct draft {
     int32_t erase_days; /* as they were told */
     int resume;         /* 1 + the field that the form goes on with; 0: where it stands */
     bool has_declined;  /* to answer what is personal, which is not asked then */
-    bool has_contact;   /* taken from the memo with the consent: its step is left out */
     struct answered_posting posting;
     struct consent_answers readers;
     /* ---- BOOKING ---- */

@@ -34,13 +34,11 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
     }
     if (draft->contact.way == NOTIFY_NEIGHBOUR && place_is_complete(&draft->home, PLACE_DOOR)) {
         memo->door = draft->home;
-        memo->door_days = memo->terms.erase_days;
     }
     for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         if (kind->fields[i].kind == FIELD_PLACE && kind->fields[i].place == PLACE_DOOR &&
             place_is_complete(&draft->answers[i].place, PLACE_DOOR)) {
             memo->door = draft->answers[i].place;
-            memo->door_days = draft->contact.has_agreed ? kind->contact.erase_days : 0;
         }
     }
 }
@@ -65,10 +63,6 @@ bool memo_contact(const struct memo *memo, const struct contact_policy *terms,
         out->choice = PHONE_CHOICE_NONE;
         out->way = NOTIFY_NEIGHBOUR;
     }
-    out->has_agreed = memo->contact.has_agreed && terms->erase_days <= memo->terms.erase_days;
-    if (!draft_contact_is_complete(out, terms)) {
-        out->has_agreed = false; /* more is asked for */
-    }
     return has_contact(out);
 }
 
@@ -78,21 +72,6 @@ const struct draft_place *memo_door(const struct memo *memo, const struct field 
                    memo->door.way != PLACE_WAY_NONE
                ? &memo->door
                : NULL;
-}
-
-int memo_door_field(const struct memo *memo, const struct request_kind *kind)
-{
-    int found = -1;
-    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        if (kind->fields[i].class == FIELD_CLASS_PERSONAL &&
-            kind->fields[i].condition.kind != CONDITION_IF) {
-            if (found >= 0 || memo_door(memo, &kind->fields[i]) == NULL) {
-                return -1;
-            }
-            found = (int)i;
-        }
-    }
-    return kind->contact.erase_days <= memo->door_days ? found : -1;
 }
 
 bool memo_is_empty(const struct memo *memo)

@@ -435,6 +435,7 @@ void phone_in_read_booking(struct phone_in *call, struct draft *draft)
     }
     read_room(call, &draft->extras);
     draft->extras.is_sharer = is_given(call, PHONE_IN_SHARER) && is_given(call, PHONE_IN_PHONE);
+    draft->contact.is_shared = draft->extras.is_sharer;
     if (series->is_collected) {
         read_children(call, draft);
     }

@@ -49,8 +49,8 @@ class Closures(PageTest):
         self.check_with_axe(browser, name)
 
     def leave_message(self):
-        return self.tap("menu.message", "item.go", "想问小票上的事", "form.next", "field.agree",
-                        "contact.none", "submit")
+        return self.tap("menu.message", "item.go", "想问小票上的事", "form.next",
+                        "contact.none", "contact.agree", "submit")
 
     def list_due_times(self, table):
         return [datetime.datetime.fromtimestamp(row["due_at"], BEIJING).strftime("%d %H:%M")
@@ -155,8 +155,8 @@ class Closures(PageTest):
 
         self.hub.stop()
         self.kiosk.wait(lambda tree: tree.link["state"] == "offline", "the lost hub")
-        review = self.tap("nav.call", "desk.write", "想问小票上的事", "form.next", "field.agree",
-                          "contact.none").text()
+        review = self.tap("nav.call", "desk.write", "想问小票上的事", "form.next",
+                          "contact.none", "contact.agree").text()
         self.assertIn("现在没人值班，急事请打 13900001111", review)
         self.assertNotIn("请找服务台", review)
 

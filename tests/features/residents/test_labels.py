@@ -160,7 +160,7 @@ class Labels(StageTest):
                          "剧团巷平房 二组，12 号")
         self.kiosk.stop()
         self.kiosk = self.stage.start_kiosk()
-        for what in ("menu.report", "item.property", "item.go", "field.agree", "place.lane-houses",
+        for what in ("menu.report", "item.property", "item.go", "place.lane-houses",
                      "place.2"):
             tree = self.kiosk.tap(what)
         self.assertTrue(tree.has("field.place"), str(tree))

@@ -119,11 +119,10 @@ class RestStop(WizardTest):
         self.assertIn("签到", kiosk.tree().text())
         self.assertFalse(kiosk.tree().has("menu.book"))
         self.assertNotIn("积水淹水", kiosk.tap("menu.report").text())
-        for what in ("路灯坏了", "item.go"):
-            kiosk.tap(what)
+        kiosk.tap("路灯坏了")
         kiosk.type("K12")
-        result = self.get_slip(kiosk, "request", "form.next", "field.agree", "field.what.out",
-                               "contact.none", "submit")
+        result = self.get_slip(kiosk, "request", "form.next", "field.what.out",
+                               "contact.none", "contact.agree", "submit")
         self.assertIn("14:00", result)
 
         self.browser.go("")
@@ -152,7 +151,7 @@ class Point(WizardTest):
         kiosk = self.start_station(stations.POINT, "4 will start", "给我们留言", is_english=True)
         self.assertFalse(kiosk.tree().has("menu.lend"))
         result = self.get_slip(kiosk, "request", "menu.message", "item.go", "想问小票上的事",
-                               "form.next", "field.agree", "contact.none", "submit")
+                               "form.next", "contact.none", "contact.agree", "submit")
         self.assertIn("12:00", result)
 
 

@@ -56,6 +56,7 @@ static void shoot(struct player *player, const struct draw_list *list, const cha
 
 static void show(struct player *player, const char *name)
 {
+    glance_tell(&player->world->app);
     const struct draw_list *list = app_frame(&player->world->app);
     if (*name) {
         buf_printf(&player->out, "# %s\n", name);

@@ -117,26 +117,33 @@ static bool add_provider(struct world *world)
     return is_done;
 }
 
-void player_reply(struct player *player, const char *text)
+bool world_move_request(struct world *world, enum op_kind kind, const char *ticket,
+                        const char *text)
 {
-    struct world *world = player->world;
     struct apply_context context = {.arrived_at = world->now, .by_staff = true};
     struct envelope envelope;
     struct verdict verdict;
     struct buf body = {0};
     unsigned char *box = NULL;
-    buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"operator\",\"note\":", player->number);
+    buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"operator\",\"note\":", ticket);
     buf_put_json(&body, text);
     buf_putc(&body, '}');
-    if (envelope_seal_texts(world->store, &world->env, OP_REPLY, &body, &box, &envelope) != OK ||
-        store_submit(world->store, OP_REPLY, body.data, box != NULL ? &envelope : NULL, &context,
-                     NULL, &verdict) != OK ||
-        verdict.code != VERDICT_ACCEPTED) {
-        player_fail(player, "the hub does not take the reply", text);
-    }
+    bool is_accepted =
+        envelope_seal_texts(world->store, &world->env, kind, &body, &box, &envelope) == OK &&
+        store_submit(world->store, kind, body.data, box != NULL ? &envelope : NULL, &context, NULL,
+                     &verdict) == OK &&
+        verdict.code == VERDICT_ACCEPTED;
     free(box);
     buf_fini(&body);
     world_event(world, (struct event){.kind = EVENT_DATA});
+    return is_accepted;
+}
+
+void player_reply(struct player *player, const char *text)
+{
+    if (!world_move_request(player->world, OP_REPLY, player->number, text)) {
+        player_fail(player, "the hub does not take the reply", text);
+    }
 }
 
 void player_escalate(struct player *player, const char *word)

@@ -129,4 +129,8 @@ extern const struct text_measure world_measure;
 /* Only a kiosk that is its own hub has the hub's keys. */
 void world_set_alone(struct world *world, bool is_alone);
 
+/* Staff at the hub make this move with a note. Returns whether it is accepted. */
+bool world_move_request(struct world *world, enum op_kind kind, const char *ticket,
+                        const char *text);
+
 #endif

@@ -19,7 +19,14 @@ enum { TAPS_MAX = 256, DEEPEST = 12 };
 bool walk_tap(struct walk *walk, const char *what)
 {
     (void)snprintf(walk->way, sizeof walk->way, "%s", what);
-    return world_tap(walk->world, what);
+    const struct draw_cmd *cmd = draw_find_id(app_frame(&walk->world->app), what + 1);
+    struct box box = cmd != NULL && cmd->node.action.kind != ACT_KEEP ? cmd->seen : (struct box){0};
+    if (!world_tap(walk->world, what)) {
+        return false;
+    }
+    glance_tell(&walk->world->app);
+    walk_undoing(walk, box);
+    return true;
 }
 
 void walk_look_through(struct walk *walk)
@@ -109,6 +116,9 @@ static void explore(struct walk *walk, int depth)
         return;
     }
     walk_visit(walk);
+    if (app_location(app)->screen == SCREEN_FORM) {
+        return; /* walk_flows fills it in. */
+    }
     struct id *ids = xalloc(TAPS_MAX * sizeof *ids);
     size_t n = collect_ids(walk, ids);
     for (size_t i = 0; i < n; i++) {

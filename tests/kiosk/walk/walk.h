@@ -49,7 +49,15 @@ void walk_room(struct walk *walk);
 void walk_groups(struct walk *walk);
 /* Reports a page of a wide window that holds a single item and need not. */
 void walk_lone(struct walk *walk);
-/* All of these. */
+/* Reports a heading with nothing under it, and a rating, field or WALK_REPLY that the first page
+ * lacks. */
+#define WALK_REPLY "ID-2"
+void walk_first_page(struct walk *walk);
+/* Reports a control that moves away from a finger when the offline banner goes. */
+void walk_offline(struct walk *walk);
+/* Reports a button that undoes and lies where the last tap was. */
+void walk_undoing(struct walk *walk, struct box tapped);
+/* The checks of one screen. */
 void walk_see(struct walk *walk);
 /* Sees, and calls somebody from here and comes back. */
 void walk_visit(struct walk *walk);

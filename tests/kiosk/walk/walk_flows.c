@@ -66,6 +66,34 @@ static void look_at_ticket(struct walk *walk, const char *first, const char *the
     walk_look_through(walk);
 }
 
+/* The last result's ticket after staff have replied, and after they have finished. */
+static void look_at_answers(struct walk *walk)
+{
+    static const enum op_kind moves[] = {OP_TAKE, OP_REPLY, OP_DONE};
+    struct world *world = walk->world;
+    struct intent_answer answer = world->app.visit.submission.answer;
+    for (size_t i = 0; i < sizeof moves / sizeof moves[0]; i++) {
+        if (!world_move_request(world, moves[i], answer.ticket,
+                                i == 0 ? "" : WALK_REPLY " Please bring your ID card tomorrow")) {
+            walk_tell(walk, "staff cannot answer", answer.ticket, (struct box){0});
+        }
+        world->app.visit.submission.answer = answer;
+        look_at_ticket(walk, moves[i] == OP_DONE ? "#ticket.confirm" : NULL, "#rating.5");
+    }
+}
+
+/* The same ticket by its typed number. */
+static void look_at_typed(struct walk *walk)
+{
+    struct intent_answer answer = walk->world->app.visit.submission.answer;
+    walk_start(walk);
+    app_go(&walk->world->app, SCREEN_TICKET_NUMBER, "");
+    world_type(walk->world, answer.ticket, 200);
+    world_wait(walk->world, 200);
+    walk_find(walk, "#tickets.go");
+    walk_look_through(walk);
+}
+
 static void file_all(struct walk *walk)
 {
     const struct catalogue *catalogue = walk->world->app.setup.catalogue;
@@ -83,6 +111,10 @@ static void file_all(struct walk *walk)
         }
         if (i < 2) {
             look_at_ticket(walk, "#ticket.withdraw", "#submit");
+        } else if (i == 2) {
+            look_at_answers(walk);
+        } else if (i == 3) {
+            look_at_typed(walk);
         }
     }
 }
@@ -175,10 +207,11 @@ static void look_at_search(struct walk *walk)
     walk_start(walk);
     app_go(app, SCREEN_OPENING, "");
     walk_look_through(walk);
-    for (int is_red = 0; is_red <= 1; is_red++) {
+    static const char *const asked[] = {"不想活了", "出车祸了", "哪里能修手表", "宠物洗澡"};
+    for (size_t i = 0; i < sizeof asked / sizeof asked[0]; i++) {
         walk_start(walk);
         app_go(app, SCREEN_SEARCH, "");
-        finder_set(app, is_red ? "出车祸了" : "不想活了");
+        finder_set(app, asked[i]);
         walk_look_through(walk);
     }
     for (int i = 1;; i++) {

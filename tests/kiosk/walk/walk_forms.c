@@ -152,6 +152,10 @@ static bool fill_page(struct walk *walk)
     if (can_tap(walk, "pad.building")) {
         walk_tap(walk, "#pad.pinyin");
     }
+    if (can_tap(walk, "key.0") && !typing_is_on(app)) {
+        type(walk, "201");
+        walk_visit(walk);
+    }
     if (can_tap(walk, "key.a")) {
         look_at_note(walk);
         look_at_pads(walk, "pads of a form");
@@ -292,15 +296,8 @@ static void give_contact(struct walk *walk, bool leaves_phone)
         walk_tap(walk, "#name.done");
     }
     give_phone(walk);
-    if (!can_tap(walk, "field.agree") && can_tap(walk, "nav.next")) {
-        walk_tap(walk, "#nav.next");
-    }
-    if (!walk->world->app.visit.draft.contact.has_agreed) {
-        /* With a notice above it the consent stands on another page. */
-        if (!can_tap(walk, "field.agree") && can_tap(walk, "nav.next")) {
-            walk_tap(walk, "#nav.next");
-        }
-        walk_tap(walk, "#field.agree");
+    while (walk_tap(walk, "#nav.on")) {
+        walk_see(walk);
     }
     walk_visit(walk);
     walk_tap(walk, "#contact.next");
@@ -314,8 +311,7 @@ static void look_with_memo(struct walk *walk)
     *memo = (struct memo){
         .contact = {.name = "Ouyang", .phone = "13800376021", .choice = PHONE_CHOICE_GIVEN},
         .terms = *draft_asks(&app->visit.draft, app->setup.catalogue),
-        .door = {.way = PLACE_WAY_HOME, .building = 1, .unit = 1, .room = "101"},
-        .door_days = 365};
+        .door = {.way = PLACE_WAY_HOME, .building = 1, .unit = 1, .room = "101"}};
     (void)str_copy(memo->door.estate, sizeof memo->door.estate,
                    app->setup.catalogue->estates[0].id);
     app->is_stale = true;

@@ -37,11 +37,8 @@ static void take_scanned(struct walk *walk, const struct lendable *lendable)
     if (app_location(&walk->world->app)->screen == SCREEN_CONTACT) {
         world_type(walk->world, "13800376021", 100);
         world_wait(walk->world, 100);
-        walk_tap(walk, "#field.agree");
         walk_look_through(walk);
         walk_tap(walk, "#contact.next");
-        walk_look_through(walk);
-        walk_tap(walk, "#submit");
     }
     walk_look_through(walk);
     scan(walk, lendable->article.group);

@@ -151,8 +151,8 @@ static void look_at_saved_card(struct walk *walk)
 {
     static const char *const ways[][ERRAND_STEPS + 5] = {
         {"#visitor.elder", "#menu.errand", "#item.go", "#field.goods.rice", "#detail.plain",
-         "#field.when.morning", "#place.fangji", "#place.3", "#place.2", "#place.301", "#submit",
-         "#card.offer"},
+         "#form.next", "#field.when.morning", "#place.fangji", "#place.3", "#place.2", "#place.301",
+         "#submit", "#card.offer"},
         {"#menu.haircut", "#session.haircut-day.2026-12-10", "#session.book", "#submit"},
         {"#again.errand-shop", "#field.when.morning"},
         {"#menu.tickets", "#tickets.card", "#card.end", "#submit"},

@@ -138,11 +138,14 @@ static void look_for_number(struct walk *walk)
 
 void walk_see(struct walk *walk)
 {
+    glance_tell(&walk->world->app);
     walk_look(walk);
     walk_reach(walk);
     walk_room(walk);
     walk_groups(walk);
     walk_lone(walk);
+    walk_first_page(walk);
+    walk_offline(walk);
 }
 
 /* What only somebody with keys gets of a result, and the question before a form is given up. */

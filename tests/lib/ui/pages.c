@@ -342,8 +342,6 @@ void page_draw_contact(const struct ui *ui)
     left.h = right.h = 0;
     input_field(ui, right, &phone);
     box_cut_top(&inner, label + input_field(ui, left, &other) + px(ui, 20));
-    struct choice tick =
-        sample_choice("我看懂了，同意这样使用", NULL, CHOICE_CHECK, TAP_CHOSEN, NULL);
     size_t mark = widget_card_begin(ui, inner, CARD_FLAT);
     struct box card = box_inset(inner, px(ui, 28), px(ui, 24));
     struct text_block text = {.utf8 = "谁能看到：接单的网格员和值班人员。\n保存多久：办结 90 "
@@ -352,7 +350,6 @@ void page_draw_contact(const struct ui *ui)
                               .back = ui->style->surface};
     card.h = 0;
     box_cut_top(&card, widget_text(ui, card, &text) + px(ui, 16));
-    box_cut_top(&card, input_tick(ui, card, &tick) + px(ui, 24));
     widget_card_end(ui, mark, card.y);
     struct button without = {.tap = {.id = "contact.none", .action = {.kind = 33}},
                              .label = "不留电话，只拿小票查进度",

@@ -25,8 +25,6 @@ class FormTest(StageTest):
             kiosk.tap("field.phone")
             for digit in phone:
                 kiosk.tap("key." + digit)
-            if kiosk.settled().node("field.agree").value != "on":  # whoever wrote has agreed already
-                kiosk.tap("field.agree")
             review = kiosk.tap("contact.next")
         else:
             review = kiosk.tap("contact.none")  # an equal choice: it leads on at once

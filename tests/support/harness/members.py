@@ -31,7 +31,7 @@ class MemberTest(FormTest):
         """A danger, with a word of one's own."""
         for what in ("menu.report", "item.fire-risk", "item.go", "place.street",
                      "place.wutong-road", "place.station", "field.what.charging",
-                     "form.next", "field.agree"):
+                     "form.next"):
             kiosk.tap(what)
         self.write(kiosk, *WORDS)
         tree = kiosk.tap("form.next")

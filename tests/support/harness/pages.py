@@ -281,7 +281,6 @@ class PageTest(StageTest):
             kiosk.tap("name.done")
         if kiosk.tree().screen == "contact":
             kiosk.type("13812345678")
-            kiosk.tap("field.agree")
             kiosk.tap("contact.next")
         kiosk.tap("submit")
         kiosk.wait_handed_over()

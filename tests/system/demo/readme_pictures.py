@@ -18,7 +18,7 @@ from stage import PATIENCE_S, ROOT, StageTest
 PICTURES = pathlib.Path(ROOT, "assets/pictures")
 EXAMPLE = str(pathlib.Path(ROOT, "kiosk-config"))
 SESSION = "session.police-hour."  # It is on Mondays, six days after the day of each picture.
-REPORT = ("menu.report", "item.street-light", "item.go", "place.street", "place.wutong-road",
+REPORT = ("menu.report", "item.street-light", "place.street", "place.wutong-road",
           "place.station", "field.what.flickers")
 # The surname 林, on a pad whose sides go from 0 to 1000.
 SURNAME = [[(70, 330), (430, 290)], [(260, 100), (250, 890)],

@@ -154,7 +154,7 @@ class PageTest(DemoBrowserTest):
         self.wait_kiosk(lambda tree: tree.link["state"] == "offline", "the cut")
         self.tap_label(report)
         self.tap_label(street_light)
-        self.tap("item.go", "place.street", "place.wutong-road", "place.station",
+        self.tap("place.street", "place.wutong-road", "place.station",
                  "field.what.flickers")
         code = self.submit()
         self.assertEqual(self.read_slip("receipts", 2), code)

@@ -34,13 +34,13 @@ class RequestsTest(AfternoonTest):
         self.took("an elder books a haircut", 25)
 
         self.kiosk.tap("nav.home")
-        review = self.touch("menu.errand", "item.go", "field.goods.rice", "detail.plain",
-                            "field.when.morning", "contact.memo",
-                            "place.fangji", "place.3", "place.2", "place.301")
+        review = self.touch("menu.errand", "item.go", "field.goods.rice", "detail.plain", "form.next",
+                            "field.when.morning",
+                            "place.fangji", "place.3", "place.2", "place.301", "contact.memo")
         for words in ("5 公斤，35 元以内", "12:00 前"):
             self.assertIn(words, review.text())
         self.assertEqual(self.touch("submit").screen, "result")
-        self.took("the same elder orders rice", 10)
+        self.took("the same elder orders rice", 11)
         filed = self.last_filed()
         self.assertEqual((filed["fields"]["goods"], filed["urgency"]), (["rice.plain"], "morning"))
 

@@ -12,7 +12,7 @@ from system.privacy.op_log import OpLog
 
 PHONE = "13800001234"
 SECRETS = (PHONE, "王女士", "301 室", "Lele", "Yoyo", "Wanglan")
-RICE = ("visitor.elder", "menu.errand", "item.go", "field.goods.rice", "detail.plain",
+RICE = ("visitor.elder", "menu.errand", "item.go", "field.goods.rice", "detail.plain", "form.next",
         "field.when.morning")
 CHILDREN = ("visitor.family", "menu.after-school")
 
@@ -57,7 +57,7 @@ class CardTest(AfternoonTest):
         self.begin("2027-03-01 09:00")
         copy = os.path.join(self.stage.folder, "copy.db")
         self.hub.ctl("backup", copy)
-        self.touch(*RICE, "field.agree", "place.fangji", "place.3", "place.2", "place.301",
+        self.touch(*RICE, "place.fangji", "place.3", "place.2", "place.301",
                    "field.name", "name.list", "key.王", "field.address.1", "name.done", *keys(PHONE),
                    "contact.next", "submit")
         typed = self.opened()[-1]

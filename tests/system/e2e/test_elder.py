@@ -47,7 +47,6 @@ class ElderTest(StageTest):
         for digit in phone:
             kiosk.tap("key." + digit)
         taps += 1  # a phone number counts as one
-        tap("field.agree")
         tap("contact.next")
         self.assertIn("这样对吗", kiosk.settled().text(), "nothing is sent before it was read")
         tree = tap("submit")

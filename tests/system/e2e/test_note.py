@@ -65,12 +65,11 @@ class NoteTest(NoteStage):
     def test_what_is_asked_no_more_is_not_sent(self):
         hub = self.stage.start_hub(content=self.content())
         kiosk = self.start(hub=hub)
-        for what in ("visitor.elder", "menu.errand", "item.go", "field.goods.other", "form.next",
-                     "field.agree"):
+        for what in ("visitor.elder", "menu.errand", "item.go", "field.goods.other", "form.next"):
             kiosk.tap(what)
         self.record(kiosk, 1)
-        for what in ("note.keep", "nav.back", "nav.back", "field.goods.other", "field.goods.rice",
-                     "detail.plain", "field.when.morning", "place.fangji", "place.3", "place.2",
+        for what in ("note.keep", "nav.back", "field.goods.other", "field.goods.rice",
+                     "detail.plain", "form.next", "field.when.morning", "place.fangji", "place.3", "place.2",
                      "place.301", "field.name", "name.list", "key.王", "name.done",
                      *("key." + digit for digit in "13812345678"), "contact.next", "submit"):
             kiosk.tap(what)

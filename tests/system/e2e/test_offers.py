@@ -29,7 +29,6 @@ class OfferTest(MemberTest):
         kiosk.tap("session.book")
         if phone:
             kiosk.type(phone)
-            kiosk.tap("field.agree")
             kiosk.tap("contact.next")
         else:
             kiosk.tap("contact.none")

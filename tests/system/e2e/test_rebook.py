@@ -24,7 +24,6 @@ class RebookTest(MemberTest):
         kiosk.tap("session.book")
         for digit in phone:
             kiosk.tap("key." + digit)
-        kiosk.tap("field.agree")
         kiosk.tap("contact.next")
         qr = kiosk.tap("submit").of_role("qr")[0].value
         kiosk.end_visit()

@@ -125,12 +125,12 @@ class RequestTest(FormTest):
         house.write_text(text, encoding="utf-8")
         self.hub = self.stage.start_hub(content=str(house.parents[1]))
         kiosk = self.stage.start_kiosk()
-        for what in ("menu.report", "item.road", "item.go"):
+        for what in ("menu.report", "item.road"):
             tree = kiosk.tap(what)
         self.assertEqual(tree.ids("place."), ["place.other"])
         kiosk.tap("place.other")
         kiosk.type("B12")
-        for what in ("form.next", "field.agree", "field.what.cover", "contact.none", "submit"):
+        for what in ("form.next", "field.what.cover", "contact.none", "contact.agree", "submit"):
             kiosk.tap(what)
         self.assertEqual([row["programme"] for row in self.hub.wait_report("request")], ["road"])
 

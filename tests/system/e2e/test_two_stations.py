@@ -68,7 +68,7 @@ class TwoStationsTest(AfternoonTest):
         self.shows(home, "chair", "哪个驿站都行")
         home.tap("submit")
         home.type("13800376021")
-        self.touch("field.agree", "contact.next", "submit", "lend.more", "item.umbrellas", "submit")
+        self.touch("contact.agree", "lend.more", "item.umbrellas", "submit")
         wait_until(lambda: len(self.hub.report("loan", state="lent")) == 2, "two loans")
 
         home.stop()

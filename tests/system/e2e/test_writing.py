@@ -43,8 +43,7 @@ class WritingTest(StageTest):
         for what in ("menu.report", "item.fire-risk", "item.go", "place.street",
                      "place.wutong-road", "place.station", "field.what.charging",
                      "form.next"):
-            kiosk.tap(what)
-        tree = kiosk.tap("field.agree")
+            tree = kiosk.tap(what)
         self.assertTrue(tree.has("field.more"), str(tree))
         return tree
 

@@ -260,7 +260,7 @@ class FleetTest(unittest.TestCase):
         west, slips = self.west, self.west.path("/var/lib/yizhan-kiosk/slips")
         if west.settled().screen == "attract":
             west.tap("attract.start")
-        for what in ("menu.message", "item.go", "field.words.slip", "form.next", "field.agree", "contact.none",
+        for what in ("menu.message", "item.go", "field.words.slip", "form.next", "contact.none", "contact.agree",
                      "submit"):
             west.tap(what)
         row, = wait_until(lambda: self.hub.rows("SELECT ticket FROM report_request"), "the message")

@@ -117,7 +117,7 @@ class TutorialPictures(WizardTest):
     def take_the_slip(self, kiosk):
         shots = []
         for taps in (("menu.message", "item.go", "field.words.slip"),
-                     ("form.next", "field.agree", "contact.none"), ("submit",)):
+                     ("form.next", "contact.none", "contact.agree"), ("submit",)):
             for what in taps:
                 kiosk.tap(what)
             shots.append(self.shoot(kiosk))

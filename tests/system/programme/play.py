@@ -160,8 +160,6 @@ def restage(played, shows_all):
         name, word = f"{played.stem}-{number:03}", line.partition(" ")[0]
         if word in ("show", "read", "slip"):
             lines.append(f"{word} {name}")
-        elif line.endswith("#contact.agree"):  # one button only where all is on one page
-            lines += ["find #field.agree", "find #contact.next"]
         elif word in ("tap", "find"):
             lines += ["find" + line[len(word):]] + ["show " + name] * shows_all
         elif word not in ("touches", "listen", "heard", "unheard"):

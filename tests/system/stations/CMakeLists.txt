@@ -29,6 +29,14 @@ yizhan_long_tests(stations_programmes_openwork)
 yizhan_extra_tests(stations_programmes_growing stations_programmes_inbrowser
   stations_programmes_others stations_programmes_reststop)
 
+add_test(NAME stations_first_visit
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_first_visit.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(stations_first_visit PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_long_tests(stations_first_visit)
+yizhan_test_seconds(120 stations_first_visit)
+yizhan_sample(stations_first_visit centre_wide)
+
 add_test(NAME stations_first_week
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_first_week.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -213,9 +213,9 @@ class OpenWork(StationTest):
         tree = self.tap("menu.lend", f"item.{self.own.id}-umbrellas")
         self.tap(*(["contact.none"] if tree.has("contact.none") else []), "submit")
         self.kiosk.end_visit()
-        self.tap("menu.report", "路灯坏了", "item.go")
+        self.tap("menu.report", "路灯坏了")
         self.kiosk.type("K12")
-        self.tap("form.next", "field.agree", "field.what.out", "contact.none", "submit")
+        self.tap("form.next", "field.what.out", "contact.none", "contact.agree", "submit")
         self.kiosk.end_visit()
         self.kiosk.wait_handed_over()
 

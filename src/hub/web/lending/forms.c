@@ -172,8 +172,7 @@ static enum counter_next take_loan(struct lending_place *place, bool is_look)
         return refuse(place, "", "changed");
     }
     struct lending_typed typed = take_borrower(place, &item.lendable->contact, phone);
-    if (!is_look && typed.name[0] == '\0' &&
-        contact_needs_name(&item.lendable->contact, typed.phone[0] != '\0')) {
+    if (!is_look && typed.name[0] == '\0' && contact_needs_name(&item.lendable->contact, false)) {
         typed.name_error = text_get(place->turn->lang, MSG_INTAKE_MISSING);
     }
     if (typed.phone_error != NULL || typed.name_error != NULL) {

@@ -120,6 +120,7 @@ static struct row session_row(const struct canvas *canvas, const struct session_
         .size = BUTTON_INLINE,
     };
     struct row row = {
+        .tap.trait = TRAIT_LEADS,
         .lead = lead == LEAD_CLOCK ? text_clock(canvas->arena, info->starts_at)
                                    : text_weekday(canvas->lang, info->starts_at),
         .title = canvas_text(canvas, info->series->name),

@@ -231,10 +231,7 @@ static void body(const struct canvas *canvas, struct column *column)
     column_title(
         column, canvas_text(canvas, series->shown),
         series_small_words(canvas, series, text_join(canvas->arena, canvas->lang, parts, 3)));
-    if (canvas->app->link.state == LINK_OFFLINE) {
-        column_banner(column,
-                      &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED), NULL});
-    }
+    column_banner_offline(column, MSG_SESSION_NOTED);
     put_dates(canvas, column, dates, n);
     struct fact others[BOOKED_LINES_MAX];
     size_t others_n =

@@ -26,7 +26,8 @@ void limit_follow(struct app *app, struct effects *effects)
     uint64_t asked = hash_part(hash_part(HASH_BEGIN, draft->contact.phone), draft->ref);
     if (draft->advised != asked) {
         draft->advised = asked;
-        draft->extras.is_sharer = false; /* that was said of another number */
+        draft->extras.is_sharer = draft->contact.is_shared =
+            false; /* that was said of another number */
         lookup_limit(app, draft->ref, draft->contact.phone, effects);
     } else if (lookup->advice.is_news) {
         lookup->advice.is_news = false;
@@ -76,7 +77,7 @@ void limit_put_ways(const struct canvas *canvas, struct column *column, enum rea
 bool limit_act(struct app *app, const struct action *action)
 {
     if (action->kind == ACT_SHARE) {
-        app->visit.draft.extras.is_sharer = true;
+        app->visit.draft.extras.is_sharer = app->visit.draft.contact.is_shared = true;
         app->visit.draft.is_holders = action->arg == FOR_HOLDER;
         app_back(app);
     }

@@ -8,8 +8,6 @@
 
 /* One session: what, when, where, how many places are left, and for how many to book. */
 
-enum { SEATS_DRAWN_MAX = 40, SEATS_A_ROW = 10 };
-
 /* A room's day, else what comes after it. */
 static void load_others(struct app *app, const struct session_info *info)
 {
@@ -81,41 +79,8 @@ static const char *eyebrow(const struct canvas *canvas, const struct session_inf
 
 /* ---- places ---- */
 
-static void draw_seat(const struct ui *ui, struct box box, bool is_yours)
-{
-    const struct style *style = ui->style;
-    int radius = style->radius_tag_px;
-    if (is_yours) {
-        draw_frame(ui->list, box, radius, style->accent.fill, 0, 0, EDGE_SOLID);
-        draw_icon(ui->list, box_inset(box, box.w / 5, box.h / 5), "user", style->accent.on_fill, 0);
-    } else {
-        draw_frame(ui->list, box, radius, style->surface, style->accent.deep, style->edge_px,
-                   EDGE_SOLID);
-    }
-}
-
-/* Those that can be had. The others are taken, or lent to terminals: nobody here can tell. */
-static int put_seats(const struct ui *ui, struct box box, int32_t left, int32_t party)
-{
-    const struct style *style = ui->style;
-    int gap = style_px(style, 12);
-    int rows = ((int)left + SEATS_A_ROW - 1) / SEATS_A_ROW;
-    int size = (box.w - (SEATS_A_ROW - 1) * gap) / SEATS_A_ROW;
-    if (size > style_px(style, 76)) {
-        size = style_px(style, 76);
-    }
-    int step = (box.w - size) / (SEATS_A_ROW - 1);
-    for (int i = 0; ui->list && i < left; i++) {
-        struct box seat = {box.x + i % SEATS_A_ROW * step, box.y + i / SEATS_A_ROW * (size + gap),
-                           size, size};
-        draw_seat(ui, seat, i < party);
-    }
-    return rows * size + (rows - 1) * gap;
-}
-
 /* It names no total, because an offline kiosk counts only its own pool. */
-static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas,
-                      bool has_picture)
+static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas)
 {
     const struct session_info *info = &canvas->app->model.session;
     const struct style *style = ui->style;
@@ -129,10 +94,6 @@ static int put_places(const struct ui *ui, struct box box, const struct canvas *
                                .role = ROLE_TEXT,
                                .back = style->surface};
     in.y += widget_text(ui, in, &title);
-    if (info->left > 0 && info->left <= SEATS_DRAWN_MAX && has_picture) {
-        in.y += style_px(style, 20);
-        in.y += put_seats(ui, in, info->left, canvas->app->visit.draft.seats);
-    }
     in.y += pad;
     widget_card_end(ui, card, in.y);
     return in.y - box.y;
@@ -146,11 +107,11 @@ static bool is_at_hand(const struct column *column, const struct column *trial)
 }
 
 /* The places are never worth another page. */
-static bool has_room_for_places(const struct column *column, bool has_picture)
+static bool has_room_for_places(const struct column *column)
 {
     const struct canvas *canvas = column->canvas;
     struct column trial = column_trial(column);
-    column_put(&trial, put_places, canvas, has_picture);
+    column_put(&trial, put_places, canvas);
     return is_at_hand(column, &trial);
 }
 
@@ -170,15 +131,11 @@ static void column_places(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *info = &canvas->app->model.session;
     column_space(column);
-    /* In large type a low window has no room for the picture. */
-    const struct style *style = &canvas->app->style;
-    bool has_picture = (style->orientation == PORTRAIT || style->type_scale == SCALE_NORMAL) &&
-                       has_room_for_places(column, true);
     /* The list has shown the number, and the question says how many can come. */
-    if (!has_picture && !has_room_for_places(column, false)) {
+    if (!has_room_for_places(column)) {
         return;
     }
-    column_put(column, put_places, canvas, has_picture);
+    column_put(column, put_places, canvas);
     if (!info->facts.is_drawn_on_hub) {
         column_offline(column, T(canvas, MSG_SESSION_SEATS_HERE_HINT), NULL);
     }
@@ -216,8 +173,7 @@ static void column_party(const struct canvas *canvas, struct column *column)
     column_put(column, input_stepper, &stepper);
 }
 
-/* The question stands on the first page in large type, too; the picture of the places may follow.
- */
+/* The question stands on the first page in large type, too; the places may follow. */
 static void column_seats(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *info = &canvas->app->model.session;

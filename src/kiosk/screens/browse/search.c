@@ -200,8 +200,14 @@ static void put_ways_on(const struct canvas *canvas, struct column *column)
     if (n > 0) {
         column_chips(column, ask, n);
     }
-    if (canvas->app->visit.finder.n > 0) {
-        column_section(column, T(canvas, MSG_SEARCH_RELATED), NULL);
+    struct row *rows;
+    if (found_rows(canvas, &rows) > 0) {
+        /* Above the keys, the heading must not cost the first result its place on the page. */
+        struct column trial = column_trial(column);
+        column_titled_rows(&trial, T(canvas, MSG_SEARCH_RELATED), rows, 1);
+        if (trial.chunk == column->chunk) {
+            column_section(column, T(canvas, MSG_SEARCH_RELATED), NULL);
+        }
         put_found(canvas, column);
     } else {
         column_chips_above_keys(column, ways, sizeof ways / sizeof ways[0]);

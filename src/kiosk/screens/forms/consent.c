@@ -1,7 +1,7 @@
 /* What a visitor agrees to, on a card. */
 #include "kiosk/screens/forms/flow.h"
 
-enum { CONSENT_LINES = 6, CONSENT_PAD = 24, CONSENT_GAP = 12 };
+enum { CONSENT_LINES = 6, CONSENT_PAD = 24 };
 
 /* Whether a slip that says who it is from will come out at the counter. */
 static bool is_named_at_counter(const struct app *app)
@@ -78,20 +78,17 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
     return n;
 }
 
-/* A card of these lines and, below, the tick. */
 struct consent {
     const struct text_block *lines;
     size_t n;
-    bool has_tick;
 };
 
-static int consent_card(const struct ui *ui, struct box box, const struct canvas *canvas,
-                        const struct consent *consent)
+static int consent_card(const struct ui *ui, struct box box, const struct consent *consent)
 {
     int pad = style_px(ui->style, CONSENT_PAD);
     box.h = 0;
     size_t card = widget_card_begin(ui, box, CARD_FLAT);
-    struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0}, said = in;
+    struct box said = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
     /* Large words need the whole width. */
     bool has_shield = consent->n > 0 && consent->lines[0].face == FACE_BOLD &&
                       ui->style->type_scale == SCALE_NORMAL;
@@ -101,52 +98,29 @@ static int consent_card(const struct ui *ui, struct box box, const struct canvas
     for (size_t i = 0; i < consent->n; i++) {
         said.y += widget_text(ui, said, &consent->lines[i]);
     }
-    in.y = said.y;
-    if (consent->has_tick && consent->n > 0) {
-        in.y += style_px(ui->style, CONSENT_GAP);
-    }
-    bool has_agreed = canvas->app->visit.draft.contact.has_agreed;
-    struct choice tick = {.tap = {.id = "field.agree",
-                                  .action = {.kind = ACT_AGREE},
-                                  .state = has_agreed ? TAP_CHOSEN : TAP_NORMAL},
-                          .kind = CHOICE_CHECK,
-                          .label = T(canvas, MSG_CONTACT_AGREE)};
-    if (consent->has_tick) {
-        in.y += input_tick(ui, in, &tick);
-    }
-    in.y += pad;
-    widget_card_end(ui, card, in.y);
-    return in.y - box.y;
+    widget_card_end(ui, card, said.y + pad);
+    return said.y + pad - box.y;
 }
 
-int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
-                     enum consent_part part)
+int consent_put_card(const struct ui *ui, struct box box, const struct canvas *canvas)
 {
     struct text_block lines[CONSENT_LINES];
-    size_t n = part == CONSENT_WORDS ? consent_lines(canvas, lines) : 0;
-    return consent_card(ui, box, canvas, &(struct consent){lines, n, part == CONSENT_TICK});
+    return consent_card(ui, box, &(struct consent){lines, consent_lines(canvas, lines)});
 }
 
-void consent_put(const struct canvas *canvas, struct column *column, enum consent_tick tick)
+void consent_put(const struct canvas *canvas, struct column *column)
 {
     struct text_block lines[CONSENT_LINES];
     size_t n = consent_lines(canvas, lines);
-    bool has_tick = tick == CONSENT_TICKED;
-    for (size_t i = 0; i < n || has_tick;) {
+    for (size_t i = 0; i < n;) {
         /* All that is left on one card, or as many lines as a page holds. */
-        struct consent part = {lines + i, n - i, has_tick};
-        int height = column_height(column, consent_card, canvas, &part);
-        while (height > column->box.h && (part.has_tick ? part.n > 0 : part.n > 1)) {
-            if (part.has_tick) {
-                part.has_tick = false;
-            } else {
-                part.n--;
-            }
-            height = column_height(column, consent_card, canvas, &part);
+        struct consent part = {lines + i, n - i};
+        while (part.n > 1 && column_height(column, consent_card, &part) > column->box.h) {
+            part.n--;
         }
-        consent_card(&column->ui, column_take(column, height), canvas, &part);
+        column_put(column, consent_card, &part);
+        column_note_matter(column);
         column_space(column);
         i += part.n;
-        has_tick = has_tick && !part.has_tick;
     }
 }

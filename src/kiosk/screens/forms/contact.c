@@ -7,16 +7,34 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "kiosk/app/card.h"
 
-/* How to reach the visitor: a surname and a form of address, a phone number or none. The consent
- * stands before anything is kept. */
-
-enum { AGREES_AND_GOES_ON = 1 }; /* ACT_AGREE's arg */
+/* How to reach the visitor: a surname and a form of address, a phone number or none. The main
+ * button gives the consent for the whole form. */
 
 /* Where there is little room the step's name has to do. */
 static bool has_title(const struct style *style)
 {
     return style->orientation == PORTRAIT && style->type_scale == SCALE_NORMAL;
+}
+
+static bool lacks_phone(const struct app *app)
+{
+    const struct draft_contact *contact = &app->visit.draft.contact;
+    return draft_policy(app)->phone != PHONE_NONE && contact->choice != PHONE_CHOICE_NONE &&
+           contact->choice != PHONE_CHOICE_CARD &&
+           (!draft_phone_is_whole(contact->phone) || draft_cannot_be_texted(contact));
+}
+
+static bool lacks_name(const struct app *app)
+{
+    return !draft_name_is_complete(&app->visit.draft.contact, draft_policy(app));
+}
+
+/* The phone number is asked for first, because its keys are on this page. */
+static bool asks_name(const struct app *app)
+{
+    return lacks_name(app) && !lacks_phone(app);
 }
 
 static struct input phone_input(const struct canvas *canvas)
@@ -36,7 +54,7 @@ static struct input phone_input(const struct canvas *canvas)
                           : is_none                            ? MSG_CONTACT_NONE_CHOSEN
                                                                : MSG_CONTACT_PHONE_EMPTY),
         .is_bold = true,
-        .focus = is_none ? FIELD_REST : FIELD_CURSOR,
+        .focus = is_none || asks_name(canvas->app) ? FIELD_REST : FIELD_CURSOR,
         .error = is_wrong && !is_large ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
     };
 }
@@ -70,7 +88,9 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
         .text = name_words(canvas),
         .hint = T(canvas, canvas->app->visit.draft.contact.card_name != 0 ? MSG_CARD_ON_CARD
                           : is_naming                                     ? MSG_NAMED_NAME_HINT
-                                                                          : MSG_CONTACT_NAME_EMPTY),
+                          : lacks_name(canvas->app)                       ? MSG_CONTACT_NAME_EMPTY
+                                                                          : MSG_FORM_OPTIONAL),
+        .focus = asks_name(canvas->app) ? FIELD_CURSOR : FIELD_REST,
         .icon = "user",
     };
     if (policy->name == NAME_NONE || policy->phone == PHONE_NONE) {
@@ -103,45 +123,26 @@ static void go_on(struct app *app)
     }
 }
 
-/* What the one filled button says: what is missing, or where it leads. */
-static const char *next_label(const struct canvas *canvas)
+static const char *say_missing(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    const struct contact_policy *policy = draft_policy(app);
     const struct draft_contact *contact = &app->visit.draft.contact;
-    if (is_complete(app)) {
-        enum draft_kind kind = app->visit.draft.kind;
-        return kind == DRAFT_LOAN || kind == DRAFT_NAMING /* They have no review. */
-                   ? T(canvas, MSG_NAV_CONTINUE)
-                   : TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
+    int64_t lacks = (int64_t)phone_lacks(contact->phone);
+    if (asks_name(app)) {
+        return T(canvas, draft_policy(app)->name == NAME_FULL ? MSG_CONTACT_FULL_NAME_FIRST
+                                                              : MSG_CONTACT_NAME_FIRST);
     }
-    if (!draft_name_is_complete(contact, policy)) {
-        return T(canvas,
-                 policy->name == NAME_FULL ? MSG_CONTACT_FULL_NAME_FIRST : MSG_CONTACT_NAME_FIRST);
+    if (contact->phone[0] == '\0') {
+        bool takes_card =
+            card_could_fill(app) && !app->visit.rider.has_card && contact->way == NOTIFY_OWN;
+        return T(canvas, takes_card ? MSG_CONTACT_PHONE_OR_CARD : MSG_CONTACT_PHONE_FIRST);
     }
-    if (policy->phone != PHONE_NONE && contact->choice != PHONE_CHOICE_NONE &&
-        contact->choice != PHONE_CHOICE_CARD && !draft_phone_is_whole(contact->phone)) {
-        if (contact->phone[0] == '\0') {
-            return T(canvas, MSG_CONTACT_PHONE_FIRST);
-        }
-        int64_t lacks = (int64_t)phone_lacks(contact->phone);
-        return lacks > 0 ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, lacks))
-                         : T(canvas, phone_is_wrong(contact->phone) ? MSG_CONTACT_PHONE_CHECK
-                                                                    : MSG_CONTACT_PHONE_MORE);
+    if (draft_phone_is_whole(contact->phone)) {
+        return T(canvas, MSG_NOTIFY_TEXT_MOBILE);
     }
-    return T(canvas,
-             draft_cannot_be_texted(contact) ? MSG_NOTIFY_TEXT_MOBILE : MSG_CONTACT_AGREE_FIRST);
-}
-
-/* The control that next_label asks for; NULL: nothing is missing. */
-static const char *find_missing(const struct app *app)
-{
-    struct draft_contact agreed = app->visit.draft.contact;
-    agreed.has_agreed = true;
-    return is_complete(app)                                         ? NULL
-           : !draft_name_is_complete(&agreed, draft_policy(app))    ? "field.name"
-           : !draft_contact_is_complete(&agreed, draft_policy(app)) ? "field.phone"
-                                                                    : "field.agree";
+    return lacks > 0 ? TF(canvas, MSG_CONTACT_PHONE_LEFT_BUTTON, TN(canvas, lacks))
+                     : T(canvas, phone_is_wrong(contact->phone) ? MSG_CONTACT_PHONE_CHECK
+                                                                : MSG_CONTACT_PHONE_MORE);
 }
 
 static bool has_ways(const struct app *app)
@@ -186,7 +187,8 @@ static int put_ways(const struct ui *ui, struct box box, const struct canvas *ca
     return box.h;
 }
 
-bool contact_find_memo(const struct app *app, struct draft_contact *out)
+/* The details of an earlier form of this visit, unless others are begun. */
+static bool contact_find_memo(const struct app *app, struct draft_contact *out)
 {
     const struct draft_contact *contact = &app->visit.draft.contact;
     struct contact_policy terms = *draft_policy(app);
@@ -197,7 +199,8 @@ bool contact_find_memo(const struct app *app, struct draft_contact *out)
            notify_allows(app, out->way);
 }
 
-const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact)
+static const char *contact_memo_words(const struct canvas *canvas,
+                                      const struct draft_contact *contact)
 {
     const char *parts[3];
     size_t n = 0;
@@ -213,14 +216,14 @@ const char *contact_memo_words(const struct canvas *canvas, const struct draft_c
     return text_join(canvas->arena, canvas->lang, parts, n);
 }
 
-void contact_take_memo(struct app *app)
+static void contact_take_memo(struct app *app)
 {
     struct draft *draft = &app->visit.draft;
     struct draft_contact contact;
     if (!contact_find_memo(app, &contact)) {
         return;
     }
-    contact.has_agreed = contact.has_agreed || draft->contact.has_agreed;
+    contact.has_agreed = draft->contact.has_agreed;
     draft->contact = contact;
     if (contact.way == NOTIFY_NEIGHBOUR) {
         notify_move(app, &app->visit.memo.door);
@@ -255,14 +258,11 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     column_put(column, put_fields, canvas);
     column_space(column);
-    const struct contact_policy *policy = draft_policy(canvas->app);
-    bool is_asked = policy->phone != PHONE_NONE || policy->name != NAME_NONE;
     if (consent_is_asked_aloud(canvas->app)) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_ASK_ALOUD), NULL});
-        is_asked = false;
     }
-    consent_put(canvas, column, is_asked ? CONSENT_TICKED : CONSENT_READ);
+    consent_put(canvas, column);
     /* In a wide window that stands under the pad. */
     if (has_ways(canvas->app) && style->orientation == PORTRAIT) {
         column_put(column, put_ways, canvas);
@@ -328,10 +328,9 @@ static bool has_room_for_steps(const struct canvas *canvas, struct box rest)
            (box.h - below_px >= input_digit_pad_least(&canvas->ui) && !is_cramped(canvas, box));
 }
 
-/* All but the column, for which it returns the room. */
-static struct box put_frame(const struct canvas *canvas, struct box rest, const struct button *next)
+/* Puts the steps and the digits, and returns the room for the column. */
+static struct box put_frame(const struct canvas *canvas, struct box rest)
 {
-    chrome_bottom(canvas, &rest, next, 1);
     if (has_room_for_steps(canvas, rest)) {
         box_cut_top(&rest, flow_steps(canvas, rest, FLOW_CONTACT, NULL));
     }
@@ -348,7 +347,7 @@ static void put_reading(const struct canvas *canvas, struct box rest)
     const char *title = T(canvas, title_of(canvas->app));
     struct ui dry = widget_dry(&canvas->ui);
     struct box room = chrome_reading_room(canvas), card = box_inset(room, style->margin_px, 0);
-    card.h = consent_put_part(&dry, card, canvas, CONSENT_WORDS) + style->gap_px;
+    card.h = consent_put_card(&dry, card, canvas) + style->gap_px;
     if (card.h + style->steps_px <= room.h && canvas->app->visit.draft.kind != DRAFT_NAMING) {
         flow_steps(canvas, rest, FLOW_CONTACT, NULL);
         box_cut_bottom(&room, style->steps_px);
@@ -357,10 +356,10 @@ static void put_reading(const struct canvas *canvas, struct box rest)
     if (page_hero(&dry, room, &(struct page_hero){.title = title}) <= room.h) {
         chrome_title(canvas, &rest, title, NULL);
     }
-    consent_put_part(&canvas->ui, card, canvas, CONSENT_WORDS);
+    consent_put_card(&canvas->ui, card, canvas);
 }
 
-/* Within reach there is no height for one thing below the other: tick and ways stand beside the
+/* Within reach there is no height for one thing below the other: the ways are beside the
  * digits. */
 static void put_low(const struct canvas *canvas, struct box rest)
 {
@@ -382,8 +381,6 @@ static void put_low(const struct canvas *canvas, struct box rest)
     if (consent_is_asked_aloud(app)) {
         widget_banner(&canvas->ui, box,
                       &(struct banner){TONE_BLUE, NULL, NULL, T(canvas, MSG_STAFF_ASK_ALOUD)});
-    } else {
-        consent_put_part(&canvas->ui, box, canvas, CONSENT_TICK);
     }
 }
 
@@ -392,64 +389,75 @@ static bool has_low_keys(const struct canvas *canvas)
     return canvas->has_keys && chrome_is_low(canvas);
 }
 
-static bool lacks_consent_alone(const struct app *app)
+/* If the earlier details are all that is needed, the button also gives the consent, and says so. */
+static struct button memo_button(const struct canvas *canvas, struct draft_contact memo)
 {
-    struct draft_contact agreed = app->visit.draft.contact;
-    agreed.has_agreed = true;
-    return !is_complete(app) && draft_contact_is_complete(&agreed, draft_policy(app));
+    memo.has_agreed = true;
+    bool agrees = draft_contact_is_complete(&memo, draft_policy(canvas->app));
+    enum msg label = agrees ? MSG_MEMO_AGREE_STILL : MSG_MEMO_STILL;
+    const char *bare = T(canvas, agrees ? MSG_MEMO_AGREE : MSG_MEMO_AS_BEFORE);
+    const char *part = memo.phone[0] != '\0' ? phone_masked(canvas->arena, memo.phone)
+                                             : name_words_of(canvas, &memo);
+    const char *brief =
+        part[0] != '\0' ? button_words(canvas, TF(canvas, label, part), bare) : bare;
+    return (struct button){
+        .tap = {.id = "contact.memo",
+                .action = {ACT_MEMO, agrees, NULL},
+                .secrecy = SECRECY_ALL,
+                .about = bare},
+        .label = button_words(canvas, TF(canvas, label, contact_memo_words(canvas, &memo)), brief),
+        .kind = BUTTON_FILLED};
 }
 
-/* Nobody agrees to what stands on another page. */
-static bool is_on_one_page(const struct canvas *canvas, struct box rest, const struct button *next)
+static struct button main_button(const struct canvas *canvas)
 {
-    const struct style *style = &canvas->app->style;
-    if (has_low_keys(canvas)) {
-        return true;
+    const struct app *app = canvas->app;
+    const struct draft *draft = &app->visit.draft;
+    bool is_loan = draft->kind == DRAFT_LOAN;
+    struct button next = {.tap = flow_next_tap("contact.next", NULL), .kind = BUTTON_FILLED};
+    struct draft_contact memo;
+    if (is_complete(app)) {
+        next.label = is_loan ? T(canvas, MSG_LEND_TAKE)
+                     : draft->kind == DRAFT_NAMING
+                         ? T(canvas, MSG_NAV_CONTINUE)
+                         : TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
+    } else if (!lacks_phone(app) && !lacks_name(app)) {
+        next.tap = (struct tap){.id = "contact.agree", .action = {.kind = ACT_AGREE}};
+        next.label = T(canvas, is_loan ? MSG_LEND_AGREE_TAKE
+                               : draft_is_for_children(draft, app->setup.catalogue)
+                                   ? MSG_CONTACT_AGREE_GUARDIAN
+                                   : MSG_CONTACT_AGREE_NEXT);
+    } else if (contact_find_memo(app, &memo)) {
+        next = memo_button(canvas, memo);
+    } else {
+        next.tap = flow_next_tap("contact.next", asks_name(app) ? "field.name" : "field.phone");
+        next.label = say_missing(canvas);
     }
-    struct canvas dry = *canvas;
-    dry.ui = widget_dry(&canvas->ui);
-    struct box box = box_inset(put_frame(&dry, rest, next), style->margin_px, style->gap_px);
-    return body_height(canvas, box) - style->gap_px <= box.h;
+    next.tap.is_submit = is_loan;
+    return next;
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
     canvas->has_keys = draft_policy(app)->phone != PHONE_NONE;
-    struct box rest = chrome_begin(canvas);
-    bool is_ready = is_complete(app);
-    struct button next = {
-        .tap = flow_next_tap("contact.next", find_missing(app)),
-        .label = next_label(canvas),
-        .kind = BUTTON_FILLED,
-    };
-    /* In the place of a button that could only say what is missing: nothing else moves. */
-    struct draft_contact memo;
-    if (!is_ready && contact_find_memo(app, &memo)) {
-        const char *words = contact_memo_words(canvas, &memo);
-        const char *brief = T(canvas, MSG_MEMO_AS_BEFORE);
-        const char *part = memo.phone[0] != '\0' ? phone_masked(canvas->arena, memo.phone)
-                                                 : name_words_of(canvas, &memo);
-        if (part[0] != '\0') {
-            brief = button_words(canvas, TF(canvas, MSG_MEMO_STILL, part), brief);
-        }
-        next.tap = (struct tap){.id = "contact.memo",
-                                .action = {.kind = ACT_MEMO},
-                                .secrecy = SECRECY_ALL,
-                                .about = T(canvas, MSG_MEMO_AS_BEFORE)};
-        next.label = button_words(canvas, TF(canvas, MSG_MEMO_STILL, words), brief);
-    } else if (lacks_consent_alone(app) && is_on_one_page(canvas, rest, &next)) {
-        next.tap =
-            (struct tap){.id = "contact.agree", .action = {ACT_AGREE, AGREES_AND_GOES_ON, NULL}};
-        next.label = T(canvas, MSG_CONTACT_AGREE_NEXT);
-    }
+    struct box whole = chrome_begin(canvas), rest = whole;
+    struct button next = main_button(canvas);
+    struct canvas dry = *canvas;
+    dry.ui = widget_dry(&canvas->ui);
+    chrome_bottom(&dry, &rest, NULL, 0);
+    int unread = 0;
     if (has_low_keys(canvas)) {
         draw_name(canvas->ui.list, T(canvas, title_of(app)));
-        chrome_bottom(canvas, &rest, &next, 1);
         put_low(canvas, rest);
-        return;
+    } else {
+        unread = chrome_column(canvas, put_frame(canvas, rest), "list.contact",
+                               T(canvas, title_of(app)), body);
     }
-    rest = put_frame(canvas, rest, &next);
-    chrome_column(canvas, rest, "list.contact", T(canvas, title_of(app)), body);
+    /* Nobody agrees to a notice that is on a later page. */
+    if (unread > 0 && (next.tap.action.kind == ACT_AGREE || next.tap.action.kind == ACT_MEMO)) {
+        next = chrome_read_on(canvas, unread);
+    }
+    chrome_bottom(canvas, &whole, &next, 1);
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)
@@ -494,23 +502,25 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return true;
     case ACT_PHONE_NONE:
         contact_leave_none(app);
-        return true;
+        break;
     case ACT_MEMO:
         contact_take_memo(app);
+        contact->has_agreed = contact->has_agreed || action->arg != 0;
         go_on(app);
-        return true;
+        break;
     case ACT_AGREE:
-        contact->has_agreed = !contact->has_agreed;
-        if (action->arg == AGREES_AND_GOES_ON) {
-            go_on(app);
-        }
-        return true;
     case ACT_NEXT:
+        contact->has_agreed = contact->has_agreed || action->kind == ACT_AGREE;
         go_on(app);
-        return true;
+        break;
     default:
         return false;
     }
+    /* A loan has no review, and the visitor has pressed its button already. */
+    if (app_location(app)->screen == SCREEN_THING) {
+        (void)app_screen(app)->act(app, &(struct action){.kind = ACT_SUBMIT}, effects);
+    }
+    return true;
 }
 
 const struct screen screen_contact = {.name = "contact",

@@ -31,12 +31,10 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     const char *names[3];
     size_t n = 0, at = 0;
     enum draft_kind kind = app->visit.draft.kind;
-    if (kind == DRAFT_NAMING || kind == DRAFT_CARD) {
+    if (kind == DRAFT_NAMING || kind == DRAFT_CARD || kind == DRAFT_LOAN) {
         return 0; /* it is one page */
     }
-    const enum msg first = kind == DRAFT_REQUEST ? MSG_FORM_STEP_TELL
-                           : kind == DRAFT_LOAN  ? MSG_LEND_STEP
-                                                 : MSG_FORM_STEP_SEATS;
+    const enum msg first = kind == DRAFT_REQUEST ? MSG_FORM_STEP_TELL : MSG_FORM_STEP_SEATS;
     names[n++] =
         count ? arena_printf(canvas->arena, "%s %s", T(canvas, first), count) : T(canvas, first);
     if (contact_is_asked(draft_policy(app))) {
@@ -58,9 +56,24 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     return page_steps(&canvas->ui, box, names, n, at);
 }
 
+/* The consent has a page of its own only if no contact step follows the personal answers. */
+static bool ask_for_consent(struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
+                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
+                                          : NULL;
+    if (kind == NULL || draft->contact.has_agreed || !draft_has_sealed(draft, kind)) {
+        return false;
+    }
+    flow_edit(app, FLOW_FORM,
+              form_page_arg((struct form_page){PAGE_CONSENT, form_fields_len(kind)}));
+    return true;
+}
+
 void flow_to_review(struct app *app)
 {
-    if (sharing_ask(app, SHARING_UNANSWERED)) {
+    if (ask_for_consent(app) || sharing_ask(app, SHARING_UNANSWERED)) {
         return;
     }
     if (!app_is_on_trail(app, SCREEN_REVIEW)) {
@@ -91,16 +104,11 @@ bool flow_ask_for_missing(struct app *app)
             return true;
         }
     }
-    if (kind && !draft->contact.has_agreed && draft_has_sealed(draft, kind)) {
-        flow_edit(app, FLOW_FORM,
-                  form_page_arg((struct form_page){PAGE_CONSENT, form_fields_len(kind)}));
-        return true;
-    }
     if (!draft_contact_is_complete(&draft->contact, draft_policy(app))) {
         flow_edit(app, FLOW_CONTACT, 0);
         return true;
     }
-    return false;
+    return ask_for_consent(app);
 }
 
 void flow_next(struct app *app, enum flow_step from)
@@ -132,8 +140,8 @@ void flow_next(struct app *app, enum flow_step from)
         app_go(app, SCREEN_CHILDREN, draft->ref);
         return;
     }
-    bool is_given = (draft->has_contact || draft->card.is_used) &&
-                    draft_contact_is_complete(&draft->contact, draft_policy(app));
+    bool is_given =
+        draft->card.is_used && draft_contact_is_complete(&draft->contact, draft_policy(app));
     if (contact_is_asked(draft_policy(app)) && !is_given) {
         app_go(app, SCREEN_CONTACT, app->visit.draft.ref);
     } else {

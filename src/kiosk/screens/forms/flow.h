@@ -29,23 +29,14 @@ int flow_page(const struct location *location);
 /* ---- pieces several steps draw or do ---- */
 /* For the button that leaves a step. missing: the id of what must be answered first, or NULL. */
 struct tap flow_next_tap(const char *id, const char *missing);
-/* The consent (core/i18n/consent.h), and what says yes to it: on a card, or on one a
- * page where it is higher than a page. */
-enum consent_tick { CONSENT_READ, CONSENT_TICKED };
-void consent_put(const struct canvas *canvas, struct column *column, enum consent_tick tick);
-/* Its words, or its tick, on a card of their own; returns the height. */
-enum consent_part { CONSENT_WORDS, CONSENT_TICK };
-int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
-                     enum consent_part part);
+/* The notice that a visitor agrees to (core/i18n/consent.h), on as many pages as it needs. */
+void consent_put(const struct canvas *canvas, struct column *column);
+/* The same on one card; returns the height. */
+int consent_put_card(const struct ui *ui, struct box box, const struct canvas *canvas);
 /* The words for the draft, for a page that shows only some of them. */
 struct consent_words consent_words_of(const struct canvas *canvas);
 /* Whether a staff member fills the form in for somebody who rang or came. */
 bool consent_is_asked_aloud(const struct app *app);
-/* What was said of name and phone before in this visit, as long as nothing else is begun; false:
- * nothing that this form asks for. In words, and taken into the draft. */
-bool contact_find_memo(const struct app *app, struct draft_contact *out);
-const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact);
-void contact_take_memo(struct app *app);
 /* No phone: they look themselves. Leads on from the contact step where nothing else is missing. */
 void contact_leave_none(struct app *app);
 

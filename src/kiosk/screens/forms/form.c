@@ -45,6 +45,19 @@ static bool types(const struct app *app)
            answer->note_s == 0;
 }
 
+/* The question whose door is being typed as digits, or NULL. */
+static const struct field *find_door(const struct app *app)
+{
+    const struct request_kind *kind = kind_of(app);
+    if (kind == NULL || form_page_shown(app, kind).kind != PAGE_QUESTION) {
+        return NULL;
+    }
+    size_t i = form_page_shown(app, kind).field;
+    return door_is_typed(app, &kind->fields[i], &app->visit.draft.answers[i].place)
+               ? &kind->fields[i]
+               : NULL;
+}
+
 const char *form_find_typed_place(const struct app *app)
 {
     const struct request_kind *kind = kind_of(app);
@@ -81,7 +94,7 @@ static void load(struct app *app)
             .way = kind->fields[page.field].place == PLACE_SPOT ? PLACE_WAY_NONE : PLACE_WAY_HOME,
             .is_in_words = true};
     }
-    if (types(app)) {
+    if (types(app) || find_door(app) != NULL) {
         str_copy(app->visit.focus, sizeof app->visit.focus,
                  kind->fields[form_page_shown(app, kind).field].id);
     }
@@ -234,15 +247,20 @@ static struct button next_button(const struct canvas *canvas, const struct reque
 {
     const struct field *field = &kind->fields[index];
     bool is_ready = !is_missing(canvas->app, kind, index);
-    enum msg missing = canvas->has_keys             ? MSG_FORM_REQUIRED_TEXT
-                       : field->kind == FIELD_PLACE ? MSG_FORM_REQUIRED_PLACE
-                                                    : MSG_FORM_REQUIRED;
+    enum msg missing = find_door(canvas->app) != NULL ? MSG_PLACE_DOOR_FIRST
+                       : canvas->has_keys             ? MSG_FORM_REQUIRED_TEXT
+                       : field->kind == FIELD_PLACE   ? MSG_FORM_REQUIRED_PLACE
+                                                      : MSG_FORM_REQUIRED;
     const char *how_many = is_ready ? NULL : form_how_many(canvas, field);
     bool is_listed = field->kind == FIELD_PLACE && !canvas->has_keys;
     const char *answers = is_listed ? "place" : arena_printf(canvas->arena, "field.%s", field->id);
+    bool skips = !field->is_required &&
+                 !draft_is_answered(&canvas->app->visit.draft, kind, index) &&
+                 typing_composed(canvas->app)[0] == '\0';
+    enum msg next = skips ? MSG_FORM_SKIP_NEXT : MSG_NAV_CONTINUE;
     return (struct button){
         .tap = flow_next_tap("form.next", is_ready ? NULL : answers),
-        .label = how_many ? how_many : T(canvas, is_ready ? MSG_NAV_CONTINUE : missing),
+        .label = how_many ? how_many : T(canvas, is_ready ? next : missing),
         .kind = BUTTON_FILLED,
     };
 }
@@ -261,7 +279,8 @@ static const char *count_words(const struct canvas *canvas, const struct request
 static void view(const struct app *app, struct canvas *canvas)
 {
     const struct request_kind *kind = kind_of(app);
-    canvas->has_keys = types(app);
+    const struct field *door = find_door(app);
+    canvas->has_keys = types(app) || door != NULL;
     canvas->is_asking = true;
     struct box rest = chrome_begin(canvas);
     if (!kind) {
@@ -275,6 +294,10 @@ static void view(const struct app *app, struct canvas *canvas)
         buttons[n++] = next_button(canvas, kind, page.field);
     }
     chrome_bottom(canvas, &rest, buttons, n);
+    if (door != NULL) {
+        door_view(canvas, rest, door, &app->visit.draft.answers[page.field].place);
+        return;
+    }
     /* Small wide glass has no height for both. */
     if (!canvas->has_keys || writing_has_room(canvas, rest.h - app->style.steps_px)) {
         box_cut_top(&rest, flow_steps(canvas, rest, FLOW_FORM, count_words(canvas, kind, page)));
@@ -390,7 +413,7 @@ static void choose(struct app *app, const struct request_kind *kind, size_t inde
     }
 }
 
-/* Most want one thing, and go on; who has come back for another one stays with the list. */
+/* A list stays open for the next item. */
 static void choose_detail(struct app *app, const struct request_kind *kind, size_t index,
                           int64_t which)
 {
@@ -400,7 +423,7 @@ static void choose_detail(struct app *app, const struct request_kind *kind, size
     answer->chosen = (field->kind == FIELD_CHOICES ? answer->chosen : 0) | UINT64_C(1) << option;
     answer->details[option] = (uint8_t)(which + 1);
     app_back(app);
-    if (app_location(app)->screen == SCREEN_FORM && count_bits(answer->chosen) == 1) {
+    if (app_location(app)->screen == SCREEN_FORM && field->kind == FIELD_CHOICE) {
         go_on_unless_warned(app, kind, index);
     }
 }
@@ -413,7 +436,7 @@ static bool act_on_place(struct app *app, const struct request_kind *kind, size_
     if (!place_act(app, field, place, action)) {
         return false;
     }
-    if (place_is_complete(place, field->place)) {
+    if (place_leads_on(app, field, place)) {
         go_on(app, kind, index);
     } else {
         app_load(app);
@@ -433,6 +456,8 @@ static bool act_on_field(struct app *app, const struct request_kind *kind, size_
     case ACT_KEY:
         if (action->arg == KEY_DONE) {
             go_on(app, kind, index);
+        } else if (find_door(app) != NULL) {
+            place_key(&answer->place, (uint32_t)action->arg);
         }
         return true;
     case ACT_CHOOSE:
@@ -459,7 +484,7 @@ static bool act_on_field(struct app *app, const struct request_kind *kind, size_
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
-    if (!types(app)) {
+    if (!types(app) && find_door(app) == NULL) {
         return;
     }
     const struct request_kind *kind = kind_of(app);

@@ -68,6 +68,20 @@ void place_key(struct draft_place *place, uint32_t code);
 bool place_act(struct app *app, const struct field *field, struct draft_place *place,
                const struct action *action);
 
+/* Whether nothing is left to ask. */
+bool place_leads_on(const struct app *app, const struct field *field,
+                    const struct draft_place *place);
+/* The button for a place that is in no list. */
+struct tap place_other_tap(void);
+
+/* ---- a door of a building whose floors are unknown (door.c) ---- */
+/* Whether the door's number is the next part of the place. */
+bool door_is_typed(const struct app *app, const struct field *field,
+                   const struct draft_place *place);
+/* Fills the page with the field and its digits, whose keys go to place_key. */
+void door_view(const struct canvas *canvas, struct box rest, const struct field *field,
+               const struct draft_place *place);
+
 /* A text in free words: the field, and phrases to tap. */
 void form_text_put(const struct canvas *canvas, struct column *column, const struct field *field,
                    const struct draft_answer *answer);

@@ -35,53 +35,16 @@ static const char *sealed_words(const struct canvas *canvas, const struct reques
     return text_join(canvas->arena, canvas->lang, parts, n);
 }
 
-/* Whether the door that was said before is the next answer, and all that the consent is for. */
-static bool has_door(const struct app *app, const struct request_kind *kind)
-{
-    return memo_door_field(&app->visit.memo, kind) == (int)form_page_shown(app, kind).field;
-}
-
 static void put_consent(const struct canvas *canvas, struct column *column,
                         const struct request_kind *kind)
 {
     const struct app *app = canvas->app;
-    struct draft_contact memo;
     bool is_behind = draft_has_sealed(&app->visit.draft, kind);
     column_title(column, T(canvas, is_behind ? MSG_FORM_PERSONAL_SAID : MSG_FORM_PERSONAL),
                  sealed_words(canvas, kind));
     column_content(column);
     column_space(column);
-    consent_put(canvas, column, CONSENT_READ);
-    struct row row = {.tap = {.action = {.kind = ACT_MEMO},
-                              .secrecy = SECRECY_ALL,
-                              .about = T(canvas, MSG_MEMO_AS_BEFORE)},
-                      .line = T(canvas, MSG_MEMO_AGREES),
-                      .end = ROW_CHEVRON};
-    if (has_door(app, kind)) {
-        row.tap.id = "place.memo";
-        row.icon = "home";
-        row.title = TF(canvas, MSG_MEMO_STILL, place_words(canvas, &app->visit.memo.door));
-        column_rows(column, &row, 1);
-    } else if (contact_find_memo(app, &memo)) {
-        row.tap.id = "contact.memo";
-        row.icon = "user";
-        row.title = TF(canvas, MSG_MEMO_STILL, contact_memo_words(canvas, &memo));
-        column_rows(column, &row, 1);
-    }
-}
-
-/* One touch says yes, and what would be asked next. */
-static void take_memo(struct app *app, const struct request_kind *kind)
-{
-    struct draft *draft = &app->visit.draft;
-    size_t field = form_page_shown(app, kind).field;
-    if (has_door(app, kind)) {
-        draft->answers[field].place = app->visit.memo.door;
-        form_go(app, (struct form_page){PAGE_QUESTION, field}, "");
-    } else {
-        contact_take_memo(app);
-        draft->has_contact = true;
-    }
+    consent_put(canvas, column);
 }
 
 /* ---- alike ---- */
@@ -154,12 +117,9 @@ bool form_between_act(struct app *app, const struct request_kind *kind, const st
         sighting_join(app, action->ref, effects);
         return true;
     }
-    if (is_consent && (action->kind == ACT_AGREE || action->kind == ACT_MEMO)) {
+    if (is_consent && action->kind == ACT_AGREE) {
         draft->contact.has_agreed = true;
         draft->has_declined = false;
-        if (action->kind == ACT_MEMO) {
-            take_memo(app, kind);
-        }
     } else if (is_consent && action->kind == ACT_NEXT && can_decline(draft, kind)) {
         draft->contact.has_agreed = false;
         draft->has_declined = true;

@@ -45,7 +45,8 @@ static const char *option_line(const struct canvas *canvas, const struct request
         return canvas_text(canvas, detail->name);
     }
     const struct urgency *urgency = which >= 0 ? &kind->urgencies[which] : NULL;
-    const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
+    const char *due =
+        urgency && !glance_has_reconnected(canvas->app) ? urgency_due_words(canvas, urgency) : NULL;
     return due && urgency->term.unit != TERM_SAME_DAY
                ? promise_say(canvas->app, urgency, canvas->lang, canvas->arena)
                : due;

@@ -1,5 +1,4 @@
-/* Which page of a form follows which. Each question has one of its own; the consent stands before
- * the first that is personal, but never before what somebody came to say. */
+/* Which page of a form follows which. Each question has one of its own. */
 #include "kiosk/screens/forms/form.h"
 
 #include "base/str.h"
@@ -70,6 +69,14 @@ void form_progress(const struct draft *draft, const struct request_kind *kind, s
 /* Who changes one answer from the review is asked no more than is missing then. */
 enum asking { ASKS_ALL, ASKS_MISSING };
 
+/* The contact step asks for the consent to places and free texts. Any other personal question may
+ * be about health or a child, and is asked only after a separate consent. */
+static bool is_sensitive(const struct field *field)
+{
+    return field->class == FIELD_CLASS_PERSONAL && field->kind != FIELD_TEXT &&
+           field->kind != FIELD_PLACE;
+}
+
 /* The page that comes with the question `from` or a later one; false: the form is through. */
 static bool find_page(const struct draft *draft, const struct request_kind *kind, size_t from,
                       enum asking asking, struct form_page *out)
@@ -79,12 +86,9 @@ static bool find_page(const struct draft *draft, const struct request_kind *kind
            !(asking == ASKS_ALL ? is_to_ask(draft, kind, i) : draft_is_missing(draft, kind, i))) {
         i++;
     }
-    bool is_said_first = i == 0 && kind->fields[0].kind == FIELD_TEXT;
-    bool is_personal = i < n && kind->fields[i].class == FIELD_CLASS_PERSONAL && !is_said_first;
-    bool is_behind = i > 0 && draft_has_sealed(draft, kind);
-    bool needs_consent = !draft->contact.has_agreed && (is_personal || is_behind);
+    bool needs_consent = !draft->contact.has_agreed && i < n && is_sensitive(&kind->fields[i]);
     *out = (struct form_page){needs_consent ? PAGE_CONSENT : PAGE_QUESTION, i};
-    return needs_consent || i < n;
+    return i < n;
 }
 
 void form_open(struct app *app, const struct request_kind *kind)

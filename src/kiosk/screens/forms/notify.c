@@ -79,6 +79,12 @@ static struct field home_field(void)
         .label = {text_get(LANG_ZH, MSG_NOTIFY_HOME), text_get(LANG_EN, MSG_NOTIFY_HOME)}};
 }
 
+static bool types_door(const struct app *app)
+{
+    struct field field = home_field();
+    return asks_home(app) && door_is_typed(app, &field, &app->visit.draft.home);
+}
+
 static void body_home(const struct canvas *canvas, struct column *column)
 {
     struct field field = home_field();
@@ -132,16 +138,22 @@ static void body_ways(const struct canvas *canvas, struct column *column)
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    canvas->has_keys = types(app);
+    canvas->has_keys = types(app) || types_door(app);
     struct box rest = chrome_begin(canvas);
     bool is_ready =
         place_is_complete(&app->visit.draft.home, PLACE_DOOR) || typing_composed(app)[0] != '\0';
     struct button next = {.tap = flow_next_tap("notify.next", is_ready ? NULL : "place"),
                           .label = T(canvas, is_ready           ? MSG_NAV_CONTINUE
+                                             : types_door(app)  ? MSG_PLACE_DOOR_FIRST
                                              : canvas->has_keys ? MSG_FORM_REQUIRED_TEXT
                                                                 : MSG_FORM_REQUIRED_PLACE),
                           .kind = BUTTON_FILLED};
     chrome_bottom(canvas, &rest, &next, asks_home(app) ? 1 : 0);
+    if (types_door(app)) {
+        struct field field = home_field();
+        door_view(canvas, rest, &field, &app->visit.draft.home);
+        return;
+    }
     if (canvas->has_keys) {
         writing_put(canvas, &rest, style_px(&app->style, QUESTION_PX), TYPING_WITHOUT_DONE, NULL);
     } else {
@@ -213,6 +225,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         choose(app, action->arg);
         return true;
     }
+    if (types_door(app) && action->kind == ACT_KEY) {
+        place_key(home, (uint32_t)action->arg);
+        return true;
+    }
     if (asks_home(app) && (action->kind == ACT_NEXT || place_act(app, &field, home, action))) {
         (void)choose_neighbour(app, home);
         return true;
@@ -223,7 +239,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
-    if (types(app)) {
+    if (types(app) || types_door(app)) {
         place_key(&app->visit.draft.home, code);
     }
 }

@@ -34,6 +34,11 @@ static struct action part_action(enum part part, int32_t number, const char *ref
     return (struct action){ACT_PLACE, ((int64_t)part << PART_SHIFT) | number, ref};
 }
 
+struct tap place_other_tap(void)
+{
+    return (struct tap){.id = "place.other", .action = part_action(PART_WORDS, 0, NULL)};
+}
+
 struct keys_made {
     struct word_key *words;
     size_t n, room;
@@ -98,15 +103,34 @@ static void put_estates(const struct canvas *canvas, struct column *column)
     put_keys(canvas, column, MSG_PLACE_ESTATE, made, 2);
 }
 
-static void put_numbers(const struct canvas *canvas, struct column *column, enum part part,
-                        enum msg heading, enum msg name, int32_t first, int32_t last)
+/* A door needs its entrance, and so does a report about a building, such as a dark stair light. */
+static bool asks_unit(const struct app *app, const struct field *field,
+                      const struct draft_place *place)
 {
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct request_kind *kind = catalogue_find_request(catalogue, app->visit.draft.ref);
+    const struct building_run *run =
+        building_find_run(catalogue_find_estate(catalogue, place->estate), place->building);
+    bool is_report = field->place == PLACE_BUILDING && kind != NULL && kind->is_joinable;
+    return (field->place == PLACE_DOOR || is_report) && run != NULL &&
+           (run->units > 1 || run->has_typed_doors) && place->unit == 0 && !place->has_no_unit;
+}
+
+static void put_units(const struct canvas *canvas, struct column *column, const struct field *field,
+                      const struct building_run *run)
+{
+    enum { USUAL_UNITS = 7 }; /* A higher one is given in words. */
     struct keys_made *made = arena_alloc(canvas->arena, sizeof *made);
-    for (int32_t i = first; i <= last; i++) {
-        add_key(canvas, made, part_action(part, i, NULL),
-                arena_printf(canvas->arena, "%" PRId32, i), TF(canvas, name, TN(canvas, i)));
+    for (int32_t i = 1; i <= (run->has_typed_doors ? USUAL_UNITS : run->units); i++) {
+        add_key(canvas, made, part_action(PART_UNIT, i, NULL),
+                arena_printf(canvas->arena, "%" PRId32, i),
+                TF(canvas, MSG_PLACE_UNIT_NAME, TN(canvas, i)));
     }
-    put_keys(canvas, column, heading, made, 4);
+    if (run->has_typed_doors || field->place != PLACE_DOOR) {
+        add_key(canvas, made, part_action(PART_UNIT, 0, NULL), "no_unit",
+                T(canvas, field->place == PLACE_DOOR ? MSG_PLACE_NO_UNIT : MSG_PLACE_ANY_UNIT));
+    }
+    put_keys(canvas, column, MSG_PLACE_UNIT, made, 4);
 }
 
 static void put_buildings(const struct canvas *canvas, struct column *column,
@@ -301,12 +325,9 @@ static void put_home(const struct canvas *canvas, struct column *column, const s
         put_buildings(canvas, column, estate);
         return;
     }
-    if (place_is_complete(place, field->place)) {
-        return;
-    }
-    if (place->unit == 0 && run->units > 1) {
-        put_numbers(canvas, column, PART_UNIT, MSG_PLACE_UNIT, MSG_PLACE_UNIT_NAME, 1, run->units);
-    } else {
+    if (asks_unit(canvas->app, field, place)) {
+        put_units(canvas, column, field, run);
+    } else if (!place_is_complete(place, field->place)) {
         put_rooms(canvas, column, run);
     }
 }
@@ -361,7 +382,12 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
 
 void place_key(struct draft_place *place, uint32_t code)
 {
-    text_type(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
+    enum { DOOR_DIGITS = 5 };
+    if (place->is_in_words) {
+        text_type(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
+    } else {
+        digits_type(place->room, DOOR_DIGITS, code);
+    }
 }
 
 /* A building with one door, or a unit with one, is not asked for its rooms. A house in a village's
@@ -408,6 +434,7 @@ static void choose_part(const struct app *app, struct draft_place *place,
         break;
     case PART_UNIT:
         place->unit = number;
+        place->has_no_unit = number == 0;
         break;
     case PART_ROOM: {
         char room[16];
@@ -425,6 +452,12 @@ static void choose_part(const struct app *app, struct draft_place *place,
         place->is_in_words = true;
         break;
     }
+}
+
+bool place_leads_on(const struct app *app, const struct field *field,
+                    const struct draft_place *place)
+{
+    return place_is_complete(place, field->place) && !asks_unit(app, field, place);
 }
 
 bool place_act(struct app *app, const struct field *field, struct draft_place *place,

@@ -201,23 +201,23 @@ static void view(const struct app *app, struct canvas *canvas)
     enum call_state state = call_state_of(app);
     bool can_take_back = state == CALL_TOLD || state == CALL_COMING;
     bool can_call = state == CALL_NONE || state == CALL_OVER || app->visit.call.has_failed;
-    struct button mains[2];
-    size_t n = 0;
+    /* Calling and calling off have a place each. */
+    struct button mains[2] = {{.label = NULL}, {.label = NULL}};
     if (can_take_back) {
-        mains[n++] = (struct button){.tap = {.id = "call.off", .action = {.kind = ACT_CALL_OFF}},
-                                     .label = T(canvas, MSG_CALL_OFF)};
+        mains[0] = (struct button){.tap = {.id = "call.off", .action = {.kind = ACT_CALL_OFF}},
+                                   .label = T(canvas, MSG_CALL_OFF)};
     } else if (can_call) {
-        mains[n++] = (struct button){.tap = {.id = "call.again", .action = {.kind = ACT_CALL}},
-                                     .label = T(canvas, MSG_CALL_AGAIN),
-                                     .icon = "bell",
-                                     .kind = BUTTON_FILLED};
+        mains[1] = (struct button){.tap = {.id = "call.again", .action = {.kind = ACT_CALL}},
+                                   .label = T(canvas, MSG_CALL_AGAIN),
+                                   .icon = "bell",
+                                   .kind = BUTTON_FILLED};
     }
     if (can_take_back && app->visit.call.is_unanswered && app->link.state == LINK_ONLINE) {
-        mains[n++] = (struct button){.tap = {.id = "call.once_more", .action = {.kind = ACT_NEXT}},
-                                     .label = T(canvas, MSG_CALL_ONCE_MORE),
-                                     .kind = BUTTON_FILLED};
+        mains[1] = (struct button){.tap = {.id = "call.once_more", .action = {.kind = ACT_NEXT}},
+                                   .label = T(canvas, MSG_CALL_ONCE_MORE),
+                                   .kind = BUTTON_FILLED};
     }
-    chrome_bottom(canvas, &rest, mains, n);
+    chrome_bottom(canvas, &rest, mains, 2);
     struct page_hero hero = hero_of(canvas);
     chrome_hero(canvas, &rest, &hero);
     chrome_column(canvas, rest, "list.call", hero.title, body);

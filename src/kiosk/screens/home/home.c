@@ -538,7 +538,7 @@ static void speak_up(struct app *app, const char *request, struct effects *effec
     if (note_can_be_whole(app, kind)) {
         note_open_whole(app, kind, effects);
     } else {
-        app_go(app, SCREEN_REQUEST, request);
+        app_act(app, &(struct action){ACT_GO, SCREEN_REQUEST, request}, effects);
     }
 }
 

@@ -36,7 +36,8 @@ static void fill_person(const struct app *app, const struct lendable *lendable,
     buf_fini(&json);
 }
 
-void lending_take(struct app *app, const struct thing *thing, struct effects *effects)
+void lending_take(struct app *app, const struct thing *thing, bool agrees_by_card,
+                  struct effects *effects)
 {
     struct draft *draft = &app->visit.draft;
     struct intent intent;
@@ -46,6 +47,8 @@ void lending_take(struct app *app, const struct thing *thing, struct effects *ef
         draft_begin(draft, DRAFT_LOAN, thing->lendable->article.id);
     }
     card_fill_draft(app);
+    draft->contact.has_agreed =
+        draft->contact.has_agreed || (agrees_by_card && draft->card.is_used);
     if (is_asked && !draft_contact_is_complete(&draft->contact, &thing->lendable->contact)) {
         app_go(app, SCREEN_CONTACT, thing->lendable->article.id);
         return;

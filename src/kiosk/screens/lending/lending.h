@@ -47,7 +47,8 @@ void supply_put_empty_desk(const struct canvas *canvas, struct column *column,
 void given_slip_fill(const struct app *app, struct arena *arena, struct slip_data *out);
 
 /* compose.c: a visitor takes this thing, or says something of it (features/lending/rules.h). */
-void lending_take(struct app *app, const struct thing *thing, struct effects *effects);
+void lending_take(struct app *app, const struct thing *thing, bool agrees_by_card,
+                  struct effects *effects);
 void lending_say(struct app *app, const struct thing *thing, const char *how,
                  struct effects *effects);
 

@@ -3,8 +3,10 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
+#include "features/contacts/contact.h"
 #include "features/lending/content.h"
 #include "features/lending/due.h"
+#include "kiosk/app/card.h"
 
 bool thing_shown(const struct canvas *canvas, struct thing *out)
 {
@@ -35,6 +37,7 @@ static void load(struct app *app)
     if (!store) {
         return;
     }
+    app->model.outsiders = outsiders_read(store, app->setup.station, &app->model.arena);
     if (str_starts(location->ref, RETURNABLE_REF)) {
         for (size_t i = 0; i < lending->returnable_n; i++) {
             if (str_equal(lending->returnable[i].group,
@@ -103,11 +106,7 @@ static bool is_coming_back(const struct app *app, const struct thing *thing)
  * visitor then chooses between two equal rows, and there is no large button. */
 static bool is_unsure(const struct app *app, const struct thing *thing)
 {
-    const struct draft *draft = &app->visit.draft;
-    bool has_chosen = draft->kind == DRAFT_LOAN &&
-                      (draft->contact.choice == PHONE_CHOICE_GIVEN || draft->card.is_used);
-    return thing->code[0] != '\0' && !is_coming_back(app, thing) && !has_chosen &&
-           app->link.state == LINK_OFFLINE;
+    return thing->code[0] != '\0' && !is_coming_back(app, thing) && app->link.state == LINK_OFFLINE;
 }
 
 static struct row take_row(const struct canvas *canvas)
@@ -158,24 +157,28 @@ static void put_says(const struct canvas *canvas, struct column *column, const s
     column_rows(column, rows, n);
 }
 
-static void put_phone(const struct canvas *canvas, struct column *column,
-                      const struct lendable *lendable)
+/* Whether the main button borrows with the details of a scanned card, and so gives the consent. */
+static bool is_by_card(const struct app *app, const struct thing *thing)
 {
-    const struct draft *draft = &canvas->app->visit.draft;
-    bool is_given = draft->kind == DRAFT_LOAN &&
-                    (draft->contact.choice == PHONE_CHOICE_GIVEN || draft->card.is_used);
-    bool is_optional = lendable->contact.phone == PHONE_OPTIONAL;
-    bool is_declined =
-        is_optional && draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_NONE;
-    enum msg words = is_given      ? MSG_LEND_PHONE_GIVEN
-                     : is_declined ? MSG_LEND_PHONE_NONE
-                     : is_optional ? MSG_LEND_PHONE_OPTIONAL
-                                   : MSG_LEND_PHONE;
-    bool is_ready = is_given || is_declined;
-    if (contact_is_asked(&lendable->contact)) {
-        column_banner(column,
-                      &(struct banner){is_ready ? TONE_GOOD : TONE_BLUE,
-                                       is_ready ? "check" : "phone", T(canvas, words), NULL});
+    const struct contact_policy *policy = thing->lendable ? &thing->lendable->contact : NULL;
+    int parts = card_is_in_use(app) && card_can_save(app) ? app->visit.rider.parts : 0;
+    return policy != NULL && policy->phone != PHONE_NONE && parts != 0 &&
+           (!contact_needs_name(policy, false) || (parts & CARD_FULL_NAME) != 0) &&
+           !is_coming_back(app, thing) && !is_unsure(app, thing);
+}
+
+static void put_phone(const struct canvas *canvas, struct column *column, const struct thing *thing)
+{
+    const struct contact_policy *policy = &thing->lendable->contact;
+    if (is_by_card(canvas->app, thing)) {
+        struct consent_facts facts = consent_describe_loan(&canvas->app->model.outsiders, policy);
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "shield", T(canvas, MSG_LEND_PHONE_OF_CARD),
+                                     consent_word_paragraph(&facts, canvas->lang, canvas->arena)});
+        column_note_matter(column);
+    } else if (contact_is_asked(policy) && thing->code[0] != '\0') {
+        enum msg words = policy->phone == PHONE_OPTIONAL ? MSG_LEND_PHONE_OPTIONAL : MSG_LEND_PHONE;
+        column_banner(column, &(struct banner){TONE_BLUE, "phone", T(canvas, words), NULL});
     }
 }
 
@@ -249,9 +252,7 @@ static void body(const struct canvas *canvas, struct column *column)
         thing_put_none(canvas, column, &thing.lendable->article);
     } else if (thing.lendable && !lending->scanned.is_out) {
         put_facts(canvas, column, thing.lendable);
-        if (is_scanned) {
-            put_phone(canvas, column, thing.lendable);
-        }
+        put_phone(canvas, column, &thing);
     } else if (!thing.lendable) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_LEND_FOREIGN), NULL});
@@ -289,14 +290,15 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button go = {
         .tap = {.id = is_back ? "thing.back" : "submit",
                 .action = is_back ? (struct action){ACT_MOVE, OP_RETURN, "back"}
-                                  : (struct action){.kind = ACT_SUBMIT},
+                                  : (struct action){ACT_SUBMIT, is_by_card(app, &thing), NULL},
                 .state = app->visit.submission.state == SUBMISSION_SENT ? TAP_BUSY : TAP_NORMAL,
                 .is_submit = true},
-        .label = is_back      ? T(canvas, MSG_LEND_RETURN)
-                 : is_counted ? TF(canvas, MSG_LEND_TAKE_ONE,
-                                   thing_amount(canvas, &thing.lendable->article, 1))
-                              : T(canvas, MSG_LEND_TAKE),
-        .icon = is_back ? "undo" : "check",
+        .label = is_back                   ? T(canvas, MSG_LEND_RETURN)
+                 : is_by_card(app, &thing) ? T(canvas, MSG_LEND_AGREE_TAKE)
+                 : is_counted              ? TF(canvas, MSG_LEND_TAKE_ONE,
+                                                thing_amount(canvas, &thing.lendable->article, 1))
+                                           : T(canvas, MSG_LEND_TAKE),
+        .icon = is_back ? "undo" : "hand",
         .kind = BUTTON_FILLED,
     };
     chrome_hero(canvas, &rest,
@@ -318,11 +320,12 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         if (action->kind == ACT_MOVE) {
             lending_say(app, &thing, action->ref, effects);
         } else if (can_take(app, &thing)) {
-            lending_take(app, &thing, effects);
+            lending_take(app, &thing, action->arg != 0, effects);
         }
     }
     arena_fini(&arena);
     return is_ours;
 }
 
-const struct screen screen_thing = {.name = "thing", .load = load, .view = view, .act = act};
+const struct screen screen_thing = {
+    .name = "thing", .takes_card = true, .load = load, .view = view, .act = act};

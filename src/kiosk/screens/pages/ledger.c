@@ -48,6 +48,9 @@ static struct outline with_news(const struct canvas *canvas, struct outline page
     } else if (canvas->app->link.state == LINK_OFFLINE && n == first) {
         parts[n++] =
             (struct outline_part){.tone = OUTLINE_CAUTION, .label = T(canvas, MSG_LEDGER_OFFLINE)};
+    } else if (glance_has_reconnected(canvas->app) && n == first) {
+        parts[n++] =
+            (struct outline_part){.tone = OUTLINE_GOOD, .label = T(canvas, MSG_LINK_RETURNED)};
     }
     if (clerk->ledger.lacks_picture) {
         parts[n++] = (struct outline_part){.label = T(canvas, MSG_MAP_NO_PICTURE)};

@@ -144,31 +144,64 @@ static struct row say_row(const struct canvas *canvas, const char *how, const ch
                         .end = ROW_CHEVRON};
 }
 
+/* A report keeps its row after it was made, so that nothing else comes under the finger. */
+static struct row report_row(const struct canvas *canvas, const char *how, const char *icon,
+                             bool is_made)
+{
+    struct row made = {.tap.state = TAP_DISABLED,
+                       .icon = "check",
+                       .title = T(canvas, str_equal(how, "full") ? MSG_AMENITY_SAID_FULL
+                                                                 : MSG_AMENITY_SAID_BROKEN)};
+    return is_made ? made : say_row(canvas, how, icon);
+}
+
+static bool takes_reports(const struct app *app, const struct amenity *amenity)
+{
+    return !news_of(app, amenity)->state.is_out && app_can_send(app, OP_CONDITION);
+}
+
 static void put_says(const struct canvas *canvas, struct column *column,
                      const struct amenity *amenity)
 {
     const struct app *app = canvas->app;
-    const struct amenity_state *state = &news_of(app, amenity)->state;
-    struct row rows[3];
+    const struct amenity_news *news = news_of(app, amenity);
+    struct row rows[2];
     size_t n = 0;
     if (amenity->use.places > 0) {
-        rows[n++] =
-            state->is_full ? say_row(canvas, "free", "check") : say_row(canvas, "full", "users");
-    }
-    if (state->is_broken) {
-        rows[n++] = say_row(canvas, "mended", "check");
+        rows[n++] = report_row(canvas, "full", "users", news->state.is_full);
     }
     /* Another one of several may break after the first one's report was closed. */
-    const struct amenity_news *news = news_of(app, amenity);
-    bool may_report = !state->is_broken ||
+    bool may_report = !news->state.is_broken ||
                       (amenity->use.places > 1 && news->ticket[0] == '\0' && !news->is_untold);
-    if (may_report && catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
-        rows[n++] = say_row(canvas, "broken", "wrench");
+    if (catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
+        rows[n++] = report_row(canvas, "broken", "wrench", !may_report);
     }
-    if (n > 0 && !state->is_out && app_can_send(app, OP_CONDITION)) {
+    if (n > 0 && takes_reports(app, amenity)) {
         column_section(column, T(canvas, MSG_AMENITY_SAY), NULL);
         column_rows(column, rows, n);
     }
+}
+
+/* The buttons that end a report are in the bottom bar, away from the rows that make one. */
+static void put_bottom(const struct canvas *canvas, struct box *rest, const struct amenity *amenity)
+{
+    const struct amenity_state *state = &news_of(canvas->app, amenity)->state;
+    const char *ends[] = {state->is_full ? "free" : NULL, state->is_broken ? "mended" : NULL};
+    struct button buttons[2];
+    size_t n = 0;
+    for (size_t i = 0; i < 2 && takes_reports(canvas->app, amenity); i++) {
+        if (ends[i] != NULL) {
+            struct row row = say_row(canvas, ends[i], NULL);
+            buttons[n++] = (struct button){.tap = row.tap, .label = row.title};
+        }
+    }
+    if (n < 2 && point_of(canvas->app, amenity)) {
+        buttons[n++] = (struct button){
+            .tap = {.id = "amenity.plan", .action = {ACT_GO, SCREEN_PLAN, amenity->id}},
+            .label = T(canvas, MSG_LEND_WHERE),
+            .icon = "map"};
+    }
+    chrome_bottom(canvas, rest, buttons, n);
 }
 
 static void body(const struct canvas *canvas, struct column *column)
@@ -197,11 +230,7 @@ static void view(const struct app *app, struct canvas *canvas)
         return;
     }
     const char *name = canvas_text(canvas, amenity->name);
-    struct button where = {
-        .tap = {.id = "amenity.plan", .action = {ACT_GO, SCREEN_PLAN, amenity->id}},
-        .label = T(canvas, MSG_LEND_WHERE),
-        .icon = "map"};
-    chrome_bottom(canvas, &rest, &where, point_of(app, amenity) ? 1 : 0);
+    put_bottom(canvas, &rest, amenity);
     chrome_outcome(canvas, rest,
                    &(struct page_hero){.title = name,
                                        .line = canvas_text(canvas, amenity->line),
@@ -252,7 +281,6 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         str_copy(intent.condition.amenity, sizeof intent.condition.amenity, amenity->id);
         str_copy(intent.condition.how, sizeof intent.condition.how, action->ref);
     }
-    /* Another page to a finger (kiosk/app/glance.h): the same spot says the opposite now. */
     app_location_mutable(app)->arg++;
     app_send(app, &intent, effects);
     return true;

@@ -145,6 +145,8 @@ static void body(const struct canvas *canvas, struct column *column)
     if (reports_are_out_of_reach(canvas->app)) {
         column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
                                                T(canvas, MSG_REPORTS_OFFLINE_LINE), NULL});
+    } else if (canvas->app->visit.rider.has_card && glance_has_reconnected(canvas->app)) {
+        column_banner_offline(column, MSG_REPORTS_OFFLINE_LINE);
     }
     n += gift_rows(canvas, rows + n, room - n);
     n += last_row(canvas, rows + n);

@@ -135,12 +135,9 @@ void work_put_news(const struct canvas *canvas, struct column *column)
     } else if (staff->clerk.news == CLERK_REFUSED) {
         column_banner(column, &(struct banner){TONE_YELLOW, "info",
                                                refusal_words(canvas, staff->clerk.reason), NULL});
-    } else if (app->link.state == LINK_OFFLINE) {
+    } else {
         bool is_guests = app_location(app)->screen == SCREEN_GUESTS;
-        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
-                                               T(canvas, is_guests ? MSG_STAFF_GUESTS_OFFLINE
-                                                                   : MSG_STAFF_OFFLINE),
-                                               NULL});
+        column_banner_offline(column, is_guests ? MSG_STAFF_GUESTS_OFFLINE : MSG_STAFF_OFFLINE);
     }
 }
 

@@ -280,9 +280,9 @@ static size_t buttons_of(const struct canvas *canvas, struct button out[2])
     size_t n = 0;
     switch (part_of(app)) {
     case PART_LIST:
-        if (app->link.state != LINK_OFFLINE) { /* there is nobody to ask */
-            out[n++] = digits;
-        }
+        /* Offline, nobody can be looked up. The place stays empty, so the other button never moves.
+         */
+        out[n++] = app->link.state != LINK_OFFLINE ? digits : (struct button){.label = NULL};
         out[n++] = there;
         break;
     case PART_DIGITS:

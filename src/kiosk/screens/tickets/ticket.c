@@ -106,6 +106,8 @@ static void put_caveats(const struct canvas *canvas, struct column *column)
     } else if (!ticket->is_latest && !app->visit.lookup.is_asking) {
         column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
                                                T(canvas, MSG_TICKET_LATEST_NEEDS_LINK), NULL});
+    } else if (glance_has_reconnected(app)) {
+        column_banner_offline(column, MSG_TICKET_LATEST_NEEDS_LINK);
     }
 }
 
@@ -193,10 +195,24 @@ static void put_rating(const struct canvas *canvas, struct column *column)
             .label = T(canvas, (enum msg)(MSG_RATING_1 + i)),
         };
     }
-    column_section(column, T(canvas, MSG_TICKET_RATE), NULL);
-    column_gap(column, style_px(&canvas->app->style, 16));
     bool is_large = canvas->app->visit.type_scale == SCALE_LARGE;
-    column_choices(column, choices, TICKET_RATINGS, is_large ? 2 : 3);
+    column_question(column, T(canvas, MSG_TICKET_RATE), choices, TICKET_RATINGS, is_large ? 2 : 3);
+}
+
+/* Staff's words come before the rating, unless they would push it off the first page. */
+static void put_news_and_rating(const struct canvas *canvas, struct column *column,
+                                const struct ticket_description *told)
+{
+    struct column trial = column_trial(column);
+    ticket_put_news(canvas, &trial, told);
+    put_rating(canvas, &trial);
+    if (column_page(&trial) == 0) {
+        ticket_put_news(canvas, column, told);
+        put_rating(canvas, column);
+    } else {
+        put_rating(canvas, column);
+        ticket_put_news(canvas, column, told);
+    }
 }
 
 /* What is asked stands first: the answers are in the bottom bar. */
@@ -242,6 +258,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (sure_of(canvas) == SURE_NO) {
         ticket_slip_put_news(canvas, column);
     }
+    put_news_and_rating(canvas, column, told);
     ticket_put_lines(canvas, column, told);
     if (sure_of(canvas) == SURE_NO) {
         dates_put_row(canvas, column);
@@ -256,7 +273,6 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (!ticket->is_state_only) {
         ticket_put_steps(canvas, column, told);
     }
-    put_rating(canvas, column);
     if (sure_of(canvas) == SURE_NO) {
         ticket_slip_put_again(canvas, column);
     }
@@ -451,11 +467,25 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
     return n;
 }
 
+/* A button that undoes never fills the bar, because the previous page's main button was there. */
+static size_t add_done(const struct canvas *canvas, struct button *buttons, size_t n)
+{
+    int kind = n == 1 ? buttons[0].tap.action.kind : ACT_NONE;
+    if (kind != ACT_ASK_CANCEL && kind != ACT_ASK_WITHDRAW && kind != ACT_ASK_REOPEN) {
+        return n;
+    }
+    bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk);
+    buttons[1] = (struct button){.tap = {.id = "ticket.done", .action = {.kind = ACT_END}},
+                                 .label = is_staff ? NULL : T(canvas, MSG_TICKET_SEEN),
+                                 .kind = BUTTON_FILLED};
+    return 2;
+}
+
 static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     struct button buttons[5];
-    size_t n = buttons_of(canvas, buttons);
+    size_t n = add_done(canvas, buttons, buttons_of(canvas, buttons));
     bool is_found = app->visit.lookup.state == LOOKUP_FOUND;
     chrome_column_submit(canvas, rest, "list.ticket", T(canvas, MSG_TICKETS_TITLE),
                          is_found ? body_found : body_other, buttons, n);

@@ -1,6 +1,9 @@
 #include "kiosk/screens/tickets/ticket_steps.h"
 
+#include <string.h>
+
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/domain/booking_status.h"
 #include "core/i18n/phrase.h"
 #include "features/wall/content.h"
@@ -141,12 +144,42 @@ void ticket_put_guide(struct column *column, const struct ticket_description *to
     }
 }
 
+/* The bytes of a step's note that ticket_put_news shows. */
+static size_t count_shown_bytes(const struct canvas *canvas, const struct ticket_step *step)
+{
+    enum { NEWS_BYTES = 150, NEWS_LARGE_BYTES = 75 };
+    size_t most = canvas->app->style.type_scale == SCALE_LARGE ? NEWS_LARGE_BYTES : NEWS_BYTES;
+    size_t len = step->is_news ? strlen(step->note) : 0, shown = 0;
+    for (size_t bytes = 0; shown < len && shown < most; shown += bytes) {
+        (void)utf8_next(step->note + shown, len - shown, &bytes);
+    }
+    return shown;
+}
+
+void ticket_put_news(const struct canvas *canvas, struct column *column,
+                     const struct ticket_description *told)
+{
+    for (size_t i = told->history_n; i-- > 0;) {
+        const struct ticket_step *step = &told->history[i];
+        size_t shown = count_shown_bytes(canvas, step);
+        if (shown == 0) {
+            continue;
+        }
+        const char *words = arena_strndup(canvas->arena, step->note, shown);
+        words = step->note[shown] != '\0' ? TF(canvas, MSG_TICKET_NEWS_CUT, words) : words;
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "talk",
+                                       TF(canvas, MSG_REQUESTS_PAIR, step->name, words), NULL});
+    }
+}
+
 /* Today's steps are headed by their time, and others by their date. */
 static struct moment make_moment(const struct canvas *canvas, const struct ticket_step *step,
                                  enum moment_state state)
 {
     struct moment moment = {text_clock(canvas->arena, step->at), step->name,
-                            step->note[0] != '\0' ? step->note : NULL, .state = state};
+                            step->note[count_shown_bytes(canvas, step)] != '\0' ? step->note : NULL,
+                            .state = state};
     if (step->at == 0) {
         moment.when = step->is_own ? T(canvas, MSG_WALL_NOT_YET) : "";
     } else if (day_of_instant(step->at) != day_of_instant(canvas->app->setup.now)) {

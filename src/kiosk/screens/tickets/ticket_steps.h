@@ -28,4 +28,8 @@ struct button ticket_others_button(const struct canvas *canvas, const struct ser
 void reopen_put_question(const struct canvas *canvas, struct column *column);
 const char *reopen_note(const struct app *app);
 
+/* Shows what staff last wrote to the holder. The history has the whole of a long text. */
+void ticket_put_news(const struct canvas *canvas, struct column *column,
+                     const struct ticket_description *told);
+
 #endif

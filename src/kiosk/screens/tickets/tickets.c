@@ -216,7 +216,8 @@ static void view_number(const struct app *app, struct canvas *canvas)
         .icon = "search",
         .kind = BUTTON_FILLED,
     };
-    chrome_bottom(canvas, &rest, &go, 1);
+    /* The ticket's page has its button for cancelling in the left half. */
+    chrome_bottom(canvas, &rest, (struct button[]){{.label = NULL}, go}, 2);
     chrome_keyboard(canvas, &rest, KEYS_UPPER, is_good);
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     chrome_title(canvas, &box, T(canvas, MSG_TICKETS_NUMBER), T(canvas, MSG_TICKETS_NUMBER_HINT));

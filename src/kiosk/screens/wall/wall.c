@@ -89,10 +89,7 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     column_title(column, canvas_text(canvas, page->name), canvas_text(canvas, page->line));
     column_content(column);
-    if (app->link.state == LINK_OFFLINE) {
-        column_banner(column,
-                      &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_WALL_OFFLINE), NULL});
-    }
+    column_banner_offline(column, MSG_WALL_OFFLINE);
     bool is_for_donor = app_location(app)->arg == DETOUR_TO_ANSWER;
     if (wall_of(app)->manner == WALL_CLAIM && unclaimed == 0 && (n > 0 || is_for_donor)) {
         column_banner(column, &(struct banner){TONE_BLUE, page->icon, T(canvas, MSG_WALL_NONE_FREE),

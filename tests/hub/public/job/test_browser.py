@@ -21,7 +21,7 @@ class BrowserTest(JobTest, FormTest):
 
     def fill_form(self, kiosk):
         for what in ("menu.request", "item.home-repair", "item.go", "field.what.leak", "form.next",
-                     "field.when.2", "form.next", "field.agree", "place.fangji", "place.3",
+                     "field.when.2", "form.next", "place.fangji", "place.3",
                      "place.2", "place." + ROOM):
             tree = kiosk.tap(what)
         self.assertEqual(tree.screen, "contact", str(tree))

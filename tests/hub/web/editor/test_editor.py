@@ -89,7 +89,6 @@ class EditorTest(PageTest):
         for part in ("field.name", "key.王", "name.done"):
             kiosk.tap(part)
         kiosk.type("13812345678")
-        kiosk.tap("field.agree")
         kiosk.tap("contact.next")
         self.assertEqual(kiosk.tap("submit").screen, "result")
         kiosk.wait_handed_over()

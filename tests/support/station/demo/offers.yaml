@@ -373,9 +373,7 @@ requests:
     icon: lamp
     name: {zh: 路灯坏了, en: Street light}
     line: {zh: 不亮、一直闪，24 小时到场, en: "Lamp out or flickering: seen to in 24 hours"}
-    whom: {zh: 所有人，骑手路上看到也请报, en: "Everybody, riders too"}
     when: {zh: 随时, en: Any time}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员和市政维护, en: Grid officers and road maintenance}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
@@ -395,7 +393,6 @@ requests:
     icon: cone
     name: {zh: 路面破损, en: Damaged road}
     line: {zh: 24 小时到场, en: Somebody comes in 24 hours}
-    cost: {zh: 免费, en: Free}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: Where is it}}
       - id: what
