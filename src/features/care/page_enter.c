@@ -275,22 +275,52 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
     }
 }
 
-static void put_return(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+static day_number ask_return_date(struct ledger_call *call, const char *name)
 {
     day_number today = day_of_instant(call->now), last = today + CARE_EVERY_DAYS_MAX - DAYS_OFFERED;
-    const char *then = call->page.up;
     struct date date;
-    call->page.up = path_of(call, one, chosen);
     const char *typed =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
-                                                 .name = "back",
+                                                 .name = name,
                                                  .label = LT(call, MSG_FOLLOW_BACK_WHEN),
                                                  .hint = LT(call, MSG_FOLLOW_BACK_HINT),
                                                  .width = 4});
     day_number back_on = date_parse(typed, &date) ? day_of_date(date) : today;
     if (back_on < today || back_on > last) {
-        ledger_field_error(call, "back", LF(call, MSG_CARE_BACK_RANGE, care_day_words(call, last)));
+        ledger_field_error(call, name, LF(call, MSG_CARE_BACK_RANGE, care_day_words(call, last)));
     }
+    return back_on;
+}
+
+/* At a kiosk the usual days take one tap. */
+static day_number offer_returns(struct ledger_call *call)
+{
+    static const int32_t days[] = {0, 1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 88};
+    enum { DAYS = sizeof days / sizeof days[0] };
+    struct ledger_option options[DAYS + 1] = {
+        [DAYS] = {.id = "other", .label = LT(call, MSG_CARE_OTHER_DAY)}};
+    day_number today = day_of_instant(call->now);
+    int64_t back_in = 0;
+    for (size_t i = 0; i < DAYS; i++) {
+        options[i] = (struct ledger_option){.id = LN(call, days[i]),
+                                            .label = care_day_words(call, today + days[i])};
+    }
+    const char *id =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                 .name = "back",
+                                                 .label = LT(call, MSG_FOLLOW_BACK_WHEN),
+                                                 .hint = LT(call, MSG_FOLLOW_BACK_HINT),
+                                                 .options = options,
+                                                 .options_len = DAYS + 1});
+    (void)str_to_int(id, 0, CARE_EVERY_DAYS_MAX, &back_in);
+    return str_equal(id, "other") ? ask_return_date(call, "back_on") : today + (day_number)back_in;
+}
+
+static void put_return(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+{
+    const char *then = call->page.up;
+    call->page.up = path_of(call, one, chosen);
+    day_number back_on = call->is_browser ? ask_return_date(call, "back") : offer_returns(call);
     chosen = ask_findings(call, one, chosen);
     ledger_submit(call, "care.save",
                   LF(call, MSG_CARE_SAVE_AS, care_result_words(call, chosen.way, CARE_AWAY)),

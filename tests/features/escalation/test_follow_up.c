@@ -450,7 +450,7 @@ static void test_she_is_away_until_tomorrow(void)
     arena_fini(&arena);
     CHECK_SENT(&stage, "robot care.closed, " TEXT(HEAD_MOBILE) ", " TEXT(LIU_MOBILE));
     stage_leap(&stage, 2, 11);
-    CHECK_SENT(&stage, "");
+    CHECK_SENT(&stage, "robot bundle, " TEXT(LIU_MOBILE));
     stage_leap(&stage, 3, 11);
     CHECK(strstr(stage_take_routes(&stage), "robot care.raised") != NULL);
     stage_stop(&stage);

@@ -533,7 +533,7 @@ static void test_missed_calls_are_one_ladder(void)
     stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
     stage_set_phone(&stage, "liu", LIU_MOBILE);
     stage_pass(&stage, HOUR_S - 1);
-    CHECK_SENT(&stage, "");
+    CHECK_SENT(&stage, "robot bundle, " TEXT(LIU_MOBILE));
     stage_pass(&stage, 1);
     CHECK_SENT(&stage, CALL(LIU_MOBILE) ", robot care.raised, " TEXT(LIU_MOBILE));
     CHECK(stage_has_said(&stage, " 2") && !stage_has_said(&stage, "Elms"));
