@@ -36,13 +36,13 @@ questions:
   - {id: name, of: teams rooms, key: name, type: text, unsaid: true, label: {zh: 叫什么, en: Name}}
   - {id: name, of: services series requests lendables supplies, key: name, type: name, folded: true, unsaid: true, label: {zh: 叫什么, en: Name}}
   - {id: days, of: series rooms queues services, key: repeat, type: rhythm, required: true, label: {zh: 哪天, en: Days}}
-  - {id: dates, of: series, key: repeat.dates, required: true, label: {zh: 哪天办, en: Dates}, hint: {zh: 如 5月1日、10月1日, en: "YYYY-MM-DD, …"}}
+  - {id: dates, of: series, key: repeat.dates, required: true, label: {zh: 哪天办, en: Dates}}
   - {id: hours, of: series rooms queues services, key: starts, type: hours, required: true, label: {zh: 几点到几点, en: Hours}, hint: {zh: 如 9:00-11:00, en: "9:00-11:00"}}
   - {id: where, of: series rooms services, unless: target, key: where, type: text, required: true, label: {zh: 在哪里, en: Place}}
   - {id: where, of: requests, if: where, key: where, type: text, required: true, label: {zh: 在哪里, en: Place}}
-  - {id: from, of: series, key: repeat.from, required: true, label: {zh: 从哪天开始, en: First day}, hint: {zh: 如 7月5日, en: YYYY-MM-DD}, says: {zh: "#起", en: "from #"}}
-  - {id: until, of: series, key: repeat.until, required: true, label: {zh: 到哪天为止, en: Last day}, hint: {zh: 如 7月30日, en: YYYY-MM-DD}, says: {zh: "到#", en: "until #"}}
-  - {id: served, of: gifts, key: until, required: true, label: {zh: 供应到哪天, en: Last day}, hint: {zh: 如 2月28日, en: YYYY-MM-DD}, says: {zh: "供应到#", en: "Until #"}}
+  - {id: from, of: series, key: repeat.from, required: true, label: {zh: 从哪天开始, en: First day}, says: {zh: "#起", en: "from #"}}
+  - {id: until, of: series, key: repeat.until, required: true, label: {zh: 到哪天为止, en: Last day}, says: {zh: "到#", en: "until #"}}
+  - {id: served, of: gifts, key: until, required: true, label: {zh: 供应到哪天, en: Last day}, says: {zh: "供应到#", en: "Until #"}}
   - {id: live, of: broadcasts, key: live, required: true, unsaid: true, label: {zh: 直播的网址, en: Stream's address}, hint: {zh: "https://…", en: "https://…"}}
   - {id: days, of: requests, if: urgencies.usual.as_chosen, key: fields.when.weekdays, type: weekdays, required: true, label: {zh: 哪天上门, en: Days for visits}, says: {zh: "#上门", en: "#"}}
   - {id: days, of: requests, if: fields.when.weekdays, key: fields.when.weekdays, type: weekdays, required: true, label: {zh: 哪天能约, en: Days}}

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/load/key_forms.h"
+#include "core/content/load/typed_key.h"
 #include "core/parse/spans.h"
 #include "features/studio/emoji.h"
 #include "service/setup/rhythm_codes.h"
@@ -74,14 +75,26 @@ static const char *read_words(struct slot slot)
     return json_text(json_object_get(slot.holder, slot.key), slot.lang);
 }
 
+static const struct rule *find_rule(const struct question *question)
+{
+    return content_key_of(question->example->section->shape, node_word(question->entry, "key"))
+        .rule;
+}
+
+enum moment_kind question_find_moment(const struct question *question)
+{
+    return question->type == QUESTION_EVE     ? MOMENT_TIME
+           : question->type == QUESTION_VALUE ? typed_key_find_moment(find_rule(question))
+                                              : MOMENT_NONE;
+}
+
 static json_t *parse_value(struct slot slot, const char *typed, const char **problem)
 {
-    struct rule rule = *content_key_of(slot.question->example->section->shape,
-                                       node_word(slot.question->entry, "key"))
-                            .rule;
+    struct rule rule = *find_rule(slot.question);
+    day_number today = slot.question->examples->today;
     rule.min = rule.type == VALUE_INT && rule.min == 0 ? 1 : rule.min;
-    return content_key_read(&rule, typed, slot.question->examples->today, slot.lang, slot.arena,
-                            problem);
+    return typed_key_read(&rule, typed, (struct moment_window){today, today}, slot.lang, slot.arena,
+                          problem);
 }
 
 /* A past day may stay in a list that had it. */
@@ -250,15 +263,10 @@ static const char *read_eve(struct slot slot)
 static const char *write_eve(struct slot slot, const char *typed)
 {
     enum { DAWN_S = 7 * HOUR_S };
-    const char *problem = NULL;
     int32_t second = 0;
-    json_t *clock =
-        content_key_read(rule_find(slot.question->example->section->shape, "starts"), typed,
-                         slot.question->examples->today, slot.lang, slot.arena, &problem);
-    bool is_read = clock_parse(json_text(clock, LANG_ZH), &second);
-    json_decref(clock);
-    if (!is_read || second < DAWN_S || second >= DAY_S) {
-        return text_get(slot.lang, MSG_QUESTIONS_EVE);
+    const char *problem = moment_read_time(typed, slot.lang, slot.arena, &second);
+    if (problem != NULL || second < DAWN_S || second >= DAY_S) {
+        return problem != NULL ? problem : text_get(slot.lang, MSG_QUESTIONS_EVE);
     }
     int32_t starts_s = stated_read_times(slot.holder, slot.arena).starts_s;
     json_object_set_new(slot.holder, slot.key,

@@ -2,6 +2,7 @@
 #ifndef SERVICE_SETUP_QUESTION_H
 #define SERVICE_SETUP_QUESTION_H
 
+#include "core/parse/moment.h"
 #include "service/setup/examples.h"
 
 /* The comments give examples of answers. */
@@ -42,6 +43,8 @@ struct question_choice {
 };
 /* The answers that a list offers for a rhythm, a limit or a period. Returns their number. */
 size_t question_list_choices(const struct question *question, const struct question_choice **out);
+/* Whether the answer is typed as a date, as dates or as a time. */
+enum moment_kind question_find_moment(const struct question *question);
 
 /* ---- for questions.c ---- */
 

@@ -119,10 +119,8 @@ class RestStop(WizardTest):
         self.assertIn("签到", kiosk.tree().text())
         self.assertFalse(kiosk.tree().has("menu.book"))
         self.assertNotIn("积水淹水", kiosk.tap("menu.report").text())
-        kiosk.tap("路灯坏了")
-        kiosk.type("K12")
-        result = self.get_slip(kiosk, "request", "form.next", "field.what.out",
-                               "contact.none", "contact.agree", "submit")
+        dark, = (one for one in kiosk.tree().ids("seen.") if one.endswith(".out"))
+        result = self.get_slip(kiosk, "request", dark, "农贸市场", "side.east", "submit")
         self.assertIn("14:00", result)
 
         self.browser.go("")

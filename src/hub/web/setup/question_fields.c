@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "hub/form/form.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/counter_private.h"
 #include "service/setup/rhythm_codes.h"
 
@@ -87,7 +88,9 @@ static void put_question(struct html *html, const struct question *question,
         put_list(html, question, &field, station);
         break;
     default:
-        field.more = html_attribute(html, "placeholder", question->hint);
+        field.more = question_find_moment(question) != MOMENT_NONE
+                         ? html_moment(html, question_find_moment(question))
+                         : html_attribute(html, "placeholder", question->hint);
         html_input(html, field);
     }
 }
