@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/presence.h"
 #include "core/store/internal.h"
 #include "features/care/care.h"
 #include "features/care/page.h"
@@ -165,13 +166,14 @@ static void put_duties(struct ledger_call *call)
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     size_t n = catalogue_list_duties(call->catalogue, call->station, day_of_instant(call->now),
                                      duties, room);
-    instant midnight = instant_of_day(day_of_instant(call->now), 0);
     ledger_heading(call, LT(call, MSG_RESPONSE_DUTIES));
     for (size_t i = 0; i < n; i++) {
-        ledger_fact(
-            call,
-            text_span(call->arena, midnight + duties[i]->starts_s, midnight + duties[i]->ends_s),
-            care_join(call, words(call, duties[i]->name), duties[i]->phone));
+        const char *hours =
+            presence_say_shift(call->catalogue, duties[i], day_of_instant(call->now), call->arena);
+        if (hours != NULL) {
+            ledger_fact(call, hours,
+                        care_join(call, words(call, duties[i]->name), duties[i]->phone));
+        }
     }
     ledger_fact(call, LT(call, MSG_RESPONSE_OTHERWISE),
                 station->night_phone[0] != '\0' ? station->night_phone : station->phone);

@@ -48,7 +48,8 @@ class Holiday:
         ctl("import", str(register), "--station", "demo")
         self.people = [row["id"] for row in rows("SELECT id FROM resident ORDER BY number")]
         self.hired = {
-            who: ctl("staff", "add", "--station", "demo", "--id", who, "--name", name, "--role", *role)
+            who: ctl("staff", "add", "--station", "demo", "--id", who, "--name", name,
+                     "--role", *role)
             for who, name, *role in (("boss", "张站长", "head"), ("gao", "小高", "greeter"),
                                      ("he", "小何", "greeter"),
                                      ("liu", "刘姐", "officer", "--grids", "g1"))}
@@ -122,7 +123,8 @@ class DutyTest(PageTest):
             page = expect(gao.get(f"{LEDGER}care/enter/{person}/call"), "tel:1380000000")
             page = press(gao, page, "result.phoned")
         expect(page, "今天的电话都打完了")
-        readings = self.hub.rows("SELECT body FROM op WHERE kind = 'read' AND body ->> 'by' = 'gao'")
+        readings = self.hub.rows(
+            "SELECT body FROM op WHERE kind = 'read' AND body ->> 'by' = 'gao'")
         self.assertTrue(any(day.people[0] in row["body"] for row in readings))
 
     def she_finishes_a_report(self, day, gao):
