@@ -409,7 +409,7 @@ static const char *doubt_move(struct maker *maker, const char *session)
     struct session_ref ref;
     struct session_plan plan;
     if (!session_id_parse(session, &ref) || !catalogue_find_session(catalogue, session, &plan) ||
-        plan.change == NULL) {
+        plan.change == NULL || (plan.notice != NULL && plan.notice->closure != NULL)) {
         return NULL;
     }
     if (json_integer_value(json_object_get(studio->seats, session)) < 0) {

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/fleet/name.h"
+#include "core/parse/moment.h"
 #include "features/studio/home.h"
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"
@@ -185,18 +186,11 @@ static char *trimmed(const char *text, struct arena *arena)
     return arena_strndup(arena, text, end);
 }
 
-/* "9", "930" and "9:30"; what is none of these stays as it is, to be refused. */
+/* A text that is no time stays as it is, to be refused. */
 static const char *clock_of(const char *typed, struct arena *arena)
 {
-    static const char digits[] = "0123456789";
-    size_t len = strlen(typed), n = strspn(typed, digits);
-    bool has_colon = n > 0 && n <= 2 && typed[n] == ':' && len == n + 3;
-    if (!has_colon && (n != len || n > 4)) {
-        return typed;
-    }
-    size_t hour = has_colon || n <= 2 ? n : n - 2;
-    return arena_printf(arena, "%s%.*s:%s", hour == 1 ? "0" : "", (int)hour, typed,
-                        len > 2 ? typed + len - 2 : "00");
+    (void)moment_respell(MOMENT_TIME, (struct moment_window){0}, LANG_ZH, arena, &typed);
+    return typed;
 }
 
 /* NULL: nothing was typed, and nothing needs to be. */
@@ -251,6 +245,11 @@ const char *studio_try(const struct studio *studio, const char *path,
     struct maker maker = make(studio, path, lang, arena);
     json_t *value = maker.write != NULL ? value_of(&maker, text) : NULL;
     const char *wrong = value != NULL ? content_key_check(&maker.key, value, lang, arena) : NULL;
+    if (value != NULL && maker.page.input.kind == STUDIO_CLOCK) {
+        int32_t second = 0;
+        const char *unread = moment_read_time(trimmed(text[LANG_ZH], arena), lang, arena, &second);
+        wrong = unread != NULL ? unread : wrong;
+    }
     for (int of = 0; wrong == NULL && of < LANG_COUNT; of++) {
         const char *emoji = studio_find_emoji(json_text_only(value, (enum lang)of), arena);
         wrong = emoji != NULL ? text_fmt(arena, lang, MSG_STUDIO_EMOJI, emoji) : NULL;

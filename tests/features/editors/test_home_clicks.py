@@ -1,5 +1,5 @@
-"""Counts the clicks and the Chinese characters that a manager needs to hide a tile, from 今天. She then
-moves a tile on her phone, and posts a notice.
+"""Counts the clicks and the Chinese characters that a manager needs to hide a tile, from 今天.
+She then moves a tile on her phone, and posts a notice.
 
 With YIZHAN_SHOTS=DIR the test leaves pictures there.
 """

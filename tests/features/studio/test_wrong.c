@@ -52,13 +52,14 @@ static const struct wrong {
     {STATION "key.phone =12", OUTLINE_WRONG, "3 到 20 位"},
     {STATION "key.phone =问王姐", OUTLINE_WRONG, "只用数字和短横"},
     {STATION "key.night_phone =000-0101/000-0102", OUTLINE_WRONG, "只用数字和短横"},
-    {STATION "key.desk.opens =2500", OUTLINE_WRONG, "比如 08:30"},
-    {STATION "key.desk.opens =860", OUTLINE_WRONG, "比如 08:30"},
-    {STATION "key.desk.opens =八点半", OUTLINE_WRONG, "比如 08:30"},
-    {STATION "key.desk.closes =", OUTLINE_WRONG, "比如 08:30"},
-    {STATION "key.desk.closes =530", OUTLINE_WRONG, "改到 08:30 以后"},
+    {STATION "key.desk.opens =2500", OUTLINE_WRONG, "00:00 到 24:00"},
+    {STATION "key.desk.opens =860", OUTLINE_WRONG, "00:00 到 24:00"},
+    {STATION "key.desk.opens =一大早", OUTLINE_WRONG, "没看懂"},
+    {STATION "key.desk.closes =", OUTLINE_WRONG, "没看懂"},
+    {STATION "key.desk.closes =530", OUTLINE_WRONG, "下午还是凌晨"},
+    {STATION "key.desk.closes =0530", OUTLINE_WRONG, "改到 08:30 以后"},
     {STATION "key.desk.opens =18", OUTLINE_WRONG, "改到 18:00 以后"},
-    {ROOMS "key.opens =12345", OUTLINE_WRONG, "比如 08:30"},
+    {ROOMS "key.opens =12345", OUTLINE_WRONG, "没看懂"},
     {ROOMS "key.opens =9 key.closes =900", OUTLINE_WRONG, "请改其中一个"},
     /* days */
     {ROOMS "key.until today key.from tomorrow", OUTLINE_WRONG, "请把最后一天改到"},
@@ -136,7 +137,8 @@ static void try_wrong(struct editor *editor, const struct wrong *wrong, bool is_
     const char *answer =
         answer_of(editor, wrong->tone, editor->lang == LANG_ZH ? wrong->words : "");
     /* What to do follows the reason. */
-    if (answer == NULL || strstr(answer, editor->lang == LANG_ZH ? "，" : "; ") == NULL) {
+    if (answer == NULL || (strstr(answer, editor->lang == LANG_ZH ? "，" : "; ") == NULL &&
+                           strstr(answer, ". ") == NULL)) {
         const char *other = answer_of(editor, wrong->tone, "");
         check_fail("%.200s: on %s, expected “%s”, got “%s”", wrong->script, editor->path,
                    wrong->words, other != NULL ? other : "");

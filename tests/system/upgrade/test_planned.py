@@ -13,6 +13,7 @@ from system.upgrade.users import call_api, expect, sign_in, submit, text
 
 LEDGER = "/counter/ledger/"
 ELDERS = FACTS["elders"]
+IS_SHUT_ON_FRIDAY = "called_off" in FACTS["later"][0]
 CARE_LADDERS = "SELECT ref, began_at FROM ladder WHERE topic = 'care' ORDER BY ref"
 ALERTS = {"silent": "设备很久没测到动静", "not_called": "还没报平安", "no_reply": "电话没人接",
           "curtain": "窗帘两天没拉开", "door": "没开门", "reported": "没开门", "whistle": "已经吹哨"}
@@ -100,10 +101,11 @@ class PlannedTest(KeptTest):
         kiosk.stop()
 
     def the_rota_is_kept(self, manager):
-        for monday, friday in ("2026-11-23", "小杜"), ("2026-11-30", "许站长"):
+        hours = "14:00–17:00 不开门 8:30–14:00 17:00–17:30" if IS_SHUT_ON_FRIDAY else "8:30–17:30"
+        for monday, friday in ("2026-11-23", hours + " 小杜"), ("2026-11-30", "8:30–17:30 许站长"):
             self.assertRegex(read_words(manager.client.get(LEDGER + "rota/" + monday)),
                              "17:30–次日 8:30 小杜 13900001111 .*周四 8:30–17:30 许站长 "
-                             ".*夜间电话.*周五 (14:00–17:00 不开门 )?8:30–17:30 " + friday)
+                             ".*夜间电话.*周五 " + friday)
 
     def the_planned_hours_are_foreseen(self, manager, day):
         monday = datetime.date.fromisoformat(day) + datetime.timedelta(7)
