@@ -1,7 +1,7 @@
 /* What a visitor agrees to, on a card. */
 #include "kiosk/screens/forms/flow.h"
 
-enum { CONSENT_LINES = 6, CONSENT_PAD = 24 };
+enum { CONSENT_LINES = 7, CONSENT_PAD = 24 };
 
 /* Whether a slip that says who it is from will come out at the counter. */
 static bool is_named_at_counter(const struct app *app)
@@ -43,7 +43,7 @@ bool consent_is_asked_aloud(const struct app *app)
     return kind != NULL && kind->visitors == 0;
 }
 
-/* Returns how many lines there are. The heading gives way to a further fact. */
+/* Returns how many lines there are. In large type, the heading gives way to a further fact. */
 static size_t consent_lines(const struct canvas *canvas, struct text_block out[CONSENT_LINES])
 {
     const struct style *style = &canvas->app->style;
@@ -52,10 +52,11 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
     bool is_tight = (is_wide || (canvas->has_keys && chrome_is_low(canvas))) && is_large;
     const char *order =
         is_named_at_counter(canvas->app) ? T(canvas, MSG_CONTACT_PRIVACY_ORDER) : NULL;
-    const char *lines[CONSENT_LINES] = {words.who, words.readers, words.provider,
-                                        order,     words.kept,    words.withdrawal};
+    const char *lines[] = {words.who, words.readers, words.provider,
+                           order,     words.kept,    words.withdrawal};
     size_t n = 0;
-    if (!is_tight && words.readers == NULL && words.provider == NULL && order == NULL) {
+    if (!is_large ||
+        (!is_tight && words.readers == NULL && words.provider == NULL && order == NULL)) {
         enum msg purpose =
             canvas->app->visit.draft.kind == DRAFT_CARD ? MSG_CARD_OFFER : MSG_CONTACT_PRIVACY;
         out[n++] = (struct text_block){.utf8 = T(canvas, purpose),
@@ -68,12 +69,12 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
         if (lines[i] == NULL) {
             continue;
         }
-        out[n++] = (struct text_block){
-            .utf8 = lines[i],
-            .type = (is_wide || is_large) && canvas->has_keys ? TYPE_SMALL : TYPE_BODY,
-            .role = ROLE_TEXT,
-            .ink = style->ink2,
-            .back = style->surface};
+        out[n++] =
+            (struct text_block){.utf8 = lines[i],
+                                .type = is_large && canvas->has_keys ? TYPE_SMALL : TYPE_BODY,
+                                .role = ROLE_TEXT,
+                                .ink = style->ink2,
+                                .back = style->surface};
     }
     return n;
 }

@@ -286,12 +286,10 @@ static int body_height(const struct canvas *canvas, struct box box)
     return column.y - box.y;
 }
 
-/* Large type in a wide window: whether the fields and the consent need more than half of it. */
-static bool is_cramped(const struct canvas *canvas, struct box box)
+/* In large type, the fields and the notice need more than half of a wide window. */
+static bool is_cramped(const struct style *style)
 {
-    const struct style *style = &canvas->app->style;
-    return style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE &&
-           body_height(canvas, box_column(box, 0, 2, style->margin_px)) - style->gap_px > box.h;
+    return style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE;
 }
 
 /* The digits, and in a wide window, where they stand beside the questions, the other ways
@@ -304,7 +302,7 @@ static void put_digits(const struct canvas *canvas, struct box *rest)
     bool has_none = style->orientation == LANDSCAPE && has_ways(canvas->app);
     int none_px = has_none ? style->inline_button_px + style->gap_px : 0;
     int between = style->orientation == PORTRAIT ? style->gap_px : 0;
-    int given_px = is_cramped(canvas, box) ? box.w / 10 : 0;
+    int given_px = is_cramped(style) ? box.w / 10 : 0;
     struct box pad = chrome_pad(canvas, &box, body_height(canvas, box) + between, none_px);
     box.w += box_cut_left(&pad, given_px).w;
     struct keys keys = phone_keys(canvas, canvas->app->visit.draft.contact.phone);
@@ -325,7 +323,7 @@ static bool has_room_for_steps(const struct canvas *canvas, struct box rest)
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     box.h -= style->steps_px;
     return style->orientation == PORTRAIT || !canvas->has_keys ||
-           (box.h - below_px >= input_digit_pad_least(&canvas->ui) && !is_cramped(canvas, box));
+           (box.h - below_px >= input_digit_pad_least(&canvas->ui) && !is_cramped(style));
 }
 
 /* Puts the steps and the digits, and returns the room for the column. */
