@@ -195,7 +195,7 @@ static void put_rating(const struct canvas *canvas, struct column *column)
             .label = T(canvas, (enum msg)(MSG_RATING_1 + i)),
         };
     }
-    bool is_large = canvas->app->visit.type_scale == SCALE_LARGE;
+    bool is_large = canvas->app->visit.type_scale == SCALE_LARGE && !chrome_is_low(canvas);
     column_question(column, T(canvas, MSG_TICKET_RATE), choices, TICKET_RATINGS, is_large ? 2 : 3);
 }
 
