@@ -393,12 +393,14 @@ requests:
       - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: "Which day?"}}
       - id: hospital
         kind: choice
+        class: personal
         required: true
         label: {zh: 去哪家医院, en: "Which hospital?"}
         options: [{id: first, name: {zh: 第一人民医院, en: First People's Hospital}}, {id: chinese, name: {zh: 中医院, en: Hospital of Chinese Medicine}}, {id: other, name: {zh: 别的医院, en: Another hospital}}]
       - {id: words, kind: text, required: true, max: 60, asked_if: hospital.other, label: {zh: 是哪家医院, en: "Which one?"}}
       - id: walk
         kind: choice
+        class: personal
         required: true
         label: {zh: 走路方便吗, en: "How well can you walk?"}
         options: [{id: yes, name: {zh: 能走, en: Can walk}}, {id: stick, name: {zh: 要扶着, en: With help}}, {id: wheelchair, name: {zh: 坐轮椅, en: Wheelchair}}]

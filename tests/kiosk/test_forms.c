@@ -436,6 +436,58 @@ static void test_large_type_has_one_row_at_the_foot(struct world *world)
     CHECK(has(world, "nav.large") && !has(world, "nav.theme"));
 }
 
+static void open_form(struct world *world, const char *id)
+{
+    CHECK(world_end(world));
+    app_act(&world->app, &(struct action){ACT_GO, SCREEN_REQUEST, id}, &(struct effects){0});
+}
+
+static void test_each_entrance_has_its_own_report(struct world *world)
+{
+    open_form(world, "property");
+    touch(world, "place.fangji place.3 place.2 field.what.light form.next contact.none submit");
+    open_form(world, "property");
+    touch(world, "place.fangji place.3 place.2 field.what.light");
+    CHECK(has(world, "join.1") && shows(world, "3 号楼 2 单元"));
+    open_form(world, "property");
+    touch(world, "place.fangji place.3 place.1 field.what.light");
+    CHECK(!has(world, "join.1") && has(world, "field.floor.more"));
+}
+
+static void test_a_door_is_typed(struct world *world)
+{
+    CHECK(world_end(world));
+    world_publish_changed(world, "kiosk-config", "estate", "fangji",
+                          "{\"buildings\":[{\"first\":1,\"last\":12,\"typed_doors\":true}]}");
+    open_form(world, "home-repair");
+    touch(world, "item.go field.what.tap form.next place.fangji place.3 place.2 key.0 form.next");
+    CHECK(shows(world, "请输门牌号"));
+    touch(world, "key.delete key.2 place.other");
+    CHECK(!shows(world, "2 室") && shows(world, "到哪里"));
+    touch(world, "place.again place.fangji place.3 place.no_unit");
+    world_type(world, "7731234567890", SCANNER_GAP_MS);
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    CHECK_STR(app_screen_name(&world->app), "scan");
+    world->app.visit.scan.news = SCAN_NOTHING;
+    world->app.is_stale = true;
+    world_wait(world, 1000);
+    type(world, "201");
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    world_wait(world, 1000);
+    type(world, "13900004444");
+    touch(world, "contact.agree sharing.no");
+    CHECK(shows(world, "纺机新村 3 号楼 201 室"));
+}
+
+/* A card presets the ordinary consent in this way. */
+static void test_health_has_a_separate_consent(struct world *world)
+{
+    open_form(world, "escort");
+    touch(world, "item.go");
+    world->app.visit.draft.contact.has_agreed = true;
+    touch(world, "field.day.3 field.agree field.hospital.first");
+}
+
 int main(void)
 {
     static struct world world;
@@ -463,6 +515,9 @@ int main(void)
     world_open(&called, "kiosk-config", &world_measure, 1080, 1920);
     test_times_follow_the_contact(&called);
     test_a_call_keeps_the_promise(&called);
+    test_each_entrance_has_its_own_report(&called);
+    test_health_has_a_separate_consent(&called);
+    test_a_door_is_typed(&called);
     world_close(&called);
     return check_done();
 }

@@ -243,7 +243,9 @@ enum ending { ENDS_IN_ENTER, ENDS_IN_TAB, ENDS_SILENTLY };
  * would be a stranger's phone. */
 static bool fits(struct app *app, int n)
 {
-    int max = app_screen(app)->digits_max;
+    enum screen_id screen = app_location(app)->screen;
+    bool is_door = (screen == SCREEN_FORM || screen == SCREEN_NOTIFY) && !typing_is_on(app);
+    int max = is_door ? DRAFT_DOOR_DIGITS : app_screen(app)->digits_max;
     return ring_has_input(app) && (max == 0 || n <= max);
 }
 

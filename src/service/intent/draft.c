@@ -22,7 +22,7 @@ void draft_begin_request(struct draft *draft, const struct request_kind *kind)
 {
     draft_begin(draft, DRAFT_REQUEST, kind->id);
     /* Whoever rang is asked aloud by the member who notes it down. */
-    draft->contact.has_agreed = kind->visitors == 0;
+    draft->allows_sensitive = draft->contact.has_agreed = kind->visitors == 0;
     draft_note_questions(draft, kind);
 }
 
@@ -37,7 +37,7 @@ static bool is_home_complete(const struct draft_place *place, enum place_scope s
     if (place->estate[0] == '\0' || place->building == 0) {
         return false;
     }
-    return scope != PLACE_DOOR || place->is_house || place->room[0] != '\0';
+    return scope != PLACE_DOOR || place->is_house || place->room[strspn(place->room, "0")] != '\0';
 }
 
 bool place_is_complete(const struct draft_place *place, enum place_scope scope)

@@ -24,6 +24,7 @@ enum {
     DRAFT_CHILDREN_SIZE = DRAFT_CHILDREN_MAX * (DRAFT_NAME_SIZE + 3),
     DRAFT_PHONE_DIGITS = PHONE_DIGITS,
     DRAFT_ROOM_SIZE = 8,
+    DRAFT_DOOR_DIGITS = 5,
     DRAFT_PLACE_POINTS = 40,
     DRAFT_HALFDAYS_MAX = 64,
     DRAFT_OPTIONS_MAX = 64,
@@ -121,9 +122,10 @@ struct draft {
     /* ---- REQUEST: the form that the answers are to ---- */
     uint64_t questions; /* draft_questions */
     struct draft_question asked[DRAFT_ANSWERS_MAX];
-    int32_t erase_days; /* as they were told */
-    int resume;         /* 1 + the field that the form goes on with; 0: where it stands */
-    bool has_declined;  /* to answer what is personal, which is not asked then */
+    int32_t erase_days;    /* as they were told */
+    int resume;            /* 1 + the field that the form goes on with; 0: where it stands */
+    bool has_declined;     /* to answer what is personal, which is not asked then */
+    bool allows_sensitive; /* She has agreed on the consent page, for which no card stands in. */
     struct answered_posting posting;
     struct consent_answers readers;
     /* ---- BOOKING ---- */

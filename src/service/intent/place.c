@@ -1,4 +1,4 @@
-/* Places as the spots of sightings: road/ROAD/LANDMARK/SIDE, estate/ESTATE/BUILDING,
+/* Places as the spots of sightings: road/ROAD/LANDMARK/SIDE, estate/ESTATE/BUILDING[/UNIT],
  * plan/STATION/POINT.
  */
 #include <stdio.h>
@@ -23,6 +23,9 @@ void place_to_spot(const struct draft_place *place, char out[SPOT_SIZE])
                  place->side);
     } else if (place->way == PLACE_WAY_PLAN) {
         snprintf(out, SPOT_SIZE, "plan/%s/%.40s", place->station, place->point);
+    } else if (place->unit != 0) {
+        (void)snprintf(out, SPOT_SIZE, "estate/%.40s/%d/%d", place->estate, (int)place->building,
+                       (int)place->unit);
     } else {
         snprintf(out, SPOT_SIZE, "estate/%.40s/%d", place->estate, (int)place->building);
     }
@@ -33,19 +36,19 @@ bool place_from_spot(const char *spot, struct draft_place *out)
     char way[SPOT_SIZE];
     char *whole = str_copy(way, sizeof way, spot) ? strchr(way, '/') : NULL;
     char *part = whole ? strchr(whole + 1, '/') : NULL;
-    int64_t building = 0;
+    int64_t building = 0, unit = 0;
     if (!part) {
         return false;
     }
     *whole++ = *part++ = '\0';
+    char *detail = strchr(part, '/');
+    if (detail) {
+        *detail++ = '\0';
+    }
     *out = (struct draft_place){.way = PLACE_WAY_HOME};
     if (str_equal(way, "road")) {
         out->way = PLACE_WAY_STREET;
-        char *side = strchr(part, '/');
-        if (side) {
-            *side++ = '\0';
-            (void)str_copy(out->side, sizeof out->side, side);
-        }
+        (void)str_copy(out->side, sizeof out->side, detail ? detail : "");
         return str_copy(out->road, sizeof out->road, whole) &&
                str_copy(out->landmark, sizeof out->landmark, part);
     }
@@ -54,7 +57,9 @@ bool place_from_spot(const char *spot, struct draft_place *out)
         return str_copy(out->station, sizeof out->station, whole) &&
                str_copy(out->point, sizeof out->point, part);
     }
-    bool is_good = str_equal(way, "estate") && str_to_int(part, 1, INT16_MAX, &building);
+    bool is_good = str_equal(way, "estate") && str_to_int(part, 1, INT16_MAX, &building) &&
+                   (!detail || str_to_int(detail, 1, INT16_MAX, &unit));
+    out->unit = (int32_t)unit;
     out->building = (int32_t)building;
     return is_good && str_copy(out->estate, sizeof out->estate, whole);
 }
@@ -86,6 +91,9 @@ bool place_is_near(const struct draft_place *a, const struct draft_place *b,
         const struct plan_point *p = place_point(a, catalogue), *q = place_point(b, catalogue);
         return p && q && abs(p->at.x - q->at.x) <= NEAR_PERMILLE &&
                abs(p->at.y - q->at.y) <= NEAR_PERMILLE;
+    }
+    if (a->unit != 0 && b->unit != 0 && (a->unit != b->unit || a->building != b->building)) {
+        return false; /* Each entrance has its own stairs. */
     }
     return str_equal(a->estate, b->estate) && abs(a->building - b->building) <= 1;
 }

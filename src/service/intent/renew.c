@@ -212,7 +212,7 @@ int draft_renew(struct draft *draft, const struct request_kind *kind,
         }
     }
     if (old.contact.has_agreed && asks_for_more(&old, kind)) {
-        draft->contact.has_agreed = false;
+        draft->allows_sensitive = draft->contact.has_agreed = false;
         again = 0;
     }
     keys_wipe(&old, sizeof old);

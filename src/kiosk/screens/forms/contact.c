@@ -387,11 +387,13 @@ static bool has_low_keys(const struct canvas *canvas)
     return canvas->has_keys && chrome_is_low(canvas);
 }
 
-/* If the earlier details are all that is needed, the button also gives the consent, and says so. */
+/* If the earlier details are all that is needed, the button also gives the consent, and says so. A
+ * guardian agrees with a tap of her own. */
 static struct button memo_button(const struct canvas *canvas, struct draft_contact memo)
 {
     memo.has_agreed = true;
-    bool agrees = draft_contact_is_complete(&memo, draft_policy(canvas->app));
+    bool agrees = draft_contact_is_complete(&memo, draft_policy(canvas->app)) &&
+                  !draft_is_for_children(&canvas->app->visit.draft, canvas->app->setup.catalogue);
     enum msg label = agrees ? MSG_MEMO_AGREE_STILL : MSG_MEMO_STILL;
     const char *bare = T(canvas, agrees ? MSG_MEMO_AGREE : MSG_MEMO_AS_BEFORE);
     const char *part = memo.phone[0] != '\0' ? phone_masked(canvas->arena, memo.phone)

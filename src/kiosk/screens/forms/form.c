@@ -490,7 +490,9 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
     const struct request_kind *kind = kind_of(app);
     size_t index = form_page_shown(app, kind).field;
     struct draft_answer *answer = &app->visit.draft.answers[index];
-    if (kind->fields[index].kind == FIELD_PLACE) {
+    if (code == EVENT_KEY_ENTER && find_door(app) != NULL) {
+        go_on(app, kind, index);
+    } else if (kind->fields[index].kind == FIELD_PLACE) {
         place_key(&answer->place, code);
     } else {
         text_type(answer->text, DRAFT_TEXT_SIZE, (size_t)field_text_most(&kind->fields[index]),

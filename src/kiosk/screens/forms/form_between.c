@@ -118,10 +118,11 @@ bool form_between_act(struct app *app, const struct request_kind *kind, const st
         return true;
     }
     if (is_consent && action->kind == ACT_AGREE) {
-        draft->contact.has_agreed = true;
+        draft->allows_sensitive = draft->contact.has_agreed = true;
         draft->has_declined = false;
     } else if (is_consent && action->kind == ACT_NEXT && can_decline(draft, kind)) {
-        draft->contact.has_agreed = false;
+        draft->allows_sensitive = false;
+        draft->contact.has_agreed = draft->card.is_used; /* Its review asks. */
         draft->has_declined = true;
     } else if (is_consent || action->kind != ACT_NEXT) {
         return false;

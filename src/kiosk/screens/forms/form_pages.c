@@ -86,7 +86,7 @@ static bool find_page(const struct draft *draft, const struct request_kind *kind
            !(asking == ASKS_ALL ? is_to_ask(draft, kind, i) : draft_is_missing(draft, kind, i))) {
         i++;
     }
-    bool needs_consent = !draft->contact.has_agreed && i < n && is_sensitive(&kind->fields[i]);
+    bool needs_consent = !draft->allows_sensitive && i < n && is_sensitive(&kind->fields[i]);
     *out = (struct form_page){needs_consent ? PAGE_CONSENT : PAGE_QUESTION, i};
     return i < n;
 }

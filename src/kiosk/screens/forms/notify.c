@@ -239,7 +239,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
-    if (types(app) || types_door(app)) {
+    if (code == EVENT_KEY_ENTER && types_door(app)) {
+        (void)choose_neighbour(app, &app->visit.draft.home);
+    } else if (types(app) || types_door(app)) {
         place_key(&app->visit.draft.home, code);
     }
 }

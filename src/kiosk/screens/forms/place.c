@@ -382,11 +382,10 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
 
 void place_key(struct draft_place *place, uint32_t code)
 {
-    enum { DOOR_DIGITS = 5 };
     if (place->is_in_words) {
         text_type(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
     } else {
-        digits_type(place->room, DOOR_DIGITS, code);
+        digits_type(place->room, DRAFT_DOOR_DIGITS, code);
     }
 }
 
@@ -449,6 +448,7 @@ static void choose_part(const struct app *app, struct draft_place *place,
         choose_landmark(app, place, action->ref, (size_t)number);
         break;
     case PART_WORDS:
+        wipe_memory(place->room, sizeof place->room);
         place->is_in_words = true;
         break;
     }

@@ -451,7 +451,7 @@ static const char *submit_label(const struct canvas *canvas)
         return T(canvas, MSG_RESULT_SENDING);
     }
     if (app->visit.draft.kind == DRAFT_REQUEST) {
-        return T(canvas, app->visit.draft.card.is_used ? MSG_CARD_SUBMIT : MSG_REVIEW_SUBMIT);
+        return T(canvas, MSG_REVIEW_SUBMIT);
     }
     if (mark_of(app) == SESSION_WAITING) {
         return T(canvas, MSG_REVIEW_SUBMIT_WAIT);
@@ -479,7 +479,8 @@ static void view(const struct app *app, struct canvas *canvas)
                 .action = {.kind = ACT_SUBMIT},
                 .state = app->visit.submission.state == SUBMISSION_SENT ? TAP_BUSY : TAP_NORMAL,
                 .is_submit = true},
-        .label = submit_label(canvas),
+        .label = app->visit.draft.card.is_used ? TF(canvas, MSG_CARD_AGREE_TO, submit_label(canvas))
+                                               : submit_label(canvas),
         .icon = "send",
         .kind = BUTTON_FILLED,
     };
