@@ -274,7 +274,8 @@ static void test_a_loan_asks_only_for_consent(struct stage *s, const char *card)
     code_show(&(struct code){.kind = CODE_THING, .body = "CHAIR0001"}, label);
     come(s, card);
     scan(s, label);
-    go(s, "submit contact.agree submit");
+    CHECK(shows(s, "同意，借走") && shows(s, "天后自动删除"));
+    go(s, "submit");
     CHECK_STR(screen(s), "lent");
     CHECK(last_ticket_has(s, "13800000001") && !last_ticket_has(s, "301"));
 }

@@ -485,7 +485,7 @@ static void test_health_has_a_separate_consent(struct world *world)
     open_form(world, "escort");
     touch(world, "item.go");
     world->app.visit.draft.contact.has_agreed = true;
-    touch(world, "field.day.3 field.agree field.hospital.first");
+    touch(world, "field.day.7 field.agree field.hospital.first");
 }
 
 int main(void)
