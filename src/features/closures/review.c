@@ -291,7 +291,10 @@ bool closures_show_review(struct ledger_call *call)
         return false;
     }
     closure.from = closure.from > call->now ? closure.from : call->now - call->now % MINUTE_S;
-    ledger_form(call, MSG_CLOSURE_TITLE, make_path(call, call->args[0]));
+    /* A change shares the draft of the form before it, so that publishing discards that too. */
+    ledger_form(call, MSG_CLOSURE_TITLE,
+                call->args[3][0] != '\0' ? LP(call, "closures/other/%s", call->args[3])
+                                         : make_path(call, call->args[0]));
     ledger_title(call, closures_say(&closure, call->lang, call->arena), NULL);
     put_tab(call, "away", MSG_CLOSURE_AWAY);
     put_tab(call, "shut", MSG_KEY_CLOSURE_SHUT);

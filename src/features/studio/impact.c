@@ -7,7 +7,6 @@
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/services.h"
-#include "core/content/catalogue/swallowed.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/known_keys.h"
@@ -15,31 +14,7 @@
 #include "core/store/internal.h"
 #include "features/escalation/content.h"
 #include "features/publishing/leftover.h"
-
-struct survey {
-    const struct studio *studio;
-    struct store *store;
-    const struct catalogue *before, *after;
-    struct arena *arena;
-    enum lang lang;
-    const struct impact_note **tail;
-};
-
-#define SAY(survey, ...) text_fmt((survey)->arena, (survey)->lang, __VA_ARGS__)
-
-static void add_note(struct survey *survey, const char *label, const char *line)
-{
-    struct impact_note *note = arena_alloc(survey->arena, sizeof *note);
-    *note = (struct impact_note){label, line, NULL};
-    *survey->tail = note;
-    survey->tail = &note->next;
-}
-
-static const char *join(const struct survey *survey, const char *list, const char *more)
-{
-    return list == NULL ? more
-                        : text_join(survey->arena, survey->lang, (const char *[]){list, more}, 2);
-}
+#include "features/studio/survey.h"
 
 static bool is_form(const struct thing *thing)
 {
@@ -355,38 +330,6 @@ static void note_kept_hours(struct survey *survey)
     }
 }
 
-/* ---- closures and duties ---- */
-
-static void note_closures(struct survey *survey)
-{
-    const struct swallowed *one = swallowed_list(
-        survey->before, survey->after, survey->studio->station, survey->studio->now, survey->arena);
-    for (; one != NULL; one = one->next) {
-        add_note(survey, swallowed_say(one, survey->lang, survey->arena),
-                 text_get(survey->lang,
-                          one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY : MSG_CLOSURE_SWALLOWS_SESSION));
-    }
-}
-
-static void note_former_phones(struct survey *survey)
-{
-    const struct station *was = catalogue_find_station(survey->before, survey->studio->station);
-    const struct station *now = catalogue_find_station(survey->after, survey->studio->station);
-    const char *names = NULL;
-    for (size_t i = 0; was != NULL && now != NULL && i < survey->after->duties_len; i++) {
-        const struct duty *duty = &survey->after->duties[i];
-        if (str_equal(duty->station, now->id) && !duty_is_over(duty, survey->studio->now) &&
-            (str_equal(duty->phone, was->phone) || str_equal(duty->phone, was->night_phone)) &&
-            !str_equal(duty->phone, now->phone) && !str_equal(duty->phone, now->night_phone)) {
-            names = join(survey, names, text_in(duty->name, survey->lang));
-        }
-    }
-    if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_ROTA_OLD_NUMBER, names),
-                 text_get(survey->lang, MSG_ROTA_OLD_NUMBER_LINE));
-    }
-}
-
 /* ---- tiles ---- */
 
 static const struct request_kind *find_form(const struct catalogue *catalogue,
@@ -507,7 +450,6 @@ static void note_rules(struct survey *survey)
     }
     note_promises(survey);
     note_tiles(survey);
-    note_former_phones(survey);
     if (edits_station(survey->studio, "week")) {
         note_stranded_requests(survey);
         note_kiosks(survey, "week", MSG_HOURS_OLDER_LINE);
@@ -556,9 +498,9 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
             note_shut_sessions(&survey);
             note_kept_hours(&survey);
         }
-        if ((kinds & (KIND(SERIES) | KIND(CHANGE) | KIND(DUTY))) != 0 &&
+        if ((kinds & (KIND(SERIES) | KIND(CHANGE) | KIND(STATION) | KIND(DUTY))) != 0 &&
             studio->problems[survey.lang].errors == 0) {
-            note_closures(&survey);
+            survey_note_presence(&survey);
         }
         if ((kinds & KIND(ESTATE)) != 0 && studio->problems[survey.lang].errors == 0) {
             note_buildings(&survey);

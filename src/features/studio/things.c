@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/during.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/i18n/opening_words.h"
@@ -462,7 +463,8 @@ static size_t put_sessions(struct maker *maker, const struct series *series)
         struct session_plan plan;
         session_id_make(series->id, ref.day, -1, id);
         const json_t *seats = json_object_get(studio->seats, id);
-        if (!catalogue_plan_session(&studio->catalogue, series, &ref, &plan) || plan.is_withdrawn ||
+        if (!catalogue_plan_session(&studio->catalogue, series, &ref, &plan) ||
+            (plan.is_withdrawn && !during_is_movable(&studio->catalogue, id, &plan)) ||
             plan.ends_at <= studio->now || json_integer_value(seats) < 0) {
             continue;
         }

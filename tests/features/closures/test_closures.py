@@ -225,6 +225,7 @@ class Closures(PageTest):
         expect(self.take_shift(self.open_shift(13, 1)), "电话是 13900001111")
         self.assertNotIn("用完了", text(expect(self.client.get("/counter"), "另排的班除外")))
         self.assertNotIn("1月14日 周四 没人", text(self.change_closure("1月15日")))
+        self.assertNotIn("没写完", text(expect(self.client.get("/counter"), "1月15日")))
         self.kiosk.wait(lambda tree: "1月15日 周五 没人值班" in tree.text(), "the longer closure")
         self.restart_at(13, 10)
         self.assertIn("就在这里等", self.tap("nav.call").text())
@@ -258,8 +259,9 @@ class Closures(PageTest):
             "SELECT id FROM content WHERE kind = 'notice' AND body LIKE '%01-18%'")
         expect(client.get("/counter/content/notice/edit/" + notice["id"]), "closure.next")
         review = submit(client, client.get("/counter/content/duty/new"), 'name="f.name',
-                        {"f.name": "陈姐", "f.dates": "1月14日", "do": "publish"})
+                        {"f.name": "陈姐", "f.dates": "1月14日、1月23日", "do": "publish"})
         self.assertRegex(text(review), "陈姐（1月14日 周四）赶上了")
+        expect(review, "陈姐在1月23日 周六的班没有钟点")
         self.hub.stop()
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
 

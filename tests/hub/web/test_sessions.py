@@ -95,7 +95,7 @@ class Sessions(Station):
         self.old_page = self.officer.get(LIST + "/move/" + self.session)
         self.assertRegex(words(self.old_page), r"打电话\s+2 ")
         for values, said in (({}, "还没有改"), ({"date": self.after(-30)}, "已经过了"),
-                             ({"date": self.after(400)}, "一年以内"), ({"date": "x"}, "一年以内"),
+                             ({"date": self.after(400)}, "一年以内"), ({"date": "x"}, "没看懂"),
                              ({"day": self.after(1), "note": "打 13800000021"}, "不要写电话"),
                              ({"date": self.after(7)}, "已经有一场了"),
                              ({"text": "长" * 21}, "太长了")):

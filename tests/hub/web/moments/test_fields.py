@@ -14,7 +14,8 @@ from paths import ROOT
 TABLE = pathlib.Path(__file__).with_name("spellings.tsv").read_text("utf-8")
 ROWS = [line.split("\t") for line in TABLE.splitlines() if not line.startswith("#")]
 REFUSAL = re.compile("没看懂|没有“[^”]*”这|分不清|下午还是凌晨|星期对不上")
-SKIPPED = re.compile(r"lang=|\.(xlsx|csv|ics|pdf|png|webp|svg)|/(guide|figures|retire|copy|photo)\b")
+SKIPPED = re.compile(r"lang=|\.(xlsx|csv|ics|pdf|png|webp|svg)"
+                     r"|/(guide|figures|retire|copy|photo)\b")
 # These choices make a form read its date or time.
 CHOICES = {"date": "own", "when": "later"}
 # The reason for a move is too long, so that the session stays where it is.
@@ -67,12 +68,14 @@ class Fields(PageTest):
         print(len(fields), "fields")
         self.assertLessEqual({"ledger/closures", "ledger/rota", "content/series", "sessions/move",
                               "admin/log", "requests"}, {page for page, _ in fields})
-        # All forms are read first, because a form shows a refused answer again.
-        forms = [(*one, *self.read_form(head, *one[:2])) for one in fields.values()]
-        for n, (link, name, kind, form, values) in enumerate(forms):
+        for n, (link, name, kind) in enumerate(fields.values()):
             rows = [row for row in ROWS if kind.startswith(row[0])]
             with self.subTest(link=link, name=name):
-                for _, typed, meant in rows[n % STRIDE::STRIDE]:
+                form, values = self.read_form(head, link, name)
+                # The refused rows come first, so that none stays in the draft of the form.
+                for _, typed, meant in reversed(rows[n % STRIDE::STRIDE]):
+                    if "/edit/" in link:  # Saving has made the last form out of date.
+                        form, values = self.read_form(head, link, name)
                     answer = head.submit(form, {**values, name: typed})
                     self.assertLess(answer.status, 500)
                     self.assertEqual(bool(REFUSAL.search(answer.text)), meant[0] == "!", typed)

@@ -1,0 +1,36 @@
+/* What the files that describe a draft's impact share. Private to this folder. */
+#ifndef FEATURES_STUDIO_SURVEY_H
+#define FEATURES_STUDIO_SURVEY_H
+
+#include "core/i18n/text.h"
+#include "features/studio/impact.h"
+
+struct survey {
+    const struct studio *studio;
+    struct store *store;
+    const struct catalogue *before, *after;
+    struct arena *arena;
+    enum lang lang;
+    const struct impact_note **tail;
+};
+
+#define SAY(survey, ...) text_fmt((survey)->arena, (survey)->lang, __VA_ARGS__)
+
+static inline void add_note(struct survey *survey, const char *label, const char *line)
+{
+    struct impact_note *note = arena_alloc(survey->arena, sizeof *note);
+    *note = (struct impact_note){label, line, NULL};
+    *survey->tail = note;
+    survey->tail = &note->next;
+}
+
+static inline const char *join(const struct survey *survey, const char *list, const char *more)
+{
+    return list == NULL ? more
+                        : text_join(survey->arena, survey->lang, (const char *[]){list, more}, 2);
+}
+
+/* Notes the duties and sessions that would not count, and the duties that keep a former phone. */
+void survey_note_presence(struct survey *survey);
+
+#endif
