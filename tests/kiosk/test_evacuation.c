@@ -203,6 +203,24 @@ static void test_many_forgotten_alarms(struct world *world, struct arena *arena)
     CHECK_STR(ringing != NULL ? ringing->id : "", newest);
 }
 
+static void test_a_short_response_fills_a_tall_screen(struct world *world)
+{
+    world_open(world, "kiosk-config", &world_measure, 1080, 1920);
+    (void)submit(world, OP_RESPOND,
+                 "{\"by\":\"officer\",\"station\":\"demo\",\"ref\":\"\",\"word\":\"cold-snap\"}");
+    world_wait(world, 1000L * 10 * MINUTE_S);
+    const struct draw_list *list = app_frame(&world->app);
+    int bottom = 0;
+    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+         cmd = draw_next_node(list, cmd)) {
+        if (strstr(cmd->node.name, text_get(LANG_ZH, MSG_CARE_RESPONSE_DANGER)) != NULL) {
+            bottom = cmd->box.y + cmd->box.h;
+        }
+    }
+    CHECK(bottom > 1920 * 2 / 3);
+    world_close(world);
+}
+
 int main(void)
 {
     struct world *world = xalloc(sizeof *world);
@@ -219,6 +237,7 @@ int main(void)
     test_many_forgotten_alarms(world, &arena);
     arena_fini(&arena);
     world_close(world);
+    test_a_short_response_fills_a_tall_screen(world);
     free(world);
     return check_done();
 }

@@ -151,7 +151,8 @@ static struct box natural(struct box box)
     return (struct box){box.x, box.y, box.w, 0};
 }
 
-static void put_response(const struct canvas *canvas, struct box box)
+/* Returns whether everything had room. */
+static bool put_response(const struct canvas *canvas, struct box box)
 {
     const struct alert *alert = &canvas->app->model.alert;
     const struct ui *ui = &canvas->ui;
@@ -192,12 +193,37 @@ static void put_response(const struct canvas *canvas, struct box box)
     if (n < ROWS_MAX) {
         rows[n++] = (struct row){.icon = "medkit", .title = T(canvas, MSG_CARE_RESPONSE_DANGER)};
     }
+    size_t all = n;
     while (n > 0 && widget_rows(&dry, natural(box), ROWS_CARD, rows, n) > box.h) {
         n--;
     }
     if (n > 0) {
         widget_rows(ui, natural(box), ROWS_CARD, rows, n);
     }
+    return n == all && steps.n == alert->response->steps_len;
+}
+
+/* It is read from afar, so a tall screen shows it as large as the whole of it fits. */
+static void fill_with_response(const struct canvas *canvas, struct box box)
+{
+    enum { MOST_PERCENT = 150, STEP_PERCENT = 10 };
+    const struct style *usual = canvas->ui.style;
+    struct style style;
+    struct canvas large = *canvas;
+    large.ui.style = &style;
+    for (int percent = MOST_PERCENT; usual->orientation == PORTRAIT && percent > 100;
+         percent -= STEP_PERCENT) {
+        style_init(
+            &style, usual->theme, usual->audience, usual->type_scale,
+            &(struct panel){usual->width_px * percent / 100, usual->height_px * percent / 100, 0});
+        struct canvas dry = large;
+        dry.ui = widget_dry(&large.ui);
+        if (style.type[TYPE_SMALL].px > usual->type[TYPE_SMALL].px && put_response(&dry, box)) {
+            (void)put_response(&large, box);
+            return;
+        }
+    }
+    (void)put_response(canvas, box);
 }
 
 void alert_put(const struct canvas *canvas, struct box box)
@@ -219,7 +245,7 @@ void alert_put(const struct canvas *canvas, struct box box)
         struct sos_panel panel = ringing_panel(canvas);
         sos_panel_put(canvas, box, &panel);
     } else {
-        put_response(canvas, box);
+        fill_with_response(canvas, box);
     }
 }
 
