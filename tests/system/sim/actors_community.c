@@ -200,23 +200,41 @@ static void visit(struct scene *scene)
     const char *result = results[rng_range(scene->rng, 0, sizeof results / sizeof results[0] - 1)];
     char members[MEMBERS_SIZE];
     day_number today = day_of_instant(WORLD_START_S + scene->world->now_ms / 1000);
+    struct rng rng = rng_fork(scene->rng, 2);
+    bool is_away = rng_chance(&rng, 500);
     snprintf(members, sizeof members,
-             "\"person\":\"%s\",\"way\":\"%s\",\"result\":\"%s\",\"day\":%d", scene->found[0],
-             str_equal(result, "unanswered") ? "call" : "visit", result,
-             today - (int)rng_chance(scene->rng, 250));
+             "\"person\":\"%s\",\"way\":\"%s\",\"result\":\"%s\",\"day\":%d%s", scene->found[0],
+             str_equal(result, "unanswered") ? "call" : "visit",
+             is_away && str_equal(result, "hospital") ? "away" : result,
+             today - (int)rng_chance(scene->rng, 250),
+             is_away && str_equal(result, "phoned") ? ",\"exact\":\"elsewhere\"" : "");
     work(scene, (struct saying){.kind = OP_CARE_ENTER,
                                 .members = members,
                                 .is_named = rng_chance(scene->rng, 500)});
 }
 
-static void check_in_response(struct scene *scene)
+/* Kiosks up to version 0.6 send no `exact`. The switch decides how long an evacuation lasts. */
+static void check_in_response(struct scene scene)
 {
-    static const char *const words[] = {"unreached", "unreached", "reached", "moved"};
-    char members[MEMBERS_SIZE];
+    static const char *const words[][2] = {{"unreached", "unreached"}, {"unreached", "unreached"},
+                                           {"reached", "reached"},     {"reached", "elsewhere"},
+                                           {"moved", "evacuated"},     {"moved", "evacuated"}};
+    const char *const *word = words[rng_range(scene.rng, 0, sizeof words / sizeof words[0] - 1)];
+    struct rng rng = rng_fork(scene.rng, 2);
+    char members[MEMBERS_SIZE], exact[32] = "";
+    if (rng_chance(&rng, 750)) {
+        snprintf(exact, sizeof exact, ",\"exact\":\"%s\"", word[1]);
+    }
     snprintf(members, sizeof members,
-             "\"station\":\"demo\",\"ref\":\"%s\",\"word\":\"%s\",\"case\":1", scene->found[0],
-             words[rng_range(scene->rng, 0, 3)]);
-    work(scene, (struct saying){.kind = OP_REACH, .members = members});
+             "\"station\":\"demo\",\"ref\":\"%s\",\"word\":\"%s\",\"case\":1%s", scene.found[0],
+             word[0], exact);
+    work(&scene, (struct saying){.kind = OP_REACH, .members = members});
+    scene.rng = &rng;
+    if (rng_chance(&rng, 500)) {
+        snprintf(members, sizeof members, "\"station\":\"demo\",\"ref\":\"\",\"word\":\"%s\"",
+                 rng_chance(&rng, 600) ? "cold" : "");
+        work(&scene, (struct saying){.kind = OP_RESPOND, .members = members});
+    }
 }
 
 static void act_on_files(struct scene *scene)
@@ -234,7 +252,7 @@ static void act_on_files(struct scene *scene)
         snprintf(members, sizeof members, "\"person\":\"%s\",\"care\":\"ring\"", scene->found[0]);
         work(scene, (struct saying){.kind = OP_CARE_BEGIN, .members = members});
     } else if (dice < 12) {
-        check_in_response(scene);
+        check_in_response(*scene);
     } else if (dice < 60) {
         visit(scene);
     } else if (dice < 80) {

@@ -98,7 +98,8 @@ static const struct subject subjects[] = {
     OF_STATION("care files", "SELECT person || ' ' || steward || ' ' || closed_at FROM care_file",
                "station"),
     OF_STATION("care visits",
-               "SELECT id || ' ' || day || ' ' || result || ' ' || undone FROM care_entry e",
+               "SELECT id || ' ' || day || ' ' || result || ' ' || undone || ' ' || back_on"
+               " FROM care_entry e",
                "(SELECT f.station FROM care_file f WHERE f.person = e.person)"),
     {"its pools",
      "SELECT session || ' ' || granted || ' ' || returned || ' ' || drawn || ' ' || recall"

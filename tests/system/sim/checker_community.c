@@ -135,7 +135,8 @@ static void check_visits(struct world *world, struct db *db)
                    "SELECT " ID ", o.kiosk" ACCEPTED("'care_enter'") IS_UNTOLD
                    " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.id = " ID
                    " AND (e.person, e.result, e.day) ="
-                   " (" PERSON ", o.body ->> 'result', o.body ->> 'day'))",
+                   " (" PERSON ", coalesce(o.body ->> 'exact', o.body ->> 'result'),"
+                   " o.body ->> 'day'))",
                    "a visit is lost");
     expect_no_rows(world, db,
                    "SELECT id, person FROM care_entry"

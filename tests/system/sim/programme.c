@@ -117,7 +117,9 @@ static void put_care(struct buf *out, bool has_cases)
 /* For community.h. A claim lapses soon enough to be seen. */
 static void put_community(struct buf *out, bool has_cases)
 {
-    put_row(out, "emergency", "alarms", "\"station\":\"demo\",\"neighbours\":[\"west\"]");
+    put_row(out, "emergency", "alarms",
+            "\"station\":\"demo\",\"neighbours\":[\"west\"],"
+            "\"responses\":[{\"id\":\"cold\",\"name\":\"Cold\",\"steps\":[\"Keep warm\"]}]");
     put_row(
         out, "sensor", "smoke",
         "\"events\":[{\"id\":\"smoke\",\"name\":\"Smoke\",\"field\":\"smoke\",\"means\":\"alarm\"}]");

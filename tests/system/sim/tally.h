@@ -40,6 +40,9 @@
     X(STRIKES, "texts struck", "kind = 'strike' AND code = 'accepted'")                            \
     X(PHOTOS_REMOVED, "photos removed", "kind = 'photo_remove' AND code = 'accepted'")             \
     X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
+    X(EVACUATED, "evacuations", "n IN (SELECT op FROM care_entry WHERE result = 'evacuated')")     \
+    X(ELSEWHERE, "contacts elsewhere",                                                             \
+      "n IN (SELECT op FROM care_entry WHERE result = 'elsewhere')")                               \
     X(CURTAINS, "histories with a shut curtain", "0")                                              \
     X(UNCALLED, "with an unmade daily call", "0")                                                  \
     X(SILENCES, "with a silent sensor", "0")                                                       \
