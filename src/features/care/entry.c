@@ -186,16 +186,17 @@ void care_limit_evacuations(struct store *store, const char *station, instant si
 {
 #define CHANGING                                                                                   \
     " WHERE result = 'evacuated' AND person IN(SELECT person FROM care_file WHERE station = ?1)"   \
-    " AND (back_on = 0 AND at < ?2 OR back_on <> 0 AND at >= ?2)"
+    " AND day >= ?3 AND (back_on = 0 AND at < ?2 OR back_on <> 0 AND at >= ?2)"
+    int64_t first_day = last_day - CARE_EVACUATED_DAYS; /* Earlier ones have run out. */
     struct query *query = db_query(store->db, "SELECT id FROM care_entry" CHANGING " ORDER BY turn",
-                                   "si", station, since);
+                                   "sii", station, since, first_day);
     while (query_next(query)) {
         feed_mark(store, "care_entry", query_text(query, 0));
     }
     db_run(store->db,
-           "UPDATE care_entry SET back_on = CASE WHEN at >= ?2 THEN 0 WHEN day > ?3 THEN day"
-           " ELSE ?3 END" CHANGING,
-           "sii", station, since, (int64_t)last_day);
+           "UPDATE care_entry SET back_on = CASE WHEN at >= ?2 THEN 0 WHEN day > ?4 THEN day"
+           " ELSE ?4 END" CHANGING,
+           "siii", station, since, first_day, (int64_t)last_day);
 }
 
 /* ---- undo ---- */

@@ -43,6 +43,9 @@ struct care_case_words care_describe_case(struct ledger_call *call, const struct
             struct care_follow_up failed = care_describe_follow_up(call, one, CARE_CONCERN_FAILED);
             words.state = words.causes = failed.what;
             words.advice = failed.advice;
+        } else if (care_is_unreached(&one->file, standing)) {
+            words.state = words.causes = LT(call, MSG_CARE_TAG_FAILED);
+            words.advice = LT(call, MSG_CARE_FAILED_LINE);
         }
         return words;
     }

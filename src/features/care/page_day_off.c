@@ -234,24 +234,48 @@ static void put_next(struct ledger_call *call, struct care_case *one, const stru
     }
 }
 
-static void put_callers(struct ledger_call *call, struct care_cases cases,
-                        const struct care_owed *next)
+static void put_callers(struct ledger_call *call, struct care_cases cases)
 {
+    const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
     size_t shown = 0;
     ledger_heading(call, LT(call, MSG_DAY_OFF_ASK));
     put_duty_choice(call);
-    for (int own_first = 1; own_first >= 0; own_first--) {
-        for (size_t i = 0; i < cases.n; i++) {
-            if (next[i].due_at != 0 && cases.all[i].may &&
-                is_own(call, &cases.all[i], &next[i]) == (own_first != 0)) {
-                put_next(call, &cases.all[i], &next[i]);
-                shown++;
-            }
+    for (size_t i = 0; i < cases.n; i++) {
+        if (next[i].due_at != 0 && cases.all[i].may) {
+            put_next(call, &cases.all[i], &next[i]);
+            shown++;
         }
     }
     if (shown == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_DAY_OFF_NONE), NULL);
     }
+}
+
+/* Returns one page of the listed residents, the member's own first. The log of a reading has no
+ * room for more. */
+static struct care_cases cut_page(struct ledger_call *call, struct care_cases cases)
+{
+    enum { TODAY, OWN, OTHER, UNLISTED };
+    const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
+    struct care_case *listed = arena_array(call->arena, cases.n + 1, sizeof *listed);
+    const struct person **people = (const struct person **)arena_array(
+        call->arena, cases.n + 1, sizeof(const struct person *));
+    size_t n = 0;
+    for (int wanted = TODAY; wanted < UNLISTED; wanted++) {
+        for (size_t i = 0; i < cases.n; i++) {
+            const struct care_case *one = &cases.all[i];
+            int rank = is_of_today(call, one)             ? TODAY
+                       : next[i].due_at == 0 || !one->may ? UNLISTED
+                       : is_own(call, one, &next[i])      ? OWN
+                                                          : OTHER;
+            if (rank == wanted) {
+                people[n] = &one->file.person;
+                listed[n++] = *one;
+            }
+        }
+    }
+    struct slice slice = people_slice(call, people, n, "care/off", call->args[1]);
+    return (struct care_cases){.all = listed + slice.from, .n = slice.to - slice.from};
 }
 
 bool care_page_day_off(struct ledger_call *call)
@@ -260,7 +284,6 @@ bool care_page_day_off(struct ledger_call *call)
         return false;
     }
     struct care_cases cases = care_cases_of(call, false);
-    const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
     const char *own = say_own(call, cases);
     bool has_files = care_may_be_steward(call->member, call->station), has_today = false,
          has_open = false;
@@ -281,13 +304,14 @@ bool care_page_day_off(struct ledger_call *call)
     } else if (!has_today && !has_files) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NONE_DUE), NULL);
     }
+    cases = cut_page(call, cases);
     for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
         if (is_of_today(call, one)) {
             put_today(call, one);
         }
     }
     if (has_files) {
-        put_callers(call, cases, next);
+        put_callers(call, cases);
     }
     return true;
 }

@@ -345,12 +345,12 @@ static void put_situation(struct ledger_call *call, const struct care_case *one,
         ledger_add(call, (struct outline_part){.kind = OUTLINE_NOTE,
                                                .tone = OUTLINE_INFO,
                                                .label = absence,
-
                                                .is_personal = true});
     }
     bool has_case =
         (way != CARE_BY_CURTAIN || one->standing.alert != CARE_CALM) && care_put_case(call, one);
-    if (!has_case && (way == CARE_BY_CALL || !one->may) && way != CARE_BY_CURTAIN) {
+    if (!has_case && way != CARE_BY_CURTAIN &&
+        (way == CARE_BY_CALL || !one->may || care_is_unreached(&one->file, &one->standing))) {
         care_put_phones(call, one);
     }
 }
@@ -375,13 +375,13 @@ static const char *find_list(struct ledger_call *call, const struct care_case *o
 {
     char ticket[TICKET_SIZE];
     bool is_own = str_equal(one->file.steward, call->member->id);
-    if (call->is_browser && one->standing.failed_on != 0 &&
+    if (call->is_browser && care_is_unreached(&one->file, &one->standing) &&
         care_find_taken_report(call->store, call->member->id, one->file.person.id, call->now,
                                ticket)) {
         return LP(call, LEDGER_TO_MATTER "%s", ticket);
     }
     if (!one->may && one->owes_call && call->is_browser) {
-        return "care/off";
+        return LP(call, "care/off/%d", (int)one->file.person.number);
     }
     return !one->may || one->standing.alert != CARE_CALM ||
                    (!is_own && (one->standing.is_unseen || care_has_follow_up(call, one)))

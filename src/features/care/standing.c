@@ -225,7 +225,7 @@ static void find_taking(struct store *store, const struct tally *tally, instant 
     until = police_at > tally->taken_at && police_at < until ? police_at : until;
     /* A sensor's sign of life leaves no entry, so an old taking may be that of another alert. */
     instant acted_at = tally->taken_at != 0 ? tally->taken_at : out->knocked_at;
-    if (out->alert == CARE_CALM || now >= acted_at + DAY_S ||
+    if (out->alert == CARE_CALM || now >= acted_at + DAY_S || now >= tally->task_from + DAY_S ||
         (out->causes == 1U << CARE_NO_SIGN && acted_at < tally->silent_at)) {
         return;
     }

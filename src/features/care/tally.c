@@ -158,7 +158,7 @@ static void count_entry(struct tally *tally, const struct entry *entry)
         count_failure(tally, entry);
         return;
     case CARE_GOING:
-        tally->taken_at = entry->at;
+        tally->task_from = tally->taken_at = entry->at;
         return;
     case CARE_NO_ANSWER:
         /* Knocking again must not put off the call to the police. */

@@ -26,6 +26,7 @@ struct tally {
     struct entry knock;     /* the unanswered door from which the time runs */
     bool is_knock_in_alert; /* The curtain or a call had raised an alert by then. */
     instant silent_at, rings_at, taken_at;
+    instant task_from; /* the last taking, even after its result */
     char taker[CONTENT_ID_SIZE];
 };
 

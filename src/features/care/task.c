@@ -18,6 +18,11 @@ bool care_is_day_off(const struct catalogue *catalogue, const char *station, ins
 {
     const struct station *found = catalogue_find_station(catalogue, station);
     const struct calendar *calendar = &catalogue->calendar;
+    const struct care_plan *plan = catalogue_find_care(catalogue, station);
+    if (found != NULL && plan != NULL && plan->has_duty_calls &&
+        !calendar_is_working_day(calendar, day_of_instant(due_at - 1))) {
+        return true;
+    }
     for (instant at = find_calling_start(due_at); found != NULL && at < due_at;
          at = presence_find_edge(catalogue, found, at)) {
         struct station_presence presence = presence_find(catalogue, found, at);
@@ -161,6 +166,15 @@ static bool has_taken_door(struct store *store, const char *member, const char *
     return now < taken_at + DAY_S || care_find_taken_report(store, member, person, now, ticket);
 }
 
+bool care_is_unreached(const struct care_file *file, const struct care_standing *standing)
+{
+    const struct care_latest *latest = &standing->latest;
+    bool has_failed = latest->result == CARE_NO_ANSWER || latest->result == CARE_UNANSWERED ||
+                      latest->result == CARE_UNREACHED;
+    return standing->alert != CARE_CALM || standing->failed_on != 0 ||
+           (has_failed && latest->at > file->person.state_at);
+}
+
 enum care_task care_find_task(struct store *store, const struct member *member,
                               const struct care_file *file, const struct care_standing *standing,
                               instant now)
@@ -176,7 +190,7 @@ enum care_task care_find_task(struct store *store, const struct member *member,
                       care_is_on_duty(store_catalogue_locked(store), station, member->id, now)))) {
         return CARE_TASK_ALERT;
     }
-    if (is_hub(store) && (is_alert || standing->failed_on != 0) && !care_may(member, file) &&
+    if (is_hub(store) && care_is_unreached(file, standing) && !care_may(member, file) &&
         has_taken_door(store, member->id, file->person.id, now)) {
         return CARE_TASK_DOOR;
     }

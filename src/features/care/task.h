@@ -18,7 +18,7 @@ struct care_owed {
 struct care_owed care_find_owed(struct store *store, const struct care_file *file,
                                 const struct care_kind *kind, day_number day, instant now);
 /* Whether it is a public holiday, or the desk is shut from the morning until then. A duty on the
- * rota does not make a working day. */
+ * rota does not make a working day. Where the calls follow the rota, an open weekend is off too. */
 bool care_is_day_off(const struct catalogue *catalogue, const char *station, instant due_at);
 /* The resident's call that must be made on that day, or NULL. For a later day it assumes that each
  * call before it is made in time. */
@@ -29,12 +29,16 @@ const struct care_kind *care_find_call(const struct care_standing *standing, day
 bool care_is_on_duty(const struct catalogue *catalogue, const char *station, const char *member,
                      instant now);
 
+/* Whether an attempt to reach the resident still lacks a result. During an absence such an attempt
+ * opens no case, but a building rep may have reported it. */
+bool care_is_unreached(const struct care_file *file, const struct care_standing *standing);
+
 /* A task gives a member the resident's name, door and phone numbers, and lets her record the
  * result. It lasts for a day at most. A kiosk knows only of the first kind. */
 enum care_task {
     CARE_TASK_NONE,
     CARE_TASK_ALERT, /* She has taken the alert, or is being rung about it. */
-    CARE_TASK_DOOR,  /* She has taken a building rep's report or a whistle, and the case is open. */
+    CARE_TASK_DOOR,  /* She has taken a building rep's report or a whistle, and has no news yet. */
     CARE_TASK_CALL,  /* She owes today's call, or has made it. */
 };
 enum care_task care_find_task(struct store *store, const struct member *member,

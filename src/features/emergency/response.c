@@ -148,7 +148,9 @@ static void effect(struct application *a)
         }
         keep(a->store, &one);
     }
-    if (is_hub(a->store) && a->kind != OP_INSPECT) {
+    if (is_hub(a->store) &&
+        (a->kind == OP_RESPOND ||
+         care_result_parse(row_text(a->body.json, "exact")) == CARE_EVACUATED)) {
         limit_evacuations(a->store, one.station);
     }
     snprintf(key, sizeof key, "%s/%s/%s", one.station, one.topic, one.ref);

@@ -27,6 +27,7 @@ struct ward {
     struct response_word said; /* "": nobody has tried yet */
     const char *absence;       /* since when she is in hospital or away; "" if she is at home */
     bool is_sought;            /* Her case is open. */
+    bool may_be_out;           /* Her evacuation has ended, and nobody has said that she is home. */
 };
 
 /* While a response is on, whoever cares for one grid helps in all. */
@@ -70,7 +71,11 @@ static struct response_word find_result(struct ledger_call *call, const struct p
         word = "reached";
     }
     (void)str_copy(said.word, sizeof said.word, word);
-    (void)str_copy(said.member, sizeof said.member, standing->latest.member);
+    /* A later attempt may have left the word as it was. */
+    if (str_equal(word, "reached") ||
+        standing->latest.result == (str_equal(word, "moved") ? CARE_EVACUATED : CARE_UNREACHED)) {
+        (void)str_copy(said.member, sizeof said.member, standing->latest.member);
+    }
     return said;
 }
 
@@ -80,10 +85,12 @@ static struct ward ward_of(struct ledger_call *call, const struct person *person
     struct care_standing standing;
     (void)care_file_find(call->store, person->id, &file);
     care_stand(call->store, &file, call->now, &standing);
-    return (struct ward){person, care_escape_of(call->store, person->id),
+    return (struct ward){person,
+                         care_escape_of(call->store, person->id),
                          find_result(call, person, &standing),
                          standing.is_evacuated ? "" : care_say_absence(call, &standing),
-                         standing.alert != CARE_CALM || standing.failed_on != 0};
+                         standing.alert != CARE_CALM || standing.failed_on != 0,
+                         standing.is_evacuated && standing.expected_on != 0};
 }
 
 /* Everybody with a care file, by estate and building; returns how many. */
@@ -167,6 +174,8 @@ static const char *put_ward(struct ledger_call *call, const struct ward *ward, s
         const char *building = people_building_words(
             call->catalogue, call->lang, ward->person->estate, ward->person->building, call->arena);
         door = care_join(call, ward->absence, LP(call, "%s %s", building, door));
+    } else if (ward->may_be_out) {
+        door = care_join(call, LT(call, MSG_CARE_WAS_EVACUATED), door);
     }
     const char *phone = text_phone(call->arena, details.phone);
     const char *tag =

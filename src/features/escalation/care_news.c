@@ -43,29 +43,35 @@ void care_news_send_calls(const struct message_context *context, instant due_at)
     json_decref(counts);
 }
 
-/* A question that arose during the night is asked in the morning. */
-static void send_returns(const struct message_context *context)
+/* Evacuees get a message of their own, because a response may end after the day's question. */
+static void send_returns(const struct message_context *context, bool only_evacuees)
 {
+    enum { YESTERDAY = 1, EVACUEES = 2, GROUPS = 4 };
     struct arena *arena = context->arena;
     struct care_files files = care_files_of(context->store, context->station, false, arena);
     day_number today = day_of_instant(context->now);
-    json_t *counts[2] = {json_object(), json_object()}, *count = NULL; /* by days ago */
+    json_t *counts[GROUPS] = {json_object(), json_object(), json_object(), json_object()};
+    json_t *count = NULL;
     const char *member = NULL;
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         struct care_standing standing;
         care_stand(context->store, file, context->now, &standing);
-        if (standing.expected_on != 0 && standing.alert == CARE_CALM) {
-            count_for(counts[standing.expected_on != today], file->steward);
+        if (standing.expected_on != 0 && standing.alert == CARE_CALM &&
+            (standing.is_evacuated || !only_evacuees)) {
+            int group = (standing.expected_on != today ? YESTERDAY : 0) +
+                        (standing.is_evacuated ? EVACUEES : 0);
+            count_for(counts[group], file->steward);
         }
     }
-    for (int ago = 0; ago < 2; ago++) {
-        json_object_foreach(counts[ago], member, count)
+    for (int group = 0; group < GROUPS; group++) {
+        json_object_foreach(counts[group], member, count)
         {
-            news_send_to_member(context, "returns", instant_of_day(today - ago, 0), member,
+            news_send_to_member(context, group >= EVACUEES ? "evacuees" : "returns",
+                                instant_of_day(today - group % EVACUEES, 0), member,
                                 text_fmt(arena, context->settings->lang, MSG_CARE_RETURN_N,
                                          text_number(arena, json_integer_value(count))));
         }
-        json_decref(counts[ago]);
+        json_decref(counts[group]);
     }
 }
 
@@ -75,7 +81,7 @@ void care_news_send_returns(struct store *store, const char *station, instant no
     struct message_context context = message_begin(store, &arena, station, now);
     if (second_of_instant(now) >= ASK_FROM_S &&
         escalation_after_quiet(context.settings, now) <= now) {
-        send_returns(&context);
+        send_returns(&context, false);
     }
     arena_fini(&arena);
 }
@@ -98,6 +104,9 @@ void care_news_send_response(struct store *store, const char *station, instant n
         news_send_to_all(&context, "response.ended", at, text_get(lang, MSG_RESPONSE_WENT_OFF),
                          message_data(&context, NULL), false);
     }
+    /* Their care resumes after midnight, so this question cannot wait for tomorrow's. */
+    if (second_of_instant(now) >= ASK_FROM_S) {
+        send_returns(&context, true);
+    }
     arena_fini(&arena);
-    care_news_send_returns(store, station, now);
 }

@@ -1,14 +1,17 @@
 """A greeter's duty on the first day of the Spring Festival, with calls and a building rep's
 report."""
 
+import dataclasses
 import os
 import pathlib
 import re
+import urllib.parse
 
 from pages import PageTest
 from plain_client import Client
 
 import ending
+import stations
 from stage import ROOT
 from system.upgrade.users import expect, submit, text
 
@@ -106,13 +109,50 @@ class DutyTest(PageTest):
         gao = day.sign_in("gao")
         self.she_makes_the_calls(day, gao)
         self.she_finishes_a_report(day, gao)
+        self.she_finishes_a_report_on_the_day_of_a_return(day, gao)
         press(day.sign_in("boss"), "response/on/cold-snap", "response.on")
         expect(day.warden.get("/counter"), "屋里不要烧炭")
         self.assertNotIn("手上没有", text(expect(day.sign_in("liu").get("/counter"), "应急响应中")))
         self.pass_days(1)
         page = expect(day.sign_in("gao").get(LEDGER + "care/off"), "没有要做的")
         self.assertNotIn("王秀英", text(page))
-        expect(day.sign_in("liu").get("/counter"), "今天 16:00 前，请给 2 位")
+        expect(day.sign_in("liu").get("/counter"), "今天 16:00 前，请给 3 位")
+
+    def test_duties_in_a_closure_and_on_an_open_saturday(self):
+        hours = {**stations.CENTRE.hours, "sat.open": "9:00-17:00", "sat.staffed": "9:00-17:00"}
+        programmes = {**stations.CENTRE.programmes, "take.care.demo-care": "1"}
+        own = stations.start(self.stage, dataclasses.replace(stations.CENTRE, hours=hours,
+                                                             programmes=programmes))
+        self.hub, boss = own.hub, own.client
+        register = pathlib.Path(self.stage.folder, "register.csv")
+        register.write_text("姓名,住址,手机号码\n王秀英,北苑小区3栋2单元301,13800000001\n", "utf-8")
+        self.hub.ctl("import", str(register), "--station", own.id)
+        person = self.hub.rows("SELECT id FROM resident")[0]["id"]
+        hired = self.hub.ctl("staff", "add", "--station", own.id, "--id", "gao", "--name", "小高",
+                             "--role", "greeter")
+        press(boss, "care/new/" + person, "care.open")
+        press(boss, f"care/kinds/{person}/daily-call", "consent.self")
+        press(boss, "care/off", "care.duty_calls")
+
+        def give_shift(day):
+            week = urllib.parse.unquote(text(boss.get(f"{LEDGER}rota/2027-01-{day}")))
+            shift = re.search(rf"rota/2027-01-{day}/\d+/[\w-]+", week)[0]
+            expect(press(boss, shift, "rota.save", who="gao", scope="once", attends="at_station"),
+                   "已排给")
+
+        give_shift(14)  # The closure then cancels this duty.
+        review = press(boss, "closures/other", "closure.next", first="1月13日", last="1月14日")
+        press(boss, review, "closure.publish")
+        for day in 13, 15, 16:
+            give_shift(day)
+        for day, is_hers in (13, True), (14, False), (15, False), (16, True):
+            self.pass_days(1)
+            gao, boss = Client(self.hub.port), Client(self.hub.port)
+            gao.sign_in(hired)
+            boss.sign_in(own.manager)
+            calls = text(expect(gao.get(LEDGER + "care/off"), "休息日的电话"))
+            self.assertEqual("王秀英" in calls, is_hers, day)
+            press(gao if is_hers else boss, f"care/enter/{person}/call", "result.phoned")
 
     def she_makes_the_calls(self, day, gao):
         expect(gao.get("/counter"), "今天 16:00 前，请给 2 位")
@@ -127,14 +167,27 @@ class DutyTest(PageTest):
             "SELECT body FROM op WHERE kind = 'read' AND body ->> 'by' = 'gao'")
         self.assertTrue(any(day.people[0] in row["body"] for row in readings))
 
+    def take_report(self, gao):
+        report, = self.hub.rows(
+            "SELECT ticket FROM request JOIN warden_report USING(op) WHERE owner <> 'gao'")
+        page = gao.get("/counter/matter/" + report["ticket"])
+        self.assertRegex(text(page), "<h1[^>]*>老人没开门")
+        return submit(gao, page, 'value="take"', {"move": "take"})
+
+    def she_finishes_a_report_on_the_day_of_a_return(self, day, gao):
+        case = "care/enter/" + day.people[2]
+        press(day.sign_in("liu"), case + "/visit/0/0/away", "care.save", back="2027-02-05")
+        day.knock(2)
+        self.assertNotIn("已经有记录", text(expect(self.take_report(gao), "打电话，记结果")))
+        page = expect(gao.get(LEDGER + case), "tel:13900000003")
+        expect(press(gao, page, "result.seen"), "情况已经有记录了")
+
     def she_finishes_a_report(self, day, gao):
         expect(expect(day.knock(2), "出门了"), "没有叫人")
         day.knock(3)
-        report, = self.hub.rows("SELECT ticket FROM request JOIN warden_report USING(op)")
         case = LEDGER + "care/enter/" + day.people[3]
         self.assertNotIn("13900000004", text(gao.get(case)))
-        page = submit(gao, gao.get("/counter/matter/" + report["ticket"]), 'value="take"',
-                      {"move": "take"})
+        page = self.take_report(gao)
         self.assertIn(case, page.links)
         self.assertIn(case, gao.get("/counter").links)
         page = expect(expect(gao.get(case), "宋金花"), "tel:13900000004")

@@ -60,6 +60,22 @@ static void test_calls_that_are_made_ring_nobody(int elders, int days)
     stop(&scene);
 }
 
+/* The log of a reading names 64 people at most. */
+static void test_many_calls_come_in_pages(void)
+{
+    struct scene scene;
+    start(&scene);
+    for (int i = 0; i < 65; i++) {
+        add_elder(&scene, "ring");
+    }
+    struct ledger_page first = browse(&scene, &scene.stage.liu, "care/off");
+    struct ledger_page last = browse(&scene, &scene.stage.liu, "care/off/65");
+    CHECK(ledger_page_part(&first, "call.1") != NULL &&
+          ledger_page_part(&first, "call.65") == NULL);
+    CHECK(ledger_page_part(&last, "call.65") != NULL);
+    stop(&scene);
+}
+
 int main(int argc, char **argv)
 {
     bool is_month = argc > 1 && str_equal(argv[1], "--month");
@@ -67,5 +83,6 @@ int main(int argc, char **argv)
     test_the_caller_is_reminded(true);
     test_a_call_that_is_not_due_needs_no_reminder();
     test_calls_that_are_made_ring_nobody(is_month ? 200 : 2, is_month ? 31 : 7);
+    test_many_calls_come_in_pages();
     return check_done();
 }

@@ -2,6 +2,7 @@
 #include "features/escalation/care_scene.h"
 #include "features/sensors/receive.h"
 #include "features/sensors/source.h"
+#include "support/steps.h"
 
 #define TEXT(...) arena_printf(&scene->arena, __VA_ARGS__)
 #define LIU (&scene->stage.liu)
@@ -129,6 +130,7 @@ static void test_care_resumes_after_an_evacuation(struct scene *scene)
     CHECK(strstr(leap(scene, 3, 8), "care.raised") != NULL);
     respond(scene, "cold");
     CHECK_INT(stand(scene).alert, CARE_NO_SIGN);
+    CHECK(says(browse(scene, LIU, "response/who"), text_get(LANG_EN, MSG_CARE_WAS_EVACUATED)));
 }
 
 static void test_a_forgotten_response_pauses_care_for_a_week(struct scene *scene)
@@ -212,6 +214,68 @@ static void test_a_hand_over_passes_on_the_calls_for_a_colleague(struct scene *s
           !is_reminded(scene, &scene->stage.head, "care.off"));
 }
 
+static void test_later_knocks_do_not_prolong_a_greeters_task(struct scene *scene)
+{
+    struct clerk taker;
+    hire(&scene->stage.world, "gao", MEMBER_GREETER, "demo", &taker);
+    const char *path = TEXT("care/enter/%s", add_elder(scene, "ring"));
+    (void)leap(scene, 1, 11);
+    click(scene, &taker, "care/enter", "case.take");
+    click(scene, &taker, "care/enter", "result.no_answer");
+    (void)leap(scene, 2, 10);
+    click(scene, LIU, "care/enter", "result.no_answer");
+    CHECK(says(browse(scene, &taker, path), "139 0000 4321"));
+    (void)leap(scene, 2, 12);
+    struct ledger_page page = browse(scene, &taker, path);
+    CHECK(ledger_page_part(&page, "case.take") != NULL && !says(page, "139 0000 4321"));
+}
+
+/* Her sensor rings at 08:00, which is before the morning's questions. */
+static void test_a_response_that_ends_at_night_asks_at_once(struct scene *scene)
+{
+    evacuate(scene);
+    (void)leap(scene, 1, 23);
+    respond(scene, "");
+    CHECK(sends(scene, 0, "text " LIU_MOBILE));
+}
+
+static void test_an_earlier_question_does_not_replace_that_about_evacuees(struct scene *scene)
+{
+    evacuate(scene);
+    add_elder(scene, "week");
+    go_away(scene, 1);
+    (void)leap(scene, 1, 8);
+    CHECK_STR(leap(scene, 1, 10), "robot bundle, text " LIU_MOBILE);
+    respond(scene, "");
+    CHECK(sends(scene, 0, "text " LIU_MOBILE));
+    CHECK_STR(leap(scene, 1, 12), "");
+}
+
+static void test_a_knock_is_not_shown_as_the_evacuation(struct scene *scene)
+{
+    const char *path = TEXT("response/one/%s", scene->person);
+    evacuate(scene);
+    CHECK(says(browse(scene, LIU, path), "Liu · "));
+    click(scene, &scene->stage.head, "care/enter", "result.no_answer");
+    struct ledger_page page = browse(scene, LIU, path);
+    const struct outline_part *moved = ledger_page_part(&page, "ward.moved");
+    CHECK(moved != NULL && moved->state == OUTLINE_CHOSEN && moved->line == NULL);
+}
+
+static void test_an_offline_kiosk_takes_any_day_of_return(struct scene *scene)
+{
+    stage_sync(&scene->stage);
+    struct ledger_asker asker = {scene->stage.world.kiosks[0].store, NULL, &LIU->member, now(scene),
+                                 LANG_EN};
+    const char *path = TEXT("care/enter/%s/visit/0/0/away", scene->person);
+    struct ledger_page page =
+        steps_walk(&asker, path, STEPS("back.other", "20270820"), &scene->arena);
+    CHECK(says(page, "Feb") && ledger_page_part(&page, "care.save") == NULL);
+    press(scene, LIU, steps_walk(&asker, path, STEPS("back.other", "1203"), &scene->arena),
+          "care.save");
+    CHECK_INT(stand(scene).back_on, day_of_instant(now(scene)) + 9);
+}
+
 int main(void)
 {
     static void (*const tests[])(struct scene * scene) = {
@@ -226,6 +290,11 @@ int main(void)
         test_seeing_her_is_the_arrival_at_a_whistle,
         test_a_greeter_may_record_only_her_own_task,
         test_a_hand_over_passes_on_the_calls_for_a_colleague,
+        test_later_knocks_do_not_prolong_a_greeters_task,
+        test_a_response_that_ends_at_night_asks_at_once,
+        test_an_earlier_question_does_not_replace_that_about_evacuees,
+        test_a_knock_is_not_shown_as_the_evacuation,
+        test_an_offline_kiosk_takes_any_day_of_return,
     };
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct scene scene;

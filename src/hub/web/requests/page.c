@@ -137,7 +137,7 @@ static void put_care_case(const struct request_view *view, struct ledger_call *c
     if (care_find_reported(call, view->summary.ticket, &one) &&
         (request_is_open(view->summary.status.state) || one.task == CARE_TASK_DOOR)) {
         bool is_alert = one.standing.alert != CARE_CALM;
-        bool is_open = is_alert || one.standing.failed_on != 0;
+        bool is_open = care_is_unreached(&one.file, &one.standing);
         struct web_button enter = {
             html_say(html, is_open ? MSG_CARE_CALL_AND_ENTER : MSG_CARE_ENTER),
             .classes = is_open ? "primary" : NULL,

@@ -229,6 +229,7 @@ enum {
     AT_PARTY_EN,
     AT_PROMISED,
     AT_FIRST_DUE,
+    AT_OP_KIND,
     AT_STATUS
 };
 
@@ -249,6 +250,13 @@ static void describe(const struct request_reader *reader, const struct request_k
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
     out->what = say_what(&answers, kind, form);
+    /* A member who may not read a building rep's words gets the title that the group chat gets. */
+    if (str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_WARDEN_REPORT)) &&
+        answers.personal == NULL) {
+        out->what =
+            text_get(reader->lang, row_int(answers.open, "door") != 0 ? MSG_WARDEN_ANNOUNCE_DOOR
+                                                                      : MSG_WARDEN_ANNOUNCE);
+    }
     out->typed = join_typed(&answers, form);
     /* A merge passes this urgency on, although the answer that chose it stays with its ticket. */
     const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
@@ -335,7 +343,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket)),"
         " EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
         ", " REQUEST_FIRST_KIND ", r.party_name, r.party_name_en, " PROMISED_URGENCY
-        ", " PROMISED_DUE ", " REQUEST_STATUS_COLUMNS
+        ", " PROMISED_DUE ", o.kind, " REQUEST_STATUS_COLUMNS
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"
         " WHERE r.ticket = ?1",
