@@ -111,8 +111,14 @@ static void fit_urgency(json_t *urgency, enum handling handling, bool is_last, s
     }
 }
 
-static void fit_form(json_t *form, enum handling handling, struct arena *arena)
+void handling_fit_form(const struct station_kinds *kinds, const struct example *example,
+                       enum handling handling, json_t *form, struct arena *arena)
 {
+    const struct node *line = yaml_get(yaml_get(kinds->root, "lines"), example->id);
+    if (line != NULL) {
+        json_object_set_new(form, "line",
+                            json_make_text(node_word(line, "zh"), node_word(line, "en")));
+    }
     /* The public count of answers is in plain hours too, so it goes. */
     bool is_concern = json_object_del(form, "in_public") == 0;
     json_t *urgencies = json_object_get(form, "urgencies");
@@ -143,13 +149,8 @@ void handling_apply(const struct adoption *adoption, const struct station_kinds 
             ? shared_make_own(examples->features, content, adoption->station, form->own)
             : form->own;
     const struct thing thing = {"request", arena_strdup(examples->arena, id), "", ""};
-    const struct node *line = yaml_get(yaml_get(kinds->root, "lines"), form->id);
     json_t *own = json_deep_copy(copy_holder(content, &thing));
-    fit_form(own, handling, examples->arena);
-    if (line != NULL) {
-        json_object_set_new(own, "line",
-                            json_make_text(node_word(line, "zh"), node_word(line, "en")));
-    }
+    handling_fit_form(kinds, form, handling, own, examples->arena);
     (void)copy_set(content, &thing, own);
     json_decref(own);
 }

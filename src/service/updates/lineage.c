@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "service/setup/handling.h"
 #include "service/setup/kinds.h"
 #include "service/setup/origin.h"
 #include "service/setup/station.h"
@@ -217,11 +218,24 @@ static bool is_home_of_a_kind(const struct lineage *lineage, const struct descen
     return is;
 }
 
+/* Whether the form is as the wizard makes it for a station that passes its reports on. */
+static bool is_relayed_form(const struct lineage *lineage, const struct descendant *one)
+{
+    struct arena *arena = lineage->editions->arena;
+    struct station_kinds kinds;
+    if (one->example->section->kind != CONTENT_REQUEST || kinds_read(arena, &kinds) != OK) {
+        return false;
+    }
+    json_t *form = lineage_hold(lineage, json_deep_copy(one->versions[one->edition]));
+    handling_fit_form(&kinds, one->example, HANDLING_RELAY, form, arena);
+    return has_same_entries(one->compared, strip(lineage, one, form));
+}
+
 bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
 {
     return one->own != NULL && !equals_version(lineage, one, one->versions[one->edition]) &&
            !has_same_entries(one->compared, strip(lineage, one, one->versions[one->edition])) &&
-           !is_home_of_a_kind(lineage, one);
+           !is_home_of_a_kind(lineage, one) && !is_relayed_form(lineage, one);
 }
 
 /* ---- recognising ---- */

@@ -134,6 +134,8 @@ class Growing(StationTest):
             self.assertNotRegex(text(expect(self.open(path), "个值班日")), r"\d 个?工作日", path)
         expect(self.open("content/request/new"), ">值班日<")
         self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个值班日内")
+        self.manager.edit_form(self.own.id + "-property", {"f.line": "楼里的事"})
+        self.assertEqual(text(self.open("content")).count("本站改过</span>"), 1)
 
     def publish_until_tomorrow(self, path, form, day=13):
         submit(self.client, self.open(path), f'class="{form}"')

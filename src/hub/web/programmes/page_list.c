@@ -4,7 +4,6 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
-#include "core/i18n/phrase.h"
 #include "features/booking/guest.h"
 #include "features/publishing/publication.h"
 #include "hub/web/page_studio.h"
@@ -69,11 +68,7 @@ static void mark_updates(const struct programme_page *page, const json_t *marks,
             continue;
         }
         struct update_mark mark = updates_find_mark(marks, object->name);
-        /* The wizard itself rewrites a form whose reports are passed on. */
-        bool is_relayed = phrase_is(json_text(json_object_get(object->json, "who"), LANG_ZH),
-                                    MSG_SETUP_PROMISE_RELAY_WHO);
-        row->is_in[SHOW_CHANGED] =
-            row->is_in[SHOW_CHANGED] || (mark.is_changed_here && !is_relayed);
+        row->is_in[SHOW_CHANGED] = row->is_in[SHOW_CHANGED] || mark.is_changed_here;
         if (mark.href != NULL && row->update_address == NULL && turn->member.role == MEMBER_HEAD &&
             (!object->is_shared || publication_may(turn->store, &turn->member, ""))) {
             row->is_in[SHOW_UPDATED] = true;
