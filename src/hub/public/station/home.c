@@ -57,7 +57,7 @@ enum route_next station_show_notices(struct station_visit *page)
                    "<h2%a>%s</h2>%s%s%s</div></article>\n",
                    notice->id,
                    html_attribute(html, "class", notice->kind == NOTICE_NEWS ? NULL : "yellow"),
-                   title_of(page, notice),
+                   notice->is_sudden ? title_of(page, notice) : SAY_TEXT(page, notice->title),
                    html_some(html, "<p class=\"muted\">%s</p>",
                              notices_say_posted(notice, html->lang, html->arena)),
                    html_some(html, "<p class=\"lines\">%s</p>", body), make_poster(page, notice));

@@ -121,6 +121,15 @@ class PagesTest(StationTest):
         for path in (POSTERS, "/counter/ledger/phone-pages"):
             self.assertIn("还没有登记驿站机", staff.get(path).body.decode())
 
+    def test_a_notice_names_its_day_once(self):
+        self.begin(capacity=3)
+        (self.content / "demo/water.yaml").write_text(
+            "notices: [{id: water, kind: closed, title: 后天停水, from: 2027-01-10,"
+            " until: 2027-01-12}]", "utf-8")
+        self.hub.ctl("load", str(self.content))
+        wait_until(lambda: "1月10日发布：后天停水" in self.ask("/S/demo").text, "the notice")
+        self.assertEqual(self.ask("/S/demo/notices").text.count("1月10日发布"), 1)
+
     def test_every_link_leads_to_a_page(self):
         self.begin(capacity=3)
         notice = self.content / "demo/marked.yaml"
