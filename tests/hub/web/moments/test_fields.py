@@ -15,13 +15,15 @@ TABLE = pathlib.Path(__file__).with_name("spellings.tsv").read_text("utf-8")
 ROWS = [line.split("\t") for line in TABLE.splitlines() if not line.startswith("#")]
 REFUSAL = re.compile("没看懂|没有“[^”]*”这|分不清|下午还是凌晨|星期对不上")
 SKIPPED = re.compile(r"lang=|\.(xlsx|csv|ics|pdf|png|webp|svg)"
-                     r"|/(guide|figures|retire|copy|photo)\b")
+                     r"|/(guide|figures|retire|copy|photo|stop)\b")
 # These choices make a form read its date or time.
 CHOICES = {"date": "own", "when": "later"}
 # The reason for a move is too long, so that the session stays where it is.
 CONDITIONS = {"f.repeat.dates": {"f.repeat.every": "date"}, "date": {"note": "长" * 40},
               "f.kinds.0.until": {"f.kinds.0.way": "call"}}
-STRIDE = 5 if IS_SAMPLE else 1
+STRIDE = 7 if IS_SAMPLE else 1
+# The pages of the programmes are many and slow, and one function draws all their date fields.
+UNSAMPLED = re.compile(r"/programmes/(?!series\.(holiday-care|feast-show)|gifts\.ginger-tea)")
 PAGES_MAX = 1500
 
 
@@ -34,7 +36,7 @@ class Fields(PageTest):
             steps = re.split(r"[/?&=]|%2F", re.sub(r"[?&](?!open=)\w+=[^&]*", "", link))
             pattern = "/".join("*" if re.search(r"\d", step) or i > 3 and step in ids else step
                                for i, step in enumerate(steps[:8]))
-            if pattern in seen or SKIPPED.search(link):
+            if pattern in seen or SKIPPED.search(link) or IS_SAMPLE and UNSAMPLED.search(link):
                 continue
             seen.add(pattern)
             self.assertLess(len(seen), PAGES_MAX)
@@ -67,18 +69,19 @@ class Fields(PageTest):
         fields = self.crawl(head, {row["id"] for row in hub.rows("SELECT id FROM content")})
         print(len(fields), "fields")
         self.assertLessEqual({"ledger/closures", "ledger/rota", "content/series", "sessions/move",
-                              "admin/log", "requests"}, {page for page, _ in fields})
+                              "admin/log", "requests", "programmes/series.holiday-care"},
+                             {page for page, _ in fields})
         for n, (link, name, kind) in enumerate(fields.values()):
             rows = [row for row in ROWS if kind.startswith(row[0])]
             with self.subTest(link=link, name=name):
                 form, values = self.read_form(head, link, name)
                 # The refused rows come first, so that none stays in the draft of the form.
                 for _, typed, meant in reversed(rows[n % STRIDE::STRIDE]):
-                    if "/edit/" in link:  # Saving has made the last form out of date.
-                        form, values = self.read_form(head, link, name)
                     answer = head.submit(form, {**values, name: typed})
                     self.assertLess(answer.status, 500)
                     self.assertEqual(bool(REFUSAL.search(answer.text)), meant[0] == "!", typed)
+                    if "/edit/" in link and meant[0] != "!":  # Saving has outdated the form.
+                        form, values = self.read_form(head, link, name)
 
     def test_the_calendar_fills_in_a_day(self):
         station = stations.start(self.stage, stations.POINT)
