@@ -4,6 +4,7 @@
 #include "core/content/catalogue/during.h"
 #include "core/content/catalogue/presence.h"
 #include "core/domain/phone.h"
+#include "core/fleet/known_keys.h"
 #include "core/store/internal.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/week.h"
@@ -25,6 +26,13 @@ const char *rota_find_kept_phone(const struct ledger_call *call, const struct du
                    !str_equal(duty->phone, station->night_phone) &&
                    !(phone_dial(duty->phone, dialled) && phone_is_mobile(dialled));
     return is_kept ? duty->phone : "";
+}
+
+bool rota_can_follow(const struct ledger_call *call)
+{
+    return !page_edit_lacks_during(call) &&
+           known_keys_name_lacking(call->store, call->station, "during", call->now, call->lang,
+                                   call->arena) == NULL;
 }
 
 const char *rota_name_attends(enum duty_attends attends)
@@ -135,7 +143,7 @@ static void give(struct page_edit *editor, json_t *like, day_number day, bool is
 
 /* ---- changes ---- */
 
-/* An older kiosk publishes no duty without a phone, so it gets a copy of the station's. */
+/* An older kiosk ignores a duty without a phone, so the duty gets a copy of the station's. */
 static void set_person(const struct page_edit *editor, json_t *duty,
                        const struct rota_person *person, const struct duty *shift)
 {
@@ -148,7 +156,7 @@ static void set_person(const struct page_edit *editor, json_t *duty,
     json_object_del(duty, "phone");
     if (shift->phone[0] != '\0') {
         json_object_set_new(duty, "phone", json_string(shift->phone));
-    } else if (page_edit_lacks_during(call)) {
+    } else if (!rota_can_follow(call)) {
         json_object_set_new(duty, "phone",
                             json_string(is_night ? station->night_phone : station->phone));
     }

@@ -34,10 +34,28 @@ void server_older_mask_run(char *run, size_t known)
     }
 }
 
+/* While a change of the rota is planned, a kiosk reads all duties from this timeline. */
+static bool reduce_rotas(const json_t *timeline, size_t known)
+{
+    const json_t *periods = json_object_get(timeline, "periods");
+    bool has_changed = false;
+    for (size_t i = 0; i < json_array_size(periods); i++) {
+        const json_t *duties = json_array_get(json_array_get(periods, i), 1);
+        for (size_t k = 0; k < json_array_size(duties); k++) {
+            has_changed =
+                later_keys_remove("duty", json_array_get(duties, k), known) || has_changed;
+        }
+    }
+    return has_changed;
+}
+
 static bool reduce_row(struct arena *arena, json_t *row, size_t known)
 {
     const char *key = wire_text(row, "k");
     const json_t *body = json_object_get(row, "b");
+    if (str_equal(wire_text(row, "t"), "timeline") && str_starts(key, "dated/duty/")) {
+        return reduce_rotas(body, known);
+    }
     if (!str_equal(wire_text(row, "t"), "content") || !json_is_object(body)) {
         return false;
     }

@@ -1,6 +1,7 @@
 """A keeper says that she is away or closed, and which duties are by phone. The kiosk follows."""
 
 import datetime
+import json
 import os
 import pathlib
 import re
@@ -279,6 +280,57 @@ class Closures(PageTest):
         week = expect(fill(self.client, form, "rota.save", {}), "陈姐")
         self.assertNotIn("rota/copies", text(week))
         wait_until(lambda: "没人值班" in self.kiosk.settled().text(), "the lunch break")
+
+    def test_the_rota_stays_readable_for_a_kiosk_of_0_6(self):
+        self.open_station(stations.POINT)
+        expect(self.take_shift(self.open_shift(16)), "已排给")
+        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
+        self.kiosk.stop()
+        self.hub.stop()
+        self.hub.execute("UPDATE meta SET value = '17' WHERE key LIKE 'content_keys.%'")
+        self.hub.start()
+        expect(self.client.sign_in(self.own.manager), "版本旧")
+
+        expect(self.take_shift(self.open_shift(16)), "已排给")
+        asked = expect(self.take_shift(self.open_shift(13, -1)), "请填一个有人接的号码")
+        week = expect(self.take_shift(asked, phone="13900005555"), "已排给")
+        self.assertNotIn("rota/copies", text(week))
+        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
+        duties = map(json.loads, (row["body"] for row in self.hub.rows(
+            "SELECT body FROM content WHERE kind = 'duty'")))
+        self.assertCountEqual([(one["starts"], one["ends"], one["phone"]) for one in duties],
+                              [("14:00", "17:00", "13900003333"),
+                               ("17:00", "09:00", "13900005555")])
+        self.kiosk.start().wait_online()
+        wait_until(lambda: "rota/copies" in text(self.client.get(LEDGER + "rota")), "the offer")
+
+    def test_the_studio_and_the_files_say_what_a_closure_cancels(self):
+        self.open_station(stations.CENTRE)
+        client, studio = self.client, f"/counter/studio/{self.own.id}/"
+        session, = self.tap("menu.book", "day.3").ids("session.")
+        self.tap(session, "session.book", "contact.none", "submit")
+        review = fill(client, client.get(LEDGER + "closures/other"), "closure.next",
+                      {"f.first": "1-14", "f.last": "1-15"})
+        fill(client, client.get(next(to for to in review.links if "/shut/" in to)),
+             "closure.publish", {})
+        self.hub.wait_report("booking", state="cancelled")
+        change = submit(client, client.get(f"{studio}move/series/{self.own.id}-micro-class"),
+                        'data-part="session.2027-01-15"')
+        days = next(to for to in change.links if to.endswith("/date"))
+        for day, is_closed in (14, True), (18, False):
+            submit(client, client.get(days), f'data-part="day.2027-01-{day}"')
+            review = client.get(studio + "review")
+            self.assertEqual("赶上了" in text(review), is_closed)
+        submit(client, review, 'data-part="publish"')
+        self.hub.wait_report("booking", state="booked", starts_at="2027-01-18T15:00:00+08:00")
+
+        folder = self.own.export()
+        file = pathlib.Path(folder, self.own.id, "festival.yaml")
+        duty = "duties: [{id: festival, name: 陈姐, dates: [2027-01-14]%s}]"
+        file.write_text(duty % "", "utf-8")
+        advice = re.search(r"陈姐.*(during: \[.+?\])", self.stage.ctl("check", folder))[1]
+        file.write_text(duty % (", " + advice), "utf-8")
+        self.assertNotIn("陈姐", self.stage.ctl("check", folder))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,8 @@
 /* The rota as a week, changed from a kiosk. Today is Tuesday, 24 November 2026. */
 #include <string.h>
 
+#include "core/content/diff/later_keys.h"
+#include "core/fleet/known_keys.h"
 #include "features/escalation/on_duty.h"
 #include "features/rota/week.h"
 #include "support/hire.h"
@@ -32,6 +34,8 @@ static void begin(struct stage *stage)
 {
     stage->arena = (struct arena){0};
     world_start(&stage->world, 1);
+    /* A real kiosk tells the hub this with its vitals. */
+    CHECK_INT(known_keys_keep(stage->world.hub.store, "demo-1", later_keys_count()), OK);
     fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL, content);
     hire(&stage->world, "head", MEMBER_HEAD, "demo", &stage->head);
     hire(&stage->world, "liu", MEMBER_OFFICER, "demo", &stage->liu);

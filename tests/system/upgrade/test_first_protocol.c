@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/crypto/session.h"
 #include "core/domain/number.h"
+#include "core/store/internal.h"
 #include "core/store/ops/fleet.h"
 #include "service/staff_api/desk.h"
 #include "service/sync/wire.h"
@@ -192,6 +193,20 @@ static void test_a_release_gets_no_replies_in_its_feed(struct old_kiosk *kiosk)
     }
 }
 
+/* A kiosk of 0.6 would take it for a shift from midnight to midnight. */
+static void test_a_night_shift_without_hours_is_withheld(struct old_kiosk *kiosk)
+{
+    struct store *hub = kiosk->hub->store;
+    feed_put(
+        hub, "timeline", "dated/duty/demo", "station:demo",
+        "{\"station\":\"demo\",\"periods\":[[0,[{\"id\":\"planned-night\",\"overnight\":true}]]]}");
+    feed_flush(hub);
+    CHECK(mentions(sync_with(kiosk, NULL, ",\"content_keys\":9999"), "overnight"));
+    CHECK(mentions(sync_with(kiosk, NULL, ",\"content_keys\":17"), "duty/night"));
+    CHECK(mentions(sync_with(kiosk, NULL, ",\"content_keys\":17"), "planned-night"));
+    CHECK(!mentions(sync_with(kiosk, NULL, ",\"content_keys\":17"), "overnight"));
+}
+
 struct old_session {
     struct old_kiosk *kiosk;
     json_t *hello;
@@ -281,7 +296,9 @@ int main(void)
     world_start_with(&world, 1,
                      "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\","
                      "\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
-                     "\"capacity\":9,\"by_phone\":true,\"kiosk_places\":2}]");
+                     "\"capacity\":9,\"by_phone\":true,\"kiosk_places\":2}],"
+                     "[\"duty\",\"night\",{\"id\":\"night\",\"station\":\"demo\",\"phone\":\"000\","
+                     "\"weekdays\":[\"wed\"],\"overnight\":true}]");
     struct old_kiosk kiosk = {.hub = &world.hub};
     kiosk_keys_make(&world.hub.env, &kiosk.keys);
     CHECK_INT(fleet_enroll_key(world.hub.store, "demo", kiosk.keys.sign_public, TEST_NOW, kiosk.id),
@@ -289,6 +306,7 @@ int main(void)
     test_first_release_is_served(&kiosk);
     test_a_kiosk_gets_the_keys_that_it_knows(&kiosk);
     test_a_release_gets_no_replies_in_its_feed(&kiosk);
+    test_a_night_shift_without_hours_is_withheld(&kiosk);
     test_staff_reprint_by_number(&kiosk, &world);
     test_unknown_version_is_refused(&kiosk);
     world_stop(&world);

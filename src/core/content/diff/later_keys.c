@@ -99,6 +99,11 @@ bool later_keys_remove(const char *kind, json_t *object, size_t known)
         if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "buildings.typed_doors")) {
             list_typed_doors(object);
         }
+        /* An older kiosk would take a night shift without hours for one of the whole day. */
+        if (str_equal(kind, "duty") && str_equal(keys[i].path, "during") &&
+            json_object_get(object, "starts") == NULL && remove_path(object, "overnight")) {
+            has_removed = true;
+        }
         if (str_equal(keys[i].kind, kind) && remove_path(object, keys[i].path)) {
             has_removed = true;
         }
