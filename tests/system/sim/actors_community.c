@@ -300,6 +300,8 @@ static void act_on_cases(struct scene scene)
         work(&scene, (struct saying){.kind = OP_WHISTLE, .members = members});
     } else if (dice < 80) {
         act_on_alarms(&scene);
+    } else {
+        check_in_response(scene);
     }
 }
 
