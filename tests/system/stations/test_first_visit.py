@@ -67,7 +67,7 @@ class FirstVisit(StationTest):
         self.kiosk = self.own.start_kiosk(size=size)
         is_stop = answers is stations.REST_STOP
         contact, building = " 13800376021 contact.agree", " place.*estate-1 place.3 place.2 "
-        light = self.do("menu.report" + " sighting.other" * is_stop + " item.*property" + building
+        light = self.do("menu.report item.*property" + building
                         + "field.what.light form.next" + contact, 10, "request", "property")
         self.assertIn("3 号楼 2 单元", self.open("matter/" + light).body.decode())
         self.do("menu.services item.*home-repair item.go field.what.tap form.next" + building

@@ -261,10 +261,9 @@ static void put_words(const struct canvas *canvas, struct column *column, const 
         .id = arena_printf(canvas->arena, "field.%s", field->id),
         .name = canvas_text(canvas, field->label),
         .text = place->words,
-        .hint = so_far[0] != '\0'
-                    ? TF(canvas, MSG_PLACE_WORDS_ON, so_far)
-                    : T(canvas, typing_mode(canvas->app) == PAD_ADDRESS ? MSG_PAD_ADDRESS_HINT
-                                                                        : MSG_PLACE_WORDS),
+        .hint = so_far[0] != '\0' ? TF(canvas, MSG_PLACE_WORDS_ON, so_far)
+                                  : T(canvas, field->place != PLACE_SPOT ? MSG_PAD_ADDRESS_HINT
+                                                                         : MSG_PLACE_WORDS),
         .points_max = DRAFT_PLACE_POINTS,
         .lines_least = 1,
     };

@@ -195,7 +195,11 @@ static void put_bottom(const struct canvas *canvas, struct box *rest, const stru
             buttons[n++] = (struct button){.tap = row.tap, .label = row.title};
         }
     }
-    if (n < 2 && point_of(canvas->app, amenity)) {
+    if (n < 2 && app_location(canvas->app)->arg > 0) {
+        buttons[n++] = (struct button){.tap = {.id = "amenity.done", .action = {.kind = ACT_END}},
+                                       .label = T(canvas, MSG_NAV_DONE),
+                                       .kind = BUTTON_FILLED};
+    } else if (n < 2 && point_of(canvas->app, amenity)) {
         buttons[n++] = (struct button){
             .tap = {.id = "amenity.plan", .action = {ACT_GO, SCREEN_PLAN, amenity->id}},
             .label = T(canvas, MSG_LEND_WHERE),

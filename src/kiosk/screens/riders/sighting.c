@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "kiosk/layout/answers.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/site_map/plan.h"
 #include "service/intent/alike.h"
@@ -90,6 +91,29 @@ static const struct platform *platform_of(const struct app *app)
     return station && station->platform.code[0] != '\0' ? &station->platform : NULL;
 }
 
+/* A report about a building needs its form. Without this row, a stair light is reported as a street
+ * light. */
+static void put_buildings(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    for (size_t i = 0; i < app->setup.catalogue->requests_len; i++) {
+        const struct request_kind *kind = &app->setup.catalogue->requests[i];
+        const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
+        if (kind->is_joinable && where != NULL && where->place == PLACE_BUILDING &&
+            request_is_offered(kind, app->setup.station) &&
+            str_equal(kind->category, app_location(app)->ref)) {
+            struct row row = {.tap = {.id = arena_printf(canvas->arena, "item.%s", kind->id),
+                                      .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
+                              .icon = kind->icon,
+                              .title = canvas_text(canvas, kind->name),
+                              .line =
+                                  promise_text_line(canvas, kind, canvas_text(canvas, kind->line)),
+                              .end = ROW_CHEVRON};
+            column_rows(column, &row, 1);
+        }
+    }
+}
+
 static void body_what(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -116,6 +140,7 @@ static void body_what(const struct canvas *canvas, struct column *column)
         }
         put_keys(canvas, column, kind->icon, canvas_text(canvas, kind->name), keys, n);
     }
+    put_buildings(canvas, column);
 }
 
 static void body_platform(const struct canvas *canvas, struct column *column)

@@ -167,9 +167,9 @@ void ticket_put_news(const struct canvas *canvas, struct column *column,
         }
         const char *words = arena_strndup(canvas->arena, step->note, shown);
         words = step->note[shown] != '\0' ? TF(canvas, MSG_TICKET_NEWS_CUT, words) : words;
-        column_banner(column,
-                      &(struct banner){TONE_YELLOW, "talk",
-                                       TF(canvas, MSG_REQUESTS_PAIR, step->name, words), NULL});
+        words = str_starts(words, step->name) ? words
+                                              : TF(canvas, MSG_REQUESTS_PAIR, step->name, words);
+        column_banner(column, &(struct banner){TONE_YELLOW, "talk", words, NULL});
     }
 }
 
