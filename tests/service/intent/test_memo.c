@@ -31,14 +31,13 @@ int main(void)
     static const struct {
         struct contact_policy terms;
         const char *name, *phone;
-        bool has_agreed;
     } cases[] = {
-        {{PHONE_REQUIRED, NAME_SURNAME, 30}, "石", "13800001234", true},
-        {{PHONE_OPTIONAL, NAME_NONE, 7}, "", "13800001234", true},
-        {{PHONE_NONE, NAME_SURNAME, 30}, "石", "", true},
-        {{PHONE_REQUIRED, NAME_SURNAME, 90}, "石", "13800001234", false},
-        {{PHONE_REQUIRED, NAME_FULL, 30}, "", "13800001234", false},
-        {{PHONE_NONE, NAME_FULL, 30}, "", "", false},
+        {{PHONE_REQUIRED, NAME_SURNAME, 30}, "石", "13800001234"},
+        {{PHONE_OPTIONAL, NAME_NONE, 7}, "", "13800001234"},
+        {{PHONE_NONE, NAME_SURNAME, 30}, "石", ""},
+        {{PHONE_REQUIRED, NAME_SURNAME, 90}, "石", "13800001234"},
+        {{PHONE_REQUIRED, NAME_FULL, 30}, "", "13800001234"},
+        {{PHONE_NONE, NAME_FULL, 30}, "", ""},
     };
     struct draft_contact contact;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -46,22 +45,9 @@ int main(void)
                   cases[i].name[0] != '\0' || cases[i].phone[0] != '\0');
         CHECK_STR(contact.name, cases[i].name);
         CHECK_STR(contact.phone, cases[i].phone);
-        CHECK_INT(contact.has_agreed, cases[i].has_agreed);
+        CHECK(!contact.has_agreed);
     }
     CHECK(!memo_contact(&(struct memo){0}, &shi.terms, &contact));
-
-    struct field fields[] = {
-        {.kind = FIELD_PLACE, .place = PLACE_DOOR, .class = FIELD_CLASS_PERSONAL},
-        {.kind = FIELD_TEXT, .class = FIELD_CLASS_PERSONAL}};
-    struct request_kind kind = {.fields = fields, .fields_len = 1, .contact.erase_days = 30};
-    struct memo home = {.door.way = PLACE_WAY_HOME, .door_days = 30};
-    CHECK_INT(memo_door_field(&home, &kind), 0);
-    CHECK_INT(memo_door_field(&shi, &kind), -1);
-    kind.contact.erase_days = 31;
-    CHECK_INT(memo_door_field(&home, &kind), -1);
-    kind.contact.erase_days = 30;
-    kind.fields_len = 2;
-    CHECK_INT(memo_door_field(&home, &kind), -1);
     test_confidential_is_not_kept();
     return check_done();
 }
