@@ -57,5 +57,8 @@ static void follow(struct app *app, const struct event *event, struct effects *e
     editing_follow(app, event, effects);
 }
 
-const struct screens all_screens = {
-    .all = all, .view = view_frame, .follow = follow, .destroy = editing_close};
+const struct screens all_screens = {.all = all,
+                                    .view = view_frame,
+                                    .finish = glance_fade,
+                                    .follow = follow,
+                                    .destroy = editing_close};

@@ -148,7 +148,7 @@ static void frame_made(struct app *app)
 {
     app->has_entered = app->has_entered || shows_entered(app);
     app->is_stale = false;
-    glance_fade(app, &app->frames[app->frame_index]);
+    app->setup.screens->finish(app, &app->frames[app->frame_index]);
     if (!draw_list_equal(&app->frames[app->frame_index], &app->frames[app->frame_index ^ 1])) {
         app->frame_no++;
     }

@@ -52,6 +52,8 @@ struct screens {
     const struct screen *const *all; /* by enum screen_id */
     /* The whole frame: the screen shown and what lies over it. */
     void (*view)(const struct app *app, struct draw_list *list);
+    /* Adds what depends on the last touch, also to a frame that was drawn ahead of it. */
+    void (*finish)(struct app *app, struct draw_list *list);
     /* What looks after the machine itself: each event, once the rest has taken it. */
     void (*follow)(struct app *app, const struct event *event, struct effects *effects);
     /* Gives back what they have hung on the application. */

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/notices.h"
+#include "core/content/catalogue/station_periods.h"
 #include "features/objects/office.h"
 #include "support/check.h"
 
@@ -85,6 +86,19 @@ static bool shows_poster(struct office *office)
                                     day_of_instant(office->world.clock.wall), i++);
     } while (notice != NULL && !str_equal(notice->title.zh, "欢迎报名"));
     return notice != NULL;
+}
+
+static void test_a_later_closure_hides_no_earlier_notice(void)
+{
+    enum { DAY = 20000 };
+    struct closure closure = {.from = instant_of_day(DAY + 7, 0)};
+    struct notice notices[] = {
+        {.id = "closed", .station = "", .from = DAY, .until = DAY + 8, .closure = &closure},
+        {.id = "water", .station = "", .from = DAY, .until = DAY + 2, .kind = NOTICE_NEWS}};
+    struct catalogue catalogue = {.notices = notices, .notices_len = 2};
+    CHECK_STR(notices_find_shown(&catalogue, "demo", DAY + 2, 0)->id, "water");
+    notices[1].until = DAY + 30;
+    CHECK_STR(notices_find_shown(&catalogue, "demo", DAY + 2, 0)->id, "closed");
 }
 
 static void test_what_is_over_leaves(struct office *office)
@@ -191,5 +205,6 @@ int main(void)
     test_dates_replace_words_for_days(&office);
     test_a_notice_stays_true(&office);
     office_close(&office);
+    test_a_later_closure_hides_no_earlier_notice();
     return check_done();
 }

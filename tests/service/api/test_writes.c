@@ -60,7 +60,7 @@ static void test_wrong_values_are_named(struct scene *s)
         {LAMP(AT_LOCKERS ",'size':1}"), "answers.size"},
         {LAMP(AT_LOCKERS "},'urgency':'soon'"), "urgency"},
         {LAMP(AT_LOCKERS "},'contact':{'name':'周','phone':'12'}"), "contact.phone"},
-        {LAMP(AT_LOCKERS "},'contact':{'phone':'13800001234'}"), "contact.name"},
+        {LAMP(AT_LOCKERS "},'contact':{'phone':'13800001234','notify':'family'}"), "contact.name"},
         {LAMP(AT_LOCKERS "},'contact':{'name':'周','salutation':'Sir'}"), "contact.salutation"},
         {LAMP(AT_LOCKERS "},'contact':{'notify':'text'}"), "contact.notify"},
         {ERRAND("'goods':['rice']"), "answers.goods"},

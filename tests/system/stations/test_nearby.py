@@ -5,6 +5,7 @@ import pathlib
 
 import ending
 import stations
+from pages import PageTest
 from system.stations import test_programmes
 from system.upgrade.users import expect, submit, text
 
@@ -61,6 +62,23 @@ class Nearby(test_programmes.StationTest):
         expect(submit(self.client, self.open(f"ledger/people/new/{estate}/3"), "f.unit",
                       {"f.name": "张伟", "f.unit": "11", "f.room": "602", "part": "people.save"}),
                "11单元602")
+
+
+class InBrowser(PageTest):
+    def test_the_focus_stays_in_the_field_after_the_building(self):
+        station = stations.start(self.stage, stations.CENTRE)
+        self.hub = station.hub
+        browser = self.open_browser()
+        self.sign_in(browser, station)
+        browser.open(f"{self.page}/counter/ledger/people/new/{station.id}-estate-1/3")
+        browser.value("""{
+            const building = document.querySelector("select[name='f.building']");
+            building.dispatchEvent(new KeyboardEvent("keydown", {key: "4", bubbles: true}));
+            building.selectedIndex++;
+            building.dispatchEvent(new Event("change", {bubbles: true}));
+            building.dispatchEvent(new FocusEvent("blur", {relatedTarget: building.form["f.unit"]}));
+        }""")
+        browser.wait_for("[name='f.unit']:focus")
 
 
 if __name__ == "__main__":

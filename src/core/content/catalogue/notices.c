@@ -4,16 +4,33 @@
 #include <strings.h>
 
 #include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/i18n/text.h"
 
-enum { RANKS = 4 };
+enum { RANKS = 5 };
 
-static int rank_of(const struct notice *notice, day_number today)
+/* Whether a notice of today ends before the closure begins. The home screen may show only one
+ * notice, and the closure's then has its turn afterwards. */
+static bool can_wait(const struct catalogue *catalogue, const char *station,
+                     const struct closure *closure, day_number today)
 {
-    return notice->is_sudden || notice->closure != NULL ? 0
-           : notice->from == today                      ? 1
-           : notice->kind == NOTICE_NEWS                ? 3
-                                                        : 2;
+    for (size_t i = 0; i < catalogue->notices_len; i++) {
+        const struct notice *other = &catalogue->notices[i];
+        if (catalogue_is_for(other->station, station) && other->from <= today &&
+            today <= other->until && other->until + 1 < day_of_instant(closure->from)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static int rank_of(const struct catalogue *catalogue, const char *station,
+                   const struct notice *notice, day_number today)
+{
+    if (notice->closure != NULL) {
+        return can_wait(catalogue, station, notice->closure, today) ? 4 : 0;
+    }
+    return notice->is_sudden ? 0 : notice->from == today ? 1 : notice->kind == NOTICE_NEWS ? 3 : 2;
 }
 
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,
@@ -22,8 +39,8 @@ const struct notice *notices_find_shown(const struct catalogue *catalogue, const
     for (int rank = 0; rank < RANKS; rank++) {
         for (size_t i = 0; i < catalogue->notices_len; i++) {
             const struct notice *notice = &catalogue->notices[i];
-            if (rank_of(notice, today) == rank && catalogue_is_for(notice->station, station) &&
-                notice->from <= today && today <= notice->until &&
+            if (catalogue_is_for(notice->station, station) && notice->from <= today &&
+                today <= notice->until && rank_of(catalogue, station, notice, today) == rank &&
                 !ended_is_advertised(catalogue, notice, instant_of_day(today, 0)) &&
                 position-- == 0) {
                 return notice;

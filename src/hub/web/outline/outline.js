@@ -40,7 +40,9 @@
         isDue = isStepping && control.matches("select");
         if (!isDue) resend(control, refresh);
       });
-      control.addEventListener("blur", () => isDue && resend(control, refresh));
+      /* The focus goes to the field that she went on to, or her next key would change this choice. */
+      control.addEventListener("blur", ({relatedTarget: next}) =>
+        isDue && resend(next && next.dataset.part ? next : control, refresh));
     }
     if (refresh) refresh.hidden = [...form.querySelectorAll("[data-refreshes]")].every(one => one.matches("select, .choice *"));
 

@@ -188,6 +188,11 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     put_joining(canvas, column, find_joining(app, kind));
     struct banner promise = answers_promise(canvas, kind);
+    /* At a station that is seldom staffed, one hour of desk time may end tomorrow. */
+    const char *due = answers_due_words(canvas, kind);
+    if (due != NULL && draft_urgency(&app->visit.draft, kind)->term.unit == TERM_DESK_HOURS) {
+        promise.title = TF(canvas, MSG_REQUESTS_PAIR, promise.title, due);
+    }
     if (rider_is_offered(app) && app->visit.visitor == VISITOR_RIDER) {
         promise.line = T(canvas, card_is_in_use(app) ? MSG_SIGHTING_ON_CARD : MSG_SIGHTING_NO_CARD);
     }
