@@ -71,14 +71,13 @@ class InBrowser(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, station)
         browser.open(f"{self.page}/counter/ledger/people/new/{station.id}-estate-1/3")
-        browser.value("""{
-            const building = document.querySelector("select[name='f.building']");
-            building.dispatchEvent(new KeyboardEvent("keydown", {key: "4", bubbles: true}));
-            building.selectedIndex++;
-            building.dispatchEvent(new Event("change", {bubbles: true}));
-            building.dispatchEvent(new FocusEvent("blur", {relatedTarget: building.form["f.unit"]}));
-        }""")
-        browser.wait_for("[name='f.unit']:focus")
+        browser.wait("location.search.includes('tab=')")
+        browser.value("document.querySelector('#field-building').focus(); window.isLeft = true")
+        browser.key("4", "Digit4", "4", 52)
+        browser.click("#field-unit")
+        browser.wait("!window.isLeft && document.activeElement !== document.body")
+        self.assertEqual(browser.value("document.activeElement.id"), "field-unit")
+        self.assertEqual(browser.value("document.querySelector('#field-building').value"), "4")
 
 
 if __name__ == "__main__":
