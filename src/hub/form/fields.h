@@ -14,7 +14,8 @@ struct intake {
     const struct catalogue *catalogue;
     struct phone_in call;
     struct html html;
-    bool has_focus; /* a field has been given the focus */
+    bool has_focus;       /* a field has been given the focus */
+    bool is_place_folded; /* The caller asks for the entrance, after the fold. */
 };
 
 /* ---- fields.c ---- */
@@ -63,6 +64,8 @@ void intake_put_party(struct intake *intake);
 /* ---- questions.c ---- */
 
 void intake_put_question(struct intake *intake, const struct field *field);
+/* Writes nothing unless the question is the building of a report that others can join. */
+void intake_put_entrance(struct intake *intake, const struct field *field);
 void intake_put_questions(struct intake *intake);
 
 #endif

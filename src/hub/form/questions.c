@@ -224,6 +224,18 @@ static struct attributes put_labels(struct intake *intake, const struct field *f
     return html_attributes(html, " list=\"labels-%s\" maxlength=\"40\"", field->id);
 }
 
+void intake_put_entrance(struct intake *intake, const struct field *field)
+{
+    const struct phone_in *call = &intake->call;
+    if (field->place == PLACE_BUILDING && call->kind->is_joinable) {
+        intake_put_input(intake,
+                         (struct intake_field){.name = phone_in_name(call, field, "unit"),
+                                               .label = text_get(call->lang, MSG_PLACE_UNIT),
+                                               .more = DIGITS,
+                                               .is_optional = true});
+    }
+}
+
 static void put_place(struct intake *intake, const struct field *field, struct intake_field as)
 {
     static const struct {
@@ -245,14 +257,16 @@ static void put_place(struct intake *intake, const struct field *field, struct i
     put_place_list(intake, field, at);
     struct attributes building =
         building_has_labels(intake->catalogue, call->station) ? put_labels(intake, field) : DIGITS;
-    bool has_unit = field->place == PLACE_BUILDING && call->kind->is_joinable;
-    for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U + has_unit); i++) {
+    for (size_t i = 0; i < (field->place == PLACE_DOOR ? 3U : 1U); i++) {
         intake_put_input(
             intake, (struct intake_field){
                         .name = phone_in_name(call, field, numbers[i].part),
                         .label = text_get(call->lang, numbers[i].label),
                         .more = i == 0 ? building : DIGITS,
                         .shown_if = is_spot ? arena_printf(call->arena, "%s=estate/", at) : NULL});
+    }
+    if (!intake->is_place_folded) {
+        intake_put_entrance(intake, field);
     }
     if (is_spot) {
         put_sides(intake, field, at);

@@ -196,8 +196,12 @@ static void put_request(struct phone_form *form)
             begin_fold(html, "filled", "pin", place_text(&as, form->place),
                        MSG_PHONE_FORM_FROM_CODE, MSG_PHONE_FORM_NOT_HERE);
         }
+        intake->is_place_folded = is_folded;
         intake_put_question(intake, field);
-        html_write(html, "%s", is_folded ? MARKUP("</details>\n") : MARKUP(""));
+        if (is_folded) {
+            html_write(html, "</details>\n");
+            intake_put_entrance(intake, field);
+        }
     }
 }
 
