@@ -44,12 +44,39 @@ static const char *say_loan(const struct wording *wording, const json_t *lendabl
                 text_get(wording->lang, MSG_PROGRAMMES_LOAN_TERMS));
 }
 
+static const char *say_duty(const struct wording *wording, const json_t *duty)
+{
+    enum { DATES_NAMED = 7 };
+    const json_t *dates = json_object_get(duty, "dates");
+    const struct recurrence weekly = {RECUR_WEEKLY, .weekday_mask = (uint8_t)stated_read_weekdays(
+                                                        json_object_get(duty, "weekdays"))};
+    const char *line =
+        weekly.weekday_mask != 0 ? rhythm_say_days(wording->arena, wording->lang, &weekly) : "";
+    for (size_t i = 0; i < json_array_size(dates) && i <= DATES_NAMED; i++) {
+        line =
+            join(wording, line,
+                 i < DATES_NAMED ? words_of_day(wording, json_day(json_array_get(dates, i))) : "…");
+    }
+    const char *starts = json_word(duty, "starts"), *attends = json_word(duty, "attends");
+    enum msg followed = json_is_true(json_object_get(duty, "overnight")) ? MSG_ROTA_STATION_NIGHT
+                                                                         : MSG_ROTA_STATION_HOURS;
+    line = join(wording, line,
+                starts[0] != '\0'
+                    ? arena_printf(wording->arena, "%s–%s", starts, json_word(duty, "ends"))
+                    : text_get(wording->lang, followed));
+    const char *place = text_word(wording->lang, "key_word.attends", attends);
+    return join(wording, join(wording, line, place != NULL ? place : ""), json_word(duty, "phone"));
+}
+
 const char *new_promises_append(const struct wording *wording, const struct station *station,
                                 const struct edit *edit, const char *line)
 {
     const uint64_t promising = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(QUEUE) |
                                KIND(REQUEST) | KIND(LENDABLE) | KIND(SUPPLY);
     enum content_kind kind = thing_kind(&edit->thing);
+    if (kind == CONTENT_DUTY && edit_is_whole(edit) && edit->now != NULL) {
+        return join(wording, line, say_duty(wording, edit->now));
+    }
     if (!edit_is_whole(edit) || edit->now == NULL || (promising >> kind & 1U) == 0) {
         return line;
     }

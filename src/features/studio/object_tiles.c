@@ -35,6 +35,18 @@ static bool opens(const struct studio *studio, const json_t *tile, const struct 
     return does;
 }
 
+/* A ready-made service, such as the haircut, has the tile of the event that visitors book. */
+static bool opens_by_service(const struct studio *studio, const json_t *tile,
+                             const struct thing *thing)
+{
+    if (!str_equal(thing->kind, "series") || !str_equal(json_word(tile, "target"), "service")) {
+        return false;
+    }
+    const json_t *service = copy_object(studio->copy, "service", json_word(tile, "ref"));
+    return str_equal(json_word(service, "target"), "series") &&
+           str_equal(json_word(service, "ref"), thing->id);
+}
+
 unsigned objects_find_homes(const struct studio *studio, const struct object_menus *menus,
                             const struct thing *thing)
 {
@@ -42,7 +54,10 @@ unsigned objects_find_homes(const struct studio *studio, const struct object_men
     for (unsigned visitor = 0; visitor < VISITOR_COUNT; visitor++) {
         const json_t *tiles = json_object_get(menus->of[visitor], KEY_ORDER);
         for (size_t i = 0; i < json_array_size(tiles); i++) {
-            homes |= opens(studio, json_array_get(tiles, i), thing) ? 1U << visitor : 0;
+            const json_t *tile = json_array_get(tiles, i);
+            homes |= opens(studio, tile, thing) || opens_by_service(studio, tile, thing)
+                         ? 1U << visitor
+                         : 0;
         }
     }
     return homes;

@@ -312,6 +312,20 @@ bool studio_make_when(struct maker *maker)
     return true;
 }
 
+/* "No end date" would be false for a draft of dated notices and duties. */
+static enum msg name_open_end(const json_t *edits)
+{
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        bool is_dated =
+            thing_kind(&edit.thing) == CONTENT_NOTICE || json_object_get(edit.now, "dates") != NULL;
+        if (!edit_is_whole(&edit) || edit.now == NULL || !is_dated) {
+            return MSG_STUDIO_FOR_GOOD;
+        }
+    }
+    return json_array_size(edits) > 0 ? MSG_STUDIO_OWN_DATES : MSG_STUDIO_FOR_GOOD;
+}
+
 static void put_plan(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -351,7 +365,7 @@ static void put_plan(struct maker *maker)
                                            .label = T(maker, MSG_STUDIO_LAST),
                                            .line = studio->last != 0
                                                        ? words_of_day(&maker->wording, studio->last)
-                                                       : T(maker, MSG_STUDIO_FOR_GOOD),
+                                                       : T(maker, name_open_end(studio->edits)),
                                            .go = "when/last"});
 }
 

@@ -10,8 +10,10 @@ static void note_closures(struct survey *survey)
         survey->before, survey->after, survey->studio->station, survey->studio->now, survey->arena);
     for (; one != NULL; one = one->next) {
         add_note(survey, swallowed_say(one, survey->lang, survey->arena),
-                 text_get(survey->lang,
-                          one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY : MSG_CLOSURE_SWALLOWS_SESSION));
+                 one->is_regular
+                     ? NULL
+                     : text_get(survey->lang, one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY
+                                                           : MSG_CLOSURE_SWALLOWS_SESSION));
     }
 }
 

@@ -246,6 +246,17 @@ static void add_written(struct navigation *navigation, const struct turn *turn,
     }
 }
 
+/* A manager looks for the rota beside her staff, even while it is empty. */
+static void move_rota(struct navigation *navigation)
+{
+    for (size_t i = 0; i < navigation->n; i++) {
+        if (str_equal(navigation->pages[i].path, COUNTER_LEDGER "/rota")) {
+            navigation->pages[i].entry = NAV_ADMIN;
+            navigation->pages[i].is_used = true;
+        }
+    }
+}
+
 static void mark_current(struct navigation *navigation, const struct turn *turn)
 {
     const char *path = turn->path != NULL ? turn->path : turn->request->path;
@@ -315,6 +326,9 @@ struct navigation navigation_make(const struct turn *turn)
     add_written(&navigation, turn, false);
     add_ledgers(&navigation, &offered.outline, turn->arena);
     add_written(&navigation, turn, true);
+    if (may_administer(turn)) {
+        move_rota(&navigation);
+    }
     mark_current(&navigation, turn);
     return navigation;
 }

@@ -46,8 +46,10 @@ struct banner written_tell_desk(const struct canvas *canvas)
                                       : T(canvas, MSG_CALL_STAFFED),
                                NULL};
     }
-    return (struct banner){TONE_YELLOW, "clock", T(canvas, MSG_CALL_EMPTY),
-                           moment ? TF(canvas, MSG_CALL_EMPTY_UNTIL, moment) : NULL};
+    return (struct banner){
+        TONE_YELLOW, "clock",
+        T(canvas, presence.phone.is_on_call ? MSG_ROTA_NOBODY_HERE : MSG_CALL_EMPTY),
+        moment ? TF(canvas, MSG_CALL_EMPTY_UNTIL, moment) : NULL};
 }
 
 void written_put_desk(const struct canvas *canvas, struct column *column)

@@ -189,7 +189,7 @@ class Closures(PageTest):
                                          "SELECT 1 FROM content WHERE id = 'night'"), "the duty")
         self.restart_at(12, 22, 30)
         self.tap("nav.call")
-        self.assertRegex(self.read_kiosk("on-call"), "(?s)明天 9:00 起有人.*电话值班：陈姐")
+        self.assertRegex(self.read_kiosk("on-call"), "(?s)站里没人.*明天 9:00 起有人.*电话值班：陈姐")
         self.kiosk.end_visit()
 
         question = "人在站里吗"
@@ -199,7 +199,7 @@ class Closures(PageTest):
         fill(self.client, form, "rota.save",
              {re.search(r'name="(f\.d\w+)"', text(form))[1]: "at_station"})
         self.assertNotIn(question, text(expect(self.client.get("/counter"), "陈姐")))
-        wait_until(lambda: "没人值班" not in self.kiosk.settled().text(), "the changed duty")
+        wait_until(lambda: "没人" not in self.kiosk.settled().text(), "the changed duty")
         self.assertIn("就在这里等", self.tap("nav.call").text())
 
     def open_shift(self, day, row=0):
@@ -260,8 +260,10 @@ class Closures(PageTest):
             "SELECT id FROM content WHERE kind = 'notice' AND body LIKE '%01-18%'")
         expect(client.get("/counter/content/notice/edit/" + notice["id"]), "closure.next")
         review = submit(client, client.get("/counter/content/duty/new"), 'name="f.name',
-                        {"f.name": "陈姐", "f.dates": "1月14日、1月23日", "do": "publish"})
-        self.assertRegex(text(review), "陈姐（1月14日 周四）赶上了")
+                        {"f.name": "陈姐", "f.dates": "1月14日、1月15日、1月23日",
+                         "f.attends": "at_station", "do": "publish"})
+        self.assertRegex(text(review), "陈姐（1月14日 周四–1月15日 周五）赶上了")
+        expect(expect(review, "周六 · 驿站有人值班的钟点 · 人在站里"), "照上面写的日子")
         expect(review, "陈姐在1月23日 周六的班没有钟点")
         self.hub.stop()
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
@@ -280,6 +282,21 @@ class Closures(PageTest):
         week = expect(fill(self.client, form, "rota.save", {}), "陈姐")
         self.assertNotIn("rota/copies", text(week))
         wait_until(lambda: "没人值班" in self.kiosk.settled().text(), "the lunch break")
+
+    def test_a_new_programme_pauses_in_a_closure(self):
+        client = stations.start(self.stage, stations.CENTRE).client
+        for path in "hours", "settings":
+            expect(client.get("/counter/" + path), LEDGER + "rota")
+        review = fill(client, client.get(LEDGER + "closures/other"), "closure.next",
+                      {"f.first": "1-19", "f.last": "1-21"})
+        fill(client, client.get(next(to for to in review.links if "/shut/" in to)),
+             "closure.publish", {})
+        facts = {"days": "thu", "hours": "9:00-11:00", "where": "大厅"}
+        form = submit(client, client.get("/counter/programmes/services.haircut"), 'class="ask"',
+                      {"f.homes.resident": "1",
+                       **{"f.services.haircut." + key: fact for key, fact in facts.items()}})
+        expect(submit(client, form, 'class="adopt"'), "不办，别的日子照常")
+        expect(client.get("/counter/content/series"), "在首页")
 
     def test_the_rota_stays_readable_for_a_kiosk_of_0_6(self):
         self.open_station(stations.POINT)

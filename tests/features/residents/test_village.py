@@ -32,6 +32,7 @@ class Village(StageTest):
 
     def add_estate(self, name, labels, **run):
         fields = {"buildings.0." + key: value for key, value in run.items()}
+        fields["buildings.0.typed_doors"] = ""
         for i, (number, label) in enumerate(labels.items()):
             fields.update({f"labels.{i}": "new", f"labels.{i}.number": number,
                            f"labels.{i}.name": label})

@@ -6,8 +6,10 @@ import pathlib
 import ending
 import stations
 from pages import PageTest
+
+from hub.public.report.test_report import scan
 from system.stations import test_programmes
-from system.upgrade.users import expect, submit, text
+from system.upgrade.users import expect, read_form, submit, text
 
 
 class Nearby(test_programmes.StationTest):
@@ -33,8 +35,25 @@ class Nearby(test_programmes.StationTest):
         self.assertNotIn(link, expect(self.client.get("/counter"), "登记驿站机").links)
         self.assertIn("already has", self.hub.ctl("load", self.own.export()))
         estate, = (one["id"] for name, one in self.read_objects().items() if "estate/" in name)
+        self.assertIn("f.buildings.0.typed_doors",
+                      read_form(self.open("content/estate/new"), 'id="editor"')[1])
         self.check_the_desk(estate)
         self.check_the_register(estate)
+
+    def test_a_poster_asks_for_the_entrance_outside_its_folded_place(self):
+        self.begin(stations.CENTRE)
+        self.own.start_kiosk().stop()
+        self.hub.stop()
+        self.hub.options, self.hub.public_url = ["--phones", "on"], "https://yizhan.example"
+        self.hub.start()
+        self.client.sign_in(self.own.manager)
+        submit(self.client, self.open(f"ledger/posters/new/estate/{self.own.id}-estate-1"),
+               'value="at.4"', {"part": "at.4"})
+        poster, = self.hub.rows("SELECT id FROM poster")
+        code = scan(text(self.open("ledger/posters/sheet/" + poster["id"]))).partition("/R/")[2]
+        form = self.hub.get(f"/R/{code}/{self.own.id}-property")[1]
+        self.assertEqual([part.count('name="f.a.place.unit"')
+                          for part in form.split("</details>", 1)], [0, 1])
 
     def check_the_desk(self, estate):
         self.start("services.home-repair", {"f.services.home-repair.days.2": "1"})

@@ -11,8 +11,18 @@ struct closure_search {
     instant from, until;
 };
 
-static instant find_session(const struct closure_search *search, const struct series *series)
+static void add_time(struct swallowed *one, instant at)
 {
+    one->at = one->at == 0 || at < one->at ? at : one->at;
+    one->last = at > one->last ? at : one->last;
+}
+
+static struct swallowed find_sessions(const struct closure_search *search,
+                                      const struct series *series)
+{
+    const struct recurrence *days = &series->bookable.recurrence;
+    struct swallowed found = {series->shown, .is_regular = days->kind != RECUR_DATES,
+                              .closure = search->notice};
     struct session_walk walk = timetable_walk(search->after, series, day_of_instant(search->from),
                                               day_of_instant(search->until));
     while (timetable_next(&walk)) {
@@ -26,10 +36,12 @@ static instant find_session(const struct closure_search *search, const struct se
                 ? walk.plan.change != NULL
                 : !catalogue_find_session(search->before, id, &was) || !was.is_withdrawn ||
                       was.starts_at != walk.plan.starts_at) {
-            return walk.plan.starts_at;
+            add_time(&found, walk.plan.starts_at);
+            found.is_regular = found.is_regular && walk.plan.change == NULL &&
+                               !days_contain(days->also, days->also_len, walk.ref.day);
         }
     }
-    return 0;
+    return found;
 }
 
 static bool had_shift(const struct catalogue *before, const struct duty *duty, day_number day)
@@ -45,29 +57,32 @@ static bool had_shift(const struct catalogue *before, const struct duty *duty, d
     return false;
 }
 
-static instant find_shift(const struct closure_search *search, const struct duty *duty)
+static struct swallowed find_shifts(const struct closure_search *search, const struct duty *duty)
 {
+    struct swallowed found = {duty->name, .is_duty = true, .closure = search->notice};
     if (!str_equal(duty->station, search->notice->station) || duty->attends == DUTY_BY_PHONE ||
         closure_ids_have(duty->during, search->notice->id)) {
-        return 0;
+        return found;
     }
     for (size_t i = 0; i < duty->dates_len; i++) {
         instant at = instant_of_day(duty->dates[i], duty->starts_s);
         if (at < search->until && search->from < instant_of_day(duty->dates[i], duty->ends_s) &&
             !had_shift(search->before, duty, duty->dates[i])) {
-            return at;
+            add_time(&found, at);
         }
     }
-    return 0;
+    return found;
 }
 
-static const struct swallowed *prepend(struct swallowed one, struct arena *arena)
+static const struct swallowed *prepend(struct swallowed one, const struct swallowed *list,
+                                       struct arena *arena)
 {
     if (one.at == 0) {
-        return one.next;
+        return list;
     }
     struct swallowed *kept = arena_alloc(arena, sizeof *kept);
     *kept = one;
+    kept->next = list;
     return kept;
 }
 
@@ -86,14 +101,12 @@ const struct swallowed *swallowed_list(const struct catalogue *before,
         const struct closure_search search = {
             before, after, *all, closure->from > now ? closure->from : now, closure->until};
         for (size_t i = 0; i < after->duties_len; i++) {
-            const struct duty *duty = &after->duties[i];
-            list = prepend(
-                (struct swallowed){duty->name, find_shift(&search, duty), true, *all, list}, arena);
+            list = prepend(find_shifts(&search, &after->duties[i]), list, arena);
         }
         for (size_t i = 0; i < after->series_len; i++) {
-            const struct series *series = &after->series[i];
-            instant at = str_equal(series->station, station) ? find_session(&search, series) : 0;
-            list = prepend((struct swallowed){series->shown, at, false, *all, list}, arena);
+            if (str_equal(after->series[i].station, station)) {
+                list = prepend(find_sessions(&search, &after->series[i]), list, arena);
+            }
         }
     }
     return list;
@@ -101,8 +114,15 @@ const struct swallowed *swallowed_list(const struct catalogue *before,
 
 const char *swallowed_say(const struct swallowed *one, enum lang lang, struct arena *arena)
 {
+    if (one->is_regular) {
+        return text_fmt(arena, lang, MSG_CLOSURE_PAUSES, text_in(one->name, lang),
+                        text_in(one->closure->title, lang));
+    }
+    const char *days = text_day(arena, lang, one->at);
+    if (day_of_instant(one->last) != day_of_instant(one->at)) {
+        days = arena_printf(arena, "%s–%s", days, text_day(arena, lang, one->last));
+    }
     return text_fmt(arena, lang, MSG_CLOSURE_SWALLOWS,
-                    text_fmt(arena, lang, MSG_HOURS_SHUT_SESSION, text_in(one->name, lang),
-                             text_day(arena, lang, one->at)),
+                    text_fmt(arena, lang, MSG_HOURS_SHUT_SESSION, text_in(one->name, lang), days),
                     text_in(one->closure->title, lang));
 }

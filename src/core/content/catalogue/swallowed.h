@@ -7,13 +7,14 @@
 
 struct swallowed {
     struct text name;
-    instant at;
+    instant at, last; /* the first and the last time in the closure */
     bool is_duty;
+    bool is_regular; /* The event repeats, and nobody has chosen a day of the closure for it. */
     const struct notice *closure;
     const struct swallowed *next;
 };
 
-/* Lists the first such time of each event and duty in each coming closure. `before` is NULL for
+/* Lists each such event and duty once for each coming closure. `before` is NULL for
  * content files, of which only the duties and the moved sessions are listed. */
 const struct swallowed *swallowed_list(const struct catalogue *before,
                                        const struct catalogue *after, const char *station,

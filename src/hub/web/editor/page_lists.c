@@ -74,11 +74,25 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
     }
 }
 
+/* Duties, estates and roads have shorter forms. Their own lists still lead to the full ones. */
+static const char *find_short_form(const struct editor_place *place)
+{
+    bool is_nearby = (place->kind == CONTENT_ESTATE || place->kind == CONTENT_ROAD) &&
+                     place->turn->member.role == MEMBER_HEAD;
+    if (!is_nearby && place->kind != CONTENT_DUTY) {
+        return place_address(place, EDITOR_NEW, "");
+    }
+    return arena_printf(place->turn->arena, COUNTER_ROOT "%s?station=%s",
+                        is_nearby ? EDITOR_NEARBY : COUNTER_LEDGER "/rota",
+                        place->sitting->station);
+}
+
 static struct markup make_add(const struct editor_place *place, struct html *html, bool is_main)
 {
     const struct web_button add = {
         is_main ? place_say_new(place, html->lang) : html_say(html, MSG_EDITOR_ADD_ONE), "plus",
-        is_main ? "primary" : "little", place_address(place, EDITOR_NEW, ""),
+        is_main ? "primary" : "little",
+        is_main ? place_address(place, EDITOR_NEW, "") : find_short_form(place),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>",
                            is_main ? NULL : place_kind_title(place))};
     return objects_may_create(place->sitting->studio, place->kind) ? markup_button(html, add)
@@ -107,8 +121,9 @@ static void put_kind(const struct editor_place *place, struct html *html)
         html,
         "<li class=\"card\">%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s</span>%s</li>\n",
         markup_icon(html, editor_find_icon(place->kind, NULL)),
-        is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
-                                   : place_address(place, EDITOR_LIST, ""),
+        place->kind == CONTENT_DUTY  ? find_short_form(place)
+        : is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
+                                     : place_address(place, EDITOR_LIST, ""),
         place_kind_title(place), html_some(html, "<small>%s</small>", about),
         make_add(place, html, false));
 }

@@ -148,6 +148,9 @@ enum counter_next hours_show(struct turn *turn)
     turn->query = strchr(visit.draft.link, '?');
     frame_begin(turn, &html, title, "editing");
     place_begin_head(&visit.place, &html, NULL, NULL, title);
+    const char *rota = html_address(html.arena, COUNTER_ROOT COUNTER_LEDGER "/rota?station=%s",
+                                    visit.place.sitting->station);
+    html_button(&html, (struct web_button){html_say(&html, MSG_ROTA_TITLE), "users", .href = rota});
     hours_put_closure_button(turn, &html, visit.place.sitting->station, "");
     html_button(&html, (struct web_button){html_say(&html, MSG_EDITOR_PUBLISH), "send", "primary",
                                            .more = ATTRIBUTES(" form=\"hours\"")});

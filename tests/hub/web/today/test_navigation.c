@@ -92,7 +92,8 @@ static void test_rest_stop(void)
     json_t *seen = json_object();
     check_links(&keeper, cut(keeper.html, "本站现在没用到的", "</main>"), seen);
     CHECK(json_object_get(seen, "/tell 要通知的人") != NULL);
-    CHECK(json_object_get(seen, "/ledger/rota 值班表") != NULL);
+    go(&keeper, "/admin");
+    CHECK(strstr(keeper.html, "/ledger/rota") != NULL);
     CHECK(strstr(read_side(&keeper, "/sessions"), "社区 活动和预约") != NULL);
     json_decref(seen);
     close_browser(&keeper);
