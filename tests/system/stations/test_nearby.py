@@ -5,9 +5,8 @@ import pathlib
 
 import ending
 import stations
-from pages import PageTest
-
 from hub.public.report.test_report import scan
+from pages import PageTest
 from system.stations import test_programmes
 from system.upgrade.users import expect, read_form, submit, text
 
