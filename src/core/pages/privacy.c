@@ -27,6 +27,13 @@ static const char *find_subject(const struct outline_part *part)
     return NULL;
 }
 
+static bool is_listed(const struct access_shown *shown, const char *step)
+{
+    char id[ID_LEN + 1];
+    (void)snprintf(id, sizeof id, "%.*s", ID_LEN, step);
+    return strstr(shown->ids, id) != NULL;
+}
+
 void privacy_describe_reading(const struct ledger_page *page, const struct member *member,
                               struct access *out)
 {
@@ -34,12 +41,10 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
         return;
     }
     struct access_shown shown = {.n = 0};
-    const char *last = "";
     for (size_t i = 0; i < page->outline.n; i++) {
         const char *id = find_subject(&page->outline.parts[i]);
-        if (id != NULL && strncmp(id, last, ID_LEN) != 0) {
+        if (id != NULL && !is_listed(&shown, id)) {
             access_add_shown(&shown, id);
-            last = id;
         }
     }
     /* A form's step holds the choices that were made about the person. */
