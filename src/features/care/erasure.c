@@ -4,6 +4,7 @@
 
 #include "core/store/internal.h"
 #include "features/care/file.h"
+#include "features/care/measure_sql.h"
 #include "features/care/result.h"
 
 #define FINDINGS "care_entry WHERE person = ?1 AND result NOT IN" CARE_COUNTED_RESULTS
@@ -37,6 +38,24 @@ static void recall_from_kiosks(struct store *store, const struct person *person)
     feed_mark(store, "care_file", person->id);
 }
 
+/* The call still counts, but it no longer says that the resident was away. */
+static void keep_calls(struct store *store, const char *person)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT e.id, (SELECT count(*) FROM feed f WHERE f.tbl = 'care_entry'"
+                 " AND f.key = e.id) FROM care_entry e"
+                 " WHERE e.person = ?1 AND " CARE_IS_CALL_ELSEWHERE " ORDER BY e.turn",
+                 "s", person);
+    while (query_next(query)) {
+        db_run(store->db, "UPDATE care_entry SET result = 'phoned' WHERE id = ?1", "s",
+               query_text(query, 0));
+        if (query_int(query, 1) != 0) {
+            feed_mark(store, "care_entry", query_text(query, 0));
+        }
+    }
+}
+
 void care_erase_findings(struct application *a)
 {
     struct db *db = a->store->db;
@@ -45,6 +64,7 @@ void care_erase_findings(struct application *a)
     if (!people_find_erased(a, &person) || !care_file_find(a->store, person.id, &file)) {
         return;
     }
+    keep_calls(a->store, person.id);
     if (!a->store->is_rebuilding) {
         erase_envelopes(a, &file);
         recall_from_kiosks(a->store, &person);

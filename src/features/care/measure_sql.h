@@ -4,9 +4,18 @@
 
 #include "core/store/measure_sql.h"
 
-#define CARED(result)                                                                              \
+/* Whether the row `e` is an answered call to a resident who stays away. The checks of an emergency
+ * response have the same result, and no figure counts them. */
+#define CARE_IS_CALL_ELSEWHERE                                                                     \
+    "(e.result = 'elsewhere'"                                                                      \
+    " AND (SELECT o.kind FROM op o WHERE o.n = e.op) = 'care_enter')"
+#define CARE_IS_VISIT "e.result = 'seen'"
+#define CARE_IS_CALL                                                                               \
+    "e.result IN('phoned', 'elsewhere') AND (e.result = 'phoned' OR " CARE_IS_CALL_ELSEWHERE ")"
+
+#define CARED(condition)                                                                           \
     "SELECT e.day, 1, e.grid, '', e.person, '', e.estate, e.building, 0 FROM care_file f"          \
     " JOIN care_entry e ON e.person = f.person WHERE f.station = ?1" ON_DAYS(                      \
-        "e.day") " AND e.result = '" result "' AND e.undone = ''"
+        "e.day") " AND " condition " AND e.undone = ''"
 
 #endif
