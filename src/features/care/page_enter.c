@@ -215,6 +215,9 @@ static struct ledger_deed *make_entry(struct ledger_call *call, const struct car
     struct ledger_deed *entry =
         care_entry_deed_until(call, one, chosen->way, result, chosen->days_ago, back_on,
                               sealed_of(call, one->plan, chosen), then);
+    if (call->is_browser && !one->may && one->is_called) {
+        entry->said = care_join(call, one->label, entry->said); /* The next page may list others. */
+    }
     if (chosen->wish[0] == '\0' || !jot_find_at(call->store, call->member, call->station, &jot)) {
         return entry;
     }

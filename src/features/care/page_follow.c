@@ -1,7 +1,9 @@
 /* What staff are asked to follow up, although it rings no phone. */
 #include "features/care/page.h"
 
+#include "core/domain/request_sql.h"
 #include "core/pages/row.h"
+#include "core/store/internal.h"
 #include "features/care/alarm.h"
 
 unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_case *one)
@@ -67,6 +69,21 @@ const char *care_say_unkept(struct ledger_call *call, const struct care_case *on
     return day != 0 ? LF(call, MSG_CARE_UNKEPT_SINCE, care_day_words(call, day)) : "";
 }
 
+/* A building rep's open report has a due time of its own. The advice names the earlier limit. */
+static const char *advise_on_failure(struct ledger_call *call, const struct care_case *one)
+{
+    day_number last_day = one->standing.failed_on + 1;
+    instant due_at = db_int(call->store->db, 0,
+                            "SELECT coalesce(min(r.due_at), 0) FROM warden_report w"
+                            " JOIN request r ON r.op = w.op WHERE w.is_door = 1 AND w.person = ?1"
+                            " AND r.due_at <> 0 AND " REQUEST_IS_AWAITED,
+                            "s", one->file.person.id);
+    return due_at != 0 && day_of_instant(due_at) <= last_day
+               ? LF(call, MSG_CARE_FAILED_DUE,
+                    text_moment(call->arena, call->lang, due_at, call->now))
+               : LF(call, MSG_CARE_FAILED_ADVICE, say_date(call, last_day));
+}
+
 struct care_follow_up care_describe_follow_up(struct ledger_call *call, const struct care_case *one,
                                               unsigned follow_ups)
 {
@@ -83,9 +100,7 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
         return (struct care_follow_up){
             CARE_CONCERN_FAILED, LT(call, MSG_CARE_TAG_FAILED),
             LF(call, MSG_CARE_FAILED_ON, care_day_words(call, standing->failed_on)),
-            is_late ? LT(call, MSG_CARE_FAILED_LATE)
-                    : LF(call, MSG_CARE_FAILED_ADVICE, say_date(call, standing->failed_on + 1)),
-            is_late};
+            is_late ? LT(call, MSG_CARE_FAILED_LATE) : advise_on_failure(call, one), is_late};
     }
     if ((follow_ups & CARE_CONCERN_HOSPITAL) != 0) {
         return (struct care_follow_up){

@@ -1,10 +1,13 @@
 """A greeter's duty on the first day of the Spring Festival, with calls and a building rep's
 report."""
 
+import csv
 import dataclasses
 import os
 import pathlib
 import re
+import shutil
+import types
 import urllib.parse
 
 from pages import PageTest
@@ -22,6 +25,9 @@ REGISTER = ("姓名,住址,手机号码,紧急联系人,紧急联系人电话\n"
             "马桂英,纺机新村3栋1单元302,13800000003,马丽,13900000003\n"
             "宋金花,纺机新村3栋2单元401,13800000004,宋小梅,13900000004\n")
 DAYS_TO_EVE = 23
+CALLS_OVERVIEW = """overviews:
+  - {id: calls, name: 电话, icon: list, tables: [{id: calls, name: 电话, figures: [calls]}]}
+"""
 
 
 def press(client, page, part, **answers):
@@ -154,15 +160,87 @@ class DutyTest(PageTest):
             self.assertEqual("王秀英" in calls, is_hers, day)
             press(gao if is_hers else boss, f"care/enter/{person}/call", "result.phoned")
 
+    def begin_eve(self):
+        content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
+                                  pathlib.Path(self.stage.folder, "with-calls"))
+        (content / "demo/calls.yaml").write_text(CALLS_OVERVIEW, "utf-8")
+        self.hub = self.stage.start_hub(counter=True, content=str(content))
+        self.pass_days(DAYS_TO_EVE)
+        return Holiday(self.hub.port, self.hub.ctl, self.hub.rows, self.stage.folder)
+
+    def count_calls(self):
+        path = pathlib.Path(self.stage.folder, "calls.csv")
+        self.hub.ctl("report", "overview/calls", str(path), "--station", "demo",
+                     "--months", "2027-02")
+        rows = csv.DictReader(path.read_text("utf-8-sig").splitlines())
+        path.unlink()
+        return next(int(row["数值"]) for row in rows if not row["网格代码"])
+
+    def test_a_call_to_an_absent_elder_counts(self):
+        day = self.begin_eve()
+        boss, absent = day.sign_in("boss"), day.people[2]
+        press(boss, f"care/enter/{absent}/call", "result.elsewhere")
+        self.assertEqual(self.count_calls(), 1)
+        press(boss, "response/on/cold-snap", "response.on")
+        press(boss, "response/one/" + absent, "ward.reached")
+        entries = self.hub.rows("SELECT id FROM care_entry WHERE result = 'elsewhere'")
+        self.assertEqual(len(entries), 2)
+        self.assertEqual(self.count_calls(), 1)
+        page = boss.get("/counter/rights/" + absent)
+        ticks = dict(re.findall(r'name="(r\.[^"]+)" value="(\w+)" checked', text(page)))
+        expect(submit(boss, page, 'value="erase"', {**ticks, "do": "erase", "sure": "1"}), "已删除")
+        self.assertEqual(self.hub.rows("SELECT result FROM care_entry"), [{"result": "phoned"}])
+        self.assertEqual(self.count_calls(), 1)
+
+    def test_a_long_list_logs_every_name(self):
+        day = self.begin_eve()
+        register = pathlib.Path(self.stage.folder, "more.csv")
+        register.write_text("姓名,住址,手机号码\n" + "".join(
+            f"李{chr(ord('兰') + n)},纺机新村3栋1单元{501 + n},137000000{n:02}\n"
+            for n in range(33)), "utf-8")
+        self.hub.ctl("import", str(register), "--station", "demo")
+        liu, boss = day.sign_in("liu"), day.sign_in("boss")
+        more = [row["id"] for row in self.hub.rows("SELECT id FROM resident ORDER BY number")][4:]
+        for person in more:
+            steward = boss if person == more[-1] else liu
+            press(steward, "care/new/" + person, "care.open")
+            press(steward, f"care/kinds/{person}/daily-call", "consent.self")
+        self.pass_days(2)
+        page = day.sign_in("liu").get(LEDGER + "care/off")
+        shown = re.findall(r"care/enter/(\w{32})", urllib.parse.unquote(text(page)))
+        self.assertGreater(len(shown), 64)
+        reading = self.hub.rows("SELECT body ->> 'shown' AS ids FROM op WHERE kind = 'read'"
+                                " AND body ->> 'path' = 'care/off' ORDER BY n")[-1]
+        self.assertCountEqual(reading["ids"].split(), set(shown))
+
+    def test_a_phone_shows_every_result(self):
+        day = self.begin_eve()
+        self.pass_days(1)
+        browser, hired = self.open_browser(), day.hired["gao"]
+        self.sign_in(browser, types.SimpleNamespace(badge=re.search(r"YZB-\S+", hired)[0],
+                                                    pin=re.search(r"(?m)^\s+(\d{6})$", hired)[1]))
+        browser.ask("Emulation.setDeviceMetricsOverride", width=390, height=800,
+                    deviceScaleFactor=1, mobile=False)
+        browser.open(f"{self.page}{LEDGER}care/enter/{day.people[1]}/call")
+        browser.click('[data-part="result.unanswered"]')
+        browser.wait_for('[data-part="case.take"]')
+        browser.wait_for('[data-part="result.hospital"]')
+        self.assertEqual(browser.value("""[...document.querySelectorAll('.option')].filter(one => {
+            const box = one.getBoundingClientRect();
+            return !one.contains(document.elementFromPoint(box.x + 30, box.bottom - 2));
+        }).map(one => one.textContent)"""), [])
+        self.show(browser, "duty-results")
+
     def she_makes_the_calls(self, day, gao):
-        expect(gao.get("/counter"), "今天 16:00 前，请给 2 位")
+        today = expect(gao.get("/counter"), "今天 16:00 前，请给 2 位")
+        expect(today, "“居民的事”里没有等着办的")
         expect(day.sign_in("liu").get("/counter"), "2 位居民打电话，最晚明天")
         self.assertNotRegex(text(expect(gao.get(LEDGER + "care/off"), "王秀英")), "马桂英|宋金花")
         expect(day.sign_in("he").get(LEDGER + "care/off"), "没有要做的")
         for person in day.people[:2]:
             page = expect(gao.get(f"{LEDGER}care/enter/{person}/call"), "tel:1380000000")
             page = press(gao, page, "result.phoned")
-        expect(page, "今天的电话都打完了")
+        expect(expect(page, "今天的电话都打完了"), "赵德顺 · 记下了：今天，平安")
         readings = self.hub.rows(
             "SELECT body FROM op WHERE kind = 'read' AND body ->> 'by' = 'gao'")
         self.assertTrue(any(day.people[0] in row["body"] for row in readings))
@@ -172,6 +250,7 @@ class DutyTest(PageTest):
             "SELECT ticket FROM request JOIN warden_report USING(op) WHERE owner <> 'gao'")
         page = gao.get("/counter/matter/" + report["ticket"])
         self.assertRegex(text(page), "<h1[^>]*>老人没开门")
+        self.assertRegex(text(page), r"归谁办(\s|<[^>]*>)*刘姐")
         return submit(gao, page, 'value="take"', {"move": "take"})
 
     def she_finishes_a_report_on_the_day_of_a_return(self, day, gao):
@@ -192,7 +271,10 @@ class DutyTest(PageTest):
         self.assertIn(case, gao.get("/counter").links)
         page = expect(expect(gao.get(case), "宋金花"), "tel:13900000004")
         self.assertNotRegex(text(page), "宋小梅|看档案")
-        expect(press(gao, page, "result.seen"), "情况已经有记录了")
+        self.assertNotIn("会提醒站长", text(expect(page, "这件事的时限是今天")))
+        page = expect(press(gao, page, "result.seen"), "情况已经有记录了")
+        expect(page, "宋金花 · 记下了：今天，见到了")
+        self.assertNotIn("记下了", text(expect(gao.get(LEDGER + "care/off"), "王秀英")))
         self.assertNotIn("13900000004", text(gao.get(case)))
 
 

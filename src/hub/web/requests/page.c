@@ -279,6 +279,19 @@ static void put_earlier_drafts(const struct request_view *view)
     }
 }
 
+/* The entry of a care result leads back to its report. */
+static void put_entry_outcome(const struct request_view *view)
+{
+    struct ledger_outcome *deed = &view->turn->session->deed;
+    if (deed->is_there && !view->turn->request->is_by_itself &&
+        strstr(deed->link, view->summary.ticket) != NULL) {
+        struct outline_part news =
+            ledger_news(view->html->lang, deed->status, &deed->verdict, deed->said);
+        html_outcome(view->html, news.tone == OUTLINE_GOOD ? "good" : "bad", news.label);
+        deed->is_there = false;
+    }
+}
+
 static void put_page(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -289,6 +302,7 @@ static void put_page(const struct request_view *view)
         (void)str_copy(session->outcome_word, sizeof session->outcome_word, JOB_EVENT_NOT_MENDED);
     }
     put_head(view);
+    put_entry_outcome(view);
     put_dangers(view);
     page_outcome(html, view->turn->session, view->details);
     put_earlier_drafts(view);
