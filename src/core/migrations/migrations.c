@@ -597,6 +597,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_48_promises},
     {format_49_indexes},
     {format_50_alarms},
+    {format_51_calls},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -75,7 +75,8 @@ static const char visitor_views[] =
     ", coalesce((SELECT f.station FROM care_file f WHERE f.person = c.person),"
     " " STATION("o.kiosk") "), c.id"
     " FROM care_entry c JOIN op o ON o.n = c.op WHERE c.undone = ''"
-    " AND c.result IN('seen', 'no_answer', 'phoned', 'unanswered', 'open', 'shut');";
+    " AND (c.result IN('seen', 'no_answer', 'phoned', 'unanswered', 'open', 'shut')"
+    " OR (c.result = 'elsewhere' AND o.kind = 'care_enter'));";
 
 static const char work_views[] =
     "DROP VIEW IF EXISTS report_op;"

@@ -185,6 +185,7 @@ class DutyTest(PageTest):
         press(boss, "response/one/" + absent, "ward.reached")
         entries = self.hub.rows("SELECT id FROM care_entry WHERE result = 'elsewhere'")
         self.assertEqual(len(entries), 2)
+        self.assertEqual(len(self.hub.report("presence", kind="call")), 1)
         self.assertEqual(self.count_calls(), 1)
         page = boss.get("/counter/rights/" + absent)
         ticks = dict(re.findall(r'name="(r\.[^"]+)" value="(\w+)" checked', text(page)))
