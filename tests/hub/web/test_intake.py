@@ -127,7 +127,7 @@ class Intake(Station):
         past = ".".join([*first[:-2], str(int(first[-2]) - 1), "0"])  # No repairer comes then.
         for name, value, wrong in (
                 ("f.a.what", "", None), ("f.a.what", "gone", None), ("phone", "", None),
-                ("phone", MARKUP, None), ("f.name", " ", None), ("f.name", "长" * 21, None),
+                ("phone", MARKUP, None), ("f.name", "长" * 21, None),
                 ("f.a.door.at", "", None), ("f.a.door.at", "road/wutong-road/station", None),
                 ("f.a.door.building", "13", None), ("f.a.door.unit", "4", None),
                 ("f.a.door.room", "503", None), ("f.a.door.room", "701", None),

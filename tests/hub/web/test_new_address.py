@@ -55,7 +55,10 @@ class NewAddressTest(PageTest):
         self.hub.stop()
         self.stage.clocks.pass_s(3 * test_care_follow.DAY_S)
         self.hub.start()
-        self.assertIn("给 1 位居民打电话", Page(self.log_in(liu), "/counter").text())
+        client = self.log_in(liu)  # Tomorrow's call is shown once today's alert is settled.
+        self.assertIn("1 位居民没有消息", Page(client, "/counter").text())
+        Page(client, f"{LEDGER}care/enter/{person}/call").send("result.phoned")
+        self.assertIn("给 1 位居民打电话", Page(client, "/counter").text())
         self.take_pictures(liu, friday="/counter")
         self.hub.ctl("rebuild")
 

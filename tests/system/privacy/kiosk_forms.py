@@ -141,7 +141,7 @@ class Typist:
 def type_as_visitor(typist):
     typist.begin("menu.report", "item.fire-risk", "item.go")
     typist.fill()
-    typist.begin("menu.report", "item.property", "item.go")
+    typist.begin("menu.report", "item.property")
     typist.fill("place.other", "contact.notify", "notify.neighbour")
     typist.begin("menu.request", "kind.talks", "item.legal", "item.go")
     typist.fill()

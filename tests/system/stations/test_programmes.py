@@ -215,7 +215,7 @@ class OpenWork(StationTest):
         tree = self.tap("menu.lend", f"item.{self.own.id}-umbrellas")
         self.tap(*(["contact.none"] if tree.has("contact.none") else []), "submit")
         self.kiosk.end_visit()
-        self.tap("menu.report", "路灯坏了")
+        self.tap("menu.report", "路灯坏了", "place.other")
         self.kiosk.type("K12")
         self.tap("form.next", "field.what.out", "contact.none", "contact.agree", "submit")
         self.kiosk.end_visit()
@@ -238,7 +238,7 @@ class OpenWork(StationTest):
         self.assertEqual([row["state"] for row in self.hub.report("loan")], ["returned"])
 
         self.manager.take_back(last)
-        self.assertEqual(text(self.open("content")).count("已停办"), 2)
+        self.assertEqual(text(self.open("content")).count("已停办</span>"), 2)
         folder = self.own.export()
         self.start("series.micro-class")
         self.assertEqual(self.hub.report("booking")[0]["state"], before["booking"][0]["state"])
