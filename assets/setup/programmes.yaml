@@ -423,7 +423,7 @@ content:
       name: {zh: 老年食堂, en: "Seniors' canteen"}
       line: {zh: 先订餐，一位一份, en: "Order ahead, one meal each"}
       subjects: [meals]
-      found_by: {zh: 订餐 订饭 助餐 长者饭堂, en: lunch meals}
+      found_by: {zh: 订餐 订饭 供饭 助餐 长者饭堂, en: lunch meals}
       whom: {zh: 60 岁以上, en: Ages 60 and over}
       where: {zh: 驿站, en: At the station}
       cost: {zh: 请问工作人员, en: Please ask staff}

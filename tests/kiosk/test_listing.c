@@ -55,7 +55,7 @@ static void test_both_targets_list_everything(void)
     CHECK(!shows(world, "listing.kinds") && world_tap(world, "#kind.report"));
     CHECK(shows(world, "listing.seen") && !shows(world, "item.haircut"));
     CHECK(world_tap(world, "#item.street-light"));
-    CHECK_STR(app_screen_name(&world->app), "request");
+    CHECK_STR(app_screen_name(&world->app), "form");
     world_close(world);
     free(world);
 }
