@@ -300,7 +300,7 @@ static void give_contact(struct walk *walk, bool leaves_phone)
         walk_see(walk);
     }
     walk_visit(walk);
-    walk_tap(walk, "#contact.next");
+    walk_tap(walk, can_tap(walk, "contact.agree") ? "#contact.agree" : "#contact.next");
 }
 
 /* As the step is for who has sent something before in this visit. */

@@ -51,7 +51,7 @@ series:
     ends: 16:00
     by_phone: true
     capacity: 30
-    contact: {phone: required, name: surname}
+    contact: {phone: required, name: full}
     confidential: true
     shown: 面谈
 rooms:
@@ -67,7 +67,7 @@ rooms:
     ends: 20:00
     slot_minutes: 60
     capacity: 1
-    contact: {phone: required, name: surname}
+    contact: {phone: required, name: full}
 requests:
   - id: hazard
     category: report
@@ -126,4 +126,4 @@ lendables:
     lent: scanned
     days: 3
     count: 4
-    contact: {phone: required, name: surname}
+    contact: {phone: required, name: full}
