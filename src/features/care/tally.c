@@ -20,7 +20,7 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     enum care_way way = due->kind->way;
     int32_t every = due->kind->every_days;
     bool is_same = way == entry->way;
-    /* Who is back early is looked after again at once. */
+    /* Care resumes at once for a person who is back early. */
     day_number back = is_resting ? least(due->day, entry->day + 1) : due->day;
     switch (entry->result) {
     case CARE_SEEN: /* in passing is no visit */

@@ -114,7 +114,7 @@ static size_t list_wards(struct ledger_call *call, const struct ward **out)
     return n;
 }
 
-/* Who has to be carried is safe only once they are moved. */
+/* A person who has to be carried counts as safe only after being moved. */
 static bool is_safe(const struct ward *ward)
 {
     return !ward->is_sought &&

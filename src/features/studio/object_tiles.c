@@ -194,7 +194,11 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
     if (offer == NULL) {
         return text_get(wording->lang, MSG_OBJECTS_NO_TILE);
     }
+    const json_t *tiles = json_object_get(menu, KEY_ORDER);
     bool is_there = tiles_has_offer(menu, offer);
+    for (size_t i = 0; !is_there && i < json_array_size(tiles); i++) {
+        is_there = opens_by_service(studio, json_array_get(tiles, i), thing);
+    }
     const char *refusal = is_there ? NULL : refuse_place(studio, wording, menu, place);
     if (!is_there && refusal == NULL) {
         struct thing tile = {"menu", arena_strdup(arena, json_word(menu, "id")), "", ""};

@@ -112,7 +112,8 @@ class Debian11Test(unittest.TestCase):
     def write(self):
         kiosk = self.kiosk
         for what in ("menu.report", "item.fire-risk", "item.go", "place.street",
-                     "place.wutong-road", "place.station", "field.what.charging", "form.next", *(f"key.{letter}" for letter in "wanshang")):
+                     "place.wutong-road", "place.station", "field.what.charging", "form.next",
+                     *(f"key.{letter}" for letter in "wanshang")):
             tree = kiosk.tap(what)
         self.assertEqual(tree.node("candidate.0").name, "晚上")
         kiosk.tap("key.space")

@@ -124,7 +124,7 @@ class Typist:
             screen, tree = tree.screen, self.kiosk.tap(what)
             if is_input and tree.screen == screen and tree.ids("key."):
                 tree = self.write(tree, what, phone if what == "field.phone" else None)
-            if what == "submit":
+            if what == "submit" or tree.screen == "lent":  # A loan has no review.
                 self.slips += [node.value for node in tree.of_role("qr") if "/T/" in node.value]
                 self.kiosk.wait_handed_over()
                 return tree

@@ -1,4 +1,5 @@
-"""A first-time visitor does everyday errands at wizard-made stations, without pinyin or handwriting.
+"""A first-time visitor does everyday errands at wizard-made stations, without pinyin or
+handwriting.
 
 Reading the inspection socket switches the guard against double taps off. Each errand is therefore
 rehearsed up to its last button, and then tapped blind at a person's pace.
@@ -72,10 +73,11 @@ class FirstVisit(StationTest):
         self.assertIn("3 号楼 2 单元", self.open("matter/" + light).body.decode())
         self.do("menu.services item.*home-repair item.go field.what.tap form.next" + building
                 + "201 form.next" + contact, 14, "request", "home-repair")
-        self.do("menu.services item.*haircut session.*haircut* session.book" + contact, 8, "booking", "haircut")
+        self.do("menu.services item.*haircut session.*haircut* session.book" + contact,
+                8, "booking", "haircut")
         self.do("menu.report seen.*road*.cover place.*road-1.spot-1" if is_stop else
-                "menu.report item.*road* place.crossing place.*road-1.spot-1 field.what.cover" + contact,
-                8, "request", "road")
+                "menu.report item.*road* place.crossing place.*road-1.spot-1 field.what.cover"
+                + contact, 8, "request", "road")
 
     def test_centre_upright(self):
         self.check(stations.CENTRE, UPRIGHT)

@@ -173,7 +173,7 @@ static void column_party(const struct canvas *canvas, struct column *column)
     column_put(column, input_stepper, &stepper);
 }
 
-/* The question stands on the first page in large type, too; the places may follow. */
+/* The first page shows the question even in large type. The places may be on later pages. */
 static void column_seats(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *info = &canvas->app->model.session;
