@@ -202,8 +202,9 @@ static bool take_clock(struct sync_client *client, instant hub_now)
         }
         return true;
     }
-    /* A second of difference is measuring noise and not worth a write. */
-    bool is_noise = is_known && offset - known <= 1 && known - offset <= 1;
+    /* A second of difference is measuring noise. Without a known offset it is compared with 0, so
+     * that kiosks whose clocks agree also date their ops alike. */
+    bool is_noise = offset - known <= 1 && known - offset <= 1;
     return replica_set_offset(client->store, is_noise ? known : offset) == OK;
 }
 

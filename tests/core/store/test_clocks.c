@@ -20,6 +20,27 @@ static void test_clock_set(void)
     world_stop(&world);
 }
 
+/* The second can change between the hub's reading and the kiosk's. An offset of -1 would date this
+ * kiosk's ops before those that another has just made. */
+static void test_clocks_that_agree(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    int64_t offset_s = 1;
+    world_start(&world, 1);
+    struct test_kiosk *kiosk = &world.kiosks[0];
+    struct test_clock later = world.clock;
+    later.wall++;
+    kiosk->env.ctx = &later;
+    CHECK_INT(replica_forget_offset(kiosk->store), OK);
+    world_file(kiosk, ticket);
+    CHECK(link_settle(kiosk, &world.hub));
+    CHECK(replica_offset(kiosk->store, &offset_s));
+    CHECK_INT(offset_s, 0);
+    kiosk->env.ctx = &world.clock;
+    world_stop(&world);
+}
+
 /* Set right while the terminal was off: what was measured by the wrong clock counts no more. */
 static void test_clock_set_right(void)
 {
@@ -234,6 +255,7 @@ static void test_clock_lost_a_night(void)
 int main(void)
 {
     test_clock_set();
+    test_clocks_that_agree();
     test_clock_set_right();
     test_clock_set_right_without_a_line();
     test_clock_set_on_a_slow_line();
