@@ -83,7 +83,7 @@ class Nearby(test_programmes.StationTest):
 
 
 class InBrowser(PageTest):
-    def test_the_focus_stays_in_the_field_after_the_building(self):
+    def choose_building(self):
         station = stations.start(self.stage, stations.CENTRE)
         self.hub = station.hub
         browser = self.open_browser()
@@ -92,9 +92,25 @@ class InBrowser(PageTest):
         browser.wait("location.search.includes('tab=')")
         browser.value("document.querySelector('#field-building').focus(); window.isLeft = true")
         browser.key("4", "Digit4", "4", 52)
+        return browser
+
+    def test_the_focus_stays_in_the_field_after_the_building(self):
+        browser = self.choose_building()
         browser.click("#field-unit")
         browser.wait("!window.isLeft && document.activeElement !== document.body")
         self.assertEqual(browser.value("document.activeElement.id"), "field-unit")
+        self.assertEqual(browser.value("document.querySelector('#field-building').value"), "4")
+
+    def test_typing_goes_on_while_the_page_is_made_again(self):
+        browser = self.choose_building()
+        # The event comes after the form has been sent, and before the answer replaces the page.
+        browser.run("addEventListener('beforeunload', () => {"
+                    " document.querySelector('#field-room').focus();"
+                    " document.execCommand('insertText', false, '30'); })")
+        browser.click("#field-unit")
+        browser.wait("!window.isLeft && document.activeElement !== document.body")
+        browser.type("2")
+        self.assertEqual(browser.value("document.querySelector('#field-room').value"), "302")
         self.assertEqual(browser.value("document.querySelector('#field-building').value"), "4")
 
 

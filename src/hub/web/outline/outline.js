@@ -22,10 +22,17 @@
   addEventListener("pointerdown", () => { isStepping = false; }, true);
 
   const place = own + "refreshed";
+  const remember = control => tabStorage.setItem(
+    place, JSON.stringify([control.dataset.part, control.getBoundingClientRect().top, control.selectionEnd]));
   const resend = (control, button) => {
-    tabStorage.setItem(place, JSON.stringify([control.dataset.part, control.getBoundingClientRect().top]));
+    remember(control);
     button.click();
   };
+  /* A quick typist is in a later field when the answer comes. drafts.js keeps what she typed there. */
+  addEventListener("pagehide", () => {
+    const field = document.activeElement;
+    if (field.matches("[data-part]:not(button)") && field.form && tabStorage.getItem(place)) remember(field);
+  });
   for (const select of document.querySelectorAll(".ledger .filters select")) {
     select.addEventListener("change", () => isStepping || resend(select, select.form.querySelector("button")));
   }
@@ -75,12 +82,13 @@
   }
 
   /* The control that made the page again stays where it was. */
-  const [part, top] = JSON.parse(tabStorage.getItem(place)) || [];
+  const [part, top, caret] = JSON.parse(tabStorage.getItem(place)) || [];
   tabStorage.removeItem(place);
   const control = part && [...document.querySelectorAll("main [data-part]")].find(one => one.dataset.part === part);
   if (control) {
     addEventListener("load", () => {
       control.focus({preventScroll: true});
+      if (caret) control.setSelectionRange(caret, caret);
       scrollBy(0, control.getBoundingClientRect().top - top);
     });
   }
