@@ -114,6 +114,11 @@ static void test_a_closure_in_two_months(struct world *world)
     CHECK(!shows(world, "春节放假"));
     CHECK(world_tap(world, "#home.hours"));
     CHECK(shows(world, "春节放假"));
+    struct arena arena = {0};
+    struct slip_data slip = {0};
+    CHECK(app_screen(&world->app)->prints(&world->app, &arena, &slip));
+    CHECK(slip.remark != NULL && strstr(slip.remark, "春节放假") != NULL);
+    arena_fini(&arena);
 }
 
 static void test_a_rest_stop(struct world *world)

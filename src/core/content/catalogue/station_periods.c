@@ -57,12 +57,12 @@ const char *station_say_usual(const struct station *station, instant at, enum la
     return text;
 }
 
-const char *station_say_closures(const struct station *station, instant at, enum lang lang,
-                                 struct arena *arena)
+const char *station_say_closures(const struct station *station, instant at, int days,
+                                 enum lang lang, struct arena *arena)
 {
     enum { TITLES_MAX = 3 };
     const struct notice **all =
-        station_list_closures(station, at, at + (instant)CLOSURE_NOTICE_DAYS * DAY_S, arena);
+        station_list_closures(station, at, at + (instant)days * DAY_S, arena);
     const char *text = NULL;
     for (size_t i = 0; i <= TITLES_MAX && all[i] != NULL; i++) {
         const char *title = text_in(all[i]->title, lang);
@@ -104,11 +104,11 @@ const char *station_say_planned(const struct station *station, instant at, enum 
                     station_say_usual(station, from, lang, arena));
 }
 
-const char *station_say_hours(const struct station *station, instant at, enum lang lang,
+const char *station_say_hours(const struct station *station, instant at, int days, enum lang lang,
                               struct arena *arena)
 {
     const char *text = station_say_usual(station, at, lang, arena),
-               *closures = station_say_closures(station, at, lang, arena),
+               *closures = station_say_closures(station, at, days, lang, arena),
                *planned = station_say_planned(station, at, lang, arena);
     text = closures != NULL ? text_fmt(arena, lang, MSG_CLOSURE_AND_USUAL, closures, text) : text;
     return planned != NULL ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, planned) : text;

@@ -65,14 +65,15 @@ const char *station_say_kind(const struct station *station, enum opening_kind ki
 /* Both kinds in one line. */
 const char *station_say_usual(const struct station *station, instant at, enum lang lang,
                               struct arena *arena);
-/* The titles of the first closures in the coming days, or NULL. */
-const char *station_say_closures(const struct station *station, instant at, enum lang lang,
-                                 struct arena *arena);
+/* The titles of the first closures in so many days, or NULL. A visitor who asks for the hours is
+ * told CLOSURE_DAYS_MAX ahead, and a mention in passing covers CLOSURE_NOTICE_DAYS. */
+const char *station_say_closures(const struct station *station, instant at, int days,
+                                 enum lang lang, struct arena *arena);
 /* The dates and hours of a planned change in the coming days, or NULL. */
 const char *station_say_planned(const struct station *station, instant at, enum lang lang,
                                 struct arena *arena);
 /* All of that in one line. */
-const char *station_say_hours(const struct station *station, instant at, enum lang lang,
+const char *station_say_hours(const struct station *station, instant at, int days, enum lang lang,
                               struct arena *arena);
 /* Whether staff come on one of these weekdays (0: on any), by the week of that instant or by the
  * week that remains after all planned changes. */

@@ -134,7 +134,8 @@ void public_put_contact(struct public_visit *visit)
     }
     const char *phone =
         presence_find(store_catalogue(html->store), station, html->now).phone.number;
-    const char *hours = station_say_hours(station, html->now, html->lang, html->arena);
+    const char *hours =
+        station_say_hours(station, html->now, CLOSURE_NOTICE_DAYS, html->lang, html->arena);
     struct markup call =
         html_some(html, "<a class=\"open\" href=\"tel:%s\">%s <span class=\"whole\">%s</span></a>",
                   phone, html_say(html, MSG_PHONES_CALL), phone);

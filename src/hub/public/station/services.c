@@ -281,7 +281,8 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     const struct search_hit *hits = search_ask(search, &question, html->arena, &hits_n);
     search_destroy(search);
     const struct search_item *items = list_items(page, &items_n);
-    const char *hours = station_say_hours(page->visit.station, html->now, html->lang, html->arena);
+    const char *hours = station_say_hours(page->visit.station, html->now, CLOSURE_DAYS_MAX,
+                                          html->lang, html->arena);
     bool has_hours = false;
     for (size_t i = 0; i < hits_n && i < HITS_MAX; i++) {
         has_hours = has_hours || (hits[i].function == FUNCTION_HOURS && !hits[i].is_only_related);

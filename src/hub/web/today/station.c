@@ -101,8 +101,9 @@ void today_put_duty(const struct turn *turn, struct html *html)
                              turn->member.role == MEMBER_HEAD ? station : NULL,
                              html_say(html, MSG_HOURS_CHANGE));
         }
-        closures =
-            found != NULL ? station_say_closures(found, html->now, html->lang, html->arena) : NULL;
+        closures = found != NULL ? station_say_closures(found, html->now, CLOSURE_NOTICE_DAYS,
+                                                        html->lang, html->arena)
+                                 : NULL;
         if (found != NULL && publication_may(turn->store, &turn->member, station)) {
             link = html_format(
                 html,

@@ -118,13 +118,14 @@ static enum msg function_title(const struct app *app, enum search_function funct
 static const char *say_hours(const struct canvas *canvas, const struct station *station)
 {
     instant now = canvas->app->setup.now;
-    const char *text = station_say_closures(station, now, canvas->lang, canvas->arena);
+    const char *text =
+        station_say_closures(station, now, CLOSURE_NOTICE_DAYS, canvas->lang, canvas->arena);
     text = text != NULL ? text : station_say_planned(station, now, canvas->lang, canvas->arena);
-    return text != NULL
-               ? text
-               : on_offer_add_duties(canvas->app->setup.catalogue, station, now,
-                                     station_say_hours(station, now, canvas->lang, canvas->arena),
-                                     canvas->lang, canvas->arena);
+    return text != NULL ? text
+                        : on_offer_add_duties(canvas->app->setup.catalogue, station, now,
+                                              station_say_hours(station, now, CLOSURE_NOTICE_DAYS,
+                                                                canvas->lang, canvas->arena),
+                                              canvas->lang, canvas->arena);
 }
 
 static const char *function_line(const struct canvas *canvas, enum search_function function)

@@ -241,7 +241,8 @@ static bool prints(const struct app *app, struct arena *arena, struct slip_data 
     }
     out->asked[n++] = (struct slip_field){T(&canvas, MSG_OPENING_USUAL), say_usual(&canvas)};
     if (!app->setup.has_lost_time) {
-        out->remark = station_say_closures(station, app->setup.now, canvas.lang, arena);
+        out->remark =
+            station_say_closures(station, app->setup.now, CLOSURE_DAYS_MAX, canvas.lang, arena);
         out->asked[n].text = station_say_planned(station, app->setup.now, canvas.lang, arena);
         print_days(&canvas, &out->asked[n + (out->asked[n].text != NULL)]);
     }

@@ -130,6 +130,16 @@ class PagesTest(StationTest):
         wait_until(lambda: "1月10日发布：后天停水" in self.ask("/S/demo").text, "the notice")
         self.assertEqual(self.ask("/S/demo/notices").text.count("1月10日发布"), 1)
 
+    def test_a_search_for_the_hours_tells_of_a_later_closure(self):
+        self.begin(capacity=3)
+        (self.content / "demo/festival.yaml").write_text(
+            "notices: [{id: festival, kind: closed, title: 春节放假, from: 2027-01-29,"
+            " until: 2027-02-12, closure: {first: 2027-02-05, shut: true}}]", "utf-8")
+        self.hub.ctl("load", str(self.content))
+        wait_until(lambda: "春节放假" in self.ask("/S/demo/services?q=kaimen").text, "the closure")
+        self.assert_says(self.ask("/S/demo"), "开门")
+        self.assertNotIn("春节放假", self.ask("/S/demo").text)
+
     def test_every_link_leads_to_a_page(self):
         self.begin(capacity=3)
         notice = self.content / "demo/marked.yaml"
