@@ -95,7 +95,7 @@ vocabulary:
       - 屋里 家里 屋子 房间 + 脏 乱 灰
   - id: meals
     offered_as: 助餐 食堂 吃饭 送饭 代买
-    zh: 吃饭 食堂 饿 肚子饿 午饭 晚饭 早饭 早餐 午餐 晚餐 盒饭 快餐 饭馆 饭店 餐馆 小吃 便宜的饭 老年餐 助餐 送饭 做不了饭 没人做饭 吃的 饭堂 餐厅 伙食 填肚子 吃点啥 吃顿饭 饭点 夜饭 面馆 包子铺 订餐 长者餐 吃口 想吃 没吃饭 饿了 饿死 好饿 饿得慌 吃点东西 吃午饭 大锅饭 老年食堂 社区食堂 不想做饭 做不动饭 便宜饭 管饭 垫垫肚子
+    zh: 吃饭 食堂 饿 肚子饿 午饭 晚饭 早饭 早餐 午餐 晚餐 盒饭 快餐 饭馆 饭店 餐馆 小吃 便宜的饭 老年餐 助餐 送饭 做不了饭 没人做饭 吃的 饭堂 餐厅 伙食 填肚子 吃点啥 吃顿饭 饭点 夜饭 面馆 包子铺 订餐 长者餐 吃口 想吃 没吃饭 饿了 饿死 好饿 饿得慌 吃点东西 吃午饭 大锅饭 老年食堂 社区食堂 不想做饭 做不动饭 便宜饭 管饭 垫垫肚子 吃啥 老年饭桌
     en: eat hungry lunch dinner breakfast canteen restaurant meal cheap-food meals-wheels cafeteria diner snack starving supper somewhere-eat cheap-lunch
     hints: 饭 food
 
