@@ -307,6 +307,8 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
             walk, walk_look(walk, FORMAT("/participants/%s", view->session)), "tr", view->ticket);
         if (status == BOOKING_STATUS_CANCELLED || status == BOOKING_STATUS_LAPSED) {
             walk_expect(walk, slip, "the participants", row, "");
+        } else if (status == BOOKING_STATUS_OVER) { /* Staff can still tick her as having come. */
+            walk_expect_in(walk, slip, "the participants", row, "value=\"check_in\"");
         } else {
             walk_expect_in(walk, slip, "the participants", row, tag);
         }
