@@ -1225,7 +1225,7 @@ vocabulary:
     en: passport renew-passport visa visa-extension immigration work-permit
   - id: driving
     offered_as: 驾照 车管
-    zh: 驾照 驾驶证 考驾照 学车 学开车 驾校 行驶证 上牌 上牌照 车牌 车辆年检 验车 违章 罚单 交罚款 车险 车管所
+    zh: 驾照 驾驶证 考驾照 学车 学开车 驾校 行驶证 上牌 上牌照 车牌 车辆年检 验车 违章 罚单 交罚款 违章罚款 交通罚款 车险 车管所
     en: driving-licence driving-license drivers-license drivers-licence driving-lessons driving-test learn-drive licence-plate license-plate parking-fine traffic-fine car-insurance
   - id: cars
     offered_as: 洗车 汽修
