@@ -90,28 +90,54 @@ class InBrowser(PageTest):
         self.sign_in(browser, station)
         browser.open(f"{self.page}/counter/ledger/people/new/{station.id}-estate-1/3")
         browser.wait("location.search.includes('tab=')")
-        browser.value("document.querySelector('#field-building').focus(); window.isLeft = true")
-        browser.key("4", "Digit4", "4", 52)
+        browser.value("document.querySelector('#field-building').focus()")
+        # The hub's answer to a form waits until the test lets it through.
+        browser.run("const ask = fetch, gate = new Promise(open => { window.letThrough = open; });"
+                    "window.fetch = async (...words) => { const answer = await ask(...words);"
+                    " if (answer.redirected) { window.isHeld = true; await gate; } return answer; }")
+        self.press_keys(browser, "4\t")
+        browser.wait("window.isHeld")
         return browser
+
+    def press_keys(self, browser, keys):
+        for key in keys:
+            if key == "\t":
+                browser.press("Tab", 9)
+            else:
+                browser.key(key, "Digit" + key, key, ord(key))
+
+    def let_through(self, browser):
+        browser.run("window.oldButtons = document.querySelector('form.several footer'); letThrough()")
+        browser.wait("!oldButtons.isConnected")
+
+    def read(self, browser, *names):
+        return [browser.value(f"document.querySelector('#field-{name}').value") for name in names]
 
     def test_the_focus_stays_in_the_field_after_the_building(self):
         browser = self.choose_building()
-        browser.click("#field-unit")
-        browser.wait("!window.isLeft && document.activeElement !== document.body")
+        self.let_through(browser)
         self.assertEqual(browser.value("document.activeElement.id"), "field-unit")
-        self.assertEqual(browser.value("document.querySelector('#field-building').value"), "4")
+        self.assertEqual(self.read(browser, "building"), ["4"])
 
     def test_typing_goes_on_while_the_page_is_made_again(self):
         browser = self.choose_building()
-        # The event comes after the form has been sent, and before the answer replaces the page.
-        browser.run("addEventListener('beforeunload', () => {"
-                    " document.querySelector('#field-room').focus();"
-                    " document.execCommand('insertText', false, '30'); })")
-        browser.click("#field-unit")
-        browser.wait("!window.isLeft && document.activeElement !== document.body")
-        browser.type("2")
-        self.assertEqual(browser.value("document.querySelector('#field-room').value"), "302")
-        self.assertEqual(browser.value("document.querySelector('#field-building').value"), "4")
+        self.press_keys(browser, "2\t302")
+        browser.press("Home", 36)
+        self.let_through(browser)
+        self.press_keys(browser, "1")
+        self.assertEqual(self.read(browser, "building", "unit", "room"), ["4", "2", "1302"])
+        browser.run("saveDrafts()")
+        browser.run("sessionStorage.clear(); window.isLeft = true; location.reload()")
+        browser.wait("!window.isLeft && document.readyState == 'complete'")
+        self.assertEqual(self.read(browser, "building", "unit", "room"), ["4", "2", "1302"])
+
+    def test_a_half_typed_character_outlasts_the_answer(self):
+        browser = self.choose_building()
+        browser.click("#field-name")
+        browser.ask("Input.imeSetComposition", text="wang", selectionStart=4, selectionEnd=4)
+        self.let_through(browser)
+        browser.type("王")
+        self.assertEqual(self.read(browser, "name"), ["王"])
 
 
 if __name__ == "__main__":

@@ -136,12 +136,16 @@ for (const form of [...document.forms].filter(one => permitOf(one) && one.queryS
   if (form.matches(".jot")) history.replaceState(null, "", root + permitOf(form).dataset.link + location.hash);
 }
 
-document.addEventListener("input", event => {
-  const form = event.target.form;
-  if (!permitOf(form) || event.target.type === "password") return;
-  chooseOwn(event.target);
+function noteTyping(form) {
+  if (!permitOf(form)) return;
   tabStorage.setItem(copyName(form), JSON.stringify({at: Date.now(), fields: encode(form)}));
   unsaved.add(form);
   saveLater(SAVE_AFTER_MS);
+}
+
+document.addEventListener("input", event => {
+  if (!permitOf(event.target.form) || event.target.type === "password") return;
+  chooseOwn(event.target);
+  noteTyping(event.target.form);
 });
 document.addEventListener("visibilitychange", () => unsaved.size && saveDrafts());

@@ -1,20 +1,21 @@
-/* Conveniences for the ledgers' tables and forms, which also work without them. */
+/* Conveniences for the ledgers' tables and forms, which also work without them. After refresh.js has
+   made the page again, its elements are prepared again, and each handler replaces the earlier one. */
 {
   /* ---- ticks ---- */
-  for (const table of document.querySelectorAll("table.listed")) {
+  const prepareTable = table => {
     const all = table.querySelector(":scope > thead .tick input");
     const boxes = [...table.querySelectorAll(":scope > tbody > tr > .tick input")];
-    if (!all) continue;
+    if (!all) return;
     const count = () => {
       const ticked = [...boxes[0].form.elements].filter(one => one.checked);
       boxes[0].form.querySelector("output").textContent = ticked.length;
       all.checked = boxes.every(box => box.checked);
     };
     all.parentNode.hidden = false;
-    all.addEventListener("change", () => boxes.forEach(box => { box.checked = all.checked; }));
-    table.addEventListener("change", count);
+    all.onchange = () => boxes.forEach(box => { box.checked = all.checked; });
+    table.onchange = count;
     count();
-  }
+  };
 
   /* A choice takes effect at once, unless it is being looked for with the arrow keys. */
   let isStepping = false;
@@ -22,35 +23,30 @@
   addEventListener("pointerdown", () => { isStepping = false; }, true);
 
   const place = own + "refreshed";
-  const remember = control => tabStorage.setItem(
-    place, JSON.stringify([control.dataset.part, control.getBoundingClientRect().top, control.selectionEnd]));
   const resend = (control, button) => {
-    remember(control);
+    tabStorage.setItem(place, JSON.stringify([control.dataset.part, control.getBoundingClientRect().top]));
     button.click();
   };
-  /* A quick typist is in a later field when the answer comes. drafts.js keeps what she typed there. */
-  addEventListener("pagehide", () => {
-    const field = document.activeElement;
-    if (field.matches("[data-part]:not(button)") && field.form && tabStorage.getItem(place)) remember(field);
-  });
-  for (const select of document.querySelectorAll(".ledger .filters select")) {
-    select.addEventListener("change", () => isStepping || resend(select, select.form.querySelector("button")));
-  }
 
   /* ---- forms ---- */
-  for (const form of document.querySelectorAll("form.several")) {
-    const refresh = form.querySelector("[value='-refresh']");
+  const listForms = () => document.querySelectorAll("main form.several");
+  const findRefresh = form => form.querySelector("[value='-refresh']");
+  const due = new WeakSet(); /* menus whose choice takes effect when the focus leaves them */
+
+  /* It takes its turn with the drafts, so that neither overtakes the other. */
+  const refreshForm = (control, number) => {
+    due.delete(control);
+    saving = saving.then(() => refreshInPlace(number)).catch(() => false).then(
+      isDone => isDone ? preparePage() : resend(control, findRefresh(listForms()[number]))).catch(console.error);
+  };
+
+  const prepareForm = (form, number) => {
     /* Leaving a text for a button must not swallow the click, so texts wait for the next sending. */
     for (const control of form.querySelectorAll("select[data-refreshes], .choice [data-refreshes]")) {
-      let isDue = false;
-      control.addEventListener("change", () => {
-        isDue = isStepping && control.matches("select");
-        if (!isDue) resend(control, refresh);
-      });
-      /* The focus goes to the field that she went on to, or her next key would change this choice. */
-      control.addEventListener("blur", ({relatedTarget: next}) =>
-        isDue && resend(next && next.dataset.part ? next : control, refresh));
+      control.onchange = () => isStepping && control.matches("select") ? due.add(control) : refreshForm(control, number);
+      control.onblur = () => { if (due.has(control)) refreshForm(control, number); };
     }
+    const refresh = findRefresh(form);
     if (refresh) refresh.hidden = [...form.querySelectorAll("[data-refreshes]")].every(one => one.matches("select, .choice *"));
 
     for (const group of form.querySelectorAll("fieldset[data-optional]")) {
@@ -58,37 +54,46 @@
       const none = group.querySelector("[type=radio][value='']");
       if (none) none.parentNode.classList.add("for-keys");
       let chosen = group.querySelector("[type=radio]:checked");
-      group.addEventListener("click", event => {
+      group.onclick = event => {
         if (event.target.type !== "radio") return;
         if (event.target === chosen) {
           chosen.checked = false;
           for (const kind of ["input", "change"]) chosen.dispatchEvent(new Event(kind, {bubbles: true}));
         }
         chosen = group.querySelector("[type=radio]:checked");
-      });
+      };
     }
 
     /* A scanner ends with Enter, which would send a form that is not yet filled in. */
     for (const code of form.querySelectorAll("[data-scanned]")) {
-      code.addEventListener("keydown", event => {
+      code.onkeydown = event => {
         if (event.key !== "Enter") return;
         const next = [...form.querySelectorAll("[aria-required]")].find(one => !one.value);
         if (!next && !code.matches("[data-refreshes]")) return;
         event.preventDefault();
-        if (code.matches("[data-refreshes]")) resend(code, refresh);
+        if (code.matches("[data-refreshes]")) refreshForm(code, number);
         else next.focus();
-      });
+      };
     }
-  }
+  };
 
-  /* The control that made the page again stays where it was. */
-  const [part, top, caret] = JSON.parse(tabStorage.getItem(place)) || [];
+  const preparePage = () => {
+    document.querySelectorAll("table.listed").forEach(prepareTable);
+    for (const select of document.querySelectorAll(".ledger .filters select")) {
+      select.onchange = () => { if (!isStepping) resend(select, select.form.querySelector("button")); };
+    }
+    listForms().forEach(prepareForm);
+    showPrintButtons();
+  };
+  preparePage();
+
+  /* The control that had the page loaded again stays where it was. */
+  const [part, top] = JSON.parse(tabStorage.getItem(place)) || [];
   tabStorage.removeItem(place);
   const control = part && [...document.querySelectorAll("main [data-part]")].find(one => one.dataset.part === part);
   if (control) {
     addEventListener("load", () => {
       control.focus({preventScroll: true});
-      if (caret) control.setSelectionRange(caret, caret);
       scrollBy(0, control.getBoundingClientRect().top - top);
     });
   }

@@ -116,7 +116,10 @@ for (const field of document.querySelectorAll("input[data-most]")) {
 }
 
 /* The button is there only where it does something. */
-for (const button of document.querySelectorAll(".print")) {
-  button.hidden = false;
-  button.addEventListener("click", () => window.print());
+function showPrintButtons() {
+  for (const button of document.querySelectorAll(".print")) {
+    button.hidden = false;
+    button.onclick = () => window.print();
+  }
 }
+showPrintButtons();
