@@ -56,21 +56,33 @@ static struct buf list_origins(struct store *store, const char *station)
 /* ?3 is the list of origins, or "" at a kiosk, which is told of no other alarms. */
 #define IS_LISTED "(?3 = '' OR instr(?3, ' ' || station || ' ') > 0) AND raised_at <> 0"
 
-size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
-                  size_t max)
+/* Reads all of the query's alarms, except the discreet ones. */
+static size_t read_alarms(struct query *query, struct arena *arena, struct alarm **out)
 {
-    size_t n = 0;
+    struct buf found = {0};
+    while (query_next(query)) {
+        struct alarm alarm;
+        alarm_row_read(query, &alarm);
+        if (!alarm.is_discreet) {
+            buf_append(&found, &alarm, sizeof alarm);
+        }
+    }
+    size_t n = found.len / sizeof **out;
+    *out = n > 0 ? memcpy(arena_alloc(arena, found.len), found.data, found.len) : NULL;
+    buf_fini(&found);
+    return n;
+}
+
+size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
+                      struct alarm **out)
+{
     struct buf origins = list_origins(store, station);
     struct query *query =
         db_query(store->db,
                  "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at BETWEEN ?1 AND ?2"
                  " AND " IS_LISTED " ORDER BY raised_at DESC, id",
                  "iis", since, since != 0 ? INT64_MAX : 0, is_hub(store) ? origins.data : "");
-    while (n < max && query_next(query)) {
-        alarm_row_read(query, &out[n]);
-        n += !out[n].is_discreet;
-    }
-    query_end(query);
+    size_t n = read_alarms(query, arena, out);
     buf_fini(&origins);
     return n;
 }
@@ -79,7 +91,7 @@ struct current_alarms alarm_list_current(struct store *store, const char *statio
                                          struct arena *arena)
 {
 #define IS_SHOWN_AND_OPEN "closed_at = 0 AND is_discreet = 0"
-    struct buf origins = list_origins(store, station), found = {0};
+    struct buf origins = list_origins(store, station);
     /* The inner query reads only the index. */
     struct query *query = db_query(
         store->db,
@@ -90,18 +102,10 @@ struct current_alarms alarm_list_current(struct store *store, const char *statio
         " AND " IS_SHOWN_AND_OPEN " AND " IS_LISTED ") ORDER BY raised_at DESC, id",
         "iis", now - ALARM_TAKEN_SHOWN_S, now - ALARM_UNTAKEN_SHOWN_S,
         is_hub(store) ? origins.data : "");
-    while (query_next(query)) {
-        struct alarm alarm;
-        alarm_row_read(query, &alarm);
-        buf_append(&found, &alarm, sizeof alarm);
-    }
-    struct current_alarms alarms = {.n = found.len / sizeof *alarms.all};
-    if (alarms.n > 0) {
-        alarms.all = memcpy(arena_alloc(arena, found.len), found.data, found.len);
-    }
-    buf_fini(&found);
+    struct alarm *all = NULL;
+    size_t n = read_alarms(query, arena, &all);
     buf_fini(&origins);
-    return alarms;
+    return (struct current_alarms){all, n};
 }
 
 /* ---- as JSON ---- */

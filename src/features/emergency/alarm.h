@@ -76,9 +76,9 @@ bool alarm_find(struct store *store, const char *id, struct alarm *out);
 /* Whether what is raised at `origin` rings at that station. */
 bool alarm_concerns(struct store *store, const char *origin, const char *station);
 /* Those that concern the station and are open, or with `since` those closed from then on; the
- * newest first, without the discreet ones. Returns how many, at most max. */
-size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
-                  size_t max);
+ * newest first, without the discreet ones. Returns how many. */
+size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
+                      struct alarm **out);
 /* Whether this member works here now and may answer the alarm. */
 bool alarm_may_answer(struct store *store, const struct alarm *alarm, const struct member *member);
 /* Whether the request that has raised the alarm is this member's, or she could take it. */

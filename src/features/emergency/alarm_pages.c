@@ -39,18 +39,6 @@ const char *alarm_words(const struct alarm *alarm, struct text station_name, con
                : text_fmt(arena, lang, MSG_ALARM_NEXT_DOOR, name, words);
 }
 
-size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
-                      struct alarm **out)
-{
-    for (size_t room = 64;; room *= 4) {
-        *out = arena_array(arena, room, sizeof **out);
-        size_t n = alarm_list(store, station, since, *out, room);
-        if (n < room) {
-            return n;
-        }
-    }
-}
-
 static const char *name_of(struct ledger_call *call, const char *member)
 {
     char name[MEMBER_NAME_SIZE];

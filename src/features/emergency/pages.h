@@ -13,8 +13,5 @@ const char *alarm_words(const struct alarm *alarm, struct text station_name, con
                         enum lang lang, struct arena *arena);
 /* Names the taker and the due time, or says how the alarm has ended. */
 const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm);
-/* All that alarm_list finds, however many there are. */
-size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
-                      struct alarm **out);
 
 #endif

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "features/alarm_chain/chain.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/open_alarms.h"
 #include "features/sensors/stage.h"
 #include "support/check.h"
 
@@ -43,7 +44,7 @@ int main(void)
     CHECK(!push(&stage, "\"smoke\":1", 0));
     CHECK_INT(judge(&stage).state, CHAIN_WEAK);
     struct alarm alarm = {0};
-    CHECK_INT(alarm_list(stage.hub, "demo", 0, &alarm, 1), 1);
+    CHECK_INT(open_alarms_copy(stage.hub, "demo", &alarm, 1), 1);
     CHECK(!alarm_has_place(&alarm, store_catalogue(stage.hub)));
     const char *page = select_text(&stage, "SELECT 'alarm/one/' || id FROM alarm");
     CHECK(!shows(&stage, &stage.greeter, page, "9Z9"));

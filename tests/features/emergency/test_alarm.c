@@ -7,6 +7,7 @@
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/alarm_names.h"
+#include "features/emergency/open_alarms.h"
 #include "features/emergency/response.h"
 #include "service/staff_api/news.h"
 #include "support/check.h"
@@ -66,7 +67,7 @@ static struct alarm known(struct store *store, const char *id)
 static size_t ringing(struct store *store, const char *station)
 {
     struct alarm open[4];
-    return alarm_list(store, station, 0, open, 4);
+    return open_alarms_copy(store, station, open, 4);
 }
 
 static void start_elsewhere(struct world *world, const char *station, struct test_kiosk *out)
@@ -445,7 +446,7 @@ static void test_a_reopened_danger_after_a_restore(bool was_closed)
     hire(&world, "wang", MEMBER_HEAD, "demo", &wang);
     (void)link_file(kiosk, "gas", 1, ticket);
     world_settle(&world);
-    CHECK_INT(alarm_list(kiosk->store, "demo", 0, &first, 1), 1);
+    CHECK_INT(open_alarms_copy(kiosk->store, "demo", &first, 1), 1);
     if (was_closed) {
         CHECK_INT(move(kiosk, &wang, OP_ALARM_CLOSE, first.id, ALARM_SETTLED), REASON_NONE);
         world_settle(&world);

@@ -9,6 +9,7 @@
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/life.h"
 #include "features/emergency/life_scene.h"
+#include "features/emergency/open_alarms.h"
 #include "features/notifications/notification.h"
 #include "features/requests/matter.h"
 #include "features/sensors/content.h"
@@ -47,7 +48,7 @@ static int count_sounding(struct store *kiosk)
 {
     struct alarm open[4];
     int n = 0;
-    for (size_t i = alarm_list(kiosk, "demo", 0, open, 4); i-- > 0;) {
+    for (size_t i = open_alarms_copy(kiosk, "demo", open, 4); i-- > 0;) {
         n += open[i].taken_at == 0;
     }
     return n;
@@ -489,7 +490,7 @@ static void test_a_message_names_a_public_building(struct scene *scene)
                ",\"fields\":{\"place\":{\"estate\":\"e\",\"building\":77}}", scene->ticket);
     stage_sync(&scene->stage);
     struct alarm alarm = {0};
-    CHECK_INT(alarm_list(KIOSK(scene), "demo", 0, &alarm, 1), 1);
+    CHECK_INT(open_alarms_copy(KIOSK(scene), "demo", &alarm, 1), 1);
     CHECK(strstr(alarm.where[LANG_ZH], "77") != NULL);
     CHECK(stage_has_said(&scene->stage, alarm.where[LANG_ZH]));
 }
