@@ -113,11 +113,11 @@ static void test_a_closure_in_two_months(struct world *world)
     begin_at(world, SCREEN_HOME, FRIDAY, 10);
     CHECK(!shows(world, "春节放假"));
     CHECK(world_tap(world, "#home.hours"));
-    CHECK(shows(world, "春节放假"));
+    CHECK(shows(world, "春节放假 · 2月5日"));
     struct arena arena = {0};
     struct slip_data slip = {0};
     CHECK(app_screen(&world->app)->prints(&world->app, &arena, &slip));
-    CHECK(slip.remark != NULL && strstr(slip.remark, "春节放假") != NULL);
+    CHECK(slip.remark != NULL && strstr(slip.remark, "春节放假 · 2月5日") != NULL);
     arena_fini(&arena);
 }
 

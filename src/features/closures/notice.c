@@ -7,30 +7,10 @@
 #include "features/closures/pages.h"
 #include "features/publishing/page_edit.h"
 
-/* Chinese has no space before the time, so that two dates with times fit into a notice's title. */
-static const char *say_edge(instant at, instant of_day, enum lang lang, struct arena *arena)
-{
-    return second_of_instant(at) == 0 ? text_day(arena, lang, of_day)
-                                      : text_fmt(arena, lang, MSG_CLOSURE_MOMENT,
-                                                 text_date(arena, lang, at), text_clock(arena, at));
-}
-
 const char *closures_say(const struct closure *closure, enum lang lang, struct arena *arena)
 {
-    instant from = closure->from, until = closure->until;
-    const char *time = text_day(arena, lang, from);
-    if (day_of_instant(from) != day_of_instant(until - 1)) {
-        time = text_fmt(arena, lang, MSG_CLOSURE_SPAN, say_edge(from, from, lang, arena),
-                        say_edge(until, until - 1, lang, arena));
-    } else if (second_of_instant(from) != 0 && second_of_instant(until) != 0) {
-        time = arena_printf(arena, "%s %s", time, text_span(arena, from, until));
-    } else if (second_of_instant(from) != 0) {
-        time = text_fmt(arena, lang, MSG_CLOSURE_FROM, time, text_clock(arena, from));
-    } else if (second_of_instant(until) != 0) {
-        time = text_fmt(arena, lang, MSG_CLOSURE_UNTIL, time, text_clock(arena, until));
-    }
     return text_fmt(arena, lang, closure->is_shut ? MSG_CLOSURE_SAY_SHUT : MSG_CLOSURE_SAY_AWAY,
-                    time);
+                    closure_say_time(closure, lang, arena));
 }
 
 /* Returns NULL for midnight. */

@@ -77,7 +77,8 @@ void written_put_closure(const struct canvas *canvas, struct column *column, ins
         const struct notice *notice = all[i];
         column_banner(column,
                       &(struct banner){
-                          TONE_YELLOW, "calendar", canvas_text(canvas, notice->title),
+                          TONE_YELLOW, "calendar",
+                          closure_say_title(notice, app->setup.now, canvas->lang, canvas->arena),
                           text_is_empty(notice->body) ? NULL : canvas_text(canvas, notice->body)});
     }
 }

@@ -65,7 +65,7 @@ const char *station_say_closures(const struct station *station, instant at, int 
         station_list_closures(station, at, at + (instant)days * DAY_S, arena);
     const char *text = NULL;
     for (size_t i = 0; i <= TITLES_MAX && all[i] != NULL; i++) {
-        const char *title = text_in(all[i]->title, lang);
+        const char *title = closure_say_title(all[i], at, lang, arena);
         text = i == 0           ? title
                : i < TITLES_MAX ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, title)
                                 : arena_printf(arena, "%s…", text);
@@ -194,6 +194,41 @@ bool station_rota_lists(struct station_rota rota, const struct duty *duty, const
 }
 
 /* ---- closures ---- */
+
+/* Chinese has no space before the time, so that two dates with times fit into a notice's title. */
+static const char *say_edge(instant at, instant of_day, enum lang lang, struct arena *arena)
+{
+    return second_of_instant(at) == 0 ? text_day(arena, lang, of_day)
+                                      : text_fmt(arena, lang, MSG_CLOSURE_MOMENT,
+                                                 text_date(arena, lang, at), text_clock(arena, at));
+}
+
+const char *closure_say_time(const struct closure *closure, enum lang lang, struct arena *arena)
+{
+    instant from = closure->from, until = closure->until;
+    const char *time = text_day(arena, lang, from);
+    if (day_of_instant(from) != day_of_instant(until - 1)) {
+        time = text_fmt(arena, lang, MSG_CLOSURE_SPAN, say_edge(from, from, lang, arena),
+                        say_edge(until, until - 1, lang, arena));
+    } else if (second_of_instant(from) != 0 && second_of_instant(until) != 0) {
+        time = arena_printf(arena, "%s %s", time, text_span(arena, from, until));
+    } else if (second_of_instant(from) != 0) {
+        time = text_fmt(arena, lang, MSG_CLOSURE_FROM, time, text_clock(arena, from));
+    } else if (second_of_instant(until) != 0) {
+        time = text_fmt(arena, lang, MSG_CLOSURE_UNTIL, time, text_clock(arena, until));
+    }
+    return time;
+}
+
+const char *closure_say_title(const struct notice *notice, instant at, enum lang lang,
+                              struct arena *arena)
+{
+    const char *title = text_in(notice->title, lang);
+    return notice->closure->from <= at || strpbrk(title, "0123456789") != NULL
+               ? title
+               : arena_printf(arena, "%s · %s", title,
+                              closure_say_time(notice->closure, lang, arena));
+}
 
 bool closure_calls_off(const struct closure *closure, const char *programme)
 {

@@ -30,6 +30,11 @@ struct closure {
     bool has_duties; /* A duty names it, and the title of its notice says so. */
 };
 bool closure_calls_off(const struct closure *closure, const char *programme);
+const char *closure_say_time(const struct closure *closure, enum lang lang, struct arena *arena);
+/* A title without a date gets the dates of a closure that has not begun, or it would read as if the
+ * station were closed now. */
+const char *closure_say_title(const struct notice *notice, instant at, enum lang lang,
+                              struct arena *arena);
 bool closure_ids_have(struct closure_ids ids, const char *id);
 
 struct station_hours {

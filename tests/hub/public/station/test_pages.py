@@ -137,6 +137,7 @@ class PagesTest(StationTest):
             " until: 2027-02-12, closure: {first: 2027-02-05, shut: true}}]", "utf-8")
         self.hub.ctl("load", str(self.content))
         wait_until(lambda: "春节放假" in self.ask("/S/demo/services?q=kaimen").text, "the closure")
+        self.assert_says(self.ask("/S/demo/services?q=kaimen"), "春节放假 · 2月5日")
         self.assert_says(self.ask("/S/demo"), "开门")
         self.assertNotIn("春节放假", self.ask("/S/demo").text)
 
