@@ -274,11 +274,19 @@ static void keep_numbers(const struct breaker *b)
     }
 }
 
+/* Whether the character that ends at text[at] stands between a month and its day: 2月3日. */
+static bool joins_date(const struct breaker *b, size_t at)
+{
+    const char *end = b->text + at;
+    return at >= 3 && at + 1 < b->len && memcmp(end - 2, "\xE6\x9C\x88", 3) == 0 &&
+           end[-3] >= '0' && end[-3] <= '9' && end[1] >= '0' && end[1] <= '9';
+}
+
 static void keep_words(const struct breaker *b)
 {
     const bool *is_joined = segment_text(b->arena, b->text, b->len);
     for (size_t at = 0; at < b->len; at++) {
-        if (is_joined[at] && b->breaks[at] == LINEBREAK_ALLOWBREAK) {
+        if ((is_joined[at] || joins_date(b, at)) && b->breaks[at] == LINEBREAK_ALLOWBREAK) {
             b->breaks[at] = BREAK_IN_WORD;
         }
     }

@@ -53,8 +53,9 @@ static void test_breaks(struct arena *arena)
         {"Mon–Fri", 60, "Mon–|Fri"},
         {"第 3，再", 40, "第|3，|再"},
         {"周一至周五 9:00–11:30 开", 140, "周一至周五|9:00–11:30 开"},
-        /* So does a weekday. */
+        /* So do a date and a weekday. */
         {"12月19日 周六 9:30", 165, "12月19日|周六 9:30"},
+        {"从下周到2月3日止", 120, "从下周到|2月3日止"},
         {"上课每周日来", 90, "上课|每周日来"},
         /* What is wider than a line is torn between characters rather than lost. */
         {"abcdefghijklmnop", 100, "abcdefghij|klmnop"},
