@@ -479,7 +479,7 @@ static void body_list(const struct canvas *canvas, struct column *column)
     }
     bool has_code = offers_code(canvas->app);
     column_title(column, T(canvas, MSG_TICKETS_PHONE_FOUND),
-                 has_code ? NULL : T(canvas, MSG_TICKET_NEEDS_SLIP));
+                 has_code || lookup->found_n == 0 ? NULL : T(canvas, MSG_TICKET_NEEDS_SLIP));
     if (lookup->found_n == 0) {
         column_banner(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE),
                                                T(canvas, MSG_TICKETS_PHONE_OTHERS)});
