@@ -258,7 +258,7 @@ static bool begins_option(const struct breaker *b, size_t at)
  * the number it reaches to; so do a weekday and an option. */
 static void keep_numbers(const struct breaker *b)
 {
-    for (size_t at = 1; at + 1 < b->len; at++) {
+    for (size_t at = 0; at + 1 < b->len; at++) {
         if (b->breaks[at] != LINEBREAK_ALLOWBREAK) {
             continue;
         }
@@ -266,7 +266,7 @@ static void keep_numbers(const struct breaker *b)
         uint32_t next = utf8_next(b->text + at + 1, b->len - at - 1, &step);
         bool is_word = utf8_is_chinese(next);
         bool is_digit = next >= '0' && next <= '9';
-        if ((is_word && ends_number(b, b->text[at] == ' ' ? at - 1 : at)) ||
+        if ((is_word && ends_number(b, at > 0 && b->text[at] == ' ' ? at - 1 : at)) ||
             (is_digit && ends_range(b, at)) || joins_number(b, at) || joins_weekday(b, at, next) ||
             begins_option(b, at)) {
             b->breaks[at] = LINEBREAK_NOBREAK;

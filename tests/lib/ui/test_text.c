@@ -56,6 +56,8 @@ static void test_breaks(struct arena *arena)
         /* So do a date and a weekday. */
         {"12月19日 周六 9:30", 165, "12月19日|周六 9:30"},
         {"从下周到2月3日止", 120, "从下周到|2月3日止"},
+        {"1月20日", 50, "1月|20日"},
+        {" 一二", 40, " 一|二"},
         {"上课每周日来", 90, "上课|每周日来"},
         /* What is wider than a line is torn between characters rather than lost. */
         {"abcdefghijklmnop", 100, "abcdefghij|klmnop"},
