@@ -92,9 +92,13 @@ class Browser(Chromium):
     def follow(self, link):
         """Clicks it and waits for its page: what is clicked next may stand on this one, too."""
         self.wait_for(link)
-        self.value("window.isLeft = true")
+        # A choice that brings other fields renews its form without loading the page.
+        self.run("""{ const one = document.querySelector(%s), choice = one.control || one;
+            window.isLeft = true;
+            window.oldButton = choice.matches("input[data-refreshes]") &&
+                choice.form.querySelector("[value='-refresh']"); }""" % json.dumps(link))
         self.click(link)
-        self.wait("!window.isLeft")
+        self.wait("!window.isLeft || (oldButton && !oldButton.isConnected)")
 
     def go(self, path):
         """Clicks through the frame to the page at that path below /counter."""

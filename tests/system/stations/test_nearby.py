@@ -94,7 +94,8 @@ class InBrowser(PageTest):
         # The hub's answer to a form waits until the test lets it through.
         browser.run("const ask = fetch, gate = new Promise(open => { window.letThrough = open; });"
                     "window.fetch = async (...words) => { const answer = await ask(...words);"
-                    " if (answer.redirected) { window.isHeld = true; await gate; } return answer; }")
+                    " if (answer.redirected) { window.isHeld = true; await gate; }"
+                    " return answer; }")
         self.press_keys(browser, "4\t")
         browser.wait("window.isHeld")
         return browser
@@ -107,7 +108,8 @@ class InBrowser(PageTest):
                 browser.key(key, "Digit" + key, key, ord(key))
 
     def let_through(self, browser):
-        browser.run("window.oldButtons = document.querySelector('form.several footer'); letThrough()")
+        browser.run("window.oldButtons = document.querySelector('form.several footer')")
+        browser.run("letThrough()")
         browser.wait("!oldButtons.isConnected")
 
     def read(self, browser, *names):
