@@ -56,8 +56,6 @@ static void test_breaks(struct arena *arena)
         /* So do a date and a weekday. */
         {"12月19日 周六 9:30", 165, "12月19日|周六 9:30"},
         {"从下周到2月3日止", 120, "从下周到|2月3日止"},
-        {"1月20日", 50, "1月|20日"},
-        {" 一二", 40, " 一|二"},
         {"上课每周日来", 90, "上课|每周日来"},
         /* What is wider than a line is torn between characters rather than lost. */
         {"abcdefghijklmnop", 100, "abcdefghij|klmnop"},
@@ -80,6 +78,12 @@ static void test_breaks(struct arena *arena)
     /* A word is parted if that saves the end of the text, but not if the end is lost anyway. */
     CHECK_STR(broken(arena, "社区服务中心", 60, 2), "社区服|务中心");
     CHECK_STR(broken(arena, "社区服务中心大厅", 60, 2), "社区|服务…");
+}
+
+static void test_the_first_character(struct arena *arena)
+{
+    CHECK_STR(broken(arena, "1月20日", 50, 0), "1月|20日");
+    CHECK_STR(broken(arena, " 一二", 40, 0), " 一|二");
 }
 
 /* A paragraph's last line is not one lone character, with or without its sign, nor one lone word.
@@ -274,6 +278,7 @@ int main(void)
     struct arena arena = {0};
     text_init();
     test_breaks(&arena);
+    test_the_first_character(&arena);
     test_last_lines(&arena);
     test_typed(&arena);
     test_torn(&arena);
