@@ -30,7 +30,8 @@ class Store:
             self._build_base()
         if IMAGE not in names:
             subprocess.run([*self.command, "build", "--pull-never", "--build-arg", "BASE=" + BASE,
-                            "-t", IMAGE, "-f", "Containerfile", "."], cwd=ROOT, check=True)
+                            "-t", IMAGE, "-f", "assets/demo/Containerfile", "."],
+                           cwd=ROOT, check=True)
 
     def _build_base(self):
         """Debian's official image is of the same variant."""
