@@ -43,6 +43,7 @@ static const struct later_key keys[] = {
     {"series", "also_in"},
     {"menu", "items.holds"},
     {"season", "items.holds"},
+    /* Release bcb53ca8 ends here. */
 };
 
 size_t later_keys_count(void)
