@@ -20,6 +20,9 @@ KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip", "vault_key", "v
                 "vault_row"}
 # This table has rows only in the middle of a transfer.
 TRANSFER_TABLE = "stage"
+# Version 0.7 files a sensor's task even at a station whose kiosks are retired, so none waits in its
+# data. The four archives before it have rows in this table.
+UNUSED_TABLES = {"sensor_unfiled"} if FACTS["commit"] == "bcb53ca8" else set()
 FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]
 YEAR_S = 365 * 86400
 
@@ -46,7 +49,7 @@ class FeaturesTest(KeptTest):
             shutil.copy(os.path.join(KEPT, "kiosk", "kiosk.db"), self.stage.folder), "table")
         kiosk_tables = KIOSK_TABLES & set(at_kiosk)  # those that the release had
         self.assertEqual({name for name, n in at_hub.items() if n == 0},
-                         kiosk_tables | {TRANSFER_TABLE})
+                         kiosk_tables | UNUSED_TABLES | {TRANSFER_TABLE})
         self.assertEqual([name for name in kiosk_tables if at_kiosk[name] == 0], [])
 
     def test_every_report_is_kept(self):

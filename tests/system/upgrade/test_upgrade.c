@@ -86,6 +86,7 @@ static const char third_release[] = "78d5200c";
 static const char fourth_release[] = "110ee341";
 static const char fifth_release[] = "8f451ba1";
 static const char sixth_release[] = "980583e1";
+static const char seventh_release[] = "bcb53ca8";
 
 struct place {
     char folder[FOLDER_SIZE];
@@ -342,6 +343,8 @@ int main(int argc, char **argv)
     CHECK(test_killed(fifth_release, STORE_KIOSK, stride) > 0);
     CHECK(test_killed(sixth_release, STORE_HUB, stride) > 0);
     CHECK(test_killed(sixth_release, STORE_KIOSK, stride) > 0);
+    CHECK(test_killed(seventh_release, STORE_HUB, stride) > 0);
+    CHECK(test_killed(seventh_release, STORE_KIOSK, stride) > 0);
     test_copy_has_its_time();
     test_no_room();
     test_hub_runs();
