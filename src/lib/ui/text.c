@@ -517,6 +517,11 @@ static struct text_lines layout(struct arena *arena, const struct text_measure *
     }
     b.breaks = arena_alloc(arena, b.len);
     set_linebreaks_utf8((const utf8_t *)b.text, b.len, "zh", b.breaks);
+    /* Some versions of the library break after a text's leading spaces, which leaves an empty line.
+     */
+    for (size_t i = 0; i + 1 < b.len && b.text[i] == ' '; i++) {
+        b.breaks[i] = LINEBREAK_NOBREAK;
+    }
     keep_numbers(&b);
     if (last_line == LAST_HELD) {
         keep_words(&b);

@@ -83,7 +83,8 @@ static void test_breaks(struct arena *arena)
 static void test_the_first_character(struct arena *arena)
 {
     CHECK_STR(broken(arena, "1月20日", 50, 0), "1月|20日");
-    CHECK_STR(broken(arena, " 一二", 40, 0), " 一|二");
+    /* A leading space makes no empty line, which would cost the text its end. */
+    CHECK_STR(broken(arena, " 一二", 40, 2), " 一|二");
 }
 
 /* A paragraph's last line is not one lone character, with or without its sign, nor one lone word.
