@@ -66,6 +66,13 @@ void dump_page(struct dump *dump, const struct draw_list *list, struct buf *out)
     for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
          cmd = draw_next_node(list, cmd)) {
         const char *line = next_line(&at);
+        if (dump != NULL && str_starts(cmd->node.id, "candidate.")) {
+            if (row == NULL || !str_equal(row, "candidates")) {
+                buf_printf(out, "%s  candidates", row ? "\n" : "");
+                row = "candidates";
+            }
+            continue;
+        }
         const char *name = dump ? standing_name(&cmd->node, &heads_n) : NULL;
         if (name == NULL || !is_known(dump, name, line)) {
             buf_printf(out, "%s  %s\n", row ? "\n" : "", line);

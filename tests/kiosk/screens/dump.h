@@ -2,6 +2,8 @@
  * ui. The tools around a page and the keys of a pad stand on page after page: one that is as it was
  * last time is only named, in a line with its neighbours (`tools: station time lang large speak`);
  * one that is new or different has its own line, and one that is gone is missing among the names.
+ * The candidates of text entry are one word, because each version of the libraries orders them
+ * differently. A script names the one that its visitor needs with `choose`.
  */
 #ifndef KIOSK_SCREENS_DUMP_H
 #define KIOSK_SCREENS_DUMP_H

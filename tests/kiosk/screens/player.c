@@ -397,6 +397,21 @@ static void play_tap(struct player *player, const char *text)
     player->touches += !str_starts(text, "#key.") && !str_starts(text, "#candidate.");
 }
 
+static void choose_candidate(struct player *player, const char *text)
+{
+    const struct draw_list *list = app_frame(&player->world->app);
+    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+         cmd = draw_next_node(list, cmd)) {
+        if (str_starts(cmd->node.id, "candidate.") && str_equal(cmd->node.name, text)) {
+            char id[32];
+            (void)snprintf(id, sizeof id, "#%s", cmd->node.id);
+            play_tap(player, id);
+            return;
+        }
+    }
+    player_fail(player, "no candidate on the screen is", text);
+}
+
 static void play_end(struct player *player, const char *text)
 {
     if (!world_end(player->world)) {
@@ -488,6 +503,7 @@ static const struct {
     {"today", bring_today},
     {"look", take_look},
     {"type", play_type},
+    {"choose", choose_candidate},
     {"draw", play_draw},
     {"scan", scan},
     {"press", player_press},

@@ -5,6 +5,7 @@
  *   unshared        no to each outside reader, if the content has the form ask about any
  *   touches N       it took no more than N taps, keys aside, since this was asked last
  *   type TEXT       keys, as a person types
+ *   choose WORD     taps this candidate, wherever on the screen it is
  *   draw X,Y …      strokes on the pad, from 0 to 1000 across it, parted by /
  *   scan TEXT       keys and Enter, as fast as a scanner; $number, $qr, $forged and
  *                   $foreign: made from the last result; $card BODY and $thing BODY: with their
