@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.20)
-project(yizhan VERSION 0.8.0 LANGUAGES C CXX)
+project(yizhan VERSION 0.8.0 LANGUAGES C)
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE RelWithDebInfo CACHE STRING "the kind of build" FORCE)
@@ -10,16 +10,24 @@ if(NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR)
   file(WRITE ${PROJECT_BINARY_DIR}/.gitignore "*\n")
 endif()
 
+option(YIZHAN_KIOSK "build the kiosk and the editor's previews, besides the hub and yizhanctl" ON)
 option(YIZHAN_TESTS "build the tests" OFF)
 option(YIZHAN_DEMO "optimise less, so that the demo starts sooner" OFF)
 option(YIZHAN_SANITIZE "address and undefined behaviour sanitizers" OFF)
-option(YIZHAN_DEBUGGER "describe variables for a debugger" OFF)
+set(YIZHAN_DEBUGGER "" CACHE STRING
+  "describe variables for a debugger: ON, OFF, or empty for Debug builds only")
 # It is off for users, because a newer compiler may have new warnings.
 option(YIZHAN_WERROR "treat the compiler's warnings as errors" $ENV{CI})
 set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH
   "where the programs are of those long tests that repeat what short ones did under sanitizers")
 set(YIZHAN_JOURNEYS "${CMAKE_BINARY_DIR}/bin" CACHE PATH
   "where the programs of most long tests are")
+
+if(YIZHAN_KIOSK)
+  enable_language(CXX)
+elseif(YIZHAN_TESTS)
+  message(FATAL_ERROR "The tests need the kiosk. Set YIZHAN_KIOSK=ON, or YIZHAN_TESTS=OFF.")
+endif()
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -32,10 +40,11 @@ string(REPLACE "-DNDEBUG" "" CMAKE_C_FLAGS_RELEASE "${CMAKE_C_FLAGS_RELEASE}")
 string(REPLACE "-DNDEBUG" "" CMAKE_C_FLAGS_RELWITHDEBINFO "${CMAKE_C_FLAGS_RELWITHDEBINFO}")
 # With -g1, backtraces keep their line numbers, and the build is a quarter faster than with -g.
 set(debug_level -g1)
-if(YIZHAN_DEBUGGER)
+set(CMAKE_C_FLAGS_DEBUG "-O1 -g1")
+if(YIZHAN_DEBUGGER OR (YIZHAN_DEBUGGER STREQUAL "" AND CMAKE_BUILD_TYPE STREQUAL Debug))
   set(debug_level -g)
+  set(CMAKE_C_FLAGS_DEBUG "-O0 -g")
 endif()
-set(CMAKE_C_FLAGS_DEBUG "-O1 ${debug_level}")
 string(REGEX REPLACE " -g( |$)" " ${debug_level} " CMAKE_C_FLAGS_RELWITHDEBINFO
   "${CMAKE_C_FLAGS_RELWITHDEBINFO}")
 
@@ -80,12 +89,15 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # python3 may be a version manager's wrapper script, which is slow to start.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
   OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
-foreach(pair
-    "SDL:sdl2" "TTF:SDL2_ttf" "X11:x11" "XRANDR:xrandr" "FREETYPE:freetype2" "SQLITE:sqlite3"
-    "QRENCODE:libqrencode" "CURL:libcurl" "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium"
-    "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1" "PINYIN:libpinyin" "ZINNIA:zinnia"
-    "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng"
-    "ZIP:libzip" "EXPAT:expat" "GLIB:glib-2.0" "XLSXWRITER:xlsxwriter")
+set(modules
+  "FREETYPE:freetype2" "SQLITE:sqlite3" "QRENCODE:libqrencode" "CURL:libcurl"
+  "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium" "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1"
+  "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng" "ZIP:libzip" "EXPAT:expat" "XLSXWRITER:xlsxwriter")
+if(YIZHAN_KIOSK)
+  list(APPEND modules "SDL:sdl2" "TTF:SDL2_ttf" "X11:x11" "XRANDR:xrandr" "PINYIN:libpinyin"
+    "ZINNIA:zinnia" "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "GLIB:glib-2.0")
+endif()
+foreach(pair ${modules})
   string(REPLACE ":" ";" pair "${pair}")
   list(GET pair 0 name)
   list(GET pair 1 module)
@@ -98,6 +110,26 @@ endif()
 pkg_check_modules(PANGO REQUIRED IMPORTED_TARGET pangocairo pangofc cairo-pdf fontconfig)
 find_library(UNIBREAK_LIBRARY unibreak REQUIRED)
 find_library(STEMMER_LIBRARY stemmer REQUIRED)
+
+# yizhan_find_data(VARIABLE FILE PACKAGE FOLDER…): finds a file that only the build reads. The
+# builder can name another in VARIABLE. All missing files are reported in one run.
+function(yizhan_find_data variable file package)
+  find_file(${variable} ${file} PATHS ${ARGN} DOC "${file} of Debian's package ${package}"
+    NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
+  if(NOT EXISTS "${${variable}}" OR IS_DIRECTORY "${${variable}}")
+    set(problem "${file} was not found")
+    if(${variable})
+      set(problem "${${variable}} is not a file")
+    endif()
+    message(SEND_ERROR "${problem}. Install Debian's package ${package}, or give the path of "
+      "${file} with -D${variable}=PATH.")
+  endif()
+endfunction()
+set(unicode_folders /usr/share/unicode /usr/share/unicode/ucd /usr/local/share/unicode)
+yizhan_find_data(YIZHAN_JIEBA_DICTIONARY jieba/dict.txt python3-jieba
+  /usr/lib/python3/dist-packages ${Python3_SITELIB})
+yizhan_find_data(YIZHAN_UNIHAN_READINGS Unihan_Readings.txt.bz2 unicode-data ${unicode_folders})
+yizhan_find_data(YIZHAN_UNIHAN_VARIANTS Unihan_Variants.txt.bz2 unicode-data ${unicode_folders})
 
 # The time of the commit follows the version, so that apt knows which of two packages is the later one
 # and the hub which terminal has it. Builds for tests go without: each commit would link them all anew.
@@ -181,10 +213,14 @@ function(yizhan_test name)
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endfunction()
 
-foreach(folder base lib core features service kiosk hub ctl)
+set(libraries core features service kiosk hub ctl)
+if(NOT YIZHAN_KIOSK)
+  list(REMOVE_ITEM libraries kiosk)
+endif()
+foreach(folder base lib ${libraries})
   add_subdirectory(src/${folder})
 endforeach()
-foreach(library core features service kiosk hub ctl)
+foreach(library ${libraries})
   target_compile_options(${library} PRIVATE ${less_optimised})
 endforeach()
 
@@ -197,4 +233,8 @@ add_subdirectory(assets/package)
 if(YIZHAN_TESTS)
   enable_testing()
   add_subdirectory(tests)
+else()
+  # Otherwise ctest would report success.
+  file(WRITE ${PROJECT_BINARY_DIR}/CTestTestfile.cmake
+    "message(FATAL_ERROR \"This build has no tests. Run: cmake --workflow --preset test\")\n")
 endif()

@@ -27,6 +27,7 @@ function(yizhan_sanitized_tests)
       yizhan_long_programs(${test})
     else()
       set_property(TEST ${test} APPEND PROPERTY LABELS tools)
+      set_property(GLOBAL APPEND PROPERTY TESTS_WITH_TOOLS ${test})
     endif()
   endforeach()
 endfunction()
@@ -72,6 +73,7 @@ add_dependencies(optimised-for-tests counter-visitor make_store marked-hub run_s
 # Each folder with tests has a CMakeLists.txt of its own.
 file(GLOB_RECURSE subjects RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
 list(FILTER subjects INCLUDE REGEX /)
+list(REMOVE_ITEM subjects unprepared/CMakeLists.txt)
 foreach(subject ${subjects})
   get_filename_component(folder ${subject} DIRECTORY)
   add_subdirectory(${folder})
@@ -100,3 +102,6 @@ foreach(tool yizhan-gallery yizhan-transcripts run_screens walk yizhan-monkey)
     - $<TARGET_FILE:${tool}>)
   yizhan_long_tests(options_${tool})
 endforeach()
+
+# ctest reads the folders in the order in which they were added, so this one knows every test.
+add_subdirectory(unprepared)

@@ -5,6 +5,11 @@ set(built ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE
   GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 
+set(parts hub)
+if(YIZHAN_KIOSK)
+  list(APPEND parts kiosk)
+endif()
+
 function(install_programs part)
   foreach(name ${ARGN})
     set(link ${CMAKE_CURRENT_BINARY_DIR}/${name})
@@ -18,7 +23,7 @@ endfunction()
 file(STRINGS /etc/os-release codename REGEX "^VERSION_CODENAME=")
 string(REGEX REPLACE "^VERSION_CODENAME=" "" codename "${codename}")
 
-foreach(part hub kiosk)
+foreach(part ${parts})
   set(doc share/doc/yizhan-${part})
   install(FILES ${built}/faces DESTINATION lib/yizhan-${part} COMPONENT ${part})
   install(DIRECTORY ../manual DESTINATION ${doc} COMPONENT ${part} PATTERN *.py EXCLUDE)
@@ -33,9 +38,8 @@ foreach(part hub kiosk)
 endforeach()
 
 install_programs(hub yizhan-hub yizhanctl)
-# Users do not run these helper programs, so they have no link in bin.
-install(TARGETS yizhan-preview yizhan-xls DESTINATION lib/yizhan-hub COMPONENT hub)
-install(FILES ${built}/icons.bin DESTINATION lib/yizhan-hub COMPONENT hub)
+# Users do not run this helper program, so it has no link in bin.
+install(TARGETS yizhan-xls DESTINATION lib/yizhan-hub COMPONENT hub)
 install(DIRECTORY ${built}/examples DESTINATION lib/yizhan-hub COMPONENT hub)
 install(PROGRAMS ../examples/city_platform.py DESTINATION share/doc/yizhan-hub/examples COMPONENT hub)
 install(FILES hub/nginx.conf DESTINATION share/yizhan-hub COMPONENT hub)
@@ -45,47 +49,14 @@ install(FILES hub/yizhan-backup.service hub/yizhan-backup.timer hub/yizhan-journ
   hub/yizhan-journal.timer DESTINATION lib/systemd/system COMPONENT hub)
 install(FILES hub/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME yizhan-hub.conf COMPONENT hub)
 
-install_programs(kiosk yizhan-kiosk)
-install(FILES ${built}/icons.bin ${built}/strokes.bin DESTINATION lib/yizhan-kiosk COMPONENT kiosk)
-install(TARGETS pinyin_module DESTINATION lib/yizhan-kiosk COMPONENT kiosk)
-install(FILES ${built}/pinyin-words.txt ${built}/pinyin-names.txt DESTINATION lib/yizhan-kiosk
-  COMPONENT kiosk)
-install(DIRECTORY ${built}/pinyin-empty DESTINATION lib/yizhan-kiosk COMPONENT kiosk
-  FILE_PERMISSIONS OWNER_READ GROUP_READ WORLD_READ)
-install(FILES ../strokes/ARPHICPL.TXT DESTINATION share/doc/yizhan-kiosk COMPONENT kiosk)
-install(PROGRAMS kiosk/yizhan-kiosk-check kiosk/yizhan-kiosk-screen kiosk/yizhan-kiosk-update
-  DESTINATION bin COMPONENT kiosk)
-install(FILES kiosk/yizhan-kiosk-update.service kiosk/yizhan-kiosk-update.path
-  DESTINATION lib/systemd/system COMPONENT kiosk)
-# yizhan-kiosk-update needs the unedited settings to make the installed package again.
-install(FILES kiosk/kiosk.conf DESTINATION share/yizhan-kiosk COMPONENT kiosk)
-install(FILES kiosk/72-yizhan-kiosk.rules DESTINATION lib/udev/rules.d COMPONENT kiosk)
-install(FILES kiosk/alsa-postinit DESTINATION share/alsa/init RENAME postinit COMPONENT kiosk)
-
-install(PROGRAMS kiosk/yizhan-kiosk-network DESTINATION bin COMPONENT kiosk)
-install(FILES kiosk/yizhan-kiosk-network.socket kiosk/yizhan-kiosk-network@.service
-  kiosk/yizhan-kiosk-network.timer DESTINATION lib/systemd/system COMPONENT kiosk)
-install(FILES kiosk/rejoin.conf
-  DESTINATION lib/systemd/system/yizhan-kiosk-network@rejoin.service.d COMPONENT kiosk)
-install(FILES kiosk/network.conf DESTINATION lib/systemd/system/yizhan-kiosk.service.d COMPONENT kiosk)
-# It is only suggested, because installing it may take over a network that works.
-set(CPACK_DEBIAN_KIOSK_PACKAGE_SUGGESTS "network-manager, wpasupplicant")
-
-install(PROGRAMS kiosk/yizhan-kiosk-recogniser DESTINATION bin COMPONENT kiosk)
-install(FILES kiosk/yizhan-kiosk-recogniser.service DESTINATION lib/systemd/system COMPONENT kiosk)
-install(PROGRAMS ../recogniser/serve DESTINATION share/yizhan-kiosk/recogniser COMPONENT kiosk)
-install(FILES ../recogniser/fetch_model.py ../recogniser/hear.py ../recogniser/requirements.txt
-  DESTINATION share/yizhan-kiosk/recogniser COMPONENT kiosk)
-
 include(help.cmake)
-install_help(kiosk yizhan-kiosk-recogniser "install the speech recogniser of a Yizhan kiosk")
-install_help(kiosk yizhan-kiosk-screen "start a Yizhan kiosk on its screen, or say why it cannot")
-install_help(kiosk yizhan-kiosk-network "join a Wi-Fi network on behalf of a Yizhan kiosk")
-install_help(kiosk yizhan-kiosk-update "install the update that a Yizhan kiosk has downloaded")
+if(YIZHAN_KIOSK)
+  include(kiosk.cmake)
+endif()
 
 # Only packages write into /etc: an installation under a prefix stays under it. Only they have a changelog.
 set(maintainer "The Yizhan project <maintainers@yizhan.invalid>")
-foreach(part hub kiosk)
+foreach(part ${parts})
   install(CODE "
     if(CMAKE_INSTALL_PREFIX STREQUAL \"/usr\")
       file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/${part}/${part}.conf\" DESTINATION /etc/yizhan)
@@ -94,13 +65,6 @@ foreach(part hub kiosk)
         yizhan-${part} \"${maintainer}\" \"\$ENV{DESTDIR}/usr/share/doc/yizhan-${part}/changelog.gz\")
     endif()" COMPONENT ${part})
 endforeach()
-
-# libpinyin must not write to this dictionary. A package's files belong to root, so the usual mode is enough.
-install(CODE [[
-  if(CMAKE_INSTALL_PREFIX STREQUAL "/usr")
-    file(CHMOD_RECURSE "$ENV{DESTDIR}/usr/lib/yizhan-kiosk/pinyin-empty"
-      FILE_PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
-  endif()]] COMPONENT kiosk)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_SET_DESTDIR ON)
@@ -146,7 +110,7 @@ string(JOIN ", " CPACK_DEBIAN_KIOSK_PACKAGE_DEPENDS
   fonts-noto-cjk fonts-hanazono libpinyin-data tegaki-zinnia-simplified-chinese)
 set(CPACK_DEBIAN_KIOSK_PACKAGE_RECOMMENDS "systemd-timesyncd | time-daemon")
 
-foreach(part hub kiosk)
+foreach(part ${parts})
   string(TOUPPER ${part} PART)
   set(control ${CMAKE_CURRENT_BINARY_DIR}/${part})
   foreach(script preinst postinst prerm postrm)

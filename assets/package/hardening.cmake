@@ -3,7 +3,7 @@
 include(CheckCCompilerFlag)
 include(CheckPIESupported)
 
-check_pie_supported(LANGUAGES C CXX)
+check_pie_supported()
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 
 # CMake compiles a static library with -fPIC, which would stop gcc from inlining its functions.

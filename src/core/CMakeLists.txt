@@ -40,6 +40,6 @@ add_custom_command(OUTPUT ${generated}/migrations_flat.c
 yizhan_library(core EXCEPT "^migrations/"
   SOURCES ${generated}/i18n/msg.c ${generated}/phrases.c ${generated}/icons.c
     ${generated}/migrations_flat.c
-  LINKS migrations sqlite postgres image speech base
+  LINKS migrations sqlite postgres image wave base
     PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::YAML PkgConfig::ZIP PkgConfig::EXPAT)
 add_dependencies(core messages)

@@ -17,7 +17,9 @@ yizhan_library(hub EXCEPT "^(main.c$|xls/)" SOURCES ${generated}/files.c
 add_executable(yizhan-hub main.c)
 target_link_libraries(yizhan-hub PRIVATE flags hub)
 # The hub does not link the screens. It runs this program, which it looks for beside itself.
-add_dependencies(yizhan-hub yizhan-preview)
+if(YIZHAN_KIOSK)
+  add_dependencies(yizhan-hub yizhan-preview)
+endif()
 
 # Only this program loads libgsf and libxml2. The hub and yizhanctl run it to read an .xls file.
 pkg_check_modules(XLS REQUIRED IMPORTED_TARGET libgsf-1 libxml-2.0)

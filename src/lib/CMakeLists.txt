@@ -6,9 +6,11 @@ yizhan_library(postgres FOLDER postgres LINKS db)
 find_path(LIBPQ_INCLUDE_DIR libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
 target_include_directories(postgres SYSTEM PRIVATE ${LIBPQ_INCLUDE_DIR})
 yizhan_library(fonts FOLDER fonts LINKS base)
+# The programs look for the list of faces beside themselves.
+configure_file(${PROJECT_SOURCE_DIR}/fonts/faces ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/faces COPYONLY)
 
 # The Chinese words that a line break does not part. The dictionary is needed only for the build.
-set(dictionary /usr/lib/python3/dist-packages/jieba/dict.txt)
+set(dictionary ${YIZHAN_JIEBA_DICTIONARY})
 set(own_words ${PROJECT_SOURCE_DIR}/assets/lang/unbroken.txt)
 set(word_table ${PROJECT_BINARY_DIR}/generated/lib/ui/segment_table.c)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/lib/ui)
@@ -33,6 +35,24 @@ yizhan_library(image FOLDER image LINKS base PkgConfig::JPEG PkgConfig::PNG)
 # Scaling a photo gains from vector code that -O2 leaves out.
 target_compile_options(image PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3>)
 
-add_subdirectory(ime)
-add_subdirectory(render)
-add_subdirectory(speech)
+# The tones that libpinyin's data lacks. The search needs only this table, and the hub searches too.
+set(tone_table ${PROJECT_BINARY_DIR}/generated/lib/ime/tones.c)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/lib/ime)
+add_custom_command(OUTPUT ${tone_table}
+  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/ime/tones.py
+    ${YIZHAN_UNIHAN_READINGS} ${tone_table}
+  DEPENDS ime/tones.py ${YIZHAN_UNIHAN_READINGS}
+  VERBATIM)
+add_library(tones ${tone_table})
+target_include_directories(tones PUBLIC ${PROJECT_SOURCE_DIR}/src)
+target_link_libraries(tones PRIVATE flags)
+
+# The hub checks the recordings in the content, but has no voice.
+add_library(wave speech/wave.c)
+target_link_libraries(wave PRIVATE flags PUBLIC base)
+
+if(YIZHAN_KIOSK)
+  add_subdirectory(ime)
+  add_subdirectory(render)
+  add_subdirectory(speech)
+endif()

@@ -7,7 +7,7 @@ add_custom_command(OUTPUT ${crisis_table}
     ${crisis_words} ${crisis_table}
   DEPENDS search/crisis_table.py ${crisis_words}
   VERBATIM)
-set(transcript_sources /usr/share/unicode/Unihan_Variants.txt.bz2
+set(transcript_sources ${YIZHAN_UNIHAN_VARIANTS}
   ${PROJECT_SOURCE_DIR}/assets/search/invented.txt ${PROJECT_SOURCE_DIR}/assets/search/polite.txt)
 set(transcript_table ${PROJECT_BINARY_DIR}/generated/service/transcript_table.c)
 add_custom_command(OUTPUT ${transcript_table}

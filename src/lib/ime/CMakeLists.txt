@@ -3,14 +3,7 @@ pkg_get_variable(pinyin_data libpinyin pkgdatadir)
 set(pinyin_data ${pinyin_data}/data)
 set(strokes_file ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/strokes.bin)
 set(pinyin_empty ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/pinyin-empty)
-# The tones that libpinyin's data lacks.
-set(unihan /usr/share/unicode/Unihan_Readings.txt.bz2)
 set(generated ${PROJECT_BINARY_DIR}/generated/lib/ime)
-file(MAKE_DIRECTORY ${generated})
-add_custom_command(OUTPUT ${generated}/tones.c
-  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/tones.py ${unihan} ${generated}/tones.c
-  DEPENDS tones.py ${unihan}
-  VERBATIM)
 
 # Words that are not offered: Chinese stands in no C file.
 set(unoffered ${PROJECT_SOURCE_DIR}/assets/entry/unoffered.txt)
@@ -51,11 +44,6 @@ foreach(list words names)
   configure_file(${PROJECT_SOURCE_DIR}/assets/entry/${list}.txt
     ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/pinyin-${list}.txt COPYONLY)
 endforeach()
-
-# The search needs only this table, and the hub searches too.
-add_library(tones ${generated}/tones.c)
-target_include_directories(tones PUBLIC ${PROJECT_SOURCE_DIR}/src)
-target_link_libraries(tones PRIVATE flags)
 
 yizhan_library(ime EXCEPT "^(compose|empty|strokes_pack).c$"
   LINKS base tones PkgConfig::GLIB m)

@@ -23,7 +23,5 @@ add_custom_command(OUTPUT ${icon_file}
   DEPENDS icon_pack ${icon_svgs} ${scene_svg} ${PROJECT_SOURCE_DIR}/assets/icons/sheet.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
   COMMENT "Packing the icons" VERBATIM)
-# The list of faces stands beside the programs, too.
-configure_file(${PROJECT_SOURCE_DIR}/fonts/faces ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/faces COPYONLY)
 add_custom_target(icons ALL DEPENDS ${icon_file})
 add_dependencies(render icons)

@@ -5,7 +5,7 @@ pkg_get_variable(ESPEAK_LIBDIR espeak-ng libdir)
 pkg_get_variable(OPUSENC_LIBDIR libopusenc libdir)
 pkg_check_modules(VORBISFILE REQUIRED vorbisfile)
 find_library(SONIC_LIBRARY sonic REQUIRED)
-yizhan_library(speech LINKS base)
+yizhan_library(speech EXCEPT "^wave.c$" LINKS base wave)
 target_link_libraries(speech PRIVATE m)
 target_include_directories(speech SYSTEM PRIVATE ${ESPEAK_INCLUDE_DIRS} ${OPUSENC_INCLUDE_DIRS})
 target_compile_definitions(speech PRIVATE
