@@ -13,8 +13,12 @@ jobs:
   quick-tests:
     runs-on: ubuntu-latest
     timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        debian: [12, 13]
     container:
-      image: debian:12
+      image: debian:${{ matrix.debian }}
       # The tests keep their databases in /dev/shm if it has room.
       options: --init --shm-size 2g
     steps:

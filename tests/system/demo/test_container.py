@@ -1,8 +1,8 @@
 """The Containerfile's demo books and prints through its page, in Chromium. It needs root or sudo.
 
 The container has a network namespace of its own. The browser is in a second one, where socat
-forwards the port that the README publishes. The test adds only a clock and the kiosk's inspection
-socket to the container. With YIZHAN_IMAGES=DIR, the image is kept there and is not built again.
+forwards the port that the README publishes. With YIZHAN_IMAGES=DIR, the image is kept there and is
+not built again.
 """
 
 import ctypes
@@ -10,19 +10,16 @@ import json
 import os
 import pathlib
 import re
-import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 
 from checkout import PATIENCE_S, ROOT
-from demo_browser import DemoBrowserTest
 
 import ending
-from clocks import MORNING, Clocks, preloading
-from paths import BIN
 from system.demo.container_image import IMAGE, Store
+from system.demo.probed_demo import ProbedDemoTest
+from system.launcher.fresh_debian import become_root
 
 CLONE_NEWNET = 0x40000000
 OUTSIDE, INSIDE = "192.0.2.1", "192.0.2.2"
@@ -32,7 +29,7 @@ def run(*command):
     return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True).stdout
 
 
-class ContainerTest(DemoBrowserTest):
+class ContainerTest(ProbedDemoTest):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(dir="/var/tmp")))
         self.store = Store(os.environ.get("YIZHAN_IMAGES", self.folder))
@@ -43,13 +40,6 @@ class ContainerTest(DemoBrowserTest):
         self.root = pathlib.Path(self.store.ask("mount", self.container))
         self.build = self.root / self.config["WorkingDir"].lstrip("/") / "build"
         self.run_folder = self.build / "run"
-
-    def spawn(self, *command):
-        process = subprocess.Popen(command, text=True, stdin=subprocess.DEVNULL,
-                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                                   start_new_session=True)
-        self.addCleanup(self.end_session, process)
-        return process
 
     def make_networks(self):
         """Leaves this machine's network. Returns a command that enters the container's."""
@@ -70,43 +60,15 @@ class ContainerTest(DemoBrowserTest):
         self.spawn("socat", "TCP4-LISTEN:%s,bind=127.0.0.1,fork,nodelay,backlog=64" % outer,
                    "TCP4:%s:%s,nodelay" % (INSIDE, inner))
 
-    def add_probes(self):
-        """Returns the options of `buildah run` that they need."""
-        shared = self.folder / "shared"
-        shared.mkdir()
-        shared.chmod(0o777)
-        shutil.copy(os.path.join(BIN, "soak-clocks.so"), shared)
-        self.clocks = Clocks(str(shared / "clocks"), MORNING, wakes=False)
-        self.socket = shared / "inspect"
-        kiosk = self.build / "demo/bin/yizhan-kiosk"
-        kiosk.rename(kiosk.with_suffix(".real"))
-        kiosk.write_text('#!/bin/sh\nexec "$0.real" --inspect /mnt/inspect "$@"\n')
-        kiosk.chmod(0o755)
-        return ["--volume", "%s:/mnt" % shared,
-                *("--env=%s=%s" % one for one in preloading("/mnt", "/mnt/clocks").items())]
-
-    def book_and_print(self):
-        self.open_page()
-        self.tap_label("预约活动")
-        self.tap("day.6")
-        tree = self.wait_kiosk(lambda tree: tree.ids("session.police-hour"), "the event")
-        self.tap(tree.ids("session.police-hour")[0], "session.book")
-        code = self.submit()
-        self.assertEqual(self.read_slip("receipts", 1), code)
-        self.wait_synced()
-        self.keep_picture("container")
-        self.assertTrue(code.startswith("HTTP://127.0.0.1:%d/T/" % self.port), code)
-        self.assertIn("民警在驿站", self.read_phone("#phone-page"))
-
     def test_the_demo(self):
         enter = self.make_networks()
         self.publish_port()
-        demo = self.spawn(*enter, *self.store.command, "run", *self.add_probes(), self.container,
+        shared = self.folder / "shared"
+        env = self.add_probes(shared, self.build)
+        demo = self.spawn(*enter, *self.store.command, "run", "--volume", "%s:/mnt" % shared,
+                          *("--env=%s=%s" % one for one in env.items()), self.container,
                           "--", *self.config["Entrypoint"])
-        self.port, self.secret = self.address(demo)
-        self.url = "http://127.0.0.1:%d/#%s" % (self.port, self.secret)
-        self.connect_kiosk()
-        self.book_and_print()
+        self.book_and_print(demo)
 
         # Only the page is open to the network, and it keeps its guards.
         listener, = (line for line in run(*enter, "ss", "-Hltnp").splitlines()
@@ -122,9 +84,5 @@ class ContainerTest(DemoBrowserTest):
 
 
 if __name__ == "__main__":
-    if os.geteuid() != 0:
-        os.execvp("sudo", [
-            "sudo", "--preserve-env=http_proxy,https_proxy,YIZHAN_BIN,YIZHAN_SHOTS,YIZHAN_IMAGES",
-            "env", "PYTHONPATH=" + os.environ.get("PYTHONPATH", ""), sys.executable, "-B",
-            *sys.argv])
+    become_root("YIZHAN_IMAGES")
     ending.main()

@@ -21,3 +21,17 @@ yizhan_test_seconds(30 launcher launcher_browser launcher_demo)
 
 # In CI, demo_page shows the demo in a browser.
 yizhan_extra_tests(launcher_browser launcher_demo)
+
+foreach(release 12 13)
+  add_test(NAME readme_debian${release}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_readme.py ${release})
+endforeach()
+add_test(NAME hub_only COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_hub_only.py)
+set(in_fresh_debian readme_debian12 readme_debian13 hub_only)
+set_tests_properties(${in_fresh_debian} PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}" TIMEOUT 5400)
+yizhan_root_tests(${in_fresh_debian})
+yizhan_test_seconds(600 ${in_fresh_debian})
+
+add_test(NAME plain_cmake COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_plain_cmake.py)
+yizhan_extra_tests(plain_cmake)
