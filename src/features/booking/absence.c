@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "features/booking/absence_hold.h"
+#include "features/booking/absence_scan.h"
 #include "features/booking/places.h"
 
 /* While places are held back and parties wait, the hub looks this often for the kiosks' syncs. */
@@ -67,7 +68,11 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
     bool has_check_in =
         session_lookup(store, due->key, &plan) && plan.series->bookable.has_check_in;
     int64_t late_s = has_check_in ? session_miss_at(&plan) - plan.starts_at : 0;
-    while (has_check_in && is_any_checked_in(store, due->key)) {
+    bool has_visitors = has_check_in && is_any_checked_in(store, due->key);
+    if (has_visitors) {
+        absence_count_scans(store, due->key, now);
+    }
+    while (has_visitors) {
         struct query *query =
             db_query(store->db,
                      "SELECT ticket, is_offered FROM booking b WHERE session = ?1"
@@ -129,9 +134,11 @@ static void reset_misses(struct store *store, const char *kind, instant now)
 }
 
 static const struct op_row ops[] = {
-    {OP_CHECK_IN, BY_KIOSK | BY_STAFF, "ticket", check_in_judge, check_in_effect},
+    {OP_CHECK_IN, BY_KIOSK | BY_STAFF, "ticket", absence_judge_check_in, check_in_effect},
     {OP_MISS, BY_HUB, "ticket", miss_judge, miss_effect},
     {0},
 };
-static const struct due_kind due[] = {{"miss", run_miss, reset_misses}, {0}};
-const struct mechanism mechanism_absence = {.ops = ops, .due = due};
+static const struct due_kind due[] = {{"miss", run_miss, reset_misses},
+                                      {SCAN_TIMER, absence_forget_scan, absence_forget_later_scans},
+                                      {0}};
+const struct mechanism mechanism_absence = {.ops = ops, .due = due, .refused = absence_keep_scan};

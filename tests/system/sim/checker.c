@@ -232,13 +232,14 @@ static bool is_modelled(const char *kind)
 static void check_ops(struct world *world, struct db *db)
 {
     /* The hub itself notes that a resident was told by a text, and takes a request for the
-     * member who took its alarm. It repeats a check that has no entry. sensors.c checks sensors,
-     * and cases.c its earlier days. */
+     * member who took its alarm. It repeats a check that has no entry, and a refused scan.
+     * sensors.c checks sensors, and cases.c its earlier days. */
     struct query *query = db_query(db,
                                    "SELECT id, kiosk, kind, ticket, code FROM op"
                                    " WHERE (kind <> 'tell' OR body ->> 'by' IS NOT 'hub')"
                                    " AND body ->> 'sensor' IS NULL AND body ->> 'alarm' IS NULL"
-                                   " AND body ->> 'said_at' IS NULL AND body ->> 'earlier' IS NULL",
+                                   " AND body ->> 'said_at' IS NULL AND body ->> 'earlier' IS NULL"
+                                   " AND body ->> 'scanned_at' IS NULL",
                                    "");
     while (query_next(query)) {
         size_t len = 0;

@@ -1,0 +1,28 @@
+/* A scan in time that was refused, although its party has a place now. Staff had called the session
+ * off, and have since restored it, or a restore from a backup has lost the call-off. The refusal
+ * stands, but the party was there, so the hub checks it in with an op of its own:
+ *
+ *   check_in  ticket scanned_at
+ *
+ * It does so only once somebody else is checked in. Otherwise a session that never took place would
+ * get a visitor, and everybody else would count as absent. Until then the scan is a timer of the
+ * kind SCAN_TIMER, whose key is the ticket. It ends a day after the scan. */
+#ifndef FEATURES_BOOKING_ABSENCE_SCAN_H
+#define FEATURES_BOOKING_ABSENCE_SCAN_H
+
+#include "core/store/mechanism.h"
+
+#define SCAN_TIMER "scan"
+
+/* The hook `refused`. */
+void absence_keep_scan(struct application *application);
+/* Checks in the parties of the session whose scans are kept. */
+void absence_count_scans(struct store *store, const char *session, instant now);
+/* Runs the timer. */
+void absence_forget_scan(struct store *store, const struct due_row *due, instant now);
+/* Drops the scans that a wrong clock has dated after `now`. */
+void absence_forget_later_scans(struct store *store, const char *kind, instant now);
+/* check_in_judge, which judges the hub's own op at the time of the scan. */
+void absence_judge_check_in(struct application *application);
+
+#endif
