@@ -4,7 +4,10 @@
 
 #include "base/str.h"
 #include "core/pages/steps.h"
+#include "features/lending/content.h"
+#include "kiosk/app/detour.h"
 #include "kiosk/app/screen.h"
+#include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/forms/form.h"
 
 /* The first row that fits counts. A final "*" in `now` matches the rest of an id, and a final "*"
@@ -145,4 +148,61 @@ const char *former_ids_find(const struct former_ids *former, const char *id)
                    : arena_printf(former->arena, "%.*s%s", len, one->former, rest);
     }
     return NULL;
+}
+
+/* ---- steps that are gone ---- */
+
+/* The opening page used to come before this first page of a form. */
+static bool follows_opening(const struct app *app)
+{
+    const struct trail *trail = &app->visit.trail;
+    const struct location *here = app_location(app);
+    enum screen_id before = trail->locations[trail->n > 1 ? trail->n - 2 : 0].screen;
+    return here->screen == SCREEN_FORM && !flow_is_edit(here) && before != SCREEN_FORM &&
+           before != SCREEN_SERVICE && before != SCREEN_SPOT &&
+           detour_skip_opening(app, SCREEN_REQUEST, here->ref) == SCREEN_FORM;
+}
+
+/* A page of consent used to come before a personal question, and after a personal answer. */
+static bool follows_consent(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind =
+        app_location(app)->screen == SCREEN_FORM
+            ? catalogue_find_request(app->setup.catalogue, app_location(app)->ref)
+            : NULL;
+    if (kind == NULL || kind->fields_len == 0 || draft->contact.has_agreed) {
+        return false;
+    }
+    struct form_page page = form_page_shown(app, kind);
+    return page.kind == PAGE_QUESTION && (kind->fields[page.field].class == FIELD_CLASS_PERSONAL ||
+                                          draft_has_sealed(draft, kind));
+}
+
+/* After the contact step, the item's page used to come again. */
+static bool follows_second_submit(const struct app *app)
+{
+    const struct intent *sent = &app->visit.submission.intent;
+    const struct lendable *lendable =
+        app_location(app)->screen == SCREEN_LENT && sent->kind == OP_LEND
+            ? catalogue_find_lendable(app->setup.catalogue, sent->thing.item)
+            : NULL;
+    return lendable != NULL && contact_is_asked(&lendable->contact);
+}
+
+/* A script may tap a button for as long as it is listed, or a tick until it is on. So a button goes
+ * with the first touch on its page, and the tick is always on. */
+size_t former_ids_list_steps(const struct app *app, struct former_step out[FORMER_STEPS_MAX])
+{
+    bool is_untouched = app->glance.last.at_ms <= app->glance.since_ms;
+    size_t n = 0;
+    if (is_untouched && follows_opening(app)) {
+        out[n++] = (struct former_step){"item.go", ROLE_BUTTON, ""};
+    } else if (is_untouched && follows_second_submit(app)) {
+        out[n++] = (struct former_step){"submit", ROLE_BUTTON, ""};
+    }
+    if (app_location(app)->screen == SCREEN_CONTACT || follows_consent(app)) {
+        out[n++] = (struct former_step){"field.agree", ROLE_CHECK, "on"};
+    }
+    return n;
 }

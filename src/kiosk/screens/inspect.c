@@ -68,6 +68,37 @@ static void put_former_nodes(const struct app *app, const struct draw_list *show
     arena_fini(&arena);
 }
 
+/* Whether a tap there reaches no control. A disabled one would still say what is missing. */
+static bool is_inert(const struct draw_list *shown, struct box box)
+{
+    int x = box.x + box.w / 2, y = box.y + box.h / 2;
+    const struct draw_cmd *cmd = NULL;
+    while ((cmd = draw_next_node(shown, cmd)) != NULL) {
+        if (cmd->node.action.kind != 0 && box_contains(cmd->seen, x, y)) {
+            return false;
+        }
+    }
+    return box.w > 0 && box.h > 0 && draw_hit(shown, x, y) == NULL;
+}
+
+/* Each lies on the first node of the page that is no control, such as its title. */
+static void put_former_steps(const struct app *app, const struct draw_list *shown, struct buf *out)
+{
+    struct former_step steps[FORMER_STEPS_MAX];
+    size_t n = former_ids_list_steps(app, steps);
+    const struct draw_cmd *text = n > 0 ? draw_next_node(shown, NULL) : NULL;
+    while (text != NULL && !is_inert(shown, text->seen)) {
+        text = draw_next_node(shown, text);
+    }
+    for (size_t i = 0; text != NULL && i < n; i++) {
+        buf_printf(out,
+                   ",{\"role\":\"%s\",\"name\":\"\",\"value\":\"%s\",\"rect\":[%d,%d,%d,%d],"
+                   "\"enabled\":true,\"id\":\"%s\",\"inert\":true}",
+                   role_name(steps[i].role), steps[i].value, text->seen.x, text->seen.y,
+                   text->seen.w, text->seen.h, steps[i].id);
+    }
+}
+
 void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t frame,
                       struct buf *out)
 {
@@ -93,6 +124,7 @@ void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t fr
         put_node(cmd, NULL, out);
     }
     put_former_nodes(app, shown, out);
+    put_former_steps(app, shown, out);
     buf_puts(out, "]}\n");
     if (app_is_settled(app)) {
         glance_tell(app);
