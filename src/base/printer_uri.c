@@ -23,26 +23,74 @@ static const struct speed *find_speed(int64_t baud)
     return NULL;
 }
 
-/* Cuts ?baud=N off a device's path. */
-static enum status take_baud(struct printer_uri *uri, char why[PRINTER_WHY_SIZE])
+int32_t printer_uri_find_baud(speed_t speed)
 {
-    static const char key[] = "?baud=";
-    char *at = strstr(uri->name, key);
-    int64_t baud = 0;
-
-    if (at == NULL) {
-        return OK;
+    for (size_t i = 0; i < sizeof speeds / sizeof speeds[0]; i++) {
+        if (speeds[i].code == speed) {
+            return speeds[i].baud;
+        }
     }
-    if (!str_to_int(at + strlen(key), 1, INT32_MAX, &baud) || find_speed(baud) == NULL) {
+    return 0;
+}
+
+static enum status take_baud(const char *value, struct printer_uri *uri, char why[PRINTER_WHY_SIZE])
+{
+    int64_t baud = 0;
+    const struct speed *speed = str_to_int(value, 1, INT32_MAX, &baud) ? find_speed(baud) : NULL;
+
+    if (speed == NULL) {
         snprintf(why, PRINTER_WHY_SIZE,
                  "?baud= must be followed by the serial port's speed: 9600, 19200, 38400, 57600 "
                  "or 115200");
         return ERR_PARSE;
     }
-    uri->baud = (int32_t)baud;
-    uri->speed = find_speed(baud)->code;
-    *at = '\0';
+    uri->baud = speed->baud;
+    uri->speed = speed->code;
     return OK;
+}
+
+static enum status take_flow(const char *value, struct printer_uri *uri, char why[PRINTER_WHY_SIZE])
+{
+    static const char *const words[] = {[PRINTER_FLOW_NONE] = "none",
+                                        [PRINTER_FLOW_RTSCTS] = "rtscts",
+                                        [PRINTER_FLOW_DSRDTR] = "dsrdtr",
+                                        [PRINTER_FLOW_XONXOFF] = "xonxoff"};
+
+    for (int flow = PRINTER_FLOW_NONE; flow <= PRINTER_FLOW_XONXOFF; flow++) {
+        if (str_equal(value, words[flow])) {
+            uri->flow = (enum printer_flow)flow;
+            return OK;
+        }
+    }
+    snprintf(why, PRINTER_WHY_SIZE,
+             "flow= must be followed by the printer's handshake: dsrdtr, rtscts, xonxoff or none");
+    return ERR_PARSE;
+}
+
+/* Cuts the settings of a serial line off a device's path. */
+static enum status take_settings(struct printer_uri *uri, char why[PRINTER_WHY_SIZE])
+{
+    enum status status = OK;
+
+    for (char *mark = strchr(uri->name, '?'); mark != NULL && status == OK;) {
+        char *setting = mark + 1;
+        *mark = '\0';
+        mark = strchr(setting, '&');
+        if (mark != NULL) {
+            *mark = '\0';
+        }
+        if (str_starts(setting, "baud=") && uri->baud == 0) {
+            status = take_baud(setting + strlen("baud="), uri, why);
+        } else if (str_starts(setting, "flow=") && uri->flow == PRINTER_FLOW_AS_SET) {
+            status = take_flow(setting + strlen("flow="), uri, why);
+        } else {
+            snprintf(why, PRINTER_WHY_SIZE,
+                     "a serial port takes baud= and flow=, once each, as in "
+                     "dev:/dev/ttyS0?baud=115200&flow=dsrdtr");
+            status = ERR_PARSE;
+        }
+    }
+    return status;
 }
 
 static enum status parse_path(const char *path, enum printer_target target,
@@ -52,7 +100,7 @@ static enum status parse_path(const char *path, enum printer_target target,
     const char *scheme = target == PRINTER_AT_FILE ? "file:" : "dev:";
     bool fits = str_copy(uri.name, sizeof uri.name, path);
 
-    if (fits && target == PRINTER_AT_DEVICE && take_baud(&uri, why) != OK) {
+    if (fits && target == PRINTER_AT_DEVICE && take_settings(&uri, why) != OK) {
         return ERR_PARSE;
     }
     if (!fits || uri.name[0] == '\0') {

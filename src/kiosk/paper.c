@@ -70,7 +70,7 @@ enum status paper_print_test(const struct app *app, struct printer *printer, int
 {
     struct arena arena = {0};
     struct buf bytes = {0};
-    test_page_put(&bytes, &arena, facts_of(app).dots);
+    test_page_put(&bytes, &arena, facts_of(app).dots, printer_get_line(printer));
     enum status status = printer_submit(printer, job, bytes.data, bytes.len, test_page_print_ms());
     buf_fini(&bytes);
     arena_fini(&arena);

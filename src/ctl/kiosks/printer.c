@@ -16,8 +16,10 @@ enum { DOTS_LEAST = 320, DOTS_MOST = 640 };
 
 static const struct program_option options[LEN] = {
     [PAPER] = {"--paper", "MM", "the paper width in mm: 58 (default) or 80", OPTION_OPTIONAL},
-    [DOTS] = {"--dots", "N", "the print width in dots: 384 for 58 mm paper, 576 for 80 mm",
-              OPTION_OPTIONAL},
+    [DOTS] =
+        {"--dots", "N",
+         "the print width in dots: 384 for 58 mm paper, 576 for 80 mm, but 512 on Epson's TM-T88",
+         OPTION_OPTIONAL},
 };
 static const struct program program = {
     .name = "yizhanctl printer",
@@ -97,6 +99,11 @@ static int send_page(const struct program *by, const char *uri, const struct buf
                    : "none: is not a printer; expected file:PATH, tcp://HOST:PORT or dev:PATH");
     } else if (status != OK || try_out(printer, &trial, page) != OK) {
         exit_status = ctl_fail(by, "%s", why[0] ? why : "the test page could not be created");
+    } else if (trial.last.job == PRINTER_JOB_WAITING && trial.last.state == PRINTER_UNKNOWN) {
+        exit_status = ctl_fail(
+            by,
+            "%s: the printer takes no data: on a serial port, check that flow= suits the printer and its cable",
+            uri);
     } else if (trial.last.job == PRINTER_JOB_WAITING ||
                !printer_state_takes_jobs(trial.last.state)) {
         exit_status = ctl_fail(by, "%s: %s", uri, findings[trial.last.state]);
@@ -129,6 +136,24 @@ static void tell(const char *uri, const struct printer_notice *notice, bool is_f
     ctl_say("enter the results from the page in station.yaml:\n"
             "    printer: {paper_mm: %d, dots: %d, cutter: true or false}\n",
             dots > PAPER_USUAL_MM * 8 ? PAPER_WIDE_MM : PAPER_USUAL_MM, dots);
+}
+
+/* send_page complains of a wrong URI. */
+static struct serial_line find_line(const char *text)
+{
+    char why[PRINTER_WHY_SIZE];
+    struct printer_uri uri;
+    return printer_uri_parse(text, why, &uri) == OK ? printer_port_find_line(&uri)
+                                                    : (struct serial_line){.baud = 0};
+}
+
+static void print_line_advice(struct serial_line line, int dots)
+{
+    if (line.baud > 0 && line.baud < SERIAL_FAST_BAUD) {
+        ctl_say("at %d baud a slip takes about %d s: set the printer to 115200 baud as its manual "
+                "describes, and use ?baud=115200\n",
+                (int)line.baud, test_page_count_slip_s(dots, line.baud));
+    }
 }
 
 /* 0, or the exit status after a sentence. */
@@ -170,10 +195,12 @@ int ctl_printer(int argc, char **argv)
     if (exit_status != EXIT_SUCCESS) {
         return exit_status;
     }
-    test_page_put(&page, &arena, dots);
+    struct serial_line line = find_line(arguments[1]);
+    test_page_put(&page, &arena, dots, line);
     exit_status = send_page(&program, arguments[1], &page, &notice, &is_file);
     if (exit_status == EXIT_SUCCESS) {
         tell(arguments[1], &notice, is_file, dots);
+        print_line_advice(line, dots);
     }
     buf_fini(&page);
     arena_fini(&arena);

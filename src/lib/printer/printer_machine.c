@@ -124,6 +124,8 @@ static void start_asking(struct printer_machine *machine, int ask, int64_t now_m
 {
     machine->phase = PRINTER_PHASE_ASKING;
     machine->ask = ask;
+    machine->is_repeat = false;
+    machine->heard_ms = now_ms;
     machine->sent = 0;
     machine->deadline_ms = now_ms + PRINTER_ANSWER_MS;
 }
@@ -154,12 +156,14 @@ static void finish_sending(struct printer_machine *machine, int64_t now_ms)
     }
 }
 
-/* A silent printer's port is closed after use: a late answer must not be taken for the next one. */
+/* A silent printer's port is closed after use, which drops a late answer on a connection. */
 static void finish_asking(struct printer_machine *machine, enum printer_state state, int64_t now_ms)
 {
     bool is_ready = state == PRINTER_OK || state == PRINTER_NEAR_END;
 
     machine->wants_look = false;
+    machine->is_wary = false;
+    machine->slowest_ms = 0;
     set_state(machine, state);
     if (state != PRINTER_UNKNOWN) {
         machine->backoff_ms = PRINTER_BACKOFF_MS;
@@ -179,24 +183,66 @@ static void finish_asking(struct printer_machine *machine, enum printer_state st
     machine->phase = state == PRINTER_UNKNOWN ? PRINTER_PHASE_CLOSING : PRINTER_PHASE_REST;
 }
 
+static void give_up_asking(struct printer_machine *machine, int64_t now_ms)
+{
+    finish_asking(machine, PRINTER_UNKNOWN, now_ms);
+    machine->is_wary = true;
+}
+
+static void drain(struct printer_machine *machine, int64_t now_ms)
+{
+    if (machine->phase != PRINTER_PHASE_DRAINING) {
+        machine->phase = PRINTER_PHASE_DRAINING;
+        machine->drain_until_ms = now_ms + PRINTER_DRAIN_MS;
+    }
+    if (now_ms - machine->heard_ms > machine->slowest_ms) {
+        machine->slowest_ms = now_ms - machine->heard_ms;
+    }
+    machine->heard_ms = now_ms;
+    int64_t quiet_ms = machine->slowest_ms + PRINTER_QUIET_MS;
+    bool is_long = machine->is_wary && machine->ask == 0 && !machine->is_repeat;
+    machine->deadline_ms =
+        now_ms + (is_long || quiet_ms > PRINTER_ANSWER_MS ? PRINTER_ANSWER_MS : quiet_ms);
+    if (now_ms >= machine->drain_until_ms) {
+        give_up_asking(machine, now_ms);
+    }
+}
+
+static void ask_next(struct printer_machine *machine, int64_t now_ms)
+{
+    if (!machine->is_repeat) {
+        start_asking(machine, machine->ask, now_ms);
+        machine->is_repeat = true;
+        return;
+    }
+    if (machine->ask + 1 < REQUESTS) {
+        start_asking(machine, machine->ask + 1, now_ms);
+        return;
+    }
+    enum printer_state state = judge_answers(machine->answers);
+    if (state != PRINTER_OK && state != machine->state && !machine->is_wary) {
+        machine->is_wary = true;
+        start_asking(machine, 0, now_ms);
+    } else {
+        finish_asking(machine, state, now_ms);
+    }
+}
+
 static void take_answer(struct printer_machine *machine, const uint8_t *data, size_t len,
                         int64_t now_ms)
 {
-    if (machine->phase != PRINTER_PHASE_ASKING || machine->sent < REQUEST_LEN) {
+    if ((machine->phase != PRINTER_PHASE_ASKING && machine->phase != PRINTER_PHASE_DRAINING) ||
+        machine->sent < REQUEST_LEN) {
         return;
     }
-    /* One byte answers one request; the rest of what came is noise. */
-    for (size_t i = 0; i < len; i++) {
-        if ((data[i] & 0x93) != 0x12) {
-            continue;
-        }
-        machine->answers[machine->ask] = data[i];
-        if (machine->ask + 1 < REQUESTS) {
-            start_asking(machine, machine->ask + 1, now_ms);
-        } else {
-            finish_asking(machine, judge_answers(machine->answers), now_ms);
-        }
-        return;
+    /* Before the repeat, a late byte may answer any of the questions. */
+    uint8_t fixed_bits = machine->is_repeat && machine->ask > 0 ? 0x93 : 0x13;
+    while (len > 0 && (data[len - 1] & fixed_bits) != 0x12) {
+        len--;
+    }
+    if (len > 0) {
+        machine->answers[machine->ask] = data[len - 1];
+        drain(machine, now_ms);
     }
 }
 
@@ -296,7 +342,10 @@ static void expire(struct printer_machine *machine, int64_t now_ms)
         take_lost(machine, now_ms);
         break;
     case PRINTER_PHASE_ASKING:
-        finish_asking(machine, PRINTER_UNKNOWN, now_ms);
+        give_up_asking(machine, now_ms);
+        break;
+    case PRINTER_PHASE_DRAINING:
+        ask_next(machine, now_ms);
         break;
     case PRINTER_PHASE_SENDING:
         give_up_sending(machine, now_ms);
@@ -385,6 +434,7 @@ static struct printer_todo next_busy(const struct printer_machine *machine)
             todo.what = PRINTER_DO_WRITE;
             todo.data = requests[machine->ask] + machine->sent;
             todo.len = REQUEST_LEN - machine->sent;
+            todo.is_request = true;
         }
         break;
     case PRINTER_PHASE_SENDING:
@@ -403,6 +453,7 @@ static struct printer_todo next_busy(const struct printer_machine *machine)
         break;
     case PRINTER_PHASE_CLOSED:
     case PRINTER_PHASE_REST:
+    case PRINTER_PHASE_DRAINING:
     case PRINTER_PHASE_PRINTING:
         break;
     }

@@ -3,8 +3,15 @@
  * what came of it with the time in milliseconds (monotonic, any zero), and takes notices out after
  * each call. A printer that can be asked answers DLE EOT n (n = 1, 2, 4) with one byte each; a byte
  * is an answer only if (b & 0x93) == 0x12, and no answer within 500 ms means unknown, never ok.
- * (Source: Epson's ESC/POS reference.) It is asked before and after each job. A machine without
- * jobs that nobody watches closes its port and has no deadline. One owner, no locks. */
+ * (Source: Epson's ESC/POS reference.) For n = 1, bit 7 may be set: Cashino's KP-628E says so that
+ * a slip has not been taken. It is asked before and after each job. A machine without jobs that
+ * nobody watches closes its port and has no deadline. One owner, no locks.
+ *
+ * An answer does not name its question, and a USB printer keeps a late one even while its port is
+ * closed. So each question is asked twice, and only the last answer counts: it is the right one
+ * even if the printer is one answer behind. After each answer, the machine takes further ones until
+ * the printer has been quiet for longer than any answer took. It waits longest after a question has
+ * gone unanswered, and when it asks once more before it reports a new fault. */
 #ifndef LIB_PRINTER_PRINTER_MACHINE_H
 #define LIB_PRINTER_PRINTER_MACHINE_H
 
@@ -53,6 +60,7 @@ struct printer_todo {
     const uint8_t *data;
     size_t len;
     bool must_arrive;
+    bool is_request;       /* data is a status request, which even a busy printer takes */
     int64_t wait_until_ms; /* then ask again what to do; PRINTER_FOREVER: no deadline */
 };
 
@@ -62,6 +70,8 @@ enum {
     PRINTER_JOBS_MAX = 8,
     PRINTER_NOTICES_MAX = 32,
     PRINTER_ANSWER_MS = 500,   /* an answer to a status request */
+    PRINTER_QUIET_MS = 25,     /* without a further answer, beyond the slowest one so far */
+    PRINTER_DRAIN_MS = 3000,   /* a printer that answers unasked for so long is unknown */
     PRINTER_OPEN_MS = 3000,    /* a connection */
     PRINTER_STALL_MS = 10000,  /* a write without progress */
     PRINTER_POLL_MS = 3000,    /* between looks at a printer somebody waits for */
@@ -72,8 +82,9 @@ enum {
 enum printer_phase {
     PRINTER_PHASE_CLOSED,
     PRINTER_PHASE_OPENING,
-    PRINTER_PHASE_REST,   /* open, nothing under way */
-    PRINTER_PHASE_ASKING, /* status request number `ask` is out, wholly or partly */
+    PRINTER_PHASE_REST,     /* open, nothing under way */
+    PRINTER_PHASE_ASKING,   /* status request number `ask` is out, wholly or partly */
+    PRINTER_PHASE_DRAINING, /* awaits further answers; the next request follows at deadline_ms */
     PRINTER_PHASE_SENDING,
     PRINTER_PHASE_PRINTING, /* all sent; asked again at deadline_ms */
     PRINTER_PHASE_CLOSING,
@@ -89,11 +100,16 @@ struct printer_machine {
     bool has_sent;   /* jobs[0] is wholly out, its result still open */
     bool is_proven;  /* the printer said before jobs[0] that it was ready */
     bool cut_short;  /* a job broke off: the printer may still expect picture data */
+    bool is_wary;    /* late answers are likely, so this look waits long for them */
+    bool is_repeat;  /* the request is out for the second time */
     int ask;         /* 0 … 2 */
     uint8_t answers[3];
     size_t sent; /* bytes of the request or of jobs[0] that are out */
     size_t fill; /* bytes of filling due before jobs[0] */
     int64_t deadline_ms;
+    int64_t heard_ms;   /* of the last request or answer */
+    int64_t slowest_ms; /* the longest wait for an answer during this look */
+    int64_t drain_until_ms;
     int64_t backoff_ms;
     struct printer_job jobs[PRINTER_JOBS_MAX];
     enum printer_job_state job_states[PRINTER_JOBS_MAX];

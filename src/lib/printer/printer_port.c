@@ -12,7 +12,6 @@
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <termios.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -49,30 +48,6 @@ int64_t printer_port_now_ms(void)
     return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
-/* A serial line begins in line mode: it makes two bytes of each 0x0A in a picture, keeps answers
- * back until a newline comes, and may send them back as an echo. Parity and who may say “wait” are
- * a matter of the cable and stay, but for a “wait” of ours amid a picture. */
-static enum status make_raw(int fd, speed_t speed)
-{
-    struct termios line;
-
-    if (tcgetattr(fd, &line) != 0) {
-        return ERR_IO;
-    }
-    line.c_iflag &=
-        ~(tcflag_t)(IGNBRK | BRKINT | PARMRK | ISTRIP | INLCR | IGNCR | ICRNL | IXOFF | IXANY);
-    line.c_oflag &= ~(tcflag_t)OPOST;
-    line.c_lflag &= ~(tcflag_t)(ECHO | ECHONL | ICANON | ISIG | IEXTEN);
-    line.c_cflag = (line.c_cflag & ~(tcflag_t)CSIZE) | CS8 | CREAD | CLOCAL;
-    line.c_cc[VMIN] = 1;
-    line.c_cc[VTIME] = 0;
-    if (speed != 0 && (cfsetospeed(&line, speed) != 0 || cfsetispeed(&line, speed) != 0)) {
-        return ERR_IO;
-    }
-    /* What lies there answers a question of the last one who had the line. */
-    return tcsetattr(fd, TCSANOW, &line) == 0 && tcflush(fd, TCIFLUSH) == 0 ? OK : ERR_IO;
-}
-
 static enum status open_path(struct printer_port *port)
 {
     bool is_file = port->uri.target == PRINTER_AT_FILE;
@@ -86,7 +61,8 @@ static enum status open_path(struct printer_port *port)
         LOG_WARN("cannot open %s: %s", port->uri.name, strerror(errno));
         return errno == ENOENT || errno == ENXIO || errno == ENODEV ? ERR_NOT_FOUND : ERR_IO;
     }
-    if (!is_file && isatty(fd) && make_raw(fd, port->uri.speed) != OK) {
+    port->is_serial = !is_file && isatty(fd);
+    if (port->is_serial && serial_line_set_up(fd, &port->uri, &port->line) != OK) {
         LOG_WARN("cannot configure the serial port %s: %s", port->uri.name, strerror(errno));
         close(fd);
         return ERR_IO;
@@ -187,6 +163,17 @@ static enum status open_tcp(struct printer_port *port, int wake_fd, int timeout_
     return status;
 }
 
+struct serial_line printer_port_find_line(const struct printer_uri *uri)
+{
+    struct printer_port port;
+
+    printer_port_init(&port, uri);
+    if (uri->target == PRINTER_AT_DEVICE && open_path(&port) == OK) {
+        close(port.fd);
+    }
+    return port.line;
+}
+
 enum status printer_port_open(struct printer_port *port, int wake_fd, int timeout_ms)
 {
     assert(port->fd < 0 && port->uri.target != PRINTER_AT_NOTHING);
@@ -196,8 +183,11 @@ enum status printer_port_open(struct printer_port *port, int wake_fd, int timeou
     return open_path(port);
 }
 
-static ssize_t put(const struct printer_port *port, const void *data, size_t len)
+static ssize_t put(const struct printer_port *port, const void *data, size_t len, bool is_request)
 {
+    if (port->is_serial) {
+        return serial_line_write(port->fd, &port->line, data, len, is_request);
+    }
     if (port->uri.target == PRINTER_AT_TCP) {
         return send(port->fd, data, len, MSG_NOSIGNAL);
     }
@@ -205,9 +195,9 @@ static ssize_t put(const struct printer_port *port, const void *data, size_t len
 }
 
 enum status printer_port_write(struct printer_port *port, const void *data, size_t len,
-                               size_t *taken)
+                               bool is_request, size_t *taken)
 {
-    ssize_t n = put(port, data, len);
+    ssize_t n = put(port, data, len, is_request);
 
     if (n >= 0) {
         *taken = (size_t)n;
@@ -325,6 +315,9 @@ enum status printer_port_close(struct printer_port *port)
         /* Closing a device that still takes bytes cuts them off. */
         struct pollfd fd = {.fd = port->fd, .events = POLLOUT};
         (void)poll(&fd, 1, PRINTER_CLOSE_MS);
+        if (port->is_serial) {
+            serial_line_end(port->fd, &port->line);
+        }
         break;
     }
     }

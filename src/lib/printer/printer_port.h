@@ -10,6 +10,7 @@
 #include "base/printer_uri.h"
 #include "base/status.h"
 #include "lib/printer/printer_machine.h"
+#include "lib/printer/serial_line.h"
 
 enum printer_kind printer_uri_kind(const struct printer_uri *uri);
 
@@ -20,16 +21,20 @@ struct printer_port {
     int fd;               /* -1: closed */
     enum printer_ear ear; /* deaf: nothing can be read from it */
     int64_t size_before;  /* a regular file's length when it was opened; else -1 */
+    bool is_serial;
+    struct serial_line line; /* as it was last opened */
 };
 
 void printer_port_init(struct printer_port *port, const struct printer_uri *uri);
+/* Opens a device for a moment, to learn the speed of its serial line if it has one. */
+struct serial_line printer_port_find_line(const struct printer_uri *uri);
 /* Waits for a connection at most timeout_ms, or until wake_fd is readable (ERR_BUSY then). A host
  * name is resolved without that limit; give addresses. ERR_NOT_FOUND, ERR_IO. */
 enum status printer_port_open(struct printer_port *port, int wake_fd, int timeout_ms) MUST_CHECK;
 /* As much as is taken without waiting, possibly nothing. ERR_IO, ERR_FULL; a file that failed gets
- * its former length back. */
+ * its former length back. A status request passes a serial line's handshake. */
 enum status printer_port_write(struct printer_port *port, const void *data, size_t len,
-                               size_t *taken) MUST_CHECK;
+                               bool is_request, size_t *taken) MUST_CHECK;
 /* Whether all that was taken has reached the printer's side (known of a connection, a serial line
  * and a USB printer). */
 bool printer_port_has_arrived(const struct printer_port *port);

@@ -38,6 +38,7 @@ struct printer {
     pthread_mutex_t lock;
     struct printer_machine machine;         /* protected by lock */
     struct kept_job kept[PRINTER_JOBS_MAX]; /* protected by lock; data NULL: free */
+    struct serial_line line;                /* protected by lock */
     bool is_stopping;                       /* protected by lock */
     int64_t stop_by_ms;                     /* protected by lock */
 };
@@ -132,6 +133,9 @@ static void do_open(struct printer *printer, const struct printer_todo *todo)
     enum status status =
         printer_port_open(&printer->port, printer->wake_fd, timeout_to(todo->wait_until_ms));
     if (status == OK) {
+        lock(printer);
+        printer->line = printer->port.line;
+        unlock(printer);
         report(printer, PRINTER_EVENT_OPENED, NULL, 0);
     } else if (status != ERR_BUSY) {
         lose(printer);
@@ -164,7 +168,7 @@ static void do_read(struct printer *printer)
 static void do_write(struct printer *printer, const struct printer_todo *todo)
 {
     size_t taken = 0;
-    if (printer_port_write(&printer->port, todo->data, todo->len, &taken) != OK) {
+    if (printer_port_write(&printer->port, todo->data, todo->len, todo->is_request, &taken) != OK) {
         lose(printer);
     } else if (todo->must_arrive && taken == todo->len) {
         /* Only the last byte is held back. A slip that is one block has then begun, and is not
@@ -316,6 +320,14 @@ enum status printer_start(const char *uri, printer_notice_fn *on_notice, void *c
 enum printer_state printer_first_state(const struct printer *printer)
 {
     return printer->first_state;
+}
+
+struct serial_line printer_get_line(struct printer *printer)
+{
+    lock(printer);
+    struct serial_line line = printer->line;
+    unlock(printer);
+    return line;
 }
 
 enum status printer_submit(struct printer *printer, int64_t job_id, const void *data, size_t len,

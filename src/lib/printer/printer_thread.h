@@ -24,6 +24,8 @@ enum status printer_start(const char *uri, printer_notice_fn *on_notice, void *c
 
 /* The state before the first notice. */
 enum printer_state printer_first_state(const struct printer *printer);
+/* The serial line as it was last opened; its speed is 0 if there is none. */
+struct serial_line printer_get_line(struct printer *printer);
 /* Copies data. ERR_LIMIT when PRINTER_JOBS_MAX jobs are there already. */
 enum status printer_submit(struct printer *printer, int64_t job_id, const void *data, size_t len,
                            int print_ms) MUST_CHECK;

@@ -13,6 +13,7 @@ enum {
     LINE_PX = 4,
     FIELD_PX = 64,
     BAR_PX = 24,
+    SLIP_ROWS = 875, /* 11 cm */
     WORDS_SIZE = 256,
     PRINT_MS = 2500, /* with its words some 10 cm */
 };
@@ -74,7 +75,25 @@ static void put_words(struct buf *to, const char *words)
     buf_append(to, words, strlen(words));
 }
 
-void test_page_put(struct buf *to, struct arena *arena, int width_px)
+int test_page_count_slip_s(int width_px, int32_t baud)
+{
+    return (width_px / 8 * SLIP_ROWS * SERIAL_BITS_PER_BYTE + baud / 2) / baud;
+}
+
+static void put_line(struct buf *to, int width_px, struct serial_line line)
+{
+    buf_printf(to, "\nSERIAL LINE: %d baud\nA slip takes about %d s.\n", (int)line.baud,
+               test_page_count_slip_s(width_px, line.baud));
+    if (line.baud < SERIAL_FAST_BAUD) {
+        buf_printf(to, "Set the printer to %d baud,\nand use ?baud=%d in its URI.\n",
+                   SERIAL_FAST_BAUD, SERIAL_FAST_BAUD);
+    }
+    if (line.flow == PRINTER_FLOW_AS_SET || line.flow == PRINTER_FLOW_NONE) {
+        put_words(to, "If slips come out garbled, add\nflow=dsrdtr, rtscts or xonxoff.\n");
+    }
+}
+
+void test_page_put(struct buf *to, struct arena *arena, int width_px, struct serial_line line)
 {
     /* Nobody knows yet whether it has a knife: the page is to tell. */
     static const struct escpos_end end = {.feeds = true, .cuts = true};
@@ -90,6 +109,9 @@ void test_page_put(struct buf *to, struct arena *arena, int width_px)
     put_ruler(to, arena, width_px);
     put_words(to, "\n2 DENSITY\nThin lines are whole, the bar\nis black without white lines.\n");
     put_density(to, arena, width_px);
+    if (line.baud > 0) {
+        put_line(to, width_px, line);
+    }
     put_words(to, "\n3 CUTTER\nIt cuts below this: true\nYou tear it off: false\n");
     escpos_put_end(to, &end);
 }

@@ -52,7 +52,7 @@ static void keep(struct emulator *emulator, uint8_t byte)
 
 static void answer(struct emulator *emulator, uint8_t n)
 {
-    static const uint8_t rubbish[] = {0x00, 0xFF, 0x92, 0x13, 0x02, 0x10, 0x7F, 0x80};
+    static const uint8_t rubbish[] = {0x00, 0xFF, 0x93, 0x13, 0x02, 0x10, 0x7F, 0x80};
     uint8_t byte = emulator->mood.answers[n == 1 ? 0 : n == 2 ? 1 : 2];
     ssize_t sent = 0;
 

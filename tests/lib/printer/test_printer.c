@@ -117,7 +117,8 @@ static void test_prints_and_rests(void)
     EXPECT_JOB(bench, 2, PRINTER_JOB_SENDING);
     EXPECT_JOB(bench, 2, PRINTER_JOB_CONFIRMED);
     check_received(bench, emulator, 2);
-    CHECK_INT(emulator_requests(emulator), 3 + 6 + 6);
+    CHECK_INT(emulator_requests(emulator),
+              6 * (1 + 2 + 2 + 1)); /* A new fault is checked once more. */
 
     /* There comes a time when only this thread's own naps are left. */
     long woken = LONG_MAX;
@@ -127,7 +128,7 @@ static void test_prints_and_rests(void)
         woken = count_switches() - before;
     }
     CHECK(woken <= 3);
-    CHECK_INT(emulator_requests(emulator), 15);
+    CHECK_INT(emulator_requests(emulator), 36);
     bench_free(bench);
     emulator_stop(emulator);
 }

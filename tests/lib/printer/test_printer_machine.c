@@ -45,25 +45,31 @@ static void expect_silence(struct play *play, int line)
 #define EXPECT_SILENCE(play) expect_silence((play), __LINE__)
 #define EXPECT_DO(play, what_) CHECK_INT(next(play).what, (what_))
 
-/* Plays one asking: three requests, each answered. */
+static void answer_request(struct play *play, uint8_t number, const uint8_t *byte)
+{
+    struct printer_todo todo = next(play);
+    CHECK(todo.what == PRINTER_DO_WRITE && todo.len == 3 && todo.is_request);
+    if (todo.what != PRINTER_DO_WRITE || todo.len != 3) {
+        return;
+    }
+    CHECK_MEM(todo.data, ((const uint8_t[]){0x10, 0x04, number}), 3);
+    tell(play, PRINTER_EVENT_WRITTEN, NULL, 3);
+    CHECK_INT(next(play).what, PRINTER_DO_WAIT);
+    CHECK_INT(next(play).wait_until_ms, play->now_ms + 500);
+    play->now_ms += 10;
+    tell(play, PRINTER_EVENT_BYTES, byte, 1);
+    CHECK_INT(next(play).what, PRINTER_DO_WAIT);
+    play->now_ms = next(play).wait_until_ms;
+    (void)next(play);
+}
+
+/* Plays one look: three questions, each asked twice, and all of that again for a new fault. */
 static void answer(struct play *play, const struct mood *mood)
 {
     static const uint8_t numbers[3] = {1, 2, 4};
-    for (int i = 0; i < 3; i++) {
-        struct printer_todo todo = next(play);
-        CHECK_INT(todo.what, PRINTER_DO_WRITE);
-        CHECK_INT((int64_t)todo.len, 3);
-        if (todo.what != PRINTER_DO_WRITE || todo.len != 3) {
-            return;
-        }
-        CHECK_INT(todo.data[0], 0x10);
-        CHECK_INT(todo.data[1], 0x04);
-        CHECK_INT(todo.data[2], numbers[i]);
-        tell(play, PRINTER_EVENT_WRITTEN, NULL, 3);
-        CHECK_INT(next(play).what, PRINTER_DO_WAIT);
-        CHECK_INT(next(play).wait_until_ms, play->now_ms + 500);
-        play->now_ms += 10;
-        tell(play, PRINTER_EVENT_BYTES, &mood->answers[i], 1);
+    for (int i = 0; i < 3 || (i < 6 && play->machine.phase == PRINTER_PHASE_ASKING); i++) {
+        answer_request(play, numbers[i % 3], &mood->answers[i % 3]);
+        answer_request(play, numbers[i % 3], &mood->answers[i % 3]);
     }
 }
 
@@ -113,6 +119,8 @@ static void test_states(void)
     } table[] = {
         {{{0x12, 0x12, 0x12}}, PRINTER_OK},
         {{{0x16, 0x12, 0x12}}, PRINTER_OK}, /* a drawer's signal means nothing here */
+        {{{0x96, 0x12, 0x12}}, PRINTER_OK}, /* a slip lies in the slot */
+        {{{0x9A, 0x32, 0x72}}, PRINTER_OUT},
         {{{0x12, 0x12, 0x1E}}, PRINTER_NEAR_END},
         {{{0x12, 0x12, 0x16}}, PRINTER_NEAR_END},
         {{{0x12, 0x12, 0x1A}}, PRINTER_NEAR_END},
@@ -294,20 +302,20 @@ static void test_silence_after(void)
     EXPECT_JOB(&play, 1, PRINTER_JOB_UNCONFIRMED);
 }
 
-/* Of all 256 bytes exactly those with the fixed bits are answers. */
+/* Of all 256 bytes exactly those with the fixed bits answer the first question. */
 static void test_garbage(void)
 {
     for (int b = 0; b < 256; b++) {
         struct play play = play_new(PRINTER_KIND_ASKED);
         uint8_t noise[3] = {(uint8_t)b, (uint8_t)b, (uint8_t)b};
-        bool is_answer = (b & 0x80) == 0 && (b & 0x10) && (b & 0x02) && (b & 0x01) == 0;
+        bool is_answer = (b & 0x10) && (b & 0x02) && (b & 0x01) == 0;
         open_port(&play);
         next(&play);
         tell(&play, PRINTER_EVENT_BYTES, noise, 3); /* before the request is out: old noise */
-        CHECK_INT(play.machine.ask, 0);
+        CHECK_INT(play.machine.phase, PRINTER_PHASE_ASKING);
         tell(&play, PRINTER_EVENT_WRITTEN, NULL, 3);
         tell(&play, PRINTER_EVENT_BYTES, noise, 3);
-        CHECK_INT(play.machine.ask, is_answer ? 1 : 0);
+        CHECK_INT(play.machine.phase, is_answer ? PRINTER_PHASE_DRAINING : PRINTER_PHASE_ASKING);
     }
 }
 

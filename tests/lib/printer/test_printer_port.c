@@ -22,8 +22,8 @@ static void test_last_block_arrives_at_pollout(void)
     size_t taken = 0;
     CHECK(pipe(ends) == 0 && fcntl(ends[1], F_SETFL, O_NONBLOCK) == 0);
     struct printer_port port = port_on(ends[1], true);
-    while (blocks < BLOCKS_MOST && printer_port_write(&port, block, sizeof block, &taken) == OK &&
-           taken > 0) {
+    while (blocks < BLOCKS_MOST &&
+           printer_port_write(&port, block, sizeof block, false, &taken) == OK && taken > 0) {
         blocks++;
     }
     CHECK(blocks > 0 && !printer_port_has_arrived(&port));

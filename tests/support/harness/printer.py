@@ -6,7 +6,8 @@ import threading
 
 from escpos import Reader
 
-# The answers to DLE EOT n in each state; every byte has bits 1 and 4 set, 0 and 7 clear.
+# The answers to DLE EOT n in each state; every byte has bits 1 and 4 set, and bit 0 clear.
+# Cashino's printers set bit 7 of the first answer while a slip lies in the slot.
 OK = {1: 0x12, 2: 0x12, 3: 0x12, 4: 0x12}
 STATES = {
     "ok": OK,
@@ -14,6 +15,9 @@ STATES = {
     "out": {**OK, 1: 0x1A, 2: 0x32, 4: 0x72},
     "cover": {**OK, 1: 0x1A, 2: 0x16},
     "error": {**OK, 1: 0x1A, 2: 0x52, 3: 0x1A},
+    "epson": {**OK, 1: 0x16},
+    "untaken": {**OK, 1: 0x96},
+    "untaken_out": {**OK, 1: 0x9E, 2: 0x32, 4: 0x72},
     "silent": {},
     "parrot": {n: 0x16 for n in (1, 2, 3, 4)},  # one answer to every question
     "garbage": {1: 0xFF, 2: 0xFF, 3: 0xFF, 4: 0xFF},
@@ -26,6 +30,7 @@ class Printer:
     def __init__(self, state="ok"):
         self.state = state
         self.asked = []           # every n of DLE EOT n, in order
+        self.late = []            # answers that it still holds, and sends before newer ones
         self.connections = 0
         self.cut_cable_after = None  # bytes of one connection, then it is closed
         self.reader = Reader(self._status)
@@ -124,7 +129,8 @@ class Printer:
         self.asked.append(n)
         answer = STATES[self.state].get(n)
         if answer is not None:
+            self.late.append(answer)
             try:
-                self._peer.sendall(bytes([answer]))
+                self._peer.sendall(bytes([self.late.pop(0)]))
             except OSError:
                 pass

@@ -7,6 +7,7 @@ import time
 import ending
 import stage
 from printer import Printer
+from serial_printer import SerialPrinter
 from stage import BIN, StageTest
 
 CARD = "YZC-A2D8-5TQD-FJX7-RZY6-W"
@@ -34,12 +35,37 @@ class PrinterPageTest(StageTest):
         for state, status, words in (
                 ("ok", 0, "the printer is ready"), ("near_end", 0, "nearly used up"),
                 ("out", 1, "has no paper"), ("cover", 1, "cover is open"),
+                ("untaken", 0, "the printer is ready"), ("untaken_out", 1, "has no paper"),
                 ("error", 1, "reports a fault"), ("silent", 0, SILENT), ("parrot", 0, SILENT)):
             with self.subTest(state):
                 returned, said, pages = self.find(state)
                 self.assertEqual((returned, pages), (status, 1 - status), said)
                 self.assertIn(words, said)
-                self.assertEqual("the page was printed" in said, state in ("ok", "near_end"))
+                self.assertEqual("the page was printed" in said,
+                                 state in ("ok", "near_end", "untaken"))
+
+    def test_a_late_answer_is_no_open_cover(self):
+        with Printer("epson") as printer:
+            printer.late.append(0x16)
+            told = self.try_out(printer.uri)
+        self.assertEqual((told.returncode, len(printer.slips)), (0, 1), told.stderr)
+
+    def test_a_serial_printer_that_pauses(self):
+        with SerialPrinter() as printer:
+            told = self.try_out(printer.uri)
+        self.assertGreater(printer.lost, 0)
+        self.assertIn("at 9600 baud a slip takes about 44 s: set the printer to 115200", told.stdout)
+
+        with SerialPrinter() as printer:
+            told = self.try_out(printer.uri + "?baud=19200&flow=xonxoff")
+        self.assertIn("the page was printed", told.stdout, told.stderr)
+        self.assertEqual(printer.lost, 0)
+        self.assertEqual(set(printer.reader.slips[0].rows[-1]), {0xFF})
+        self.assertIn(b"19200 baud\nA slip takes about 22 s.\nSet the printer to 115200",
+                      printer.received)
+
+        with SerialPrinter("out") as printer:
+            self.assertIn("has no paper", self.try_out(printer.uri + "?flow=xonxoff").stderr)
 
     def test_nothing_there(self):
         told = self.try_out("tcp://127.0.0.1:%d" % stage.free_port())

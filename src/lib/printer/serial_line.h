@@ -1,0 +1,32 @@
+/* A printer's serial line: its settings, and the handshake by which the printer holds back a slip.
+ * Status requests pass the handshake, because a printer also signals "busy" while it has no paper
+ * or its cover is open, and it answers them even then. */
+#ifndef LIB_PRINTER_SERIAL_LINE_H
+#define LIB_PRINTER_SERIAL_LINE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "base/printer_uri.h"
+
+/* A byte takes a start bit and a stop bit too. */
+enum { SERIAL_BITS_PER_BYTE = 10, SERIAL_FAST_BAUD = 115200 };
+
+struct serial_line {
+    int32_t baud; /* 0: it is no serial line, or its speed is unknown */
+    enum printer_flow flow;
+};
+
+/* Sets up an open terminal device. ERR_IO, with errno. */
+enum status serial_line_set_up(int fd, const struct printer_uri *uri,
+                               struct serial_line *out) MUST_CHECK;
+/* Like write(2) on a descriptor that does not block. With DSR/DTR it sleeps while its few bytes
+ * travel, or for a moment if the printer is busy. */
+ssize_t serial_line_write(int fd, const struct serial_line *line, const void *data, size_t len,
+                          bool is_request);
+/* Drops the bytes that the printer still refuses, for which close(2) would wait 30 seconds. */
+void serial_line_end(int fd, const struct serial_line *line);
+
+#endif

@@ -1,0 +1,108 @@
+/* The handshakes that need wires. A pseudo-terminal has none, so this test answers the port's
+ * questions about DSR itself, and checks RTS/CTS by the setting that the kernel is given.
+ * tests/system/e2e/test_devices.py has XON/XOFF. */
+#define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+
+#include "support/check.h"
+
+#include <fcntl.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include "lib/printer/printer_port.h"
+
+/* The printer signals "busy" with SPARE bytes of its buffer left, and loses what does not fit. */
+enum { BUFFER = 512, SPARE = 64, SLIP_LEN = 3000, TURNS_MAX = 10000, PAUSE_TURNS = 5 };
+
+static int signals;
+
+// NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+int __real_ioctl(int fd, unsigned long request, ...);
+int __wrap_ioctl(int fd, unsigned long request, ...);
+int __wrap_ioctl(int fd, unsigned long request, ...)
+{
+    va_list rest;
+    va_start(rest, request);
+    int *value = va_arg(rest, int *);
+    va_end(rest);
+    if (request != TIOCMGET) {
+        return __real_ioctl(fd, request, value);
+    }
+    *value = signals;
+    return 0;
+}
+// NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+
+/* Returns the printer's end of the line. */
+static int open_line(struct printer_port *port, const char *flow)
+{
+    char text[128], why[PRINTER_WHY_SIZE];
+    struct printer_uri uri = {0};
+    int fd = posix_openpt(O_RDWR | O_NOCTTY);
+    CHECK(fd >= 0 && grantpt(fd) == 0 && unlockpt(fd) == 0);
+    (void)snprintf(text, sizeof text, "dev:%s?baud=230400&flow=%s", ptsname(fd), flow);
+    CHECK_INT(printer_uri_parse(text, why, &uri), OK);
+    printer_port_init(port, &uri);
+    CHECK_INT(printer_port_open(port, -1, 0), OK);
+    return fd;
+}
+
+static size_t send_bytes(struct printer_port *port, size_t len, bool is_request)
+{
+    static const char zeros[SLIP_LEN];
+    size_t taken = 0;
+    CHECK_INT(printer_port_write(port, zeros, len, is_request, &taken), OK);
+    return taken;
+}
+
+static size_t count_lost(const char *flow)
+{
+    struct printer_port port;
+    int fd = open_line(&port, flow), paused = 0;
+    size_t sent = 0, buffered = 0, lost = 0;
+    for (int turn = 0; turn < TURNS_MAX && sent < SLIP_LEN; turn++) {
+        bool is_busy = buffered >= BUFFER - SPARE;
+        signals = is_busy ? 0 : TIOCM_DSR;
+        size_t taken = send_bytes(&port, SLIP_LEN - sent, false);
+        for (char byte; taken > 0 && read(fd, &byte, 1) == 1; taken--, sent++) {
+            *(buffered < BUFFER ? &buffered : &lost) += 1;
+        }
+        if (is_busy && ++paused % PAUSE_TURNS == 0) {
+            buffered = 0;
+        }
+    }
+    CHECK_INT((int64_t)sent, SLIP_LEN);
+    signals = 0;
+    CHECK_INT((int64_t)send_bytes(&port, 3, true), 3); /* Without paper it stays busy. */
+    CHECK_INT(printer_port_close(&port), OK);
+    close(fd);
+    return lost;
+}
+
+static bool waits_for_cts(const struct printer_port *port)
+{
+    struct termios settings = {0};
+    CHECK_INT(tcgetattr(port->fd, &settings), 0);
+    return (settings.c_cflag & CRTSCTS) != 0;
+}
+
+static void test_only_slips_wait_for_cts(void)
+{
+    struct printer_port port;
+    int fd = open_line(&port, "rtscts");
+    CHECK(send_bytes(&port, 3, true) == 3 && !waits_for_cts(&port));
+    CHECK(send_bytes(&port, 100, false) == 100 && waits_for_cts(&port));
+    CHECK(send_bytes(&port, 3, true) == 3 && !waits_for_cts(&port));
+    CHECK_INT(printer_port_close(&port), OK);
+    close(fd);
+}
+
+int main(void)
+{
+    CHECK(count_lost("none") > 0);
+    CHECK_INT((int64_t)count_lost("dsrdtr"), 0);
+    test_only_slips_wait_for_cts();
+    return check_done();
+}
