@@ -9,23 +9,26 @@ script hands Whisper's weights to CTranslate2 directly.
 # The lint does not have the server's libraries.
 # mypy: disable-error-code="import"
 import json
+import os
 import shutil
 import sys
 import tempfile
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 import numpy
 from ctranslate2.specs import WhisperSpec
-from huggingface_hub import snapshot_download
+from huggingface_hub import constants, get_hf_file_metadata, hf_hub_url, snapshot_download
 from safetensors.numpy import load_file
 from tokenizers import Tokenizer
 
 TESTED_REVISIONS = {'openai/whisper-base': 'e37978b90ca9030d5170a5c07aadb050351a65bb',
                     'openai/whisper-small': '973afd24965f72e36ca33b3055d56a652f456b4d'}
+WEIGHT_FILES = ['model.safetensors', 'model.bin', 'model.pt']
 # A repository may hold the same weights in several other formats.
-NEEDED_FILES = ['model.safetensors', 'model.bin', 'model.pt', '*.json', '*.txt', '*.yaml', '*.mvn',
-                '*.model', 'README.md', 'LICENSE*']
+NEEDED_FILES = [*WEIGHT_FILES, '*.json', '*.txt', '*.yaml', '*.mvn', '*.model', 'README.md',
+                'LICENSE*']
 
 
 class Weights:
@@ -98,16 +101,53 @@ def convert_whisper(source: Path, target: Path) -> None:
         shutil.copyfile(source / name, target / name)
 
 
+def find_detour(name: str, mirror: str) -> str:
+    """Returns a sentence if the mirror sends the download of the weights to another host."""
+    for file in WEIGHT_FILES:
+        try:
+            url = hf_hub_url(name, file, revision=TESTED_REVISIONS.get(name))
+            host = urlsplit(get_hf_file_metadata(url).location).netloc
+        except Exception:  # A model has only one or two of these files.
+            continue
+        if host not in ('', urlsplit(mirror).netloc):
+            return (f'The mirror sends the download of {file} on to {host}, '
+                    'which may be out of reach. ')
+    return ''
+
+
+def download_model(name: str, scratch: str) -> Path:
+    mirror = os.environ.get('HF_ENDPOINT')
+    if mirror:
+        # Xet fetches the weights from Hugging Face's own storage, whatever the endpoint is.
+        constants.HF_HUB_DISABLE_XET = True
+    try:
+        return Path(snapshot_download(name, revision=TESTED_REVISIONS.get(name),
+                                      allow_patterns=NEEDED_FILES, cache_dir=scratch))
+    except Exception as error:
+        raise OSError(f'{error}\n{find_detour(name, mirror) if mirror else ""}You can download the '
+                      "model's files on another machine, copy them into a folder here, and use "
+                      '--model FOLDER.') from error
+
+
+def limit_threads(config: Path) -> None:
+    """The server does not pass --cpu-threads to funasr, which would use four on any machine."""
+    text = config.read_text('utf-8')
+    if not any(line.startswith('ncpu:') for line in text.splitlines()):
+        threads = min(4, len(os.sched_getaffinity(0)))
+        config.write_text(f'{text.rstrip()}\nncpu: {threads}\n', 'utf-8')
+
+
 def fetch_model(name: str, target: Path) -> None:
     with tempfile.TemporaryDirectory(dir=target.parent) as scratch:
         source, new = Path(name), Path(scratch, 'model')
         if not source.is_dir():
-            source = Path(snapshot_download(name, revision=TESTED_REVISIONS.get(name),
-                                            allow_patterns=NEEDED_FILES, cache_dir=scratch))
+            source = download_model(name, scratch)
         if (source / 'model.bin').exists() or (source / 'model.pt').exists():
             new.mkdir()
             for file in filter(Path.is_file, source.iterdir()):
                 shutil.copyfile(file, new / file.name)
+            if (new / 'model.pt').exists() and (new / 'config.yaml').exists():
+                limit_threads(new / 'config.yaml')
         else:
             convert_whisper(source, new)
         new.rename(target)

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -15,6 +16,13 @@
 _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "samples are sent as they are in memory");
 
 enum { ANSWERS_MAX_BYTES = 256 * 1024, POLL_MS = 50, CHUNK_SAMPLES = WYOMING_RATE_HZ };
+enum {
+    PIECE_MOST_SAMPLES = 30 * WYOMING_RATE_HZ,
+    PIECE_LEAST_SAMPLES = 20 * WYOMING_RATE_HZ,
+    LAST_PIECE_LEAST_SAMPLES = 2 * WYOMING_RATE_HZ,
+    PAUSE_SAMPLES = WYOMING_RATE_HZ / 5,
+    TRANSCRIPT_BYTES = 16 * 1024,
+};
 
 /* After a failure, each further step does nothing. */
 struct wyoming_connection {
@@ -205,8 +213,18 @@ enum status wyoming_check(const struct wyoming_call *call)
     return close_connection(&self);
 }
 
-enum status wyoming_transcribe(const struct wyoming_call *call, const char *language,
-                               const int16_t *samples, size_t n, struct buf *out)
+/* English needs a space between two pieces, and Chinese does not. */
+static void join_text(struct buf *out, const char *text)
+{
+    unsigned char last = out->len > 0 ? (unsigned char)out->data[out->len - 1] : ' ';
+    if (last > ' ' && last < 0x80 && (unsigned char)text[0] > ' ') {
+        buf_putc(out, ' ');
+    }
+    buf_puts(out, text);
+}
+
+static enum status transcribe_piece(const struct wyoming_call *call, const char *language,
+                                    const int16_t *samples, size_t n, struct buf *out)
 {
     struct wyoming_connection self = open_connection(call);
     send_event(&self, "transcribe", json_pack("{ss}", "language", language), 0);
@@ -220,10 +238,50 @@ enum status wyoming_transcribe(const struct wyoming_call *call, const char *lang
     json_t *transcript = await_event(&self, "transcript");
     const char *text = json_string_value(json_object_get(transcript, "text"));
     if (text != NULL) {
-        buf_puts(out, text);
+        join_text(out, text);
     } else {
         fail(&self, ERR_PARSE);
     }
     json_decref(transcript);
     return close_connection(&self);
+}
+
+/* Returns the length of the first piece, which ends in the middle of a pause if it can. */
+static size_t measure_piece(const int16_t *samples, size_t n)
+{
+    size_t best = n;
+    int64_t least = INT64_MAX;
+    for (size_t end = PIECE_LEAST_SAMPLES;
+         n > PIECE_MOST_SAMPLES && end <= PIECE_MOST_SAMPLES && end + LAST_PIECE_LEAST_SAMPLES <= n;
+         end += PAUSE_SAMPLES / 4) {
+        int64_t movement = 0;
+        for (size_t i = end - PAUSE_SAMPLES / 2; i < end + PAUSE_SAMPLES / 2; i++) {
+            movement += abs(samples[i] - samples[i - 1]);
+        }
+        if (movement < least) {
+            least = movement;
+            best = end;
+        }
+    }
+    return best;
+}
+
+enum status wyoming_transcribe(const struct wyoming_call *call, const char *language,
+                               const int16_t *samples, size_t n, struct buf *out)
+{
+    int64_t until_ms = read_clock_ms() + call->limit_ms;
+    struct wyoming_call rest = *call;
+    struct buf text = {0};
+    enum status status = OK;
+    buf_reserve(&text, TRANSCRIPT_BYTES); /* Growing would leave a copy behind. */
+    for (size_t at = 0, len = 0; at < n && status == OK; at += len) {
+        len = measure_piece(samples + at, n - at);
+        rest.limit_ms = until_ms - read_clock_ms();
+        status = transcribe_piece(&rest, language, samples + at, len, &text);
+    }
+    if (status == OK) {
+        buf_append(out, text.data, text.len);
+    }
+    buf_wipe(&text);
+    return status;
 }

@@ -39,7 +39,8 @@ struct wyoming_call {
 /* ERR_NOT_FOUND: the server answers, but recognises no speech. */
 enum status wyoming_check(const struct wyoming_call *call) MUST_CHECK;
 /* Appends the transcript of these mono samples, which is valid UTF-8. `language` is such as "zh".
- */
+ * The server gets at most 30 s at once, which is all that SenseVoice takes, so a longer sound is
+ * cut at its quietest moments. A failure appends nothing. */
 enum status wyoming_transcribe(const struct wyoming_call *call, const char *language,
                                const int16_t *samples, size_t n, struct buf *out) MUST_CHECK;
 

@@ -14,13 +14,19 @@ enum { INVALID_POINT = 0xFFFD, WIDE_FULL_STOP = 0x3002 };
 /* A loop has at least three copies of a phrase, and is longer than a phone number in characters. */
 enum { COPIES_LEAST = 3, LOOP_BYTES_LEAST = 36, PHRASE_BYTES_MAX = 180 };
 
+/* SenseVoice adds emoji for moods and noises. Staff would take them for the visitor's own. */
+static bool is_emoji(uint32_t point)
+{
+    return (point >= 0x2600 && point <= 0x27BF) || (point >= 0x1F000 && point <= 0x1FAFF);
+}
+
 static char *copy_valid(struct arena *arena, const char *raw)
 {
     size_t len = strlen(raw), kept = 0;
     char *text = arena_array(arena, len + 1, 1);
     for (size_t at = 0, bytes = 0; at < len; at += bytes) {
         uint32_t point = utf8_next(raw + at, len - at, &bytes);
-        if (point != INVALID_POINT) {
+        if (point != INVALID_POINT && !is_emoji(point)) {
             kept += utf8_put(point < ' ' ? ' ' : point, text + kept);
         }
     }

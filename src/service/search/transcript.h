@@ -8,9 +8,9 @@
 #include "service/search/crisis.h"
 #include "service/search/search.h"
 
-/* Returns one line of valid UTF-8 in simplified characters, without the repeats and the sentences
- * that recognisers invent, or "" if no word is left. The raw text may be any bytes. The caller must
- * wipe the arena. Any thread may call this function. */
+/* Returns one line of valid UTF-8 in simplified characters, without the emoji, repeats and
+ * sentences that recognisers invent, or "" if no word is left. The raw text may be any bytes. The
+ * caller must wipe the arena. Any thread may call this function. */
 const char *transcript_clean(struct arena *arena, const char *raw);
 /* Returns the transcript without its greetings and thanks, unless it has no other words. */
 const char *transcript_drop_courtesies(struct arena *arena, const char *transcript);

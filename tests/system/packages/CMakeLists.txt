@@ -9,11 +9,11 @@ add_test(NAME network_helper
 yizhan_long_tests(network_helper)
 yizhan_long_tests(package_history package_screen lintian hardening)
 
-foreach(name recogniser_install recogniser_service)
+foreach(name recogniser_choice recogniser_mirror recogniser_install recogniser_service)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 endforeach()
-yizhan_extra_tests(recogniser_install)
+yizhan_extra_tests(recogniser_mirror recogniser_install)
 yizhan_root_tests(recogniser_service)
 
 # The self-contained package. The launcher makes the packages for the tests whose names begin with debian11_.
