@@ -97,7 +97,7 @@ static void do_speak(struct shell *shell, const struct effect *effect)
 static void do_note(struct shell *shell, const struct effect *effect)
 {
     const struct microphone_calls calls = {&shell->post, post_note, &shell->audio,
-                                           shell->recogniser};
+                                           shell->recogniser, shell->options->microphone};
     microphone_do(&shell->microphone, &calls, effect);
 }
 

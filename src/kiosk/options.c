@@ -27,6 +27,7 @@ enum value {
     VALUE_INSPECT,
     VALUE_LANG,
     VALUE_JACK,
+    VALUE_MICROPHONE,
     VALUE_VOICE,
     VALUE_VOICE_EN,
     VALUE_RECOGNISER,
@@ -65,6 +66,10 @@ static const struct program_option options[VALUES_LEN] = {
     [VALUE_JACK] = {"--jack", "DEVICE",
                     "the input device that detects headphones (default: all such devices)",
                     OPTION_OPTIONAL},
+    [VALUE_MICROPHONE] = {"--microphone", "NAME",
+                          "the sound input whose name contains NAME, such as USB; the microphone's "
+                          "test on the page Kiosk status lists them (default: the system's default)",
+                          OPTION_OPTIONAL},
     [VALUE_VOICE] = {"--voice", "COMMAND",
                      "a program and its arguments, which reads Chinese text from standard input "
                      "and writes WAV to standard output (default: the built-in voice)",
@@ -242,6 +247,9 @@ static int check(const char *const *values, struct kiosk_options *out)
                                     options[i].name);
         }
     }
+    if (out->microphone && out->microphone[strspn(out->microphone, " ")] == '\0') {
+        return options_complain(&program, "--microphone: expected a part of an input's name");
+    }
     struct wyoming_address address;
     if (out->recogniser && !wyoming_parse_uri(out->recogniser, &address)) {
         return options_complain(&program, "--recogniser “%s”: " WYOMING_URI_EXPECTED,
@@ -292,6 +300,7 @@ enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kios
         .inspect = values[VALUE_INSPECT],
         .updates = values[VALUE_UPDATES],
         .recogniser = values[VALUE_RECOGNISER],
+        .microphone = values[VALUE_MICROPHONE],
         .jack = values[VALUE_JACK],
         .voices = {[LANG_ZH] = values[VALUE_VOICE], [LANG_EN] = values[VALUE_VOICE_EN]},
     };

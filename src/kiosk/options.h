@@ -18,6 +18,7 @@ struct kiosk_options {
     const char *inspect;            /* NULL: no inspection */
     const char *updates;            /* NULL: it takes no updates */
     const char *jack;               /* NULL: it is looked for */
+    const char *microphone;         /* a part of the input's name; NULL: the system's default */
     const char *voices[LANG_COUNT]; /* commands; NULL: the built-in voice */
     const char *recogniser;         /* URI; NULL: the kiosk has none */
     enum monitor_state monitor;

@@ -206,7 +206,7 @@ static void test_microphone(void)
     app->setup.can_record = true;
     app_go(app, SCREEN_MACHINE, "");
     machine_try(app, PART_MICROPHONE, &effects);
-    CHECK_INT(effects.items[0].note, NOTE_RECORD);
+    CHECK_INT(effects.items[0].note, NOTE_TRY);
     static const struct {
         enum note_news_kind news;
         int seconds;

@@ -26,6 +26,7 @@ PATTERNS = {"ROTATE": r"[\w-]+", "PRINTER": rf"(dev|tcp|file):{_WORD}|none:",
             "OPTIONS": rf"--{_WORD}( +{_WORD})*", "CAGE_OPTIONS": r"-m +(last|extend)",
             "TOUCH_MATRIX": r"-?[\d.]+( +-?[\d.]+){5}",
             "SOUND_CARD": r"\d", "SOUND_DEVICE": r"[12]?\d", "VOLUME": r"100|\d\d?",
+            "MICROPHONE": r"\w[\w .,:/()#+\[\]-]*",
             "ADDRESS": _IP + r"/\d+", "GATEWAY": _IP, "DNS": rf"{_IP}( +{_IP})*",
             "NTP": r"[\w.:-]+( +[\w.:-]+)*", "MIRROR": _URL + "|none", "SECURITY_MIRROR": _URL}
 
@@ -71,6 +72,8 @@ def kiosk_conf(values: dict[str, str]) -> str:
         options += ["--hub", "scan"]
     if "--printer" not in options:
         options += ["--printer", values.get("PRINTER", "dev:/dev/yizhan-printer")]
+    if "MICROPHONE" in values and "--microphone" not in options:
+        options += ["--microphone", f"'{values['MICROPHONE']}'"]
     lines = {name: values[name] for name in ("ROTATE", "CAGE_OPTIONS") if name in values}
     lines["OPTIONS"] = " ".join(options)
     return "".join(f'{name}="{value}"\n' for name, value in lines.items())

@@ -29,7 +29,7 @@ SECTIONS = {
     "驿站机的日志 The kiosk's log": "journalctl --quiet --boot --lines=80 --unit=" + KIOSK,
     "网络 Network": "nmcli device; ip -brief address; ip route; cat /etc/resolv.conf",
     "屏幕和设备 Devices": "grep . /sys/class/drm/*/status /sys/bus/usb/devices/*/product; "
-                     "aplay --list-devices",
+                     "aplay --list-devices; arecord --list-devices",
     "磁盘 Disk": "df -h /",
     "安全更新 Security updates": "cat /etc/apt/sources.list; ls -l /var/lib/apt/lists/*Release; "
                              "tail /var/log/unattended-upgrades/unattended-upgrades.log",

@@ -149,8 +149,16 @@ struct signed_in;
 enum speech_state { SPEECH_OVER, SPEECH_FAILED, SPEECH_NO_SOUND, SPEECH_LINE };
 
 /* A spoken note (note.h). What is to be done: each replaces what went before. NOTE_LISTEN records
- * one sentence, and stops by itself (listen.h). */
-enum note_command { NOTE_RECORD, NOTE_LISTEN, NOTE_STOP, NOTE_PLAY, NOTE_HUSH, NOTE_DROP };
+ * one sentence, and stops by itself (listen.h). NOTE_TRY records, and measures every input. */
+enum note_command {
+    NOTE_RECORD,
+    NOTE_LISTEN,
+    NOTE_STOP,
+    NOTE_PLAY,
+    NOTE_HUSH,
+    NOTE_DROP,
+    NOTE_TRY
+};
 enum note_news_kind {
     NOTE_RECORDING,
     NOTE_READY,
@@ -161,13 +169,32 @@ enum note_news_kind {
     NOTE_UNANSWERED, /* instead of HEARD: the recogniser has failed */
 };
 enum { NOTE_LEVEL_MOST = 8, NOTE_WORDS_SIZE = 1200 };
+/* The machine's sound inputs during NOTE_TRY. The first is the one that the kiosk records from. */
+enum { SOUND_INPUTS_MAX = 8, SOUND_INPUT_NAME_SIZE = 128 };
+struct sound_inputs {
+    struct sound_input {
+        char name[SOUND_INPUT_NAME_SIZE]; /* "": the system's default */
+        enum sound_input_state {
+            INPUT_MISSING,   /* no input has the chosen name */
+            INPUT_AMBIGUOUS, /* several have */
+            INPUT_CLOSED,
+            INPUT_DEAD,
+            INPUT_STEADY,
+            INPUT_VOICE
+        } state;
+        int level; /* the loudest so far */
+    } items[SOUND_INPUTS_MAX];
+    size_t n;
+};
 struct note_news {
     int64_t id; /* of the EFFECT_NOTE that began it */
     enum note_news_kind kind;
     int seconds;     /* so far */
     const void *ogg; /* READY: the file, until the event is over */
     size_t ogg_len;
-    int level;                   /* RECORDING: how loud it is now */
+    int level;      /* RECORDING: how loud it is now */
+    bool is_steady; /* READY: it seems to hold only steady noise */
+    struct sound_inputs inputs;
     char words[NOTE_WORDS_SIZE]; /* HEARD: the cleaned transcript, which may be empty */
 };
 

@@ -51,6 +51,8 @@ struct machine {
     struct fingers fingers;
     enum trial sound, microphone;
     int64_t recording; /* id of the note that is recorded to be heard again */
+    bool was_steady;   /* that note seemed to hold only steady noise */
+    struct sound_inputs inputs;
     enum hearing hearing;
     bool had_headphones; /* when the sentence was played */
     bool had_no_paper;   /* during this step of the acceptance test */

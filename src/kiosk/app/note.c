@@ -26,6 +26,7 @@ static void wipe(struct note *note)
     buf_fini(&note->ogg);
     note->ogg = (struct buf){0};
     note->seconds = 0;
+    note->is_steady = false;
     note->awaits_words = false;
     wipe_memory(note->words, sizeof note->words);
 }
@@ -66,6 +67,20 @@ static void judge_microphone(struct app *app, const struct note_news *news)
     }
 }
 
+/* Only the visitor can tell a very quiet voice from an empty socket, so her next touch decides. The
+ * question counts as a new page, so that a double tap does not answer it. */
+static void ask_to_check(struct app *app)
+{
+    app->visit.note.is_steady = true;
+    app->visit.note.is_to_send = false;
+    if (note_is_whole(app)) {
+        app_location_mutable(app)->arg++;
+    }
+    if (app_location(app)->screen == SCREEN_NOTE) {
+        app_location_mutable(app)->page = 0;
+    }
+}
+
 void note_take(struct app *app, const struct note_news *news)
 {
     struct note *note = &app->visit.note;
@@ -88,6 +103,9 @@ void note_take(struct app *app, const struct note_news *news)
         buf_append(&note->ogg, news->ogg, news->ogg_len);
         note->seconds = news->seconds;
         note->state = NOTE_IS_THERE;
+        if (news->is_steady) {
+            ask_to_check(app);
+        }
         break;
     case NOTE_PLAYED:
         if (note->state == NOTE_PLAYS) {

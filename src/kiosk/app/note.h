@@ -36,6 +36,7 @@ struct note {
     bool is_to_send; /* as soon as it is there */
     struct buf ogg;  /* of what is there or was kept */
     enum note_trouble { NOTE_NO_TROUBLE, NOTE_WAS_SILENT, NOTE_HAS_FAILED } trouble;
+    bool is_steady; /* it seems to hold no speech, so the visitor is asked to check it */
     bool awaits_words;
     int64_t send_by_ms;          /* with is_to_send: the end of the wait for the words */
     char words[NOTE_WORDS_SIZE]; /* as the recogniser heard them, or "" */

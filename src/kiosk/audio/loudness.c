@@ -33,14 +33,26 @@ void loudness_measure(struct loudness *loudness, const int16_t *samples, size_t 
     }
 }
 
-int loudness_grade(const struct loudness *loudness)
+void loudness_add_frame(struct loudness *loudness, const int16_t *samples)
+{
+    if (loudness->n < LOUDNESS_FRAMES_MAX) {
+        loudness->levels[loudness->n++] = measure_frame(samples);
+    }
+}
+
+static int grade_level(int level)
 {
     enum { FIRST_GRADE = 16 * LEVEL_PER_STEP };
-    int grade = 0, level = loudness->n > 0 ? loudness->levels[loudness->n - 1] : 0;
+    int grade = 0;
     for (; level >= FIRST_GRADE && grade < NOTE_LEVEL_MOST; level /= 2) {
         grade++;
     }
     return grade;
+}
+
+int loudness_grade(const struct loudness *loudness)
+{
+    return grade_level(loudness->n > 0 ? loudness->levels[loudness->n - 1] : 0);
 }
 
 static size_t count_above(const struct loudness *loudness, size_t first, int level)
@@ -83,6 +95,17 @@ bool loudness_is_even(const struct loudness *loudness)
 {
     struct loudness_range range = find_range(loudness);
     return range.voice <= range.room + range.room / 5;
+}
+
+bool loudness_is_steady(const struct loudness *loudness)
+{
+    struct loudness_range range = find_range(loudness);
+    return range.voice <= range.room + range.room / 2;
+}
+
+int loudness_grade_peak(const struct loudness *loudness)
+{
+    return grade_level(find_range(loudness).voice);
 }
 
 bool loudness_ends_note(const struct loudness *loudness)

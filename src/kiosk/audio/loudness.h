@@ -19,12 +19,19 @@ struct loudness {
 
 /* Takes the whole recording so far, and measures the frames that are new. */
 void loudness_measure(struct loudness *loudness, const int16_t *samples, size_t n);
+/* Adds one frame of a sound that is not kept. */
+void loudness_add_frame(struct loudness *loudness, const int16_t *samples);
 /* The last frame, from 0 to NOTE_LEVEL_MOST. */
 int loudness_grade(const struct loudness *loudness);
+/* The loudest frames apart from a click, on the same scale. */
+int loudness_grade_peak(const struct loudness *loudness);
 /* Whether there is no signal apart from a click. Even a quiet room gives one. */
 bool loudness_is_dead(const struct loudness *loudness);
 /* Whether there is only an even hiss or hum, for which a recogniser would invent words. */
 bool loudness_is_even(const struct loudness *loudness);
+/* Whether there is probably only noise. Unlike the above, this includes a rumble that wavers, and
+ * so also a voice that hardly rises above it. */
+bool loudness_is_steady(const struct loudness *loudness);
 /* Whether the signal has been dead for so long that the visitor should not talk on. */
 bool loudness_ends_note(const struct loudness *loudness);
 /* Whether the visitor has finished a sentence, has not begun one in time, or is out of time. */

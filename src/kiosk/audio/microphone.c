@@ -11,6 +11,7 @@
 #include "core/crypto/keys.h"
 #include "kiosk/app/listen.h"
 #include "kiosk/app/note.h"
+#include "kiosk/audio/inputs.h"
 #include "kiosk/audio/loudness.h"
 #include "kiosk/audio/sound.h"
 #include "lib/speech/opus.h"
@@ -18,7 +19,7 @@
 #define LOG_MODULE "note"
 #include "base/log.h"
 
-enum { SAMPLES_MOST = NOTE_MOST_S * OPUS_RATE_HZ, DEVICE_SAMPLES = 1024, WHY_SIZE = 300 };
+enum { SAMPLES_MOST = NOTE_MOST_S * OPUS_RATE_HZ, WHY_SIZE = 300 };
 enum { DRAFT_LIMIT_MS = 60000 };
 
 struct microphone {
@@ -35,6 +36,8 @@ struct microphone {
     struct sound *sound; /* open */
     /* ---- the thread's own ---- */
     struct loudness loudness;
+    struct sound_input input;
+    struct input_meters *meters; /* during NOTE_TRY */
 };
 
 /* A sound card with something to record from has a file pcmC0D0c or the like. */
@@ -85,12 +88,21 @@ bool microphone_has_come(const struct catalogue *catalogue, const char *name)
 static void tell(struct microphone *self, int64_t id, enum note_news_kind kind, int seconds,
                  const struct buf *ogg)
 {
-    const struct note_news news = {.id = id,
-                                   .kind = kind,
-                                   .seconds = seconds,
-                                   .ogg = ogg ? ogg->data : NULL,
-                                   .ogg_len = ogg ? ogg->len : 0,
-                                   .level = loudness_grade(&self->loudness)};
+    struct note_news news = {.id = id,
+                             .kind = kind,
+                             .seconds = seconds,
+                             .ogg = ogg ? ogg->data : NULL,
+                             .ogg_len = ogg ? ogg->len : 0,
+                             .level = loudness_grade(&self->loudness),
+                             .is_steady =
+                                 kind == NOTE_READY && loudness_is_steady(&self->loudness)};
+    if (self->meters) {
+        if (self->input.state > INPUT_CLOSED) {
+            inputs_judge(&self->loudness, &self->input);
+        }
+        news.inputs = (struct sound_inputs){.items = {self->input}, .n = 1};
+        inputs_read_meters(self->meters, &news.inputs);
+    }
     self->calls.news(self->calls.ctx, &news);
 }
 
@@ -108,25 +120,23 @@ static void SDLCALL take(void *ctx, Uint8 *bytes, int size)
     thread_unlock(&self->thread);
 }
 
-static SDL_AudioDeviceID open_device(struct microphone *self, char *why)
+static SDL_AudioDeviceID open_device(struct microphone *self, enum note_command command)
 {
-    SDL_AudioSpec wanted = {.freq = OPUS_RATE_HZ,
-                            .format = AUDIO_S16SYS,
-                            .channels = 1,
-                            .samples = DEVICE_SAMPLES,
-                            .callback = take,
-                            .userdata = self};
     SDL_AudioDeviceID device = 0;
     pthread_mutex_lock(self->calls.audio);
     bool is_on = SDL_InitSubSystem(SDL_INIT_AUDIO) == 0;
     if (is_on) {
-        device = SDL_OpenAudioDevice(NULL, 1, &wanted, NULL, 0);
+        device = inputs_open(self->calls.input, take, self, &self->input);
     }
     if (device == 0) {
-        SDL_snprintf(why, WHY_SIZE, "cannot open the microphone: %s", SDL_GetError());
-        if (is_on) {
-            SDL_QuitSubSystem(SDL_INIT_AUDIO);
-        }
+        LOG_ERR("cannot open the microphone: %s", SDL_GetError());
+    } else {
+        self->input.state = INPUT_DEAD;
+    }
+    if (is_on && command == NOTE_TRY) {
+        self->meters = inputs_start_meters(&self->input);
+    } else if (is_on && device == 0) {
+        SDL_QuitSubSystem(SDL_INIT_AUDIO);
     }
     pthread_mutex_unlock(self->calls.audio);
     return device;
@@ -135,7 +145,13 @@ static SDL_AudioDeviceID open_device(struct microphone *self, char *why)
 static void close_device(struct microphone *self, SDL_AudioDeviceID device)
 {
     pthread_mutex_lock(self->calls.audio);
-    SDL_CloseAudioDevice(device);
+    if (self->meters) {
+        inputs_end_meters(self->meters);
+        self->meters = NULL;
+    }
+    if (device != 0) {
+        SDL_CloseAudioDevice(device);
+    }
     SDL_QuitSubSystem(SDL_INIT_AUDIO);
     pthread_mutex_unlock(self->calls.audio);
 }
@@ -217,21 +233,41 @@ static void hand_on(struct microphone *self, enum note_command command, int64_t 
     buf_fini(&ogg);
 }
 
+/* A technician needs the levels of the other inputs most when the chosen one does not open. */
+static void report_other_inputs(struct microphone *self, int64_t id)
+{
+    bool goes_on = true;
+    for (int seconds = 0; goes_on && seconds <= NOTE_MOST_S; seconds++) {
+        tell(self, id, NOTE_RECORDING, seconds, NULL);
+        thread_lock(&self->thread);
+        if (!self->has_command && !self->thread.is_stopping) {
+            (void)thread_sleep_ms(&self->thread, 1000);
+        }
+        goes_on = !self->has_command && !self->thread.is_stopping;
+        thread_unlock(&self->thread);
+    }
+    close_device(self, 0);
+}
+
 static void record(struct microphone *self, enum note_command command, int64_t id)
 {
-    char why[WHY_SIZE];
     wipe(self);
     self->samples = xalloc(SAMPLES_MOST * sizeof *self->samples);
-    SDL_AudioDeviceID device = open_device(self, why);
+    SDL_AudioDeviceID device = open_device(self, command);
     if (device == 0) {
-        LOG_ERR("%s", why);
         wipe(self);
+        if (self->meters) {
+            report_other_inputs(self, id);
+        }
         tell(self, id, NOTE_FAILED, 0, NULL);
         return;
     }
     tell(self, id, NOTE_RECORDING, 0, NULL);
     SDL_PauseAudioDevice(device, 0);
     wait_for_end(self, command, id);
+    if (self->meters) {
+        tell(self, id, NOTE_RECORDING, 0, NULL); /* the final levels */
+    }
     close_device(self, device);
     thread_lock(&self->thread);
     bool is_stopped = self->has_command && self->command == NOTE_STOP;
@@ -280,6 +316,7 @@ static void carry_out(struct microphone *self, enum note_command command, int64_
     switch (command) {
     case NOTE_RECORD:
     case NOTE_LISTEN:
+    case NOTE_TRY:
         record(self, command, id);
         break;
     case NOTE_STOP:

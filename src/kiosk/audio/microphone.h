@@ -22,6 +22,7 @@ struct microphone_calls {
     /* Held by whoever starts or ends the audio system. */
     pthread_mutex_t *audio;
     struct recogniser *recogniser; /* gets a copy of the samples; may be NULL */
+    const char *input;             /* a part of its name; NULL: the system's default */
 };
 
 /* Whether the station is said to have a microphone and this machine seems to; says on the log what

@@ -40,6 +40,9 @@ int main(void)
     CHECK_INT(knock.n, 2 + 40 + 10 + 25);
     struct loudness hum = HEAR({400, 0});
     CHECK(hum.n == 80 && loudness_is_even(&hum) && !loudness_ends_note(&hum));
+    struct loudness rumble = HEAR({300, 30}, {420, 10}, {350, 0});
+    CHECK(loudness_is_steady(&rumble) && loudness_is_steady(&hum) && !loudness_is_steady(&quiet));
+    CHECK_INT(loudness_grade_peak(&knock), 5);
     struct loudness dead = HEAR({9000, 1}, {0, 0});
     CHECK(dead.n == 80 && loudness_is_dead(&dead) && loudness_ends_note(&dead));
     struct loudness endless = HEAR({50, 40}, {3000, 0});

@@ -389,7 +389,7 @@ static void listen(struct world *world, enum note_command command, int64_t id)
 {
     struct note_news outcome = world->speech_outcome;
     outcome.id = id;
-    if (command == NOTE_RECORD || command == NOTE_LISTEN) {
+    if (command == NOTE_RECORD || command == NOTE_LISTEN || command == NOTE_TRY) {
         tell_of_note(world, id, NOTE_RECORDING, 0);
         tell_of_note(world, id, NOTE_RECORDING, (world->note_s + 1) / 2);
     } else if (command == NOTE_STOP) {

@@ -6,6 +6,7 @@ import json
 import math
 import pathlib
 import queue
+import random
 import socketserver
 import threading
 
@@ -21,6 +22,12 @@ def make_syllables(seconds, amplitude=8000):
     half = RATE_HZ // 2
     return array.array("h", (round(amplitude * math.sin(i / 5) * math.sin(math.pi * i / half) ** 2)
                              for i in range(half))).tobytes() * (2 * seconds)
+
+
+def make_hiss(seconds):
+    """The sound of an empty socket."""
+    dice = random.Random(1)
+    return array.array("h", (round(dice.gauss(0, 40)) for _ in range(RATE_HZ))).tobytes() * seconds
 
 
 def start_kiosk(stage, uri, delay_ms=16, env=None):

@@ -29,18 +29,21 @@ class SettingsTest(unittest.TestCase):
         self.assertIn("method=auto\ndhcp-timeout", settings.wired_connection(values))
 
     def test_each_setting_survives_each_encoding_of_notepad(self):
-        given = {"ROTATE": "90", "PRINTER": "dev:/dev/ttyS0?baud=115200", "NTP": "a.test 10.0.0.1",
+        given = {"ROTATE": "90", "PRINTER": "dev:/dev/ttyS0?baud=115200&flow=dsrdtr",
+                 "NTP": "a.test 10.0.0.1",
                  "OPTIONS": "--hub https://10.0.0.2:8443 --station s1 --enroll s1.AB-c_d",
                  "CAGE_OPTIONS": "-m last", "ADDRESS": "10.0.0.9/24", "GATEWAY": "10.0.0.1",
                  "DNS": "10.0.0.1 10.0.0.3", "MIRROR": "http://a.test/debian/",
                  "TOUCH_MATRIX": "-1 0 1 0 1.5 0", "SOUND_CARD": "1", "VOLUME": "80",
-                 "SOUND_DEVICE": "3", "SECURITY_MIRROR": "https://b.test/security"}
+                 "MICROPHONE": "USB PnP", "SOUND_DEVICE": "3",
+                 "SECURITY_MIRROR": "https://b.test/security"}
         self.assertEqual(given.keys(), settings.PATTERNS.keys())
         text = make_image.make_settings([f"{name}={value}" for name, value in given.items()])
         for encoding in ("utf-8", "utf-8-sig", "utf-16", "gbk"):
             self.assertEqual(settings.parse(settings.decode(text.encode(encoding))), (given, []))
         self.assertEqual(read_by_shell(settings.kiosk_conf(given)),
-                         f"90|{given['OPTIONS']} --printer {given['PRINTER']}")
+                         f"90|{given['OPTIONS']} --printer {given['PRINTER']} "
+                         "--microphone 'USB PnP'")
         self.assertIn("method=manual\naddress1=10.0.0.9/24,10.0.0.1\ndns=10.0.0.1;10.0.0.3\n",
                       settings.wired_connection(given))
         self.assertIn("deb https://b.test/security trixie-security main",
@@ -50,7 +53,8 @@ class SettingsTest(unittest.TestCase):
         self.assertEqual(settings.parse(' rotate = "left" \r\n'), ({"ROTATE": "left"}, []))
         for line in ("ROTAET=left", "ROTATE", "ROTATE＝left", "ROTATE=左", "PRINTER=usb",
                      "OPTIONS=--a $HOME", 'OPTIONS=--a" b', "ADDRESS=10.0.0.9",
-                     "ADDRESS=10.0.0.256/24", "MIRROR=a.test", "VOLUME=101", "TOUCH_MATRIX=1 0"):
+                     "ADDRESS=10.0.0.256/24", "MIRROR=a.test", "VOLUME=101", "TOUCH_MATRIX=1 0",
+                     "MICROPHONE=it's", "MICROPHONE=$HOME"):
             values, faults = settings.parse("# A comment\n" + line)
             self.assertEqual((values, len(faults)), ({}, 1), line)
             self.assertIn("line 2", faults[0])

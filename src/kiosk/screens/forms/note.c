@@ -45,6 +45,11 @@ static struct page_hero hero_of(const struct canvas *canvas)
             .icon = "talk"};
     case NOTE_IS_THERE:
     case NOTE_PLAYS:
+        if (app->visit.note.is_steady) {
+            return (struct page_hero){.title = T(canvas, MSG_NOTE_STEADY),
+                                      .line = T(canvas, MSG_NOTE_STEADY_HINT),
+                                      .icon = "alert"};
+        }
         return (struct page_hero){.title = T(canvas, MSG_NOTE_IS_THERE),
                                   .line = T(canvas, MSG_NOTE_IS_THERE_HINT),
                                   .icon = "check",
@@ -269,7 +274,9 @@ static struct button main_of(const struct canvas *canvas)
     if (note_is_whole(app) && app->visit.note.state != NOTE_NONE) {
         bool is_busy = app->visit.note.state == NOTE_WAITS || note_deadline_ms(app) != INT64_MAX ||
                        app->visit.submission.state == SUBMISSION_SENT;
-        button = button_of(canvas, "submit", NOTE_TAP_SEND, MSG_NOTE_SEND, "send");
+        button =
+            button_of(canvas, "submit", NOTE_TAP_SEND,
+                      app->visit.note.is_steady ? MSG_NOTE_SEND_ANYWAY : MSG_NOTE_SEND, "send");
         button.tap.is_submit = true;
         button.tap.state = is_busy                       ? TAP_BUSY
                            : app->visit.note.seconds > 0 ? TAP_NORMAL

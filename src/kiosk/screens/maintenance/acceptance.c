@@ -1,6 +1,7 @@
 #include "kiosk/screens/maintenance/acceptance.h"
 
 #include "kiosk/layout/chrome.h"
+#include "kiosk/screens/maintenance/input_rows.h"
 #include "kiosk/screens/maintenance/machine.h"
 #include "kiosk/screens/maintenance/trial.h"
 
@@ -66,7 +67,8 @@ static bool can_pass(const struct app *app, enum accept_step step)
         return machine->sound == TRIAL_OVER &&
                machine->had_headphones == (step == ACCEPT_HEADPHONES);
     case ACCEPT_MICROPHONE:
-        return machine_find(app, PART_MICROPHONE) == FINDING_MICROPHONE_PLAYED;
+        return machine_find(app, PART_MICROPHONE) == FINDING_MICROPHONE_PLAYED ||
+               machine_find(app, PART_MICROPHONE) == FINDING_MICROPHONE_STEADY;
     case ACCEPT_HUB:
         return machine_find(app, PART_HUB) == FINDING_HUB_ON;
     case ACCEPT_CLOCK:
@@ -173,6 +175,14 @@ static void put_step(const struct canvas *canvas, struct column *column)
         column_rows(column, &row, 1);
     }
     put_answers(canvas, column, can_pass(canvas->app, step));
+    if (step == ACCEPT_MICROPHONE) {
+        struct row inputs[SOUND_INPUTS_MAX];
+        size_t n = input_rows_make(canvas, inputs);
+        if (n > 0) {
+            column_space(column);
+            column_rows(column, inputs, n);
+        }
+    }
 }
 
 static void put_summary(const struct canvas *canvas, struct column *column)

@@ -129,6 +129,7 @@ static enum finding find_microphone(const struct app *app)
     return !app->setup.can_record || has_failed ? FINDING_MICROPHONE_NONE
            : microphone == TRIAL_NONE           ? FINDING_MICROPHONE_UNTRIED
            : microphone == TRIAL_UNDER_WAY      ? FINDING_MICROPHONE_LISTENS
+           : app->machine.was_steady            ? FINDING_MICROPHONE_STEADY
                                                 : FINDING_MICROPHONE_PLAYED;
 }
 

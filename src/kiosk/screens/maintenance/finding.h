@@ -65,6 +65,7 @@ enum fitness { HEALTH_GOOD, HEALTH_NOTHING, HEALTH_OPEN, HEALTH_LOOK, HEALTH_BRO
     X(MICROPHONE_UNTRIED, OPEN, SAYS)                                                              \
     X(MICROPHONE_LISTENS, OPEN, SAYS)                                                              \
     X(MICROPHONE_PLAYED, OPEN, HELPS)                                                              \
+    X(MICROPHONE_STEADY, LOOK, HELPS)                                                              \
     X(MICROPHONE_NONE, BROKEN, HELPS)                                                              \
     X(DISK_GOOD, GOOD, SAYS)                                                                       \
     X(DISK_LOW, LOOK, HELPS)                                                                       \

@@ -9,6 +9,7 @@
 #include "kiosk/layout/more.h"
 #include "kiosk/screens/maintenance/acceptance.h"
 #include "kiosk/screens/maintenance/entrance.h"
+#include "kiosk/screens/maintenance/input_rows.h"
 #include "kiosk/screens/maintenance/trial.h"
 
 /* ---- words ---- */
@@ -253,11 +254,14 @@ static void put_doors(struct column *column, const struct canvas *canvas)
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
-    struct row *rows = arena_array(canvas->arena, PART_COUNT, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, PART_COUNT + SOUND_INPUTS_MAX, sizeof *rows);
     size_t n = 0;
     for (int part = 0; part < PART_COUNT; part++) {
         if (machine_has(app, (enum machine_part)part)) {
             rows[n++] = machine_row(canvas, (enum machine_part)part);
+        }
+        if (part == PART_MICROPHONE) {
+            n += input_rows_make(canvas, rows + n);
         }
     }
     const char *name = machine_name(canvas);

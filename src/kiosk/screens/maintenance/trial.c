@@ -103,7 +103,8 @@ void machine_try(struct app *app, enum machine_part part, struct effects *effect
     case PART_MICROPHONE:
         machine->microphone = TRIAL_UNDER_WAY;
         machine->recording = app_number(app);
-        ask_microphone(app, NOTE_RECORD, effects);
+        machine->was_steady = false;
+        ask_microphone(app, NOTE_TRY, effects);
         break;
     default:
         break;
@@ -119,11 +120,14 @@ static void take_note(struct app *app, const struct note_news *news, struct effe
     }
     switch (news->kind) {
     case NOTE_RECORDING:
+        machine->inputs = news->inputs;
+        app->is_stale = true;
         if (news->seconds >= RECORD_S) {
             ask_microphone(app, NOTE_STOP, effects);
         }
         return;
     case NOTE_READY:
+        machine->was_steady = news->is_steady;
         ask_microphone(app, NOTE_PLAY, effects);
         return;
     case NOTE_PLAYED:
