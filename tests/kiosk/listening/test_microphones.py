@@ -54,7 +54,7 @@ class ChoiceTest(NoteStage, MemberTest):
         self.assertIn("好几个输入", self.try_microphone("麦克风没有声音"))
 
 
-class RecordingTest(Journey):
+class HissTest(Journey):
     def test_hiss_is_filed_only_after_a_question(self):
         self.kiosk.microphone.write_bytes(listening.make_hiss(60))
         self.tap("visitor.rider menu.voice")
@@ -66,6 +66,8 @@ class RecordingTest(Journey):
         self.assertEqual(self.tap("submit").screen, "result")
         self.wait_note(self.hub)
 
+
+class PiecesTest(Journey):
     def test_a_long_note_is_heard_in_pieces_and_without_emoji(self):
         sound = listening.make_syllables(60)
         self.kiosk.microphone.write_bytes(sound)
