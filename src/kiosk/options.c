@@ -66,10 +66,11 @@ static const struct program_option options[VALUES_LEN] = {
     [VALUE_JACK] = {"--jack", "DEVICE",
                     "the input device that detects headphones (default: all such devices)",
                     OPTION_OPTIONAL},
-    [VALUE_MICROPHONE] = {"--microphone", "NAME",
-                          "the sound input whose name contains NAME, such as USB; the microphone's "
-                          "test on the page Kiosk status lists them (default: the system's default)",
-                          OPTION_OPTIONAL},
+    [VALUE_MICROPHONE] =
+        {"--microphone", "NAME",
+         "the sound input whose name contains NAME, such as USB; the microphone's "
+         "test on the page Kiosk status lists them (default: the system's default)",
+         OPTION_OPTIONAL},
     [VALUE_VOICE] = {"--voice", "COMMAND",
                      "a program and its arguments, which reads Chinese text from standard input "
                      "and writes WAV to standard output (default: the built-in voice)",
