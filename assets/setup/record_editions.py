@@ -4,10 +4,14 @@
 The hub compares a station's objects with these editions to tell the station's own changes from
 corrections that it lacks (src/service/updates). The result depends only on the commits in RELEASES.
 
-It has {"releases": [COMMIT], "objects": {"SECTION/ID": [VERSION]}}. A version has:
+It has {"releases": [COMMIT], "fittings": [WORDS], "objects": {"SECTION/ID": [VERSION]}}.
+A version has:
   files, wizard  the editions, from 1, that shipped it in kiosk-config or made it in the wizard
   shared         whether it counts for all stations
   keys           the outermost keys that differ from the version before; null removes a key
+The words are those with which each release's wizard fitted forms to a station's hours, or null:
+  lines          as in kinds.yaml
+  promises       the messages setup_promise.WORD, by WORD and language
 """
 
 import argparse
@@ -15,6 +19,7 @@ import copy
 import gzip
 import json
 import pathlib
+import re
 import subprocess
 from collections.abc import Iterator
 from typing import Any
@@ -25,6 +30,7 @@ import yaml
 RELEASES = ["6ec1134", "9652cf89", "78d5200c", "110ee341", "8f451ba1", "980583e1", "bcb53ca8"]
 HERE = pathlib.Path(__file__).resolve().parent
 PLAN = "assets/setup/programmes.yaml"
+KINDS = "assets/setup/kinds.yaml"
 
 Tree = dict[str, Any]
 
@@ -124,6 +130,17 @@ def read_release(commit: str) -> Iterator[tuple[str, str, bool, Tree]]:
             yield way, name, folders.get(name) == "", tree
 
 
+def read_fitting(commit: str) -> Tree | None:
+    if not git("ls-tree", commit, KINDS):
+        return None
+    promises: Tree = {}
+    for lang in ("zh", "en"):
+        messages = git("show", f"{commit}:assets/lang/setup/{lang}.po")
+        for word, text in re.findall(r'msgid "setup_promise\.(\w+)"\nmsgstr (".*")', messages):
+            promises.setdefault(word, {})[lang] = json.loads(text)
+    return {"lines": read_tree(commit, KINDS)["lines"], "promises": promises}
+
+
 def keep_differences(versions: list[Tree]) -> None:
     before: Tree = {}
     for version in versions:
@@ -144,8 +161,9 @@ def record(commits: list[str]) -> bytes:
             (same or versions)[-1].setdefault(way, []).append(edition)
     for versions in objects.values():
         keep_differences(versions)
-    return json.dumps({"releases": commits, "objects": objects}, ensure_ascii=False,
-                      separators=(",", ":")).encode()
+    fittings = [read_fitting(commit) for commit in commits]
+    return json.dumps({"releases": commits, "fittings": fittings, "objects": objects},
+                      ensure_ascii=False, separators=(",", ":")).encode()
 
 
 if __name__ == "__main__":

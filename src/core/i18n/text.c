@@ -6,6 +6,7 @@
 
 #include "core/domain/calendar.h"
 #include "core/domain/phone.h"
+#include "core/i18n/pattern.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/table.h"
 
@@ -64,7 +65,12 @@ const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const c
 {
     assert(lang < LANG_COUNT && msg < MSG_COUNT);
     assert(args_len == lang_holes[msg]);
-    const char *pattern = lang_table[lang][msg];
+    return pattern_fill(arena, lang, lang_table[lang][msg], args);
+}
+
+const char *pattern_fill(struct arena *arena, enum lang lang, const char *pattern,
+                         const char *const *args)
+{
     size_t size = strlen(pattern) + 1, len = 0;
     for (const char *p = pattern; *p; p++) {
         size += is_hole(p) ? strlen(get_argument(args, p)) : 0;

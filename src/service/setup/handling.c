@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
+#include "core/i18n/pattern.h"
 #include "core/i18n/phrase.h"
 
 /* Even a station that is staffed once a week can keep a promise of a week. */
@@ -73,66 +74,99 @@ enum handling handling_read(const struct adoption *adoption, const struct statio
     return usual;
 }
 
-static void set_text(json_t *object, const char *key, enum msg msg)
+struct fitting {
+    const json_t *words; /* as for handling_fit_form */
+    struct arena *arena;
+};
+
+/* Returns the message setup_promise.WORD in both languages. */
+static json_t *make_text(const struct fitting *fitting, const char *word, int64_t n)
 {
-    json_object_set_new(object, key,
-                        json_make_text(text_get(LANG_ZH, msg), text_get(LANG_EN, msg)));
+    enum { HOLES_MAX = 9 };
+    const char *args[HOLES_MAX] = {text_number(fitting->arena, n)}, *texts[LANG_COUNT];
+    const json_t *earlier = json_object_get(json_object_get(fitting->words, "promises"), word);
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        texts[lang] = pattern_fill(fitting->arena, lang,
+                                   earlier != NULL ? json_text(earlier, lang)
+                                                   : text_word(lang, "setup_promise", word),
+                                   args);
+    }
+    return json_make_text(texts[LANG_ZH], texts[LANG_EN]);
 }
 
-static void set_limit(json_t *urgency, enum msg promise, const char *unit, int64_t n,
-                      struct arena *arena)
+static void set_text(const struct fitting *fitting, json_t *object, const char *key,
+                     const char *word)
 {
-    const char *number = text_number(arena, n);
+    json_object_set_new(object, key, make_text(fitting, word, 0));
+}
+
+static void set_limit(const struct fitting *fitting, json_t *urgency, const char *promise,
+                      const char *unit, int64_t n)
+{
     json_object_set_new(urgency, "within", json_pack("{ss sI}", "unit", unit, "n", (json_int_t)n));
-    json_object_set_new(urgency, "promise",
-                        json_make_text(text_fmt(arena, LANG_ZH, promise, number),
-                                       text_fmt(arena, LANG_EN, promise, number)));
+    json_object_set_new(urgency, "promise", make_text(fitting, promise, n));
 }
 
-static void fit_urgency(json_t *urgency, enum handling handling, bool is_last, struct arena *arena)
+static void fit_urgency(const struct fitting *fitting, json_t *urgency, enum handling handling,
+                        bool is_last)
 {
     int64_t hours = count_plain_hours(urgency);
     bool comes = json_is_true(json_object_get(urgency, "arrival"));
     if (json_is_true(json_object_get(urgency, "danger_to_life"))) {
         json_object_del(urgency, "arrival");
-        set_text(urgency, "promise", MSG_SETUP_PROMISE_DANGER);
+        set_text(fitting, urgency, "promise", "danger");
     } else if (handling == HANDLING_RELAY) {
         json_object_del(urgency, "arrival");
-        set_text(urgency, "name", is_last ? MSG_SETUP_PROMISE_USUAL : MSG_SETUP_PROMISE_SOON);
-        set_limit(urgency, is_last ? MSG_SETUP_PROMISE_RELAY_DAYS : MSG_SETUP_PROMISE_RELAY_HOURS,
-                  is_last ? "working-days" : "desk-hours", 1, arena);
+        set_text(fitting, urgency, "name", is_last ? "usual" : "soon");
+        set_limit(fitting, urgency, is_last ? "relay_days" : "relay_hours",
+                  is_last ? "working-days" : "desk-hours", 1);
     } else if (hours >= DAY_HOURS) {
-        set_limit(urgency, comes ? MSG_SETUP_PROMISE_COME_DAYS : MSG_SETUP_PROMISE_DEAL_DAYS,
-                  "working-days", hours / DAY_HOURS, arena);
+        set_limit(fitting, urgency, comes ? "come_days" : "deal_days", "working-days",
+                  hours / DAY_HOURS);
     } else if (hours > 0) {
-        set_text(urgency, "name", MSG_SETUP_PROMISE_SOON);
-        set_limit(urgency, comes ? MSG_SETUP_PROMISE_COME_HOURS : MSG_SETUP_PROMISE_DEAL_HOURS,
-                  "desk-hours", hours, arena);
+        set_text(fitting, urgency, "name", "soon");
+        set_limit(fitting, urgency, comes ? "come_hours" : "deal_hours", "desk-hours", hours);
     }
 }
 
-void handling_fit_form(const struct station_kinds *kinds, const struct example *example,
-                       enum handling handling, json_t *form, struct arena *arena)
+static void fit_line(const struct station_kinds *kinds, const struct example *example,
+                     const json_t *words, json_t *form)
 {
     const struct node *line = yaml_get(yaml_get(kinds->root, "lines"), example->id);
-    if (line != NULL) {
+    const json_t *earlier = json_object_get(json_object_get(words, "lines"), example->id);
+    if (earlier != NULL) {
+        json_object_set_new(form, "line", json_deep_copy(earlier));
+    } else if (words == NULL && line != NULL) {
         json_object_set_new(form, "line",
                             json_make_text(node_word(line, "zh"), node_word(line, "en")));
     }
+}
+
+bool handling_changes(enum handling handling, const json_t *form)
+{
+    return handling == HANDLING_RELAY || (handling == HANDLING_BY_DAY && runs_at_night(form));
+}
+
+void handling_fit_form(const struct station_kinds *kinds, const struct example *example,
+                       enum handling handling, const json_t *words, json_t *form,
+                       struct arena *arena)
+{
+    const struct fitting fitting = {words, arena};
+    fit_line(kinds, example, words, form);
     /* The public count of answers is in plain hours too, so it goes. */
     bool is_concern = json_object_del(form, "in_public") == 0;
     json_t *urgencies = json_object_get(form, "urgencies");
     for (size_t i = 0, n = json_array_size(urgencies); i < n; i++) {
         json_t *urgency = json_array_get(urgencies, i);
         if (is_concern) {
-            set_limit(urgency, MSG_SETUP_PROMISE_REPLY, "working-days", 1, arena);
+            set_limit(&fitting, urgency, "reply", "working-days", 1);
         } else {
-            fit_urgency(urgency, handling, i + 1 == n, arena);
+            fit_urgency(&fitting, urgency, handling, i + 1 == n);
         }
     }
     json_object_del(form, "when");
     if (handling == HANDLING_RELAY) {
-        set_text(form, "who", MSG_SETUP_PROMISE_RELAY_WHO);
+        set_text(&fitting, form, "who", "relay_who");
     }
 }
 
@@ -141,7 +175,7 @@ void handling_apply(const struct adoption *adoption, const struct station_kinds 
 {
     const struct examples *examples = adoption->examples;
     const json_t *old = copy_object(content, "request", form->own);
-    if (handling == HANDLING_ANY_HOUR || (handling == HANDLING_BY_DAY && !runs_at_night(old))) {
+    if (!handling_changes(handling, old)) {
         return;
     }
     const char *id =
@@ -150,7 +184,7 @@ void handling_apply(const struct adoption *adoption, const struct station_kinds 
             : form->own;
     const struct thing thing = {"request", arena_strdup(examples->arena, id), "", ""};
     json_t *own = json_deep_copy(copy_holder(content, &thing));
-    handling_fit_form(kinds, form, handling, own, examples->arena);
+    handling_fit_form(kinds, form, handling, NULL, own, examples->arena);
     (void)copy_set(content, &thing, own);
     json_decref(own);
 }

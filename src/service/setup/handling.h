@@ -22,9 +22,14 @@ bool handling_is_asked(const struct station_kinds *kinds, const struct example *
  * was fitted. */
 enum handling handling_read(const struct adoption *adoption, const struct station_kinds *kinds,
                             enum handling usual);
-/* Rewrites the line, the limits and the promises of a form that was made from this example. */
+/* Whether a station with this handling gets the form fitted. */
+bool handling_changes(enum handling handling, const json_t *form);
+/* Rewrites the line, the limits and the promises of a form that was made from this example. `words`
+ * are those of an earlier release's wizard (assets/setup/record_editions.py), or NULL for today's.
+ */
 void handling_fit_form(const struct station_kinds *kinds, const struct example *example,
-                       enum handling handling, json_t *form, struct arena *arena);
+                       enum handling handling, const json_t *words, json_t *form,
+                       struct arena *arena);
 /* Changes one example's form in `content`, if it has a promise in plain hours. The station gets its
  * own copy of a shared form. An answer that raises an alarm still does so. */
 void handling_apply(const struct adoption *adoption, const struct station_kinds *kinds,

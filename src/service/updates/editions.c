@@ -132,6 +132,13 @@ void editions_find_earlier(struct editions *editions, enum edition_way way,
     json_decref(keys);
 }
 
+const json_t *editions_find_fitting(const struct editions *editions, int edition)
+{
+    const json_t *words =
+        json_array_get(json_object_get(editions->earlier, "fittings"), (size_t)edition - 1);
+    return json_is_object(words) ? words : NULL;
+}
+
 int editions_find_first(struct editions *editions, const struct example *example)
 {
     const json_t *version = json_array_get(find_versions(editions, example), 0);

@@ -31,6 +31,9 @@ void editions_fini(struct editions *editions);
  * it. Editions that did not change it share one tree. */
 void editions_find_earlier(struct editions *editions, enum edition_way way,
                            const struct example *example, struct node *out[EDITIONS_MAX]);
+/* Returns the words with which that edition's wizard fitted forms (service/setup/handling.h). It is
+ * NULL for the current edition, and for one that fitted none. Call editions_find_earlier first. */
+const json_t *editions_find_fitting(const struct editions *editions, int edition);
 /* Returns the first edition that had the example. */
 int editions_find_first(struct editions *editions, const struct example *example);
 

@@ -1,12 +1,14 @@
 #include "service/updates/lineage.h"
 
+#include <limits.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
-#include "service/setup/handling.h"
-#include "service/setup/kinds.h"
+#include "core/content/diff/shared.h"
 #include "service/setup/origin.h"
 #include "service/setup/station.h"
 #include "service/setup/tree.h"
+#include "service/updates/brought.h"
 
 /* Staff may choose an earlier edition's number or flag by chance, but not its sentence. */
 enum { VALUE_SCORE = 1, TEXT_SCORE = 3 };
@@ -113,9 +115,9 @@ static bool has_same_entries(const json_t *a, const json_t *b)
 
 /* ---- the versions of one object ---- */
 
-/* `earlier` is the tree of an earlier edition, or NULL for the current one. */
+/* `earlier` is the tree of that edition, or NULL for the current one. */
 static json_t *make_version(const struct lineage *lineage, const struct descendant *one,
-                            struct node *earlier)
+                            int edition, struct node *earlier)
 {
     struct adoption adoption = lineage->adoptions[one->way];
     struct examples examples = *adoption.examples;
@@ -126,12 +128,20 @@ static json_t *make_version(const struct lineage *lineage, const struct descenda
         example.has_references = false;
     }
     /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
-    if (earlier != NULL || one->is_shared) {
+    if (earlier != NULL || one->is_shared || one->is_copy) {
         examples.plan = lineage->editions->ways[EDITION_FILES].plan;
         adoption.examples = &examples;
     }
     json_t *object = adoption_make_object(&adoption, &example);
     json_object_set_new(object, "station", json_string(one->is_shared ? "" : lineage->station));
+    if (one->is_copy) {
+        json_object_set_new(object, "replaces", json_string(one->example->id));
+    }
+    if (handling_changes(one->handling, object)) {
+        handling_fit_form(&lineage->kinds, one->example, one->handling,
+                          editions_find_fitting(lineage->editions, edition), object,
+                          lineage->editions->arena);
+    }
     return lineage_hold(lineage, object);
 }
 
@@ -139,7 +149,7 @@ static json_t *make_version(const struct lineage *lineage, const struct descenda
 static bool score_version(const struct lineage *lineage, struct descendant *one, int edition,
                           struct node *earlier)
 {
-    one->versions[edition] = make_version(lineage, one, earlier);
+    one->versions[edition] = make_version(lineage, one, edition, earlier);
     one->scores[edition] = score_value(one->compared, one->versions[edition], false);
     return equals_version(lineage, one, one->versions[edition]);
 }
@@ -157,7 +167,9 @@ static void score_earlier(const struct lineage *lineage, struct descendant *one)
     bool is_found = false;
     editions_find_earlier(lineage->editions, one->way, one->example, trees);
     for (int n = lineage->editions->current - 1; n > 0; n--) {
-        if (trees[n] != NULL && trees[n] == trees[n + 1]) {
+        /* The words of a fitted form may have changed although its example has not. */
+        if (trees[n] != NULL && trees[n] == trees[n + 1] &&
+            (one->handling == HANDLING_ANY_HOUR || is_found)) {
             one->versions[n] = one->versions[n + 1];
             one->scores[n] = one->scores[n + 1];
         } else if (trees[n] != NULL && !is_found) {
@@ -194,10 +206,9 @@ static const json_t *strip_home(const struct lineage *lineage, const struct desc
 static bool is_home_of_a_kind(const struct lineage *lineage, const struct descendant *one)
 {
     struct arena *arena = lineage->editions->arena;
-    struct station_kinds kinds;
+    const struct station_kinds *kinds = &lineage->kinds;
     struct node *trees[EDITIONS_MAX];
-    if (one->example->section->kind != CONTENT_MENU || one->way != EDITION_WIZARD ||
-        kinds_read(arena, &kinds) != OK) {
+    if (one->example->section->kind != CONTENT_MENU || one->way != EDITION_WIZARD) {
         return false;
     }
     trees[one->edition] = one->example->node;
@@ -207,35 +218,23 @@ static bool is_home_of_a_kind(const struct lineage *lineage, const struct descen
     const json_t *own = strip_home(lineage, one, one->own);
     const char *key = arena_printf(arena, "%s.%s", one->example->section->key, one->example->id);
     bool is = false;
-    for (size_t i = 0; !is && i < kinds.n; i++) {
-        if (str_equal(yaml_first(kinds.all[i].entry, "always")->text, key)) {
+    for (size_t i = 0; !is && i < kinds->n; i++) {
+        if (str_equal(yaml_first(kinds->all[i].entry, "always")->text, key)) {
             struct node *tree =
                 tree_append(arena, tree_make(arena, NODE_LIST), NULL, trees[one->edition]);
-            tree_merge(arena, tree, yaml_get(kinds.all[i].entry, "home"));
-            is = has_same_entries(own, strip_home(lineage, one, make_version(lineage, one, tree)));
+            tree_merge(arena, tree, yaml_get(kinds->all[i].entry, "home"));
+            is = has_same_entries(
+                own, strip_home(lineage, one, make_version(lineage, one, one->edition, tree)));
         }
     }
     return is;
-}
-
-/* Whether the form is as the wizard makes it for a station that passes its reports on. */
-static bool is_relayed_form(const struct lineage *lineage, const struct descendant *one)
-{
-    struct arena *arena = lineage->editions->arena;
-    struct station_kinds kinds;
-    if (one->example->section->kind != CONTENT_REQUEST || kinds_read(arena, &kinds) != OK) {
-        return false;
-    }
-    json_t *form = lineage_hold(lineage, json_deep_copy(one->versions[one->edition]));
-    handling_fit_form(&kinds, one->example, HANDLING_RELAY, form, arena);
-    return has_same_entries(one->compared, strip(lineage, one, form));
 }
 
 bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
 {
     return one->own != NULL && !equals_version(lineage, one, one->versions[one->edition]) &&
            !has_same_entries(one->compared, strip(lineage, one, one->versions[one->edition])) &&
-           !is_home_of_a_kind(lineage, one) && !is_relayed_form(lineage, one);
+           !is_home_of_a_kind(lineage, one);
 }
 
 /* ---- recognising ---- */
@@ -273,8 +272,13 @@ static const char *name_update(const struct lineage *lineage, const struct desce
 static struct descendant describe(const struct lineage *lineage, enum edition_way way,
                                   struct example *example, const char *id)
 {
-    struct descendant one = {.kind = find_kind(example), .id = id, .example = example, .way = way};
+    struct descendant one = {.kind = find_kind(example),
+                             .id = id,
+                             .example = example,
+                             .way = way,
+                             .handling = HANDLING_ANY_HOUR};
     one.own = copy_object(lineage->content, one.kind, id);
+    one.is_copy = str_equal(json_word(one.own, "replaces"), example->id);
     one.is_shared = one.own != NULL ? json_word(one.own, "station")[0] == '\0' : example->is_shared;
     one.update = name_update(lineage, &one);
     return one;
@@ -315,6 +319,50 @@ static enum edition_way find_shared_way(const struct lineage *lineage)
     return lead > 0 ? EDITION_FILES : EDITION_WIZARD;
 }
 
+/* Returns its highest score, which is above any other if it equals the current edition. */
+static int score_all(const struct lineage *lineage, struct descendant *one)
+{
+    if (score_current(lineage, one)) {
+        return INT_MAX;
+    }
+    score_earlier(lineage, one);
+    return one->scores[find_closest(lineage, one, 1)];
+}
+
+static bool may_be_fitted(const struct lineage *lineage, const struct descendant *unfitted,
+                          enum handling handling)
+{
+    bool may = false;
+    if (unfitted->is_shared || unfitted->example->section->kind != CONTENT_REQUEST ||
+        lineage->kinds.root == NULL) {
+        return false;
+    }
+    for (int n = 1; !may && n <= lineage->editions->current; n++) {
+        may = handling_changes(handling, unfitted->versions[n]);
+    }
+    return may && (handling != HANDLING_RELAY ||
+                   handling_is_asked(&lineage->kinds, unfitted->example, lineage->editions->arena));
+}
+
+/* A station does not remember how its forms were fitted, so the handling that explains most of the
+ * form counts. Returns the score as score_all does. */
+static int score_best_handling(const struct lineage *lineage, struct descendant *one)
+{
+    const struct descendant unscored = *one;
+    int best = score_all(lineage, one);
+    const struct descendant unfitted = *one;
+    for (enum handling handling = 0; best < INT_MAX && handling < HANDLINGS; handling++) {
+        struct descendant fitted = unscored;
+        fitted.handling = handling;
+        int score = may_be_fitted(lineage, &unfitted, handling) ? score_all(lineage, &fitted) : 0;
+        if (score > best) {
+            best = score;
+            *one = fitted;
+        }
+    }
+    return best;
+}
+
 static void recognise(struct lineage *lineage, struct descendant one)
 {
     if (one.own == NULL || editions_lists(lineage->editions, "own", one.example->section->key)) {
@@ -323,11 +371,10 @@ static void recognise(struct lineage *lineage, struct descendant one)
     if (copy_object(lineage->recognised, one.kind, one.id) != NULL) {
         return;
     }
-    if (score_current(lineage, &one)) {
+    if (score_best_handling(lineage, &one) == INT_MAX) {
         append(lineage, &one);
         return;
     }
-    score_earlier(lineage, &one);
     int closest = find_closest(lineage, &one, 1);
     const json_t *whole = strip(lineage, &one, one.versions[closest]);
     if (one.example->section->kind == CONTENT_CALENDAR ||
@@ -340,6 +387,12 @@ static void recognise_all(struct lineage *lineage, enum edition_way shared_way)
 {
     struct examples *ways = lineage->editions->ways;
     for (struct example *one = ways[shared_way].all; one != NULL; one = one->next) {
+        const char *copy = one->is_shared && one->section->kind == CONTENT_REQUEST
+                               ? shared_find_own(lineage->content, lineage->station, one->id)
+                               : NULL;
+        if (copy != NULL) {
+            recognise(lineage, describe(lineage, shared_way, one, copy));
+        }
         if (one->is_shared) {
             recognise(lineage, describe(lineage, shared_way, one, one->id));
         }
@@ -389,12 +442,13 @@ static void lower(int *since, int edition)
     *since = edition > 0 && edition < *since ? edition : *since;
 }
 
-/* A programme that was added later is no older than its record says. */
+/* A programme that was added later is no older than its record says. A copy may be, because it was
+ * made from the shared form that was in force. */
 static void date_programme(struct lineage *lineage, const json_t *record)
 {
     const json_t *first = json_object_get(lineage->content, origin_find_first(record));
     for (struct descendant *one = lineage->all; one != NULL; one = one->next) {
-        if (one->own == first) {
+        if (one->own == first && !one->is_copy) {
             one->edition = read_edition(record, "edition");
         }
     }
@@ -417,7 +471,7 @@ static void find_ages(struct lineage *lineage)
         while (one->versions[newest] == NULL || one->scores[newest] <= best - TEXT_SCORE) {
             newest--;
         }
-        lower(&lineage->since[one->is_shared], newest);
+        lower(&lineage->since[one->is_shared || one->is_copy], newest);
     }
 }
 
@@ -425,7 +479,9 @@ static void find_ages(struct lineage *lineage)
 static int find_least(const struct lineage *lineage, const struct descendant *one)
 {
     int taken = read_edition(lineage_find_record(lineage, one), "edition");
-    return taken > lineage->since[one->is_shared] ? taken : lineage->since[one->is_shared];
+    int since = lineage->since[one->is_shared];
+    lower(&since, one->is_copy ? lineage->since[1] : 0);
+    return taken > since ? taken : since;
 }
 
 /* Staff may have estimated a year that no edition had. Its official holidays are an update too. */
@@ -487,6 +543,20 @@ static void add_targets(struct lineage *lineage, const struct descendant *one)
     }
 }
 
+static void add_brought(struct lineage *lineage)
+{
+    const struct need *need = brought_list_missing(&lineage->adoptions[EDITION_WIZARD]);
+    for (; need != NULL; need = need->next) {
+        struct descendant added = describe(
+            lineage, EDITION_WIZARD, need->example,
+            arena_printf(lineage->editions->arena, "%s-%s", lineage->station, need->example->id));
+        added.is_offered = true;
+        if (added.own == NULL && is_news(lineage, &added)) {
+            add_new(lineage, added);
+        }
+    }
+}
+
 /* An object whose only correction is such a link looks current while the station lacks the target.
  */
 static bool links_to_new(const struct lineage *lineage, const struct descendant *one)
@@ -518,7 +588,7 @@ static const json_t *find_shipped(const struct lineage *lineage, const struct de
     int current = lineage->editions->current;
     bool is_made = one->own != NULL && !links_to_new(lineage, one) &&
                    (one->edition == current || !has_condition(one->example->node));
-    return is_made ? one->versions[current] : make_version(lineage, one, NULL);
+    return is_made ? one->versions[current] : make_version(lineage, one, current, NULL);
 }
 
 void lineage_trace(struct editions *editions, const char *station, const json_t *content,
@@ -528,6 +598,10 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
         .editions = editions, .station = station, .content = content, .held = json_array()};
     out->tail = &out->all;
     out->recognised = lineage_hold(out, json_object());
+    if (kinds_read(editions->arena, &out->kinds) != OK) {
+        out->kinds = (struct station_kinds){0};
+        editions->status = ERR_PARSE;
+    }
     begin_adoptions(out);
     enum edition_way shared_way = find_shared_way(out);
     recognise_all(out, shared_way);
@@ -549,6 +623,9 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
                 add_new(out, added);
             }
         }
+    }
+    if (shared_way == EDITION_WIZARD && out->since[0] < editions->current) {
+        add_brought(out);
     }
     for (const struct descendant *one = out->all; one != NULL; one = one->next) {
         if (one->edition < editions->current && !one->is_shared) {

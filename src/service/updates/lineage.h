@@ -5,11 +5,14 @@
  * editions have is then a correction, and not something that staff removed. Records of the kind
  * `origin` say how old the station's content is, and which updates it has taken. Without records,
  * wording that later editions replaced shows its age. An object that equals an edition is not
- * compared with older ones. */
+ * compared with older ones.
+ *
+ * A station's own version of a shared form is recognised by its `replaces`, and descends from that
+ * form. If the wizard has fitted a form to the station's hours, each edition is fitted alike. */
 #ifndef SERVICE_UPDATES_LINEAGE_H
 #define SERVICE_UPDATES_LINEAGE_H
 
-#include "service/setup/adoption.h"
+#include "service/setup/handling.h"
 #include "service/updates/editions.h"
 
 /* The `programme` of an update's record is this and the update's key. */
@@ -21,6 +24,9 @@ struct descendant {
     struct example *example;
     enum edition_way way;
     bool is_shared;
+    bool is_copy;    /* It replaces the shared form that its example is. */
+    bool is_offered; /* It is new, and is offered even if no other object needs it. */
+    enum handling handling;
     int edition;
     /* The last two have the station's ids, and no links to what the station lacks. `own` and `base`
      * are NULL for an object that is new to the station. */
@@ -37,6 +43,7 @@ struct lineage {
     const char *station;
     const json_t *content;
     struct adoption adoptions[EDITION_WAYS];
+    struct station_kinds kinds;
     struct descendant *all, **tail;
     int since[2]; /* the oldest edition of the station's own content, and of the shared content */
     json_t *recognised; /* the set of the descendants' names, as KIND/ID */

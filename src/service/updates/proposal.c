@@ -297,6 +297,15 @@ static void choose_updates(struct choosing *choosing, const struct update *const
     }
 }
 
+static bool is_wanted(const struct update *one, const struct update *only)
+{
+    if (only == NULL) {
+        return !one->is_declined && !one->is_held &&
+               (one->behind == NULL || !one->behind->is_declined);
+    }
+    return one == only || (!one->is_declined && (one->behind == only || only->behind == one));
+}
+
 void proposal_choose(struct updates *updates, const struct update *only, bool may_edit_shared)
 {
     struct choosing choosing = {updates, may_edit_shared, only != NULL, .step = 1,
@@ -308,8 +317,7 @@ void proposal_choose(struct updates *updates, const struct update *only, bool ma
     const struct update **wanted =
         (const struct update **)arena_array(updates->wording.arena, most, sizeof(void *));
     for (const struct update *one = updates->all; one != NULL; one = one->next) {
-        if ((only != NULL ? one == only : !one->is_declined && !one->is_held) &&
-            (may_edit_shared || !one->is_shared) &&
+        if (is_wanted(one, only) && (may_edit_shared || !one->is_shared) &&
             (n == 0 || one->is_urgent == wanted[0]->is_urgent)) {
             wanted[n++] = one;
         }

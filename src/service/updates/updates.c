@@ -237,6 +237,18 @@ static void join_update(struct updates *updates, struct update_object *object)
     }
 }
 
+static void link_copies(const struct updates *updates)
+{
+    for (const struct update_object *copy = updates->objects; copy != NULL; copy = copy->next) {
+        const struct update_object *one = copy->of->is_copy ? updates->objects : NULL;
+        for (; one != NULL; one = one->next) {
+            if (one->of->is_shared && one->of->example == copy->of->example) {
+                one->update->behind = copy->update;
+            }
+        }
+    }
+}
+
 enum status updates_list(struct editions *editions, const char *station, const json_t *content,
                          enum lang lang, struct updates *out)
 {
@@ -259,11 +271,12 @@ enum status updates_list(struct editions *editions, const char *station, const j
             json_object_set(named, arena_printf(editions->arena, "%s/%s", one->kind, one->id),
                             (json_t *)one->shipped);
         }
-        if (one->own != NULL || one->is_shared) {
+        if (one->own != NULL || one->is_shared || one->is_offered) {
             join_update(out, *tail);
         }
         tail = &(*tail)->next;
     }
+    link_copies(out);
     return editions->status;
 }
 

@@ -40,6 +40,9 @@ struct update {
     /* A year's official holidays. They may call off bookings, so they are published alone. */
     bool is_urgent;
     size_t changes;
+    /* Of a shared form: the update of the station's own version, which stands for both in lists and
+     * brings this one along. Otherwise NULL. */
+    const struct update *behind;
     struct update *next;
 };
 

@@ -12,3 +12,11 @@ add_test(NAME next_release COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOUR
 set_tests_properties(next_release PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_extra_tests(next_release)
+
+add_test(NAME updated_stations COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_stations.py)
+set_tests_properties(updated_stations PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(updated_stations)
+yizhan_sample(updated_stations 980583e1_bcb53ca8_rest_stop bcb53ca8_centre bcb53ca8_point
+  one_update_changes_the_copy_and_its_original)
+yizhan_test_seconds(20 updated_stations)

@@ -38,7 +38,7 @@ static json_t *summarise(const struct updates *updates)
         json_decref(mark);
     }
     for (const struct update *one = updates->all; one != NULL; one = one->next) {
-        waiting[one->is_shared] += !one->is_declined;
+        waiting[one->is_shared] += !one->is_declined && one->behind == NULL;
         if (one->is_urgent && !one->is_declined) {
             json_object_set_new(marks, "urgent", json_integer(1));
         }

@@ -157,7 +157,7 @@ static struct markup make_rows(struct html *html, const struct updating *updatin
     size_t mark = html_mark(html);
     for (int has_reason = 1; has_reason >= 0; has_reason--) {
         for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
-            if (one->is_declined == are_declined &&
+            if (one->is_declined == are_declined && one->behind == NULL &&
                 (one->is_urgent || one->reason[LANG_ZH][0] != '\0') == has_reason &&
                 (updating->may_edit_shared || !one->is_shared)) {
                 put_row(html, updating, one);
@@ -229,8 +229,9 @@ static bool propose(const struct turn *turn, struct updating *updating)
     updating->only = updates_find(&updating->updates, turn->rest);
     bool is_there = updating->only != NULL;
     for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
-        is_there = is_there || (str_equal(turn->rest, UPDATES_ALL) && !one->is_declined &&
-                                (updating->may_edit_shared || !one->is_shared));
+        is_there =
+            is_there || (str_equal(turn->rest, UPDATES_ALL) && !one->is_declined &&
+                         one->behind == NULL && (updating->may_edit_shared || !one->is_shared));
     }
     if (is_there) {
         holds_find(&updating->updates, turn->store);

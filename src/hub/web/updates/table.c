@@ -184,6 +184,7 @@ static void put_object(struct html *html, const struct updates *updates,
                        const struct update_object *object, enum rows which)
 {
     const struct descendant *of = object->of;
+    bool is_behind = object->update != NULL && object->update->behind != NULL;
     size_t mark = html_mark(html);
     for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
         if ((classify(one) & which) != 0) {
@@ -201,7 +202,7 @@ static void put_object(struct html *html, const struct updates *updates,
     }
     struct markup rows = html_cut(html, mark);
     if (!markup_is_empty(rows)) {
-        html_write(html, "<tr class=\"object\"><th colspan=\"4\">%s%s%s%s</th></tr>\n%s",
+        html_write(html, "<tr class=\"object\"><th colspan=\"4\">%s%s%s%s%s</th></tr>\n%s",
                    words_with_kind(&updates->wording, of->kind, of->own ? of->own : of->shipped),
                    html_some(html, " <span class=\"tag red\">%s</span>",
                              is_about_safety(updates, of)
@@ -209,8 +210,10 @@ static void put_object(struct html *html, const struct updates *updates,
                                  : NULL),
                    html_some(html, " <span class=\"tag blue\">%s</span>",
                              of->own == NULL ? html_say(html, MSG_CONTENT_UPDATE_ADDED) : NULL),
+                   html_some(html, " <span class=\"tag\">%s</span>",
+                             is_behind ? html_say(html, MSG_CONTENT_UPDATE_TAG_ORIGINAL) : NULL),
                    html_some(html, " <small>%s</small>",
-                             which != ROWS_SETTLED && object->update != NULL
+                             which != ROWS_SETTLED && object->update != NULL && !is_behind
                                  ? object->update->reason[html->lang]
                                  : NULL),
                    rows);

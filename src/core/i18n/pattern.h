@@ -1,0 +1,12 @@
+/* Fills a text that is written like a message but is not one of today's. */
+#ifndef CORE_I18N_PATTERN_H
+#define CORE_I18N_PATTERN_H
+
+#include "base/arena.h"
+#include "base/lang.h"
+
+/* As text_fill. `args` has an entry, which may be NULL, for each placeholder. */
+const char *pattern_fill(struct arena *arena, enum lang lang, const char *pattern,
+                         const char *const *args);
+
+#endif

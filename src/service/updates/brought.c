@@ -1,0 +1,49 @@
+#include "service/updates/brought.h"
+
+#include "service/setup/origin.h"
+
+static void add(const struct examples *examples, struct example *example, struct need **list)
+{
+    while (*list != NULL && (*list)->example != example) {
+        list = &(*list)->next;
+    }
+    if (*list == NULL && example->own == NULL && !example->is_shared) {
+        *list = arena_alloc(examples->arena, sizeof **list);
+        **list = (struct need){.example = example};
+    }
+}
+
+static void add_taken(const struct examples *examples, const json_t *record,
+                      const struct node *names, struct need **list)
+{
+    if (record == NULL || json_object_get(record, "stopped") != NULL) {
+        return;
+    }
+    for (const struct node *name = examples_first(names); name; name = examples_next(names, name)) {
+        struct example *one = NULL;
+        while ((one = examples_find(examples, name->text, one)) != NULL) {
+            add(examples, one, list);
+        }
+    }
+}
+
+struct need *brought_list_missing(const struct adoption *adoption)
+{
+    const struct examples *examples = adoption->examples;
+    struct need *list = NULL;
+    json_t *records = origin_gather(adoption->content);
+    add_taken(examples, origin_find(records, adoption->station, ORIGIN_ALWAYS),
+              yaml_get(examples->plan, "always"), &list);
+    for (size_t i = 0; i < examples->programmes_len; i++) {
+        const struct programme *one = &examples->programmes[i];
+        add_taken(examples, origin_find(records, adoption->station, one->key), one->takes, &list);
+    }
+    json_decref(records);
+    for (struct example *one = examples->all; one != NULL; one = one->next) {
+        const struct node *with = one->own == NULL ? yaml_get(one->node, "with") : NULL;
+        if (with != NULL && adoption_holds(adoption, with, true)) {
+            add(examples, one, &list);
+        }
+    }
+    return list;
+}
