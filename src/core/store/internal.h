@@ -47,6 +47,7 @@ struct store {
     bool is_read_only;
     bool is_in_batch;
     bool is_rebuilding; /* effects only: no feed, no staff list, no due list */
+    bool feeds_rebuild; /* The feed is written although the store is rebuilding. */
     struct chain_head *heads;
     size_t heads_len;
     struct dirty_row *dirty;

@@ -21,6 +21,7 @@
 #include "ctl/machine/installation.h"
 #include "ctl/operating/health.h"
 #include "lib/transport/probe.h"
+#include "service/engine/going_forward.h"
 #include "service/sync/line.h"
 
 enum { DB, KEY, LANG, LEN };
@@ -122,6 +123,15 @@ static void check_keys(struct doctor *doctor)
         pass(doctor, TEXT(doctor, MSG_DOCTOR_KEYS_GOOD, path));
     }
     keys_wipe(&keys, sizeof keys);
+}
+
+static void check_mending(struct doctor *doctor)
+{
+    begin(doctor, HEALTH_DATABASE, "older release");
+    if (going_forward_is_pending(doctor->ctl.store)) {
+        report(doctor, HEALTH_PROBLEM, PLAIN(doctor, MSG_DOCTOR_UNMENDED),
+               PLAIN(doctor, MSG_DOCTOR_UNMENDED_DO));
+    }
 }
 
 static void check_unit(struct doctor *doctor, const char *unit)
@@ -308,6 +318,7 @@ static int check_all(struct doctor *doctor)
         doctor->now = health->now;
         check_time_server(doctor);
         check_keys(doctor);
+        check_mending(doctor);
         if (doctor->service.has_systemd) {
             check_unit(doctor, UNIT_HUB);
             check_unit(doctor, UNIT_BACKUP_TIMER);

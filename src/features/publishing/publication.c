@@ -15,6 +15,7 @@
 #include "features/publishing/publication_row.h"
 #include "features/publishing/publish.h"
 #include "features/publishing/timeline.h"
+#include "features/publishing/timers.h"
 #include "features/publishing/turn.h"
 #include "features/publishing/unpublished.h"
 
@@ -450,6 +451,18 @@ static void reset_due(struct store *store, const char *kind, instant now)
                                  "SELECT DISTINCT op FROM publication"
                                  " WHERE op IN (SELECT key FROM due WHERE kind = ?1 AND at > ?2)",
                                  "si", kind, now);
+    while (query_next(row)) {
+        set_due(store, query_text(row, 0));
+    }
+}
+
+void publication_timers_set(struct store *store)
+{
+    struct query *row =
+        db_query(store->db,
+                 "SELECT DISTINCT op FROM publication"
+                 " WHERE state = 'planned' OR (state = 'in_force' AND ends_at <> 0)",
+                 "");
     while (query_next(row)) {
         set_due(store, query_text(row, 0));
     }

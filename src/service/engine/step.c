@@ -19,6 +19,7 @@
 #include "features/riders/card_fill.h"
 #include "features/stats/snapshots/census.h"
 #include "lib/db/db.h"
+#include "service/engine/going_forward.h"
 #include "service/sync/identity.h"
 #include "service/sync/server.h"
 
@@ -98,6 +99,9 @@ enum status hub_open(struct store *store, const struct hub_keys *keys, const str
     enum status status = identity_record(store, keys, why, why_size);
     if (status == OK) {
         status = give_settings(store, keys, env, public_url, why, why_size);
+    }
+    if (status == OK) {
+        status = going_forward_mend(store);
     }
     if (status == OK) {
         status = feed_renewal_begin(store);

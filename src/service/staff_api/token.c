@@ -2,7 +2,11 @@
 
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
+#include "core/domain/number.h"
+#include "core/store/body.h"
 #include "core/store/records/query.h"
 
 static bool hub_key(struct store *store, unsigned char out[KEY_SIZE])
@@ -56,4 +60,23 @@ void token_qr_text(struct store *store, const char ticket[TICKET_SIZE], const ch
         str_copy(url, sizeof url, public_url_none);
     }
     ticket_qr_text(url, ticket, token, qr, QR_TEXT_MAX + 1);
+}
+
+enum token_proof token_check_body(struct store *store, const char *body)
+{
+    char number[TICKET_SIZE];
+    enum token_proof proof = PROOF_NONE;
+    if (strstr(body, "\"token\"") == NULL) {
+        return proof; /* most ops have none, and reading JSON is dear */
+    }
+    json_t *json = json_loads(body, 0, NULL);
+    const char *token = row_text(json, "token");
+    if (token[0] != '\0') {
+        struct ticket ticket;
+        proof = number_parse(row_text(json, "ticket"), number)
+                    ? token_check(store, number, token, &ticket)
+                    : PROOF_FORGED;
+    }
+    json_decref(json);
+    return proof;
 }

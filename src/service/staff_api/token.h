@@ -10,6 +10,8 @@
 /* ticket_verify with the keys that this node knows. */
 enum token_proof token_check(struct store *store, const char number[TICKET_SIZE], const char *token,
                              struct ticket *out);
+/* The same for the token in an op's body, if it has one. */
+enum token_proof token_check_body(struct store *store, const char *body);
 
 /* A new token for a ticket; false: it was made elsewhere, and this is not the hub. */
 bool token_make(const struct desk *desk, const struct ticket *said, char token[TOKEN_TEXT_SIZE]);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/number.h"
 #include "core/store/body.h"
 #include "core/store/database/feed.h"
 #include "core/store/envelopes/open_envelope.h"
@@ -18,25 +17,6 @@
 
 #define LOG_MODULE "sync"
 #include "base/log.h"
-
-enum token_proof server_prove(struct handling *h, const char *body)
-{
-    char number[TICKET_SIZE];
-    enum token_proof proof = PROOF_NONE;
-    if (strstr(body, "\"token\"") == NULL) {
-        return proof; /* most ops have none, and reading JSON is dear */
-    }
-    json_t *json = json_loads(body, 0, NULL);
-    const char *token = wire_text(json, "token");
-    if (token[0] != '\0') {
-        struct ticket ticket;
-        proof = number_parse(wire_text(json, "ticket"), number)
-                    ? token_check(h->server->store, number, token, &ticket)
-                    : PROOF_FORGED;
-    }
-    json_decref(json);
-    return proof;
-}
 
 static void put_verdict(struct buf *out, const struct op_id *id, const struct verdict *verdict)
 {
@@ -132,12 +112,12 @@ static enum status apply(struct handling *h, const struct wire_op *op, struct ve
     struct verdict recorded = op->verdict;
     recorded.judged_at = recorded.judged_at > now ? now : recorded.judged_at;
     /* What staff sign about a ticket that is still on its way waits for it. */
-    struct apply_context context = {.arrived_at = now,
-                                    .proof =
-                                        by_staff ? PROOF_GENUINE : server_prove(h, op->op.body),
-                                    .by_staff = by_staff,
-                                    .member = by_staff ? member.id : NULL,
-                                    .recorded = op->is_recorded ? &recorded : NULL};
+    struct apply_context context = {
+        .arrived_at = now,
+        .proof = by_staff ? PROOF_GENUINE : token_check_body(h->server->store, op->op.body),
+        .by_staff = by_staff,
+        .member = by_staff ? member.id : NULL,
+        .recorded = op->is_recorded ? &recorded : NULL};
     if (plant_is(h->server->env, PLANT_JUDGED_AGAIN)) {
         context.recorded = NULL;
     }

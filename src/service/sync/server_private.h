@@ -134,7 +134,5 @@ void server_take_part(struct handling *h);
 void server_put_wants(struct handling *h, struct buf *out);
 /* A part of a picture; size 0: it is not here. */
 void server_ask_picture(struct handling *h, struct buf *out);
-/* What the token in an op's body or in a question is worth. */
-enum token_proof server_prove(struct handling *h, const char *body);
 
 #endif

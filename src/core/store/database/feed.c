@@ -9,9 +9,14 @@
 #include "core/store/vault_private.h"
 #include "lib/db/read_ahead.h"
 
+static bool is_written(const struct store *store)
+{
+    return store->role == STORE_HUB && (!store->is_rebuilding || store->feeds_rebuild);
+}
+
 void feed_mark(struct store *store, const char *table, const char *key)
 {
-    if (store->role != STORE_HUB || store->is_rebuilding) {
+    if (!is_written(store)) {
         return;
     }
     for (size_t i = 0; i < store->dirty_len; i++) {
@@ -49,7 +54,7 @@ void feed_put(struct store *store, const char *table, const char *key, const cha
     if (store->vault->convert != NULL) {
         store->vault->convert(store, table, key, body);
     }
-    if (store->role != STORE_HUB || store->is_rebuilding) {
+    if (!is_written(store)) {
         return;
     }
     int64_t seq = next_seq(store);

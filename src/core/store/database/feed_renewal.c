@@ -1,6 +1,7 @@
 #include "core/store/database/feed_renewal.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "base/version.h"
@@ -45,6 +46,12 @@ enum status feed_renewal_begin(struct store *store)
         plan_round(store, &(struct position){"", ""}, store->env->wall(store->env->ctx));
     }
     return store_commit(store);
+}
+
+void feed_renewal_read_last_version(struct store *store, char out[META_VALUE_MAX])
+{
+    bool is_there = store_meta_get(store, META_RELEASE, out, META_VALUE_MAX);
+    out[is_there ? strcspn(out, "/") : 0] = '\0';
 }
 
 /* NULL: the table's rows are written only where they change, as those of the content are. */

@@ -8,5 +8,7 @@
 /* Call it outside a batch when the hub starts, before feed_run_start. The rows are then renewed in
  * the background. */
 enum status feed_renewal_begin(struct store *store) MUST_CHECK;
+/* Before that: the version of the hub that has last started on this database, or "". */
+void feed_renewal_read_last_version(struct store *store, char out[META_VALUE_MAX]);
 
 #endif

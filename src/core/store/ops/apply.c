@@ -10,6 +10,7 @@
 #include "core/store/envelopes/stored_envelope.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
+#include "core/store/ops/mending.h"
 #include "core/store/vault_private.h"
 
 #define LOG_MODULE "apply"
@@ -413,12 +414,30 @@ static void tell_refusal(struct application *a)
     }
 }
 
+static enum op_wait find_wait(struct application *a)
+{
+    return waits_for_ticket(a) ? WAIT_FOR_TICKET : early_move_hold(a) ? WAIT_FOR_STEP : WAIT_NONE;
+}
+
+void apply_again(struct application *a)
+{
+    judge(a);
+    enum op_wait waits = find_wait(a);
+    if (makes_ticket(a)) {
+        ticket_add(a->store, a->op, a->kind, a->n, a->body.ticket);
+    }
+    if (has_effect(&a->verdict) && waits == WAIT_NONE) {
+        /* The messages about an op with an earlier verdict have been sent. */
+        (a->context->recorded != NULL ? apply_effect : take_effect)(a);
+    }
+    typed_keep(a);
+    op_settle(a, waits);
+}
+
 static void apply_new(struct application *a)
 {
     judge(a);
-    enum op_wait waits = waits_for_ticket(a)  ? WAIT_FOR_TICKET
-                         : early_move_hold(a) ? WAIT_FOR_STEP
-                                              : WAIT_NONE;
+    enum op_wait waits = find_wait(a);
     a->store->is_nobody_waiting = a->store->is_nobody_waiting && waits != WAIT_FOR_TICKET;
     op_insert(a, waits);
     if (makes_ticket(a)) {

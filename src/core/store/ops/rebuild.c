@@ -6,6 +6,7 @@
 #include "core/store/envelopes/search_block.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
+#include "core/store/ops/mending.h"
 
 static void set_aside(struct store *store)
 {
@@ -74,7 +75,22 @@ static void replay_one(struct store *store, struct query *query, struct arena *a
     body_fini(&a.body);
 }
 
-static void replay(struct store *store)
+/* The kiosks get every row that the older release may have written differently. */
+static void mend_one(struct store *store, struct query *query, struct arena *arena,
+                     struct mending *mending)
+{
+    store->feeds_rebuild = store->feeds_rebuild || query_int(query, 9) >= mending->since;
+    if (!str_equal(query_text(query, 8), verdict_code_word(VERDICT_PARKED)) ||
+        !mending_revive(store, mending, query_int(query, 0))) {
+        replay_one(store, query, arena);
+    }
+    if (store->dirty_len > 0) {
+        feed_flush(store);
+    }
+}
+
+/* `mending` may be NULL. */
+static void replay(struct store *store, struct mending *mending)
 {
     struct arena arena = {0};
     struct query *query =
@@ -83,7 +99,11 @@ static void replay(struct store *store)
                 " envelope_hash, ticket FROM op ORDER BY turn",
                 "");
     while (query_next(query)) {
-        replay_one(store, query, &arena);
+        if (mending != NULL) {
+            mend_one(store, query, &arena, mending);
+        } else {
+            replay_one(store, query, &arena);
+        }
         arena_reset(&arena);
     }
     query_end(query);
@@ -136,27 +156,45 @@ static void bring_back(struct db *db)
                   " WHERE id IN (SELECT id FROM temp.old_kiosk)");
 }
 
+/* Returns whether the tables are the same as before. */
+static bool rebuild(struct store *store, struct mending *mending, char *difference, size_t size)
+{
+    difference[0] = '\0';
+    store->is_rebuilding = true;
+    set_aside(store);
+    catalogue_forget(store);
+    heads_forget(store);
+    replay(store, mending);
+    bool is_same = compare(store, difference, size);
+    bring_back(store->db);
+    search_block_drop_all(store);
+    store->is_rebuilding = store->feeds_rebuild = false;
+    heads_forget(store);
+    return is_same;
+}
+
 enum status store_rebuild(struct store *store, bool *same, char *difference, size_t size)
 {
     enum status status = store_begin(store);
     if (status != OK) {
         return status;
     }
-    bool is_same = false;
-    difference[0] = '\0';
-    store->is_rebuilding = true;
-    set_aside(store);
-    catalogue_forget(store);
-    heads_forget(store);
-    replay(store);
-    is_same = compare(store, difference, size);
-    bring_back(store->db);
-    search_block_drop_all(store);
-    store->is_rebuilding = false;
-    heads_forget(store);
+    bool is_same = rebuild(store, NULL, difference, size);
     status = store_commit(store);
     if (status == OK) {
         *same = is_same;
     }
     return status;
+}
+
+bool mending_rebuild(struct store *store, struct mending *mending)
+{
+    char difference[256];
+    if (rebuild(store, mending, difference, sizeof difference) && mending->revived == 0) {
+        return false;
+    }
+    mending_release_waiting(store);
+    due_set_content(store);
+    feed_begin_anew(store);
+    return true;
 }

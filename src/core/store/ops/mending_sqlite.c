@@ -1,0 +1,102 @@
+/* A restore by an older release keeps only what that release understands of a verdict. The journal
+ * and the replaced database still have all of it, and their tables `op` are read alike. */
+#include <dirent.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/disk/location.h"
+#include "core/store/internal.h"
+#include "core/store/ops/mending.h"
+#include "lib/sqlite/db.h"
+
+#define LOG_MODULE "store"
+#include "base/log.h"
+
+/* `earlier` has the op's id, kind, body and verdict. */
+static void take_verdict(struct store *store, struct mending *mending, struct query *earlier)
+{
+    char hex[2 * OP_ID_SIZE + 1];
+    struct verdict verdict;
+    size_t len = 0;
+    const void *id = query_blob(earlier, 0, &len);
+    const char *data = query_text(earlier, 3);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT n, code, judged_at FROM op"
+                 " WHERE id = ?1 AND kind = ?2 AND body = ?3 AND data <> ?4",
+                 "bsss", id, len, query_text(earlier, 1), query_text(earlier, 2), data);
+    if (!query_next(row)) {
+        return;
+    }
+    int64_t n = query_int(row, 0);
+    int code = verdict_code_parse(query_text(row, 1));
+    instant judged_at = query_int(row, 2);
+    query_end(row);
+    if (len != OP_ID_SIZE || verdict_from_json(data, &verdict) != OK) {
+        return;
+    }
+    hex_encode(id, len, hex);
+    if (code == VERDICT_PARKED && json_object_get(mending->verdicts, hex) == NULL) {
+        json_object_set_new(mending->verdicts, hex, json_string(data));
+    } else if (code == (int)verdict.code && judged_at == verdict.judged_at) {
+        /* A poorer copy, from a database that the older release wrote, must not win. */
+        db_run(store->db,
+               "UPDATE op SET data = ?2, reason = ?3 WHERE n = ?1 AND length(data) < length(?2)",
+               "iss", n, data, reason_word(verdict.reason));
+    }
+}
+
+static void read_file(struct store *store, struct mending *mending, const char *path)
+{
+    char why[256] = "";
+    struct db *other = NULL;
+    /* A connection that only reads would leave a log beside the file. */
+    const struct db_options options = {.path = path, .synchronous = 2};
+    if (db_open(&options, &other, why, sizeof why) != OK) {
+        LOG_WARN("the verdicts in %s are not used: %s", path, why);
+        return;
+    }
+    struct query *row = db_query(other,
+                                 "SELECT id, kind, body, data FROM op"
+                                 " WHERE arrived_at >= ?1 AND code NOT IN('parked', 'provisional')",
+                                 "i", mending->since);
+    while (query_next(row)) {
+        take_verdict(store, mending, row);
+    }
+    db_close(other);
+}
+
+/* The name of a replaced database ends with a time, and those of its other files go on. */
+static bool holds_ops(const char *file, const char *database)
+{
+    if (!str_starts(file, database)) {
+        return false;
+    }
+    const char *ending = file + strlen(database);
+    return str_equal(ending, ".journal") ||
+           (str_starts(ending, STORE_REPLACED) &&
+            strlen(ending) == strlen(STORE_REPLACED "YYYY-MM-DDThh:mm:ss"));
+}
+
+void mending_find_verdicts(struct store *store, struct mending *mending)
+{
+    if (store->vfs != NULL || location_is_postgres(store->path)) {
+        return;
+    }
+    struct arena arena = {0};
+    const char *slash = strrchr(store->path, '/'), *name = slash != NULL ? slash + 1 : store->path;
+    const char *folder = arena_printf(&arena, "%.*s.", (int)(name - store->path), store->path);
+    DIR *dir = opendir(folder);
+    for (struct dirent *file = dir != NULL ? readdir(dir) : NULL; file != NULL;
+         file = readdir(dir)) {
+        if (holds_ops(file->d_name, name)) {
+            read_file(store, mending, arena_printf(&arena, "%s/%s", folder, file->d_name));
+        }
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    arena_fini(&arena);
+}

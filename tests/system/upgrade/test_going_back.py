@@ -1,0 +1,202 @@
+"""`test_going_back.py FOLDER`: a release's hub is upgraded, goes back and goes forward again.
+
+The older release is played by today's programs. While they have that part, the new ops are stored
+under an op kind and a content key that no program knows. YIZHAN_OLDER_BIN may name a folder with
+the release's real programs instead."""
+
+import contextlib
+import datetime
+import glob
+import os
+import pathlib
+import shutil
+from unittest import mock
+
+from kept import FACTS, IS_ON_POSTGRES, KeptTest
+
+import database  # kept knows where these are
+import ending
+import stage
+from plain_client import Client
+from stage import wait_until
+from system.upgrade.updating import Manager, read_content
+from system.upgrade.users import HUB_OPTIONS, expect, report_by_poster, submit
+
+OLDER_BIN = os.environ.get("YIZHAN_OLDER_BIN", stage.BIN)
+WORDS, LINE, PLANNED_LINE = "坑在井盖旁边", "今天的说法", "明天的说法"
+UNMENDED = "an older release left out"
+# Each of these has a column of the table `op`, a text in it, and the text's disguise.
+DISGUISES = (("kind", "add_words", "later_words"), ("body", '"key":"line"', '"key":"later_line"'))
+
+
+class GoingBackTest(KeptTest):
+    wakes = True
+
+    def setUp(self):
+        super().setUp()
+        self.hub = self.bring_hub(counter=True, options=HUB_OPTIONS)
+        self.copy = shutil.copy(self.hub.db, os.path.join(self.stage.folder, "before.db"))
+        self.hub.start()
+        self.upgraded_at = self.hub.rows("SELECT max(arrived_at) AS at FROM op WHERE kind = "
+                                         "'add_words'")[0]["at"]
+        self.link = report_by_poster(self.hub, FACTS["poster"], {})
+        self.ticket = self.link.removeprefix("/T/").split(".")[0]
+        phone = Client(self.hub.port)
+        phone.follow = lambda page: page  # It would be led to the public address.
+        submit(phone, phone.get(self.link), 'value="add_words"', {"words": WORDS}, self.link)
+        self.sign_in_manager().edit_form("come-by", {"f.line": LINE})
+        self.plan_line()
+
+    def sign_in_manager(self):
+        return Manager(self.hub, FACTS["manager"], "demo")
+
+    def plan_line(self):
+        folder = pathlib.Path(self.stage.folder, "planned")
+        self.hub.ctl("export", str(folder))
+        path = folder / "demo/requests.yaml"
+        line = read_content(self.hub)["request/biz-help"]["line"]["zh"]
+        path.write_text(path.read_text("utf-8").replace(line, PLANNED_LINE), "utf-8")
+        self.tomorrow = self.stage.clocks.now() + datetime.timedelta(days=1)
+        self.hub.ctl("load", str(folder), "--from", self.tomorrow.date().isoformat())
+
+    def read_line(self, form="come-by"):
+        return str(read_content(self.hub)["request/" + form]["line"])
+
+    def list_other_files(self):
+        return glob.glob(self.hub.db + ".journal") + glob.glob(self.hub.db + ".replaced-*[0-9]")
+
+    def disguise(self, is_on):
+        for path in self.hub.db, *self.list_other_files():
+            for column, *texts in DISGUISES:
+                database.execute(path, f"UPDATE op SET {column} = replace({column}, ?, ?)"
+                                 " WHERE arrived_at > ?",
+                                 (*(texts if is_on else texts[::-1]), self.upgraded_at))
+
+    @contextlib.contextmanager
+    def gone_back(self):
+        self.assertEqual(self.hub.stop(), 0)
+        self.disguise(True)
+        with mock.patch.object(stage, "BIN", OLDER_BIN):
+            yield
+            self.assertNotIn(LINE, self.read_line())
+            self.assertEqual(self.list_additions(), [])
+            self.assertEqual(self.hub.stop(), 0)
+        self.disguise(False)
+        if OLDER_BIN == stage.BIN:
+            self.leave_older_traces()
+
+    def leave_older_traces(self):
+        """The older hub notes its own version. A copy from before the upgrade has no newer one."""
+        self.hub.execute("UPDATE meta SET value = '0.7.0/52' WHERE key = 'feed_release'")
+        if glob.glob(self.hub.db + ".replaced-*"):
+            self.hub.execute("DELETE FROM meta WHERE key LIKE 'newest_release%'")
+
+    def restore_and_finish_request(self):
+        """Nobody could add words to the request after this."""
+        self.hub.ctl("restore", self.copy)
+        self.assertEqual(len(self.list_parked()), 1)
+        self.hub.ctl("request", self.ticket, "refuse", "--by", "sun", "--note", "不归驿站管")
+        self.hub.start()
+
+    def list_additions(self):
+        return self.hub.rows("SELECT ticket FROM request_addition WHERE ticket = ?", self.ticket)
+
+    def list_parked(self):
+        return self.hub.rows("SELECT ref FROM staff_item WHERE kind = 'parked'")
+
+    def count_checks(self):
+        return pathlib.Path(self.hub.log).read_text("utf-8").count("checking all tables")
+
+    def check_forward(self):
+        self.hub.start()
+        expect(self.sign_in_manager().client.get("/counter/matter/" + self.ticket), WORDS)
+        self.assertEqual(self.list_parked(), [])
+        self.assertIn(LINE, self.read_line())
+        self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
+        self.stage.clocks.set(self.tomorrow)
+        wait_until(lambda: PLANNED_LINE in self.read_line("biz-help"), "the planned change")
+        self.assertEqual(self.hub.stop(), 0)
+        checks = self.count_checks()
+        self.hub.start()
+        self.assertEqual(self.count_checks(), checks)
+
+    def test_a_rebuild_by_the_older_release(self):
+        """The format is the same, so nothing is restored."""
+        with self.gone_back():
+            self.hub.execute("UPDATE op SET code = 'parked', reason = 'unknown_op', ticket = NULL"
+                             " WHERE kind = 'later_words'")
+            self.assertIn("differed", self.hub.ctl("rebuild", check=False).stderr)
+            self.hub.start()
+        self.check_forward()
+
+    if not IS_ON_POSTGRES:  # A hub on PostgreSQL has no journal to replay.
+        def test_a_restore_of_the_old_copy(self):
+            with self.gone_back():
+                self.restore_and_finish_request()
+                kiosk = self.bring_kiosk(self.hub).start()
+                kiosk.wait_online()
+            self.check_forward()
+            wait_until(lambda: database.rows(os.path.join(kiosk.data, "kiosk.db"),
+                                             "SELECT 1 FROM content WHERE instr(body, ?)", [LINE]),
+                       "the kiosk to get the publication")
+
+        def test_nothing_was_parked(self):
+            with self.gone_back():
+                database.execute(self.hub.db + ".journal",
+                                 "DELETE FROM op WHERE kind = 'later_words'")
+                self.hub.ctl("restore", self.copy)
+                self.assertEqual(self.list_parked(), [])
+                self.hub.start()
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+
+        def test_a_failure_is_reported_and_tried_again(self):
+            with self.gone_back():
+                self.restore_and_finish_request()
+            self.hub.execute("CREATE TRIGGER broken BEFORE DELETE ON request"
+                             " BEGIN SELECT RAISE(ABORT, 'broken'); END")
+            self.hub.start()
+            self.assertIn(UNMENDED, self.hub.ctl("doctor", "--lang", "en", check=False).stdout)
+            self.assertEqual(self.hub.stop(), 0)
+            self.hub.execute("DROP TRIGGER broken")
+            self.check_forward()
+            said = self.hub.ctl("doctor", "--lang", "en", check=False).stdout
+            self.assertIn("database", said)
+            self.assertNotIn(UNMENDED, said)
+
+        def test_the_first_verdicts_have_expired(self):
+            with self.gone_back():
+                self.restore_and_finish_request()
+            for path in self.list_other_files():
+                os.remove(path)
+            self.check_forward()
+
+        def test_what_was_refused_stays_refused(self):
+            with self.gone_back():
+                database.execute(self.hub.db + ".journal",
+                                 "UPDATE op SET code = 'refused', data = json_set(data, '$.code',"
+                                 " 'refused') WHERE kind = 'later_words'")
+                self.restore_and_finish_request()
+            for path in glob.glob(self.hub.db + ".replaced-*"):
+                os.remove(path)
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+            self.assertEqual(self.list_parked() + self.list_additions(), [])
+
+        def test_a_kiosks_words_need_their_proof(self):
+            """The release's kiosk has added words to one request. Its token is spoilt here."""
+            for token, code in ('"token":"', "accepted"), ('"token":"A', "refused"):
+                self.assertEqual(self.hub.stop(), 0)
+                for path in self.list_other_files():
+                    os.remove(path)
+                self.hub.execute("UPDATE op SET code = 'parked', reason = 'unknown_op', body ="
+                                 " replace(body, '\"token\":\"', ?)"
+                                 " WHERE kind = 'add_words' AND kiosk <> 'hub'", token)
+                self.leave_older_traces()
+                self.hub.start()
+                self.assertEqual(self.hub.rows("SELECT DISTINCT code FROM op WHERE kind ="
+                                               " 'add_words' AND kiosk <> 'hub'"), [{"code": code}])
+
+
+if __name__ == "__main__":
+    ending.main()
