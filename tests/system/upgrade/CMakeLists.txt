@@ -67,6 +67,7 @@ kept_tests_on_both_engines(bcb53ca8 programs features held later care planned cl
 kept_test(kept_requests_980583e1 test_requests.py 980583e1)
 yizhan_long_tests(kept_requests_980583e1)
 kept_tests_on_both_engines(bcb53ca8 going_back)
+yizhan_extra_tests(kept_going_back_bcb53ca8_postgres)
 yizhan_sample(kept_going_back_bcb53ca8 a_restore_of_the_old_copy)
 kept_test(kept_care_9652cf89 test_care.py 9652cf89)
 yizhan_long_tests(kept_care_9652cf89)

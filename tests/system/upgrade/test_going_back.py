@@ -121,9 +121,9 @@ class GoingBackTest(KeptTest):
         self.assertEqual(self.count_checks(), checks)
 
     def test_a_rebuild_by_the_older_release(self):
-        """The format is the same, so nothing is restored."""
+        """The format is the same, so nothing is restored. The words have a body that is too new."""
         with self.gone_back():
-            self.hub.execute("UPDATE op SET code = 'parked', reason = 'unknown_op', ticket = NULL"
+            self.hub.execute("UPDATE op SET code = 'parked', reason = 'bad_body', ticket = NULL"
                              " WHERE kind = 'later_words'")
             self.assertIn("differed", self.hub.ctl("rebuild", check=False).stderr)
             self.hub.start()

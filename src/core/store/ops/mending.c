@@ -10,7 +10,7 @@
 struct parked {
     struct op op;
     struct envelope envelope;
-    bool has_envelope, is_unknown;
+    bool has_envelope, was_unreadable;
     char id[2 * OP_ID_SIZE + 1];
     int64_t turn;
     instant arrived_at, judged_at;
@@ -68,7 +68,8 @@ static bool read_parked(struct store *store, int64_t n, struct arena *arena, str
     op->revision = query_int(row, 7);
     op->body = arena_strdup(arena, query_text(row, 8));
     op->has_envelope = take_bytes(row, 9, op->envelope_hash, sizeof op->envelope_hash);
-    out->is_unknown = str_equal(query_text(row, 10), reason_word(REASON_UNKNOWN_OP));
+    out->was_unreadable = str_equal(query_text(row, 10), reason_word(REASON_UNKNOWN_OP)) ||
+                          str_equal(query_text(row, 10), reason_word(REASON_BAD_BODY));
     out->turn = query_int(row, 11);
     out->arrived_at = query_int(row, 12);
     out->judged_at = query_int(row, 13);
@@ -120,7 +121,7 @@ static void revive(struct store *store, struct mending *mending, int64_t n,
     store_forget_judged(store);
 }
 
-/* An op without an earlier verdict is judged only if its kind was all that had kept it parked. */
+/* An op without an earlier verdict is judged only if it was parked for its kind or its body. */
 static bool revive_if_known(struct store *store, struct mending *mending, int64_t n,
                             const struct parked *parked)
 {
@@ -131,7 +132,7 @@ static bool revive_if_known(struct store *store, struct mending *mending, int64_
     bool is_recorded =
         json_is_string(earlier) && verdict_from_json(json_string_value(earlier), &recorded) == OK;
     int kind = op_kind_parse(parked->op.kind);
-    if (kind < 0 || json_is_false(earlier) || !(is_recorded || parked->is_unknown) ||
+    if (kind < 0 || json_is_false(earlier) || !(is_recorded || parked->was_unreadable) ||
         body_parse(op_row_of(store, (enum op_kind)kind)->members, parked->op.body, &body) != OK) {
         return false;
     }
