@@ -326,13 +326,18 @@ const char *row_birth(const struct sheet_row *row, int column)
     if (text[0] == '\0') {
         return "";
     }
-    /* A year is no count of days, and the number 1941.1 may have been October. */
+    /* A year is no count of days, and the number 1941.1 may have been October. A CSV does not say
+     * which of its cells were numbers. */
     if (whole == 4 && text[0] <= '2') {
-        if (!is_number || !str_equal(text + whole, ".1")) {
+        bool is_csv = row->sheet->name[0] == '\0';
+        if (!(is_number || is_csv) || !str_equal(text + whole, ".1")) {
             born = birth_read(text, import->today, import->arena);
         } else if (cell_of(row, column).has_two_places) {
             born =
                 birth_read(arena_printf(import->arena, "%s0", text), import->today, import->arena);
+        } else {
+            row_mistake(row, column, IT(import, MSG_CELL_MONTH));
+            return "";
         }
     } else if ((is_number || whole == 5) && workbook_day(&import->book, text, &day)) {
         born = whole >= 4 ? birth_words(day, import->today, import->arena) : NULL;
