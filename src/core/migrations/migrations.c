@@ -599,6 +599,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_50_alarms},
     {format_51_calls},
     {format_52_additions},
+    {format_53_whereabouts},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -90,6 +90,27 @@ bool care_alarm_find_file(struct store *store, const char *alarm, struct care_fi
     return is_found;
 }
 
+void care_alarm_put_whereabouts(struct ledger_call *call, const char *person)
+{
+    struct care_file file;
+    struct care_standing standing;
+    (void)care_file_find(call->store, person, &file);
+    care_stand(call->store, &file, call->now, &standing);
+    if (file.is_over && file.person.state == PERSON_IN_HOSPITAL) { /* Only the register knows. */
+        standing.stay.since = day_of_instant(file.person.state_at);
+    }
+    const char *where = care_say_whereabouts(call, &standing);
+    if (where[0] != '\0') {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "care.whereabouts",
+                                               .icon = "alert",
+                                               .tone = OUTLINE_CAUTION,
+                                               .label = LF(call, MSG_CARE_RECORDED_AS, where),
+                                               .line = LT(call, MSG_CARE_GO_ANYWAY),
+                                               .is_personal = true});
+    }
+}
+
 void care_alarm_describe(struct ledger_call *call, const char *alarm)
 {
     struct care_file file;
@@ -98,12 +119,8 @@ void care_alarm_describe(struct ledger_call *call, const char *alarm)
         return;
     }
     struct care_case one = care_case_of(call, &file);
-    struct outline_part row = {.kind = OUTLINE_ROW,
-                               .id = "care.resident",
-                               .icon = "visit",
-                               .line = care_join(call, care_describe_case(call, &one).state,
-                                                 care_steward_words(call, &file)),
-                               .is_personal = true};
+    struct outline_part row = {
+        .kind = OUTLINE_ROW, .id = "care.resident", .icon = "visit", .is_personal = true};
     row.go = care_case_may_enter(call, &one, CARE_BY_VISIT, CARE_SEEN)
                  ? care_path(call, "enter", &one)
                  : NULL;
@@ -115,6 +132,8 @@ void care_alarm_describe(struct ledger_call *call, const char *alarm)
                                    "ss", alarm, call->member->id);
     care_case_open(call, &one);
     row.label = care_join(call, one.label, one.address);
+    row.line =
+        care_join(call, care_describe_case(call, &one).state, care_steward_words(call, &file));
     ledger_add(call, row);
     care_put_phones(call, &one);
 }

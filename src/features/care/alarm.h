@@ -14,6 +14,10 @@ bool care_alarm_is_answered(struct ledger_call *call, const struct care_case *on
 /* care/help/PERSON then asks whether help is still needed. No entry ends an alarm by itself. */
 bool care_page_help(struct ledger_call *call, const struct care_case *one);
 
+/* For the page of a sensor's open alarm: adds where the resident is recorded to be, unless that is
+ * at home. The caller has shown this member the door. */
+void care_alarm_put_whereabouts(struct ledger_call *call, const char *person);
+
 /* ---- for the mechanism ---- */
 
 /* Adds the alarm to the history of the resident's file. */

@@ -6,6 +6,7 @@
 #include "features/care/content.h"
 #include "features/care/entry.h"
 #include "features/care/pages.h"
+#include "features/care/register.h"
 #include "features/care/standing.h"
 
 enum care_escape care_escape_of(struct store *store, const char *person)
@@ -28,6 +29,7 @@ static void attend(struct application *a)
     care_erase_findings(a);
     care_merge_follow(a);
     care_alarm_note(a);
+    care_register_follow(a);
 }
 
 static const struct op_row ops[] = {
@@ -54,7 +56,8 @@ static const struct derived_row derived[] = {
     {"care_file", "person, station, steward, is_carried, sealed, opened_at, signed_at, closed_at"},
     {"care_rhythm", "person, kind, since, consent"},
     /* An upgrade gives earlier entries the present building, so that is not compared. */
-    {"care_entry", "id, op, person, day, at, turn, way, result, member, grid, undone, back_on"},
+    {"care_entry", "id, op, person, day, at, turn, way, result, member, grid, undone, back_on,"
+                   " says, leaves_on"},
     {"care_event", "person, turn, at, kind, member, ref, consent"},
     {0},
 };

@@ -2,26 +2,29 @@
 
 #include "base/arena.h"
 
-enum { ASK_EVERY_DAYS = 7, ANSWER_WITHIN_S = 2 * DAY_S };
+enum { ANSWER_WITHIN_S = 2 * DAY_S };
 
 /* From when the steward is asked whether the resident is home. */
 static instant find_question(const struct care_stay *stay)
 {
-    instant weekly_at = instant_of_day(stay->told_on + ASK_EVERY_DAYS, 0);
+    instant weekly_at = instant_of_day(stay->told_on + CARE_STAY_DAYS, 0);
     return stay->sign != CARE_SIGN_NONE && stay->sign_at < weekly_at ? stay->sign_at : weekly_at;
 }
 
 unsigned care_find_follow_ups(const struct care_standing *standing, instant now)
 {
     const struct care_stay *stay = &standing->stay;
-    bool is_asked =
-        stay->since != 0 && (stay->sign != CARE_SIGN_NONE || now >= find_question(stay));
+    bool is_asked = stay->since != 0 && (stay->sign != CARE_SIGN_NONE || standing->doubt_on != 0 ||
+                                         now >= find_question(stay));
+    bool may_be_back = standing->expected_on != 0 || (standing->doubt_on != 0 && stay->since == 0);
+    bool may_have_left = standing->trip.leaves_on != 0 && stay->since == 0 &&
+                         day_of_instant(now) >= standing->trip.leaves_on;
     if (standing->alert != CARE_CALM) {
         return 0;
     }
     return (standing->failed_on != 0 ? CARE_CONCERN_FAILED : 0U) |
-           (is_asked ? CARE_CONCERN_HOSPITAL : 0U) |
-           (standing->expected_on != 0 ? CARE_CONCERN_RETURN : 0U) |
+           (is_asked ? CARE_CONCERN_HOSPITAL : 0U) | (may_be_back ? CARE_CONCERN_RETURN : 0U) |
+           (may_have_left ? CARE_CONCERN_TRIP : 0U) |
            (standing->unkept_on != 0 ? CARE_CONCERN_UNKEPT : 0U);
 }
 
@@ -37,7 +40,8 @@ unsigned care_find_concerns(const struct care_file *file, const struct care_stan
     }
     /* Nobody was asked before the file was opened here, however long the stay had lasted. */
     bool is_new = now >= file->opened_at && now < file->opened_at + ANSWER_WITHIN_S;
-    if (is_new || now < find_question(&standing->stay) + ANSWER_WITHIN_S) {
+    bool is_doubt_old = standing->doubt_on != 0 && day_of_instant(now) > standing->doubt_on + 1;
+    if (is_new || (!is_doubt_old && now < find_question(&standing->stay) + ANSWER_WITHIN_S)) {
         concerns &= ~(unsigned)CARE_CONCERN_HOSPITAL;
     }
     return concerns | (standing->alert != CARE_CALM ? CARE_CONCERN_ALERT : 0U) |

@@ -5,15 +5,16 @@
 
 #include "features/care/standing.h"
 
-/* The bits of a set, the most pressing first. An alert takes the place of the next four. */
+/* The bits of a set, the most pressing first. An alert takes the place of the next five. */
 enum care_concern {
     CARE_CONCERN_ALERT = 1,
     CARE_CONCERN_FAILED = 2,   /* No contact followed a failed visit by the end of the next day. */
     CARE_CONCERN_HOSPITAL = 4, /* Nobody has said for two days whether the resident is home. */
     CARE_CONCERN_UNKEPT = 8,   /* Nobody has checked the curtain or tried the visit for too long. */
     CARE_CONCERN_RETURN = 16,  /* Is she back? It is never overdue, because her care resumes. */
-    CARE_CONCERN_NO_STEWARD = 32,
-    CARE_CONCERN_LOST_KIND = 64,
+    CARE_CONCERN_TRIP = 32, /* Has she left as announced? Until somebody says so, care goes on. */
+    CARE_CONCERN_NO_STEWARD = 64,
+    CARE_CONCERN_LOST_KIND = 128,
     CARE_FOLLOW_UPS = CARE_CONCERN_FAILED | CARE_CONCERN_HOSPITAL | CARE_CONCERN_UNKEPT,
 };
 

@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/care/register.h"
 #include "features/care/task.h"
 #include "features/residents/merged.h"
 
@@ -25,24 +26,73 @@ bool care_may_enter(const struct member *member, const struct care_file *file,
 
 /* ---- enter ---- */
 
+/* An older kiosk refuses a result that it does not know, so the op gives one that it does. */
+static int read_result(const struct application *a)
+{
+    int result = care_result_parse(row_text(a->body.json, "result"));
+    int exact = care_result_parse(row_text(a->body.json, "exact"));
+    return (result == CARE_PHONED && exact == CARE_ELSEWHERE) ||
+                   (result == CARE_LATER && exact == CARE_PLANNED)
+               ? exact
+               : result;
+}
+
+static const char *read_way(const struct application *a)
+{
+    return row_text(a->body.json, read_result(a) == CARE_PLANNED ? "exact_way" : "way");
+}
+
 /* 0 if the op gives no day of return, or one that cannot be right. */
 static int64_t read_back(const struct application *a)
 {
-    int64_t day = row_int(a->body.json, "day"), back = row_int(a->body.json, "back");
-    bool is_away = care_result_parse(row_text(a->body.json, "result")) == CARE_AWAY;
-    return is_away && day > 0 && back >= day && back - day <= CARE_EVERY_DAYS_MAX ? back : 0;
+    bool is_trip = read_result(a) == CARE_PLANNED;
+    int64_t day = row_int(a->body.json, "day");
+    int64_t back = row_int(a->body.json, is_trip ? "returns" : "back");
+    return (is_trip || read_result(a) == CARE_AWAY) && day > 0 && back >= day &&
+                   back - day <= CARE_EVERY_DAYS_MAX
+               ? back
+               : 0;
+}
+
+static int64_t read_leaves(const struct application *a)
+{
+    int64_t leaves = row_int(a->body.json, "leaves");
+    return read_result(a) == CARE_PLANNED && leaves > row_int(a->body.json, "day") &&
+                   leaves <= read_back(a)
+               ? leaves
+               : 0;
+}
+
+/* Word of her whereabouts that has waited on a phone counts from when it was noted. */
+static instant read_time(const struct application *a)
+{
+    instant noted_at = row_int(a->body.json, "noted_at");
+    return noted_at > 0 && noted_at < a->judged_at &&
+                   day_of_instant(noted_at) == row_int(a->body.json, "day")
+               ? noted_at
+               : a->judged_at;
+}
+
+static bool is_well_formed(const struct application *a, int way, int result)
+{
+    const struct json_t *body = a->body.json;
+    int64_t day = row_int(body, "day"), today = day_of_instant(a->judged_at);
+    return way >= 0 && result >= 0 && result != CARE_MET &&
+           care_result_fits((enum care_result)result, (enum care_way)way) &&
+           care_says_fits(row_text(body, "says"), (enum care_result)result) && day <= today &&
+           day >= today - CARE_LATE_DAYS &&
+           (result == CARE_PLANNED ? read_leaves(a) == row_int(body, "leaves") &&
+                                         (read_leaves(a) != 0) == (row_int(body, "returns") != 0)
+                                   : read_back(a) == row_int(body, "back"));
 }
 
 static enum reason why_not_enter(struct application *a, const struct care_file *file)
 {
     struct member member;
     struct care_standing standing;
-    int way = care_way_parse(row_text(a->body.json, "way"));
-    int result = care_result_parse(row_text(a->body.json, "result"));
-    int64_t day = row_int(a->body.json, "day"), today = day_of_instant(a->judged_at);
-    if (way < 0 || result < 0 || !care_result_fits((enum care_result)result, (enum care_way)way) ||
-        day > today || day < today - CARE_LATE_DAYS ||
-        read_back(a) != row_int(a->body.json, "back")) {
+    int way = care_way_parse(read_way(a)), result = read_result(a);
+    int64_t day = row_int(a->body.json, "day");
+    if (!is_well_formed(a, way, result)) {
         return REASON_BAD_BODY;
     }
     care_stand(a->store, file, a->judged_at, &standing);
@@ -69,45 +119,11 @@ void care_enter_judge(struct application *a)
     verdict_set_by_hub(a, reason != REASON_NONE ? reason : why_not_enter(a, &file));
 }
 
-static enum person_state state_of_result(int result)
-{
-    return result == CARE_HOSPITAL ? PERSON_IN_HOSPITAL
-           : result == CARE_MOVED  ? PERSON_MOVED
-                                   : PERSON_HERE;
-}
-
-static void restore_register(struct application *a, const struct person *person);
-
-/* The register says what the last entry does that knows where they are. */
-static void tell_register(struct application *a, const struct person *person)
-{
-    int result = CARE_SEEN;
-    struct query *query =
-        db_query(a->store->db,
-                 "SELECT result FROM care_entry WHERE person = ?1 AND undone = ''"
-                 " AND result IN" CARE_REGISTER_RESULTS " ORDER BY day DESC, at DESC, turn DESC"
-                 " LIMIT 1",
-                 "s", person->id);
-    if (query_next(query)) {
-        result = care_result_parse(query_text(query, 0));
-        query_end(query);
-    }
-    enum person_state state = state_of_result(result);
-    if (!is_hub(a->store) || state == person->state || person->state == PERSON_DIED) {
-        return;
-    }
-    if (row_int(a->body.json, "late") == 1 &&
-        row_int(a->body.json, "day") < day_of_instant(person->state_at)) {
-        restore_register(a, person); /* Staff may have told it something newer. */
-    } else {
-        people_set_state(a, person->id, state);
-    }
-}
-
 struct finding {
     const char *person, *way, *result;
     int64_t day;
     instant at;
+    const char *says;
 };
 
 static void add_entry(struct application *a, const struct person *home, struct finding found)
@@ -116,11 +132,13 @@ static void add_entry(struct application *a, const struct person *home, struct f
     hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
     db_run(a->store->db,
            "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
-           " back_on, estate, building)"
-           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13) ON CONFLICT DO NOTHING",
-           "sisiiissssisi", id, a->n, found.person, found.day, found.at, a->turn, found.way,
+           " back_on, estate, building, says, leaves_on)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)"
+           " ON CONFLICT DO NOTHING",
+           "sisiiissssisisi", id, a->n, found.person, found.day, found.at, a->turn, found.way,
            found.result, care_result_parse(found.result) == CARE_UNSEEN ? "" : a->body.by,
-           home->grid, read_back(a), home->estate, (int64_t)home->building);
+           home->grid, read_back(a), home->estate, (int64_t)home->building, found.says,
+           read_leaves(a));
     feed_mark(a->store, "care_entry", id);
 }
 
@@ -128,16 +146,19 @@ void care_enter_effect(struct application *a)
 {
     struct care_file file;
     const struct json_t *body = a->body.json;
-    const char *result = row_text(body, "result"), *exact = row_text(body, "exact");
-    bool is_exact =
-        care_result_parse(result) == CARE_PHONED && care_result_parse(exact) == CARE_ELSEWHERE;
+    int result = read_result(a);
+    struct finding found = {row_text(body, "person"),
+                            read_way(a),
+                            result >= 0 ? care_result_word((enum care_result)result)
+                                        : row_text(body, "result"),
+                            row_int(body, "day"),
+                            read_time(a),
+                            row_text(body, "says")};
     /* A restored hub may hear of it before it hears of the file again. */
     bool has_file = care_file_named(a, &file) == REASON_NONE;
-    add_entry(a, &file.person,
-              (struct finding){row_text(body, "person"), row_text(body, "way"),
-                               is_exact ? exact : result, row_int(body, "day"), a->judged_at});
-    if (has_file && care_result_tells_register(care_result_parse(row_text(body, "result")))) {
-        tell_register(a, &file.person);
+    add_entry(a, &file.person, found);
+    if (has_file && care_find_told_state(result, care_says_parse(found.says)) >= 0) {
+        care_register_tell(a, &file.person, found.at);
     }
 }
 
@@ -149,19 +170,25 @@ bool care_find_open_file(struct store *store, const char *id, struct care_file *
 }
 
 /* A member corrects a slip by pressing the other word. The alert that it ended must come back. */
-static void undo_slips(struct application *a, const char *person, instant at)
+static void undo_slips(struct application *a, const struct person *person, instant at)
 {
+    bool has_bearing = false;
     char own[ID_SIZE];
     hex_encode(a->op->id.bytes, OP_ID_SIZE, own);
     struct query *slips = db_query(a->store->db,
                                    "SELECT id FROM care_entry WHERE person = ?1 AND member = ?2"
                                    " AND result IN" CARE_CHECK_RESULTS
                                    " AND undone = '' AND at BETWEEN ?3 AND ?4 ORDER BY turn",
-                                   "ssii", person, a->body.by, at - SLIP_S, at);
+                                   "ssii", person->id, a->body.by, at - SLIP_S, at);
     while (query_next(slips)) {
+        has_bearing =
+            has_bearing || care_register_depends_on(a->store, person, query_text(slips, 0));
         db_run(a->store->db, "UPDATE care_entry SET undone = ?2 WHERE id = ?1", "ss",
                query_text(slips, 0), own);
         feed_mark(a->store, "care_entry", query_text(slips, 0));
+    }
+    if (has_bearing) {
+        care_register_restore(a, person);
     }
 }
 
@@ -173,11 +200,17 @@ bool care_enter_check(struct application *a, enum care_result result, instant at
         return false;
     }
     if (result == CARE_UNREACHED) {
-        undo_slips(a, file.person.id, at);
+        undo_slips(a, &file.person, at);
     }
+    const char *says = care_says_fits(row_text(a->body.json, "says"), result)
+                           ? row_text(a->body.json, "says")
+                           : care_says_word(CARE_SAYS_NOTHING);
     add_entry(a, &file.person,
               (struct finding){file.person.id, care_way_word(CARE_BY_CALL),
-                               care_result_word(result), day_of_instant(at), at});
+                               care_result_word(result), day_of_instant(at), at, says});
+    if (care_find_told_state((int)result, care_says_parse(says)) >= 0) {
+        care_register_tell(a, &file.person, at);
+    }
     return true;
 }
 
@@ -219,72 +252,6 @@ void care_undo_judge(struct application *a)
                                                 : REASON_NONE);
 }
 
-/* Whether the entry may have changed the register, or have kept another entry from changing it. */
-static bool has_bearing(struct store *store, const struct person *person, const char *entry)
-{
-    return db_int(store->db, 0,
-                  "SELECT 1 FROM care_entry e WHERE e.id = ?1"
-                  " AND e.result IN" CARE_REGISTER_RESULTS " AND (e.at <= ?2 OR EXISTS"
-                  " (SELECT 1 FROM care_entry o WHERE o.person = e.person AND o.turn > e.turn"
-                  "  AND o.undone = '' AND o.result IN" CARE_REGISTER_RESULTS "))",
-                  "si", entry, person->state_at) != 0;
-}
-
-/* Goes through all that the register was told of the person, by staff and by the entries that still
- * count, under the rules of tell_register and people_set_state. The time matters as much as the
- * state, because it counts as a sign of life. Only the log has what staff said, so this reads every
- * op since the person was entered. */
-static void restore_register(struct application *a, const struct person *person)
-{
-    enum person_state state = PERSON_HERE, by_entries = PERSON_HERE;
-    instant since = 0, entry_at = 0;
-    int64_t entry_day = 0, said_day = 0;
-    struct op_id first = {0};
-    (void)hex_decode(person->id, first.bytes, sizeof first.bytes);
-    struct query *query =
-        db_query(a->store->db,
-                 /* A transfer may have brought her while she was in hospital. */
-                 "SELECT o.turn, coalesce(CAST(e.ref AS INTEGER), o.judged_at), 0,"
-                 " CASE WHEN e.ref IS NULL THEN 'here' ELSE 'in_hospital' END, 0 FROM op o"
-                 " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
-                 " AND e.kind = 'resident_state' WHERE o.id = ?2"
-                 " UNION ALL SELECT turn, judged_at, 0, body ->> 'state', 0 FROM op"
-                 "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
-                 "  AND kind IN('resident_state', 'resident')"
-                 "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
-                 /* It named a duplicate, and came after the merge (merged_redirect). */
-                 "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
-                 "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
-                 "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
-                 " UNION ALL SELECT turn, at, day, result, (SELECT count(*) FROM op"
-                 "  WHERE n = care_entry.op AND CAST(body ->> 'late' AS TEXT) = '1')"
-                 "  FROM care_entry WHERE person = ?1 AND undone = ''"
-                 "  AND result IN" CARE_REGISTER_RESULTS " ORDER BY 1",
-                 "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);
-    while (query_next(query)) {
-        instant at = query_int(query, 1);
-        int64_t day = query_int(query, 2);
-        int told = day == 0 ? person_state_parse(query_text(query, 3)) : -1;
-        if (day != 0 && (day > entry_day || (day == entry_day && at >= entry_at))) {
-            by_entries = state_of_result(care_result_parse(query_text(query, 3)));
-            entry_day = day;
-            entry_at = at;
-        }
-        bool is_outdated = query_int(query, 4) != 0 && day < said_day;
-        if (day != 0 && state != PERSON_DIED && !is_outdated) {
-            told = (int)by_entries;
-        }
-        if (told >= 0 && (since == 0 || (told != (int)state && at >= since))) {
-            said_day = day == 0 && since != 0 ? day_of_instant(at) : said_day;
-            state = (enum person_state)told;
-            since = at;
-        }
-    }
-    if (since != 0 && (state != person->state || since != person->state_at)) {
-        people_restore_state(a, person, state, since);
-    }
-}
-
 void care_undo_effect(struct application *a)
 {
     struct care_file file;
@@ -311,8 +278,8 @@ void care_undo_effect(struct application *a)
         care_event_add(a, file.person.id, OP_CARE_UNDO, id);
     }
     if (row_int(a->body.json, "restores") != 0) {
-        if (is_hub(a->store) && has_bearing(a->store, &file.person, id)) {
-            restore_register(a, &file.person);
+        if (is_hub(a->store) && care_register_depends_on(a->store, &file.person, id)) {
+            care_register_restore(a, &file.person);
         }
         return;
     }
@@ -321,9 +288,14 @@ void care_undo_effect(struct application *a)
     enum care_result told = file.person.state == PERSON_HERE    ? CARE_SEEN
                             : file.person.state == PERSON_MOVED ? CARE_MOVED
                                                                 : CARE_HOSPITAL;
-    if (db_int(a->store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND result = ?2", "ss", id,
-               care_result_word(told)) != 0) {
-        tell_register(a, &file.person);
+    if (db_int(a->store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND says <> ''", "s", id) !=
+        0) {
+        if (is_hub(a->store) && care_register_depends_on(a->store, &file.person, id)) {
+            care_register_restore(a, &file.person);
+        }
+    } else if (db_int(a->store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND result = ?2",
+                      "ss", id, care_result_word(told)) != 0) {
+        care_register_tell(a, &file.person, a->judged_at);
     }
 }
 
@@ -373,8 +345,8 @@ void care_restore_effect(struct application *a)
            " WHERE box IS NOT NULL AND op = (SELECT op FROM care_entry WHERE id = ?1)",
            "s", id);
     care_event_add(a, file.person.id, OP_CARE_RESTORE, id);
-    if (care_result_tells_register(result)) {
-        restore_register(a, &file.person);
+    if (care_register_hears(a->store, id)) {
+        care_register_restore(a, &file.person);
     }
 }
 
@@ -427,6 +399,30 @@ void care_wish_effect(struct application *a)
 
 /* ---- replication ---- */
 
+/* Kiosks up to version 0.7 ignore `says`. They get the result that keeps her where she is, and
+ * later kiosks read the entry's own from `own`. */
+static void put_result(struct buf *body, const char *word, enum care_says says)
+{
+    int result = care_result_parse(word), older = result;
+    if (says == CARE_SAYS_HOSPITAL) {
+        older = CARE_HOSPITAL;
+    } else if (says == CARE_SAYS_STILL_OUT) {
+        older = CARE_ELSEWHERE;
+    }
+    const char *older_word = older == result ? word : care_result_word((enum care_result)older);
+    put_text(body, "result",
+             care_result_needs_exact(older) ? care_result_word(CARE_REACHED) : older_word);
+    if (care_result_needs_exact(older)) {
+        put_text(body, "exact", older_word);
+    }
+    if (older != result) {
+        put_text(body, "own", word);
+    }
+    if (says != CARE_SAYS_BY_RESULT) {
+        put_text(body, "says", care_says_word(says));
+    }
+}
+
 void care_entry_put(struct store *store, const char *id)
 {
     struct buf body = {0};
@@ -434,7 +430,8 @@ void care_entry_put(struct store *store, const char *id)
     struct query *query =
         db_query(store->db,
                  "SELECT e.day, e.at, e.turn, e.person, e.way, e.result, e.member, e.undone,"
-                 " f.station, e.back_on FROM care_entry e JOIN care_file f ON f.person = e.person"
+                 " f.station, e.back_on, e.says, e.leaves_on FROM care_entry e"
+                 " JOIN care_file f ON f.person = e.person"
                  " WHERE e.id = ?1",
                  "s", id);
     if (!query_next(query)) {
@@ -445,15 +442,14 @@ void care_entry_put(struct store *store, const char *id)
     put_int(&body, "turn", query_int(query, 2));
     put_text(&body, "person", query_text(query, 3));
     put_text(&body, "way", query_text(query, 4));
-    bool is_exact = care_result_needs_exact(care_result_parse(query_text(query, 5)));
-    put_text(&body, "result", is_exact ? care_result_word(CARE_REACHED) : query_text(query, 5));
-    if (is_exact) {
-        put_text(&body, "exact", query_text(query, 5));
-    }
+    put_result(&body, query_text(query, 5), care_says_parse(query_text(query, 10)));
     put_text(&body, "member", query_text(query, 6));
     put_text(&body, "undone", query_text(query, 7));
     if (query_int(query, 9) != 0) {
         put_int(&body, "back", query_int(query, 9));
+    }
+    if (query_int(query, 11) != 0) {
+        put_int(&body, "leaves", query_int(query, 11));
     }
     buf_putc(&body, '}');
     snprintf(scope, sizeof scope, "station:%s", query_text(query, 8));
@@ -471,11 +467,15 @@ void care_entry_merge(struct store *store, const char *id, const char *text,
         bool is_exact = care_result_needs_exact(care_result_parse(row_text(body, "exact")));
         db_run(store->db,
                "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
-               " undone, back_on) VALUES(?1, 0, ?2, ?3, ?4, ?5, ?6, ?7, ?8, '', ?9, ?10)",
-               "ssiiissssi", id, row_text(body, "person"), row_int(body, "day"),
+               " undone, back_on, says, leaves_on)"
+               " VALUES(?1, 0, ?2, ?3, ?4, ?5, ?6, ?7, ?8, '', ?9, ?10, ?11, ?12)",
+               "ssiiissssisi", id, row_text(body, "person"), row_int(body, "day"),
                row_int(body, "at"), row_int(body, "turn"), row_text(body, "way"),
-               row_text(body, is_exact ? "exact" : "result"), row_text(body, "member"),
-               row_text(body, "undone"), row_int(body, "back"));
+               row_text(body, row_text(body, "own")[0] != '\0' ? "own"
+                              : is_exact                       ? "exact"
+                                                               : "result"),
+               row_text(body, "member"), row_text(body, "undone"), row_int(body, "back"),
+               row_text(body, "says"), row_int(body, "leaves"));
     }
 }
 

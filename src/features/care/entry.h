@@ -7,6 +7,10 @@
  *               With `late`: 1, it does not overrule what staff told the register on a later day.
  *               The result `going` takes an alert, and is refused without one.
  *               With `exact`: "elsewhere", the result `phoned` is entered as that.
+ *               With `exact`: "planned", the result `later` is entered as that, in the way
+ *               `exact_way`. `leaves` and `returns` give the days; without them it is called off.
+ *               `says` is what it says about where she is (whereabouts.h).
+ *               `noted_at` is when it was noted, if it has waited on a phone.
  *   care_undo   op [restores] [keeps]   of the entry. With `restores`, the register's state and its
  *               time become what they would be without the entry. With `keeps`, the file's history
  *               records it, and the notes stay for CARE_UNDONE_DAYS. Early releases send neither.

@@ -56,6 +56,20 @@ static void keep_calls(struct store *store, const char *person)
     }
 }
 
+/* The same for what a visit or a call says about where she was. */
+static void forget_whereabouts(struct store *store, const char *person)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT e.id FROM care_entry e JOIN feed f"
+                                   " ON f.tbl = 'care_entry' AND f.key = e.id"
+                                   " WHERE e.person = ?1 AND e.says <> '' ORDER BY e.turn",
+                                   "s", person);
+    while (query_next(query)) {
+        feed_mark(store, "care_entry", query_text(query, 0));
+    }
+    db_run(store->db, "UPDATE care_entry SET says = '' WHERE person = ?1", "s", person);
+}
+
 void care_erase_findings(struct application *a)
 {
     struct db *db = a->store->db;
@@ -70,6 +84,7 @@ void care_erase_findings(struct application *a)
         recall_from_kiosks(a->store, &person);
     }
     db_run(db, "DELETE FROM " FINDINGS, "s", person.id);
+    forget_whereabouts(a->store, person.id);
     db_run(db, "DELETE FROM care_rhythm WHERE person = ?1", "s", person.id);
     db_run(db,
            "DELETE FROM care_event WHERE person = ?1"

@@ -30,8 +30,10 @@ bool care_is_mine(const struct ledger_call *call, const struct care_case *one)
 
 bool care_owes(const struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
-    return way == CARE_BY_CALL ? one->owes_call && (one->may || one->is_called)
-                               : care_is_mine(call, one);
+    const char *member = one->owed[way].member;
+    return member[0] == '\0' ? one->may
+                             : str_equal(member, call->member->id) &&
+                                   (one->may || one->is_called || way == CARE_BY_CURTAIN);
 }
 
 bool care_case_may_enter(const struct ledger_call *call, const struct care_case *one,
@@ -62,12 +64,8 @@ struct care_case care_case_of(struct ledger_call *call, const struct care_file *
     /* A kiosk would refuse the result of a task that only the hub knows of. */
     one.is_called =
         one.task != CARE_TASK_NONE && (call->is_browser || one.standing.alert != CARE_CALM);
-    const struct care_due *due = care_due_by(&one.standing, CARE_BY_CALL);
-    one.owes_call = care_is_mine(call, &one);
-    if (due != NULL) {
-        struct care_owed owed =
-            care_find_owed(call->store, file, due->kind, day_of_instant(call->now), call->now);
-        one.owes_call = owed.member[0] != '\0' ? str_equal(owed.member, call->member->id) : one.may;
+    for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+        one.owed[way] = care_find_owed_today(call->store, file, &one.standing, way, call->now);
     }
     return one;
 }
@@ -77,7 +75,9 @@ void care_case_open(struct ledger_call *call, struct care_case *one)
     const struct person *person = &one->file.person;
     bool is_sent = (one->standing.alert != CARE_CALM || one->standing.is_unseen) &&
                    care_may_be_steward(call->member, person->station);
-    json_t *sealed = one->may || is_sent || one->is_called ? ledger_open(call, person->op) : NULL;
+    bool owes_look = one->standing.is_unseen && care_owes(call, one, CARE_BY_CURTAIN);
+    json_t *sealed =
+        one->may || is_sent || one->is_called || owes_look ? ledger_open(call, person->op) : NULL;
     one->label = people_number_words(person, call->lang, call->arena);
     one->building = people_building_words(call->catalogue, call->lang, person->estate,
                                           person->building, call->arena);
@@ -87,8 +87,12 @@ void care_case_open(struct ledger_call *call, struct care_case *one)
         *details = person_details_take(sealed, call->arena);
         json_decref(sealed);
         if (!one->may && !is_sent) {
-            details->name = call->is_browser && one->task != CARE_TASK_NONE ? details->name : "";
+            details->name =
+                call->is_browser && (one->task != CARE_TASK_NONE || owes_look) ? details->name : "";
             details->born = details->sex = details->classes = details->contact = "";
+            if (!one->is_called) {
+                details->phone = details->contact_phone = "";
+            }
         }
         one->details = details;
         one->label = details->name[0] != '\0' ? details->name : one->label;
@@ -123,49 +127,72 @@ json_t *care_body(const struct care_case *one)
     return json_pack("{ss}", "person", one->file.person.id);
 }
 
-const char *care_result_words_with(struct ledger_call *call, enum care_way way,
-                                   enum care_result result, day_number back_on)
+struct care_report care_begin_report(const struct care_case *one, enum care_way way,
+                                     enum care_result result)
 {
-    return result == CARE_AWAY && back_on != 0
-               ? LF(call, MSG_FOLLOW_BACK_ON, care_day_words(call, back_on))
-               : care_result_words(call, way, result);
+    return (struct care_report){.way = way,
+                                .result = result,
+                                .says =
+                                    care_find_says(result, care_find_shown_place(&one->standing))};
 }
 
 struct ledger_deed *care_entry_deed(struct ledger_call *call, const struct care_case *one,
                                     enum care_way way, enum care_result result, int32_t days_ago,
                                     json_t *sealed, const char *then)
 {
-    return care_entry_deed_until(call, one, way, result, days_ago, 0, sealed, then);
+    struct care_report report = care_begin_report(one, way, result);
+    report.days_ago = days_ago;
+    return care_report_deed(call, one, report, sealed, then);
 }
 
-struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct care_case *one,
-                                          enum care_way way, enum care_result result,
-                                          int32_t days_ago, day_number back_on, json_t *sealed,
-                                          const char *then)
+static void set_number(json_t *body, const char *key, int64_t value)
 {
-    day_number day = day_of_instant(call->now) - days_ago;
-    json_t *body = json_pack("{sssssssi}", "person", one->file.person.id, "way", care_way_word(way),
-                             "result", care_result_word(result), "day", (int)day);
-    if (result == CARE_ELSEWHERE) {
-        json_object_set_new(body, "result", json_string(care_result_word(CARE_PHONED)));
-        json_object_set_new(body, "exact", json_string(care_result_word(result)));
+    if (value != 0) {
+        json_object_set_new(body, key, json_integer(value));
     }
-    if (back_on != 0) {
-        json_object_set_new(body, "back", json_integer(back_on));
-    }
-    if (days_ago > 0 && result != CARE_MOVED) {
-        json_object_set_new(body, "late", json_integer(1));
-    }
-    const char *said = LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
-                          care_result_words_with(call, way, result, back_on));
+}
+
+/* Older kiosks also sign and apply the op, so it has a way and a result that they know. */
+static json_t *make_entry_body(const struct care_case *one, struct care_report report,
+                               day_number day)
+{
+    bool is_trip = report.result == CARE_PLANNED;
+    enum care_result older = is_trip                           ? CARE_LATER
+                             : report.result == CARE_MET       ? CARE_SEEN
+                             : report.result == CARE_ELSEWHERE ? CARE_PHONED
+                                                               : report.result;
+    json_t *body = json_pack(
+        "{ss ss ss si ss* ss* ss*}", "person", one->file.person.id, "way",
+        care_way_word(is_trip ? CARE_BY_VISIT : report.way), "result", care_result_word(older),
+        "day", (int)day, "exact",
+        is_trip || report.result == CARE_ELSEWHERE ? care_result_word(report.result) : NULL,
+        "exact_way", is_trip ? care_way_word(report.way) : NULL, "says",
+        report.says != CARE_SAYS_BY_RESULT ? care_says_word(report.says) : NULL);
+    set_number(body, "leaves", report.trip.leaves_on);
+    set_number(body, is_trip ? "returns" : "back", report.trip.back_on);
+    set_number(body, "late", report.days_ago > 0 && report.result != CARE_MOVED);
+    set_number(body, "noted_at", report.noted_at);
+    return body;
+}
+
+struct ledger_deed *care_report_deed(struct ledger_call *call, const struct care_case *one,
+                                     struct care_report report, json_t *sealed, const char *then)
+{
+    day_number day = day_of_instant(call->now) - report.days_ago;
+    enum care_result result = report.result;
+    json_t *body = make_entry_body(one, report, day);
+    const char *said =
+        LF(call, MSG_CARE_ENTERED, care_day_words(call, day), care_say_report(call, report));
     const struct care_standing *standing = &one->standing;
     if (result == CARE_GOING) {
         said = LT(call, MSG_CARE_TAKEN);
+    } else if (result == CARE_PLANNED) {
+        said = LF(call, MSG_CARE_GOES_ON, care_say_report(call, report));
     } else if (result == CARE_NO_ANSWER && standing->alert == CARE_CALM &&
-               standing->stay.since == 0 && standing->away_on == 0) {
+               standing->place == CARE_AT_HOME) {
         said = LF(call, MSG_CARE_RING_NEXT, said);
     } else if ((care_result_is_contact((int)result) || result == CARE_AWAY ||
-                care_result_tells_register((int)result)) &&
+                care_find_told_state((int)result, report.says) >= 0) &&
                care_find_whistle(call, one->file.person.id) != NULL) {
         said = LF(call, MSG_CARE_ALARM_STILL_OPEN, said);
         then = result != CARE_MOVED ? care_path(call, "help", one) : then;
@@ -224,19 +251,38 @@ const char *care_result_words(struct ledger_call *call, enum care_way way, enum 
                : text_word(call->lang, "care_result", care_result_word(result));
 }
 
+const char *care_say_report(struct ledger_call *call, struct care_report report)
+{
+    bool is_seen = report.result == CARE_SEEN || report.result == CARE_MET;
+    if (report.result == CARE_PLANNED) {
+        return report.trip.leaves_on == 0
+                   ? LT(call, MSG_CARE_TRIP_OFF)
+                   : LF(call, MSG_CARE_TRIP, care_day_words(call, report.trip.leaves_on),
+                        care_day_words(call, report.trip.back_on));
+    }
+    if (report.result == CARE_AWAY && report.trip.back_on != 0) {
+        return LF(call, MSG_FOLLOW_BACK_ON, care_day_words(call, report.trip.back_on));
+    }
+    if (care_result_is_contact((int)report.result) && report.says == CARE_SAYS_HOME) {
+        return LT(call, is_seen ? MSG_CARE_SEEN_HOME : MSG_CARE_PHONED_HOME);
+    }
+    if (care_result_is_contact((int)report.result) && report.says == CARE_SAYS_HOSPITAL) {
+        return LT(call, is_seen ? MSG_CARE_SEEN_HOSPITAL : MSG_CARE_REACHED_HOSPITAL);
+    }
+    return care_result_words(
+        call, report.way, is_seen && report.says == CARE_SAYS_STILL_OUT ? CARE_MET : report.result);
+}
+
 const char *care_label_result(struct ledger_call *call, const struct care_case *one,
                               enum care_way way, enum care_result result)
 {
     const struct care_standing *standing = &one->standing;
-    bool is_away =
-        standing->stay.since == 0 && (standing->away_on != 0 || standing->expected_on != 0);
-    if (is_away && (result == CARE_SEEN || result == CARE_PHONED)) {
-        return LT(call, result == CARE_SEEN ? MSG_CARE_SEEN_HOME : MSG_CARE_PHONED_HOME);
+    if (standing->place == CARE_IN_HOSPITAL && (result == CARE_AWAY || result == CARE_HOSPITAL)) {
+        return LT(call, result == CARE_AWAY ? MSG_CARE_LEFT_HOSPITAL : MSG_CARE_STILL_HOSPITAL);
     }
-    return result == CARE_AWAY && standing->expected_on != 0 ? LT(call, MSG_CARE_NOT_BACK)
-           : result == CARE_HOSPITAL && standing->stay.since != 0
-               ? LT(call, MSG_CARE_STILL_HOSPITAL)
-               : care_result_words(call, way, result);
+    return result == CARE_AWAY && standing->expected_on != 0
+               ? LT(call, MSG_CARE_NOT_BACK)
+               : care_say_report(call, care_begin_report(one, way, result));
 }
 
 const char *care_day_words(struct ledger_call *call, day_number day)

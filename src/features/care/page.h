@@ -17,9 +17,9 @@ struct care_case {
     bool may;       /* by RIGHT_CARE */
     bool is_called; /* The member is called to the door, and needs it and the phone numbers. */
     enum care_task task;
-    bool owes_call;                       /* Today's call is this member's. */
-                                          /* after care_case_open */
-    const struct person_details *details; /* NULL: they cannot be opened, or not by this member */
+    struct care_owed owed[CARE_WAY_COUNT]; /* today */
+                                           /* after care_case_open */
+    const struct person_details *details;  /* NULL: they cannot be opened, or not by this member */
     const char *label, *building, *door, *address;
 };
 
@@ -41,7 +41,8 @@ bool care_is_mine(const struct ledger_call *call, const struct care_case *one);
 
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file);
 /* For who has the right, and for any steward of the station while somebody must go there.
- * A member who is only called gets no name, unless she has the task and uses a browser. */
+ * A member who is only called gets no name, unless she has the task and uses a browser. One who
+ * only owes the look at the curtain gets no phone numbers. */
 void care_case_open(struct ledger_call *call, struct care_case *one);
 
 /* The id of the open alarm about the resident, or NULL. */
@@ -54,11 +55,21 @@ struct json_t *care_body(const struct care_case *one);
 struct ledger_deed *care_entry_deed(struct ledger_call *call, const struct care_case *one,
                                     enum care_way way, enum care_result result, int32_t days_ago,
                                     struct json_t *sealed, const char *then);
-/* The same with the day on which a resident who is away returns. */
-struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct care_case *one,
-                                          enum care_way way, enum care_result result,
-                                          int32_t days_ago, day_number back_on,
-                                          struct json_t *sealed, const char *then);
+/* The same in full. */
+struct care_report {
+    enum care_way way;
+    enum care_result result;
+    enum care_says says;
+    int32_t days_ago;
+    struct care_trip trip; /* The result `away` has only a day of return. */
+    instant noted_at;      /* 0: now */
+};
+/* The report of the result's button on a page that shows where the resident is now. */
+struct care_report care_begin_report(const struct care_case *one, enum care_way way,
+                                     enum care_result result);
+struct ledger_deed *care_report_deed(struct ledger_call *call, const struct care_case *one,
+                                     struct care_report report, struct json_t *sealed,
+                                     const char *then);
 /* Makes the part lead into their file, which goes on record. */
 void care_lead_to_file(struct ledger_call *call, const struct care_case *one,
                        struct outline_part *part);
@@ -66,9 +77,8 @@ void care_lead_to_file(struct ledger_call *call, const struct care_case *one,
 bool care_has_looked(struct ledger_call *call, const struct care_case *one);
 
 const char *care_result_words(struct ledger_call *call, enum care_way way, enum care_result result);
-/* The same, but the day of the return if `back_on` is not 0. */
-const char *care_result_words_with(struct ledger_call *call, enum care_way way,
-                                   enum care_result result, day_number back_on);
+/* The same with what the entry says about where she is, and with the days of an absence. */
+const char *care_say_report(struct ledger_call *call, struct care_report report);
 /* The button of a result. During an absence it also says where the resident is then. */
 const char *care_label_result(struct ledger_call *call, const struct care_case *one,
                               enum care_way way, enum care_result result);
@@ -105,10 +115,10 @@ bool care_page_undo(struct ledger_call *call, const struct care_case *one);
 
 /* What every page says of the case. A text that does not apply is "". */
 struct care_case_words {
-    const char *causes, *advice;
-    const char *taking; /* who is on the way, or that nobody is */
-    const char *state;  /* the causes and the taking, or that there is news */
-    const char *take;   /* the label of the button that takes it */
+    const char *causes, *advice; /* The causes end with where she is, for those who may go. */
+    const char *taking;          /* who is on the way, or that nobody is */
+    const char *state;           /* the causes and the taking, or that there is news */
+    const char *take;            /* the label of the button that takes it */
 };
 struct care_case_words care_describe_case(struct ledger_call *call, const struct care_case *one);
 /* False: this ticket is no building head's report of an unanswered door. */
@@ -138,6 +148,16 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
 const char *care_say_last_contact(struct ledger_call *call, const struct care_case *one);
 /* Since when the resident is in hospital or away; "" if she is at home. */
 const char *care_say_absence(struct ledger_call *call, const struct care_standing *standing);
+/* The same for a member who may read only the door. It does not say when the flat will be occupied
+ * again, and it includes an absence that was due to begin or to end. */
+const char *care_say_whereabouts(struct ledger_call *call, const struct care_standing *standing);
+/* The announced absence; "" if there is none. */
+const char *care_say_trip(struct ledger_call *call, const struct care_standing *standing);
+/* The entry that confirms the announced absence, and the one that calls it off. */
+struct ledger_deed *care_confirm_trip(struct ledger_call *call, const struct care_case *one,
+                                      enum care_way way, const char *then);
+struct ledger_deed *care_cancel_trip(struct ledger_call *call, const struct care_case *one,
+                                     enum care_way way, const char *then);
 /* Since when a check has been left undone; "" if none has. */
 const char *care_say_unkept(struct ledger_call *call, const struct care_case *one);
 /* Under the row of a visit that has failed: the numbers to ring. */
@@ -149,7 +169,7 @@ size_t care_put_follow_ups(struct ledger_call *call, struct care_cases cases);
 
 /* ---- page_remind.c ---- */
 
-/* Asks the colleague on duty to go. */
+/* Asks the member who owes the overdue curtains to go. */
 const char *care_duty_words(struct ledger_call *call);
 /* Adds a row for each kind of trouble, which leads to the residents concerned. */
 void care_put_troubles(struct ledger_call *call, struct care_cases cases);

@@ -11,9 +11,21 @@ static const enum msg cause_words[CARE_ALERT_COUNT] = {
     [CARE_NO_REPLY] = MSG_CARE_NO_REPLY, [CARE_NOT_CALLED] = MSG_CARE_NOT_CALLED,
     [CARE_NO_SIGN] = MSG_CARE_NO_SIGN,   [CARE_NOT_REACHED] = MSG_CARE_RESULT_UNREACHED};
 
+/* Whether the alert is there because nobody has confirmed the recorded absence. */
+static bool is_unconfirmed(const struct care_standing *standing, enum care_alert cause)
+{
+    return cause == CARE_NOT_CALLED && standing->place != CARE_AT_HOME && standing->confirm_by != 0;
+}
+
+static enum msg name_cause(const struct care_standing *standing, enum care_alert cause)
+{
+    return is_unconfirmed(standing, cause) ? MSG_CARE_UNCONFIRMED : cause_words[cause];
+}
+
 const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing)
 {
-    return LT(call, standing->knocked_at != 0 ? MSG_FOLLOW_DOOR : cause_words[standing->alert]);
+    return LT(call,
+              standing->knocked_at != 0 ? MSG_FOLLOW_DOOR : name_cause(standing, standing->alert));
 }
 
 static const char *advise(struct ledger_call *call, const struct care_case *one)
@@ -29,9 +41,19 @@ static const char *advise(struct ledger_call *call, const struct care_case *one)
                    ? LF(call, MSG_CARE_TAKE_FOR_FAMILY, advice)
                    : advice;
     }
+    if (one->details != NULL && is_unconfirmed(standing, standing->alert)) {
+        return LT(call, MSG_CARE_UNCONFIRMED_ADVICE);
+    }
     return LT(call, one->details != NULL ? MSG_CARE_GO_AND_TELL
                     : call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR
                                          : MSG_CARE_ASK_STEWARD);
+}
+
+static const char *add_whereabouts(struct ledger_call *call, const struct care_case *one,
+                                   const char *causes)
+{
+    bool may_go = one->may || one->is_called || one->details != NULL;
+    return care_join(call, causes, may_go ? care_say_whereabouts(call, &one->standing) : "");
 }
 
 struct care_case_words care_describe_case(struct ledger_call *call, const struct care_case *one)
@@ -47,17 +69,16 @@ struct care_case_words care_describe_case(struct ledger_call *call, const struct
             words.state = words.causes = LT(call, MSG_CARE_TAG_FAILED);
             words.advice = LT(call, MSG_CARE_FAILED_LINE);
         }
+        words.state = add_whereabouts(call, one, words.state);
         return words;
     }
     words.causes = standing->knocked_at != 0 ? LT(call, MSG_FOLLOW_DOOR) : "";
     for (enum care_alert cause = 0; cause < CARE_ALERT_COUNT; cause++) {
         if ((standing->causes >> cause & 1U) != 0) {
-            words.causes = care_join(call, words.causes, LT(call, cause_words[cause]));
+            words.causes = care_join(call, words.causes, LT(call, name_cause(standing, cause)));
         }
     }
-    if (standing->is_evacuated) {
-        words.causes = care_join(call, words.causes, LT(call, MSG_CARE_WAS_EVACUATED));
-    }
+    words.causes = add_whereabouts(call, one, words.causes);
     const char *taker = ledger_member_name(call, standing->taker);
     words.advice = advise(call, one);
     words.taking = standing->taken_until != 0 ? LF(call, MSG_CARE_TAKEN_UNTIL, taker,
@@ -75,7 +96,7 @@ bool care_note_follow_up(struct ledger_call *call, const struct care_case *one)
 {
     unsigned follow_ups = care_find_follow_ups(&one->standing, call->now);
     if (!one->may) {
-        follow_ups &= one->is_called ? CARE_CONCERN_FAILED : 0U;
+        follow_ups &= one->is_called ? CARE_CONCERN_FAILED | CARE_CONCERN_TRIP : 0U;
     }
     if (one->standing.alert != CARE_CALM) {
         struct care_case_words words = care_describe_case(call, one);

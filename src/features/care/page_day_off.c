@@ -133,9 +133,16 @@ static instant find_own_today(const struct ledger_call *call, const struct care_
 {
     day_number today = day_of_instant(call->now);
     const struct care_kind *kind = care_find_call(&one->standing, today, call->now);
-    return kind != NULL && one->owes_call && one->standing.alert == CARE_CALM
-               ? instant_of_day(today, kind->until_s)
+    const struct care_owed *owed = &one->owed[CARE_BY_CALL];
+    return kind != NULL && is_own(call, one, owed) && one->standing.alert == CARE_CALM
+               ? owed->due_at
                : 0;
+}
+
+/* Whether the member's duty is over, and a call that she owed has gone to a colleague. */
+static bool has_passed_on(const struct ledger_call *call, const struct care_case *one)
+{
+    return one->task == CARE_TASK_CALL && !is_own(call, one, &one->owed[CARE_BY_CALL]);
 }
 
 /* The member's earliest calls, or NULL if she owes none on a day off. Tomorrow's deadline is never
@@ -166,14 +173,20 @@ void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
 {
     const struct care_owed *next = list_next(call, cases, REMINDED_DAYS, false);
     const char *own = say_own(call, cases);
-    int64_t open = 0;
+    int64_t open = 0, passed = 0;
     for (size_t i = 0; i < cases.n; i++) {
+        passed +=
+            has_passed_on(call, &cases.all[i]) && cases.all[i].standing.alert == CARE_CALM &&
+            care_find_call(&cases.all[i].standing, day_of_instant(call->now), call->now) != NULL;
         open += next[i].due_at > call->now && next[i].as == CARE_AS_STEWARD &&
                 !cases.all[i].plan->has_duty_calls &&
                 (is_own(call, &cases.all[i], &next[i]) || call->member->role == MEMBER_HEAD);
     }
     if (own != NULL) {
         put_reminder(call, "care.off", own);
+    }
+    if (passed > 0) {
+        put_reminder(call, "care.passed", LF(call, MSG_CARE_PASSED_N, LN(call, passed)));
     }
     if (open > 0) {
         put_reminder(call, "care.off_open", LF(call, MSG_DAY_OFF_OPEN_N, LN(call, open)));
@@ -184,7 +197,8 @@ void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
 
 static bool is_of_today(const struct ledger_call *call, const struct care_case *one)
 {
-    return one->task != CARE_TASK_NONE && care_owes(call, one, CARE_BY_CALL) &&
+    return one->task != CARE_TASK_NONE &&
+           (care_owes(call, one, CARE_BY_CALL) || (one->is_called && has_passed_on(call, one))) &&
            care_due_by(&one->standing, CARE_BY_CALL) != NULL;
 }
 
@@ -194,13 +208,21 @@ static void put_today(struct ledger_call *call, struct care_case *one)
     const struct care_latest *latest = &one->standing.latest;
     bool is_alert = one->standing.alert != CARE_CALM;
     bool is_due = care_due_by(&one->standing, CARE_BY_CALL)->day <= day_of_instant(call->now);
+    const char *heir = one->owed[CARE_BY_CALL].member;
+    const char *passed = !is_due || !has_passed_on(call, one) ? ""
+                         : heir[0] != '\0'
+                             ? LF(call, MSG_CARE_PASSED_TO, ledger_member_name(call, heir))
+                             : LT(call, MSG_CARE_NO_STEWARD);
     care_case_open(call, one);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .id = LP(call, "call.%d", (int)one->file.person.number),
                          .icon = "phone",
                          .label = one->label,
-                         .line = one->address,
+                         .line = care_join(call,
+                                           care_join(call, one->address,
+                                                     care_say_whereabouts(call, &one->standing)),
+                                           passed),
                          .tag = is_alert ? care_alert_words(call, &one->standing)
                                 : is_due ? LT(call, MSG_CARE_TO_CALL)
                                          : care_result_words(call, latest->way, latest->result),
@@ -286,9 +308,10 @@ bool care_page_day_off(struct ledger_call *call)
     struct care_cases cases = care_cases_of(call, false);
     const char *own = say_own(call, cases);
     bool has_files = care_may_be_steward(call->member, call->station), has_today = false,
-         has_open = false;
+         has_open = false, has_passed = false;
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
         has_today = has_today || is_of_today(call, one);
+        has_passed = has_passed || has_passed_on(call, one);
         has_open = has_open ||
                    (is_of_today(call, one) &&
                     (one->standing.alert != CARE_CALM ||
@@ -298,7 +321,7 @@ bool care_page_day_off(struct ledger_call *call)
     call->page.up = has_files ? "care" : LEDGER_TO_DESK;
     if (has_today && !has_open) {
         ledger_note(call, OUTLINE_GOOD, LT(call, MSG_CARE_CALLS_DONE), NULL);
-    } else if (own != NULL) {
+    } else if (own != NULL && !has_passed) {
         ledger_note(call, OUTLINE_INFO, own,
                     has_today || has_files ? NULL : LT(call, MSG_CARE_CALLS_ON_WEB));
     } else if (!has_today && !has_files) {

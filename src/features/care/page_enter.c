@@ -9,12 +9,13 @@
 #include "core/pages/privacy.h"
 #include "core/pages/table.h"
 #include "features/care/move_pages.h"
+#include "features/care/page_trip.h"
 #include "features/requests/jot.h"
 
-enum { DAYS_OFFERED = 4, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
+enum { DAYS_OFFERED = CARE_DAYS_OFFERED, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
 
-/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away|/moved]. The form begins with DAYS_AGO and NOTES,
- * which has a digit for each note: its option, from 1. */
+/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away|/planned|/moved]. The form begins with DAYS_AGO and
+ * NOTES, which has a digit for each note: its option, from 1. */
 struct choices {
     enum care_way way;
     int32_t days_ago;
@@ -206,15 +207,19 @@ static struct choices ask_findings(struct ledger_call *call, const struct care_c
     return chosen;
 }
 
+static const struct care_trip no_trip = {0, 0};
+
 /* The wish goes first, because nothing is taken for a resident who has moved. */
 static struct ledger_deed *make_entry(struct ledger_call *call, const struct care_case *one,
                                       const struct choices *chosen, enum care_result result,
-                                      day_number back_on, const char *then)
+                                      struct care_trip trip, const char *then)
 {
     struct jot_form jot;
+    struct care_report report = care_begin_report(one, chosen->way, result);
+    report.days_ago = chosen->days_ago;
+    report.trip = trip;
     struct ledger_deed *entry =
-        care_entry_deed_until(call, one, chosen->way, result, chosen->days_ago, back_on,
-                              sealed_of(call, one->plan, chosen), then);
+        care_report_deed(call, one, report, sealed_of(call, one->plan, chosen), then);
     if (call->is_browser && !one->may && one->is_called) {
         entry->said = care_join(call, one->label, entry->said); /* The next page may list others. */
     }
@@ -227,107 +232,97 @@ static struct ledger_deed *make_entry(struct ledger_call *call, const struct car
     return ledger_deed_join(wish, entry);
 }
 
+static bool is_offered(const struct ledger_call *call, const struct care_case *one,
+                       enum care_way way, enum care_result result)
+{
+    const struct care_standing *standing = &one->standing;
+    /* On the day of her return, "not back yet" asks for the new day. */
+    bool stays_out = standing->place != CARE_AT_HOME && standing->expected_on == 0;
+    return care_result_fits(result, way) && care_case_may_enter(call, one, way, result) &&
+           (result != CARE_HOME || standing->place == CARE_IN_HOSPITAL) &&
+           (result != CARE_ELSEWHERE || stays_out) &&
+           (result != CARE_MET || standing->place != CARE_AT_HOME) &&
+           (result != CARE_PLANNED || standing->place != CARE_IN_HOSPITAL);
+}
+
 /* Each result is a button that sends the form, so none is chosen beforehand. The usual one is the
  * main button. */
 static void put_results(struct ledger_call *call, const struct care_case *one,
                         const struct choices *chosen, const char *here)
 {
+    static const enum care_result results[] = {
+        CARE_SEEN,       CARE_MET,   CARE_NO_ANSWER, CARE_PHONED,  CARE_ELSEWHERE,
+        CARE_UNANSWERED, CARE_LATER, CARE_AWAY,      CARE_PLANNED, CARE_HOSPITAL,
+        CARE_HOME,       CARE_MOVED, CARE_OPEN,      CARE_SHUT,    CARE_UNSEEN};
     if (is_brief(call, one)) {
         ledger_heading(call, LT(call, MSG_CARE_RESULT));
     }
-    for (enum care_result result = 0; result < CARE_RESULT_COUNT; result++) {
-        bool is_in_hospital = one->standing.stay.since != 0;
-        if (!care_result_fits(result, chosen->way) || result == CARE_GOING ||
-            (result == CARE_HOME && !is_in_hospital) ||
-            (result == CARE_ELSEWHERE &&
-             (one->standing.away_on == 0 || one->standing.expected_on != 0)) ||
-            !care_case_may_enter(call, one, chosen->way, result)) {
+    for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
+        enum care_result result = results[i];
+        if (!is_offered(call, one, chosen->way, result)) {
             continue;
         }
+        bool has_page = result == CARE_AWAY || result == CARE_PLANNED || result == CARE_MOVED;
+        const char *page = has_page ? LP(call, "%s/%s", here, care_result_word(result)) : NULL;
         const char *id = LP(call, "result.%s", care_result_word(result));
-        const char *label = care_label_result(call, one, chosen->way, result);
+        const char *label = result == CARE_PLANNED
+                                ? LT(call, MSG_CARE_RESULT_PLANNED)
+                                : care_label_result(call, one, chosen->way, result);
         const char *then = call->page.up;
         if ((result == CARE_NO_ANSWER && one->standing.alert != CARE_CALM) ||
             (!one->may && (result == CARE_NO_ANSWER || result == CARE_UNANSWERED))) {
             then = care_path(call, "enter", one); /* It says what to do next. */
         }
         if (is_brief(call, one)) {
-            ledger_add(call, (struct outline_part){
-                                 .kind = OUTLINE_CHOICE,
-                                 .id = id,
-                                 .label = label,
-                                 .go = result == CARE_AWAY ? LP(call, "%s/away", here) : NULL,
-                                 .deed = result == CARE_AWAY
-                                             ? NULL
-                                             : make_entry(call, one, chosen, result, 0, then)});
-        } else if (result == CARE_AWAY || result == CARE_MOVED) {
-            ledger_add(
-                call, (struct outline_part){.kind = OUTLINE_TOOL,
-                                            .id = id,
-                                            .label = label,
-                                            .go = LP(call, "%s/%s", here, care_result_word(result)),
-                                            .submits = true,
-                                            .opens_here = true});
+            ledger_add(call,
+                       (struct outline_part){.kind = OUTLINE_CHOICE,
+                                             .id = id,
+                                             .label = label,
+                                             .go = page,
+                                             .deed = has_page ? NULL
+                                                              : make_entry(call, one, chosen,
+                                                                           result, no_trip, then)});
+        } else if (has_page) {
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                                   .id = id,
+                                                   .label = label,
+                                                   .go = page,
+                                                   .submits = true,
+                                                   .opens_here = true});
         } else {
             ledger_submit(call, id,
-                          one->standing.away_on == 0 && result == CARE_SEEN
+                          one->standing.place == CARE_AT_HOME && result == CARE_SEEN
                               ? LF(call, MSG_CARE_SAVE_AS, label)
                               : label,
-                          make_entry(call, one, chosen, result, 0, then));
+                          make_entry(call, one, chosen, result, no_trip, then));
         }
     }
 }
 
-static day_number ask_return_date(struct ledger_call *call, const char *name)
-{
-    day_number today = day_of_instant(call->now), last = today + CARE_EVERY_DAYS_MAX - DAYS_OFFERED;
-    struct date date;
-    const char *typed =
-        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
-                                                 .name = name,
-                                                 .label = LT(call, MSG_FOLLOW_BACK_WHEN),
-                                                 .hint = LT(call, MSG_FOLLOW_BACK_HINT),
-                                                 .width = 4});
-    day_number back_on = date_parse(typed, &date) ? day_of_date(date) : today;
-    if (back_on < today || back_on > last) {
-        ledger_field_error(call, name, LF(call, MSG_CARE_BACK_RANGE, care_day_words(call, last)));
-    }
-    return back_on;
-}
-
-/* At a kiosk the usual days take one tap. */
-static day_number offer_returns(struct ledger_call *call)
-{
-    static const int32_t days[] = {0, 1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 88};
-    enum { DAYS = sizeof days / sizeof days[0] };
-    struct ledger_option options[DAYS + 1] = {
-        [DAYS] = {.id = "other", .label = LT(call, MSG_CARE_OTHER_DAY)}};
-    day_number today = day_of_instant(call->now);
-    int64_t back_in = 0;
-    for (size_t i = 0; i < DAYS; i++) {
-        options[i] = (struct ledger_option){.id = LN(call, days[i]),
-                                            .label = care_day_words(call, today + days[i])};
-    }
-    const char *id =
-        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
-                                                 .name = "back",
-                                                 .label = LT(call, MSG_FOLLOW_BACK_WHEN),
-                                                 .hint = LT(call, MSG_FOLLOW_BACK_HINT),
-                                                 .options = options,
-                                                 .options_len = DAYS + 1});
-    (void)str_to_int(id, 0, CARE_EVERY_DAYS_MAX, &back_in);
-    return str_equal(id, "other") ? ask_return_date(call, "back_on") : today + (day_number)back_in;
-}
-
-static void put_return(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+/* An absence that begins on a later day is only announced. Today's result is then still owed, so
+ * the member comes back to the form. */
+static void put_absence(struct ledger_call *call, const struct care_case *one,
+                        struct choices chosen, bool is_announced)
 {
     const char *then = call->page.up;
     call->page.up = path_of(call, one, chosen);
-    day_number back_on = call->is_browser ? ask_return_date(call, "back") : offer_returns(call);
+    struct care_trip trip = care_trip_ask(call, &one->standing, is_announced);
+    if (trip.leaves_on != 0 || is_announced) {
+        ledger_submit(call, "care.save", LT(call, MSG_CARE_SAVE),
+                      trip.leaves_on != 0
+                          ? make_entry(call, one,
+                                       &(struct choices){chosen.way, 0, "000000", "", ""},
+                                       CARE_PLANNED, trip, call->page.up)
+                          : make_entry(call, one, &chosen, CARE_AWAY, trip, then));
+        return;
+    }
     chosen = ask_findings(call, one, chosen);
     ledger_submit(call, "care.save",
-                  LF(call, MSG_CARE_SAVE_AS, care_result_words(call, chosen.way, CARE_AWAY)),
-                  make_entry(call, one, &chosen, CARE_AWAY, back_on, then));
+                  LF(call, MSG_CARE_SAVE_AS,
+                     one->standing.place == CARE_IN_HOSPITAL
+                         ? LT(call, MSG_CARE_LEFT_HOSPITAL)
+                         : care_result_words(call, chosen.way, CARE_AWAY)),
+                  make_entry(call, one, &chosen, CARE_AWAY, trip, then));
 }
 
 /* A resident who has moved is on no list any more; in the file it can be taken back. */
@@ -336,15 +331,26 @@ static void put_moved(struct ledger_call *call, const struct care_case *one, str
     call->page.up = path_of(call, one, chosen);
     if (care_move_put_choice(call, one)) {
         chosen = ask_findings(call, one, chosen);
-        ledger_submit(call, "move.end", LT(call, MSG_MOVE_END),
-                      make_entry(call, one, &chosen, CARE_MOVED, 0, care_path(call, "file", one)));
+        ledger_submit(
+            call, "move.end", LT(call, MSG_MOVE_END),
+            make_entry(call, one, &chosen, CARE_MOVED, no_trip, care_path(call, "file", one)));
     }
 }
 
 static void put_situation(struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
-    const char *absence = one->may ? care_say_absence(call, &one->standing) : "";
-    if (absence[0] != '\0' && care_find_follow_ups(&one->standing, call->now) == 0) {
+    const struct care_standing *standing = &one->standing;
+    unsigned follow_ups = care_find_follow_ups(standing, call->now);
+    const char *absence =
+        one->may ? care_join(call, care_say_absence(call, standing), care_say_trip(call, standing))
+        : one->is_called ? care_say_whereabouts(call, standing)
+                         : "";
+    /* An alert says it too, and so does a question about where she is. */
+    bool is_said =
+        standing->alert != CARE_CALM ||
+        (way != CARE_BY_CURTAIN && (follow_ups & CARE_CONCERN_FAILED) == 0 &&
+         (follow_ups & (one->may ? ~(unsigned)CARE_CONCERN_UNKEPT : CARE_CONCERN_TRIP)) != 0);
+    if (absence[0] != '\0' && !is_said) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_NOTE,
                                                .tone = OUTLINE_INFO,
                                                .label = absence,
@@ -383,7 +389,8 @@ static const char *find_list(struct ledger_call *call, const struct care_case *o
                                ticket)) {
         return LP(call, LEDGER_TO_MATTER "%s", ticket);
     }
-    if (!one->may && one->owes_call && call->is_browser) {
+    if (!one->may && call->is_browser &&
+        (one->task == CARE_TASK_CALL || care_owes(call, one, CARE_BY_CALL))) {
         return LP(call, "care/off/%d", (int)one->file.person.number);
     }
     return !one->may || one->standing.alert != CARE_CALM ||
@@ -403,8 +410,9 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     call->page.up = find_list(call, one, chosen.way);
-    if (str_equal(call->args[5], "away") && !is_curtain) {
-        put_return(call, one, chosen);
+    bool is_announced = str_equal(call->args[5], "planned");
+    if ((is_announced || str_equal(call->args[5], "away")) && !is_curtain) {
+        put_absence(call, one, chosen, is_announced);
         return true;
     }
     if (str_equal(call->args[5], "moved") && one->may && care_result_fits(CARE_MOVED, chosen.way)) {
@@ -415,6 +423,7 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
     put_tabs(call, one, chosen);
     struct choices found = ask_findings(call, one, chosen);
     put_results(call, one, &found, path_of(call, one, chosen));
+    care_trip_offer(call, one, chosen.way, is_brief(call, one) ? OUTLINE_CHOICE : OUTLINE_TOOL);
     if (one->may) {
         put_more(call, one, found);
     } else if (is_brief(call, one)) {

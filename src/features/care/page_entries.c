@@ -7,7 +7,8 @@
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 
-#define ENTRY_COLUMNS "SELECT id, op, day, way, result, member, back_on, at, undone FROM care_entry"
+#define ENTRY_COLUMNS                                                                              \
+    "SELECT id, op, day, way, result, member, back_on, at, undone, says, leaves_on FROM care_entry"
 
 struct entry {
     const char *id, *by, *undone, *way, *label;
@@ -24,8 +25,12 @@ static bool read_entry(struct ledger_call *call, const struct care_case *one, st
     if (way < 0 || result < 0 || !(one->may || str_equal(query_text(row, 5), call->member->id))) {
         return false;
     }
-    const char *words = care_result_words_with(call, (enum care_way)way, (enum care_result)result,
-                                               (day_number)query_int(row, 6));
+    const char *words =
+        care_say_report(call, (struct care_report){.way = (enum care_way)way,
+                                                   .result = (enum care_result)result,
+                                                   .says = care_says_parse(query_text(row, 9)),
+                                                   .trip = {(day_number)query_int(row, 10),
+                                                            (day_number)query_int(row, 6)}});
     *out = (struct entry){
         .id = arena_strdup(call->arena, query_text(row, 0)),
         .by = arena_strdup(call->arena, query_text(row, 5)),

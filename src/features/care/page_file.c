@@ -93,6 +93,7 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
     if (!care_note_follow_up(call, one) && absence[0] != '\0') {
         ledger_note(call, OUTLINE_CAUTION, absence, NULL);
     }
+    ledger_fact(call, LT(call, MSG_CARE_RESULT_PLANNED), care_say_trip(call, &one->standing));
     ledger_fact(call, LT(call, MSG_CARE_LAST_CONTACT), care_say_last_contact(call, one));
     ledger_fact(call, LT(call, MSG_CARE_STEWARD),
                 file->steward[0] != '\0' ? ledger_member_name(call, file->steward)
@@ -108,7 +109,10 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
     for (size_t i = 0; i < one->standing.dues_len; i++) {
         const struct care_due *due = &one->standing.dues[i];
         ledger_fact(call, text_in(due->kind->name, call->lang),
-                    care_join(call, LF(call, MSG_CARE_NEXT, care_day_words(call, due->day)),
+                    care_join(call,
+                              one->standing.place == CARE_IN_HOSPITAL
+                                  ? LT(call, MSG_CARE_PAUSED_IN_HOSPITAL)
+                                  : LF(call, MSG_CARE_NEXT, care_day_words(call, due->day)),
                               consent_words(call, due->consent)));
     }
     if (!file->is_over && one->standing.dues_len == 0) {

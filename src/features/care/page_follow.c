@@ -50,6 +50,59 @@ const char *care_say_absence(struct ledger_call *call, const struct care_standin
                                   : "";
 }
 
+const char *care_say_whereabouts(struct ledger_call *call, const struct care_standing *standing)
+{
+    struct care_standing undated = *standing;
+    const struct care_trip *trip = &standing->trip;
+    undated.back_on = 0;
+    if (standing->stay.since != 0 || standing->away_on != 0) {
+        return care_say_absence(call, &undated);
+    }
+    if (standing->expected_on != 0) {
+        return LT(call, standing->is_evacuated ? MSG_CARE_WAS_EVACUATED : MSG_CARE_WAS_AWAY);
+    }
+    return trip->leaves_on != 0 && trip->leaves_on <= day_of_instant(call->now)
+               ? LF(call, MSG_CARE_TRIP_UNCONFIRMED, say_date(call, trip->leaves_on))
+               : "";
+}
+
+const char *care_say_trip(struct ledger_call *call, const struct care_standing *standing)
+{
+    const struct care_trip *trip = &standing->trip;
+    return trip->leaves_on != 0 ? LF(call, MSG_CARE_TRIP, say_date(call, trip->leaves_on),
+                                     say_date(call, trip->back_on))
+                                : "";
+}
+
+struct ledger_deed *care_confirm_trip(struct ledger_call *call, const struct care_case *one,
+                                      enum care_way way, const char *then)
+{
+    struct care_report report = care_begin_report(one, way, CARE_AWAY);
+    report.trip.back_on = one->standing.trip.back_on;
+    return care_report_deed(call, one, report, NULL, then);
+}
+
+struct ledger_deed *care_cancel_trip(struct ledger_call *call, const struct care_case *one,
+                                     enum care_way way, const char *then)
+{
+    return care_entry_deed(call, one, way, CARE_PLANNED, 0, NULL, then);
+}
+
+static const char *say_doubt(struct ledger_call *call, const struct care_standing *standing)
+{
+    return standing->doubt_on != 0 ? LF(call, MSG_CARE_DOUBT, say_date(call, standing->doubt_on))
+                                   : "";
+}
+
+static const char *ask_where(struct ledger_call *call, const struct care_standing *standing,
+                             enum msg question)
+{
+    return standing->has_watch && standing->confirm_by != 0
+               ? LF(call, MSG_CARE_CONFIRM_BY, LT(call, question),
+                    text_moment(call->arena, call->lang, standing->confirm_by, call->now))
+               : LT(call, question);
+}
+
 static const char *say_stay(struct ledger_call *call, const struct care_standing *standing)
 {
     static const enum msg signs[] = {[CARE_SIGN_SENSOR] = MSG_CARE_SIGN_SENSOR,
@@ -58,8 +111,8 @@ static const char *say_stay(struct ledger_call *call, const struct care_standing
     const struct care_stay *stay = &standing->stay;
     return care_join(
         call, care_say_absence(call, standing),
-        stay->sign == CARE_SIGN_NONE
-            ? ""
+        standing->doubt_on != 0 || stay->sign == CARE_SIGN_NONE
+            ? say_doubt(call, standing)
             : LF(call, signs[stay->sign], say_date(call, day_of_instant(stay->sign_at))));
 }
 
@@ -105,8 +158,22 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
     if ((follow_ups & CARE_CONCERN_HOSPITAL) != 0) {
         return (struct care_follow_up){
             CARE_CONCERN_HOSPITAL, LT(call, MSG_CARE_TAG_HOSPITAL), say_stay(call, standing),
-            LT(call, standing->stay.sign != CARE_SIGN_NONE ? MSG_CARE_ASK_SIGN : MSG_CARE_ASK_HOME),
+            ask_where(call, standing,
+                      standing->stay.sign != CARE_SIGN_NONE ? MSG_CARE_ASK_SIGN
+                                                            : MSG_CARE_ASK_HOME),
             (late & CARE_CONCERN_HOSPITAL) != 0};
+    }
+    if ((follow_ups & CARE_CONCERN_TRIP) != 0) {
+        return (struct care_follow_up){CARE_CONCERN_TRIP, LT(call, MSG_CARE_TAG_TRIP),
+                                       one->may ? care_say_trip(call, standing)
+                                                : care_say_whereabouts(call, standing),
+                                       LT(call, MSG_CARE_TRIP_ADVICE), false};
+    }
+    if ((follow_ups & CARE_CONCERN_RETURN) != 0 && standing->expected_on == 0) {
+        return (struct care_follow_up){
+            CARE_CONCERN_RETURN, LT(call, MSG_CARE_TAG_RETURN),
+            care_join(call, care_say_absence(call, standing), say_doubt(call, standing)),
+            ask_where(call, standing, MSG_CARE_ASK_HOME), false};
     }
     if ((follow_ups & CARE_CONCERN_RETURN) != 0) {
         return (struct care_follow_up){
@@ -147,14 +214,29 @@ void care_remark_failure(struct ledger_call *call, const struct care_case *one)
     }
 }
 
+static void put_button(struct ledger_call *call, const char *id, const char *word, enum msg label,
+                       struct ledger_deed *deed)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                           .id = LP(call, "%s.%s", id, word),
+                                           .label = LT(call, label),
+                                           .deed = deed});
+}
+
 static void put_answer(struct ledger_call *call, const struct care_case *one, const char *id,
                        enum care_result result, enum msg label)
 {
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_BUTTON,
-                         .id = LP(call, "%s.%s", id, care_result_word(result)),
-                         .label = LT(call, label),
-                         .deed = care_entry_deed(call, one, CARE_BY_CALL, result, 0, NULL, NULL)});
+    put_button(call, id, care_result_word(result), label,
+               care_entry_deed(call, one, CARE_BY_CALL, result, 0, NULL, NULL));
+}
+
+/* The form asks for the day of the return. */
+static void put_away(struct ledger_call *call, struct outline_part row, enum msg label)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                           .id = LP(call, "%s.away", row.id),
+                                           .label = LT(call, label),
+                                           .go = LP(call, "%s/0/0/away", row.go)});
 }
 
 static void put_columns(struct ledger_call *call, const struct care_case *one,
@@ -172,12 +254,19 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
     if (follow_up->concern == CARE_CONCERN_HOSPITAL) {
         put_answer(call, one, row.id, CARE_HOME, MSG_CARE_RESULT_HOME);
         put_answer(call, one, row.id, CARE_HOSPITAL, MSG_CARE_STILL_HOSPITAL);
+        put_away(call, row, MSG_CARE_LEFT_HOSPITAL);
+    } else if (follow_up->concern == CARE_CONCERN_TRIP) {
+        put_button(call, row.id, "left", MSG_CARE_TRIP_BEGUN,
+                   care_confirm_trip(call, one, CARE_BY_CALL, NULL));
+        put_button(call, row.id, "stays", MSG_CARE_TRIP_OFF,
+                   care_cancel_trip(call, one, CARE_BY_CALL, NULL));
     } else if (follow_up->concern == CARE_CONCERN_RETURN) {
         put_answer(call, one, row.id, CARE_PHONED, MSG_CARE_PHONED_HOME);
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
-                                               .id = LP(call, "%s.away", row.id),
-                                               .label = LT(call, MSG_CARE_NOT_BACK),
-                                               .go = LP(call, "%s/0/0/away", row.go)});
+        if (one->standing.expected_on != 0) {
+            put_away(call, row, MSG_CARE_NOT_BACK);
+        } else {
+            put_answer(call, one, row.id, CARE_ELSEWHERE, MSG_CARE_RESULT_ELSEWHERE);
+        }
     } else if (follow_up->concern == CARE_CONCERN_FAILED) {
         struct outline_part raise = care_alarm_make_button(call, one);
         raise.kind = OUTLINE_BUTTON;
@@ -214,7 +303,7 @@ static void put_follow_up(struct ledger_call *call, struct care_case *one,
 size_t care_put_follow_ups(struct ledger_call *call, struct care_cases cases)
 {
     size_t n = 0;
-    for (unsigned concern = CARE_CONCERN_FAILED; concern <= CARE_CONCERN_RETURN; concern *= 2) {
+    for (unsigned concern = CARE_CONCERN_FAILED; concern <= CARE_CONCERN_TRIP; concern *= 2) {
         for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
             if (!care_has_follow_up(call, one)) {
                 continue;

@@ -55,7 +55,7 @@ static bool tag_entry(struct ledger_call *call, const struct care_case *one, enu
 {
     struct query *query = db_query(call->store->db,
                                    "SELECT way, result FROM care_entry WHERE person = ?1"
-                                   " AND day = ?2 AND undone = '' AND result <> 'going'"
+                                   " AND day = ?2 AND undone = '' AND result NOT IN" CARE_INTENTIONS
                                    " ORDER BY at, turn",
                                    "si", one->file.person.id, (int64_t)day_of_instant(call->now));
     while (query_next(query)) {
@@ -102,7 +102,7 @@ static void put_due(struct ledger_call *call, struct care_case *one, enum care_w
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_BUTTON,
                              .id = LP(call, "well.%d", one->file.person.number),
-                             .label = care_result_words(call, list, well),
+                             .label = care_label_result(call, one, list, well),
                              .deed = care_entry_deed(call, one, list, well, 0, NULL, NULL),
                              .is_personal = true});
     }
@@ -280,14 +280,15 @@ static void put_filters(struct ledger_call *call, struct scope *scope)
                                options, CARE_WAY_COUNT);
 }
 
-static struct outline_part say_when(struct ledger_call *call, const struct care_due *due)
+static struct outline_part say_when(struct ledger_call *call, const struct care_case *one,
+                                    const struct care_due *due)
 {
     day_number today = day_of_instant(call->now);
     bool is_timed = due->kind->way == CARE_BY_CURTAIN || due->kind->way == CARE_BY_CALL;
     if (is_timed && due->day <= today) {
         return (struct outline_part){
             .label = LF(call, MSG_CARE_BY_HOUR,
-                        text_clock(call->arena, instant_of_day(today, due->kind->until_s)))};
+                        text_clock(call->arena, one->owed[due->kind->way].due_at))};
     }
     if (due->day < today) {
         return (struct outline_part){.label = LF(call, MSG_CARE_LATE, LN(call, today - due->day)),
@@ -301,7 +302,7 @@ static bool has_entry_today(struct ledger_call *call, const struct care_case *on
 {
     return db_int(call->store->db, 0,
                   "SELECT 1 FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3"
-                  " AND undone = '' AND result <> 'going' LIMIT 1",
+                  " AND undone = '' AND result NOT IN" CARE_INTENTIONS " LIMIT 1",
                   "sis", one->file.person.id, (int64_t)day_of_instant(call->now),
                   care_way_word(way)) != 0;
 }
@@ -323,7 +324,7 @@ static void put_task(struct ledger_call *call, struct care_case *one, enum care_
     if (way == CARE_BY_CALL && one->details != NULL) {
         how = LP(call, "%s %s", how, text_phone(call->arena, one->details->phone));
     }
-    care_table_add(call, one, row, due != NULL ? say_when(call, due) : when, how);
+    care_table_add(call, one, row, due != NULL ? say_when(call, one, due) : when, how);
     care_table_add_actions(call, one, row.id, next != NULL ? way : CARE_BY_VISIT,
                            due != NULL && due->day <= day_of_instant(call->now));
     if (list_of(way) == CARE_BY_VISIT) {
@@ -449,21 +450,26 @@ static size_t put_sought(struct ledger_call *call, struct care_cases cases, bool
             ledger_heading(call, is_alert ? LT(call, MSG_CARE_ALERTS_LINE) : care_duty_words(call));
         }
         care_case_open(call, one);
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = LP(call, "sought.%d", one->file.person.number),
-                             .label = one->label,
-                             /* A look that was left out is nobody's fault. */
-                             .line = care_join(call, one->address,
-                                               one->standing.taken_until != 0
-                                                   ? care_describe_case(call, one).taking
-                                               : is_alert ? care_steward_words(call, &one->file)
-                                                          : care_say_unkept(call, one)),
-                             .tag = care_alert_words(call, &one->standing),
-                             .tone = is_alert ? OUTLINE_WRONG : OUTLINE_CAUTION,
-                             .go = LP(call, "%s/%s", care_path(call, "enter", one),
-                                      care_way_word(is_alert ? CARE_BY_VISIT : CARE_BY_CURTAIN)),
-                             .is_personal = true});
+        ledger_add(
+            call, (struct outline_part){
+                      .kind = OUTLINE_ROW,
+                      .id = LP(call, "sought.%d", one->file.person.number),
+                      .label = one->label,
+                      /* A look that was left out is nobody's fault. */
+                      .line = care_join(call,
+                                        care_join(call, one->address,
+                                                  one->may || one->is_called || one->details != NULL
+                                                      ? care_say_whereabouts(call, &one->standing)
+                                                      : ""),
+                                        one->standing.taken_until != 0
+                                            ? care_describe_case(call, one).taking
+                                        : is_alert ? care_steward_words(call, &one->file)
+                                                   : care_say_unkept(call, one)),
+                      .tag = care_alert_words(call, &one->standing),
+                      .tone = is_alert ? OUTLINE_WRONG : OUTLINE_CAUTION,
+                      .go = LP(call, "%s/%s", care_path(call, "enter", one),
+                               care_way_word(is_alert ? CARE_BY_VISIT : CARE_BY_CURTAIN)),
+                      .is_personal = true});
     }
     return n;
 }

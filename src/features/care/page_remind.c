@@ -2,16 +2,15 @@
 #include "features/care/page.h"
 
 #include "base/str.h"
-#include "core/content/catalogue/presence.h"
 #include "core/store/internal.h"
 #include "core/store/vault.h"
 #include "features/care/alarm.h"
 #include "features/care/page_day_off.h"
 
-enum { TROUBLES_MAX = 8 };
+enum { TROUBLES_MAX = 9 };
 
 struct counts {
-    int64_t alerts, taken, unseen, failed, hospital, returns, unkept, without, lost;
+    int64_t alerts, taken, unseen, failed, hospital, returns, trips, unkept, without, lost;
     unsigned late; /* the concerns of any file that the member may see */
 };
 
@@ -22,10 +21,7 @@ struct troubles {
 
 const char *care_duty_words(struct ledger_call *call)
 {
-    const struct duty *duty =
-        presence_find(call->catalogue, catalogue_find_station(call->catalogue, call->station),
-                      call->now)
-            .phone.duty;
+    const struct duty *duty = care_find_duty(call->store, call->station, call->now);
     return duty != NULL ? LF(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
                         : LT(call, MSG_CARE_ANYBODY_GOES);
 }
@@ -43,6 +39,7 @@ static struct counts count(struct ledger_call *call, struct care_cases cases)
         n.failed += (follow_ups & CARE_CONCERN_FAILED) != 0;
         n.hospital += (follow_ups & CARE_CONCERN_HOSPITAL) != 0;
         n.returns += (follow_ups & CARE_CONCERN_RETURN) != 0;
+        n.trips += (follow_ups & CARE_CONCERN_TRIP) != 0;
         n.unkept += (follow_ups & CARE_CONCERN_UNKEPT) != 0;
         n.without += (concerns & CARE_CONCERN_NO_STEWARD) != 0;
         n.lost += (concerns & CARE_CONCERN_LOST_KIND) != 0;
@@ -82,7 +79,7 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
         (struct outline_part){.id = "care.unseen",
                               .tone = OUTLINE_CAUTION,
                               .icon = "window",
-                              .line = care_duty_words(call)});
+                              .line = n.unseen > 0 ? care_duty_words(call) : NULL});
     add(call, &list, n.hospital, MSG_CARE_HOSPITAL_N,
         (struct outline_part){.id = "care.hospital",
                               .tone = is_unanswered ? OUTLINE_CAUTION : OUTLINE_INFO,
@@ -90,6 +87,8 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
                               .line = is_unanswered ? LT(call, MSG_CARE_HOSPITAL_LATE) : NULL});
     add(call, &list, n.returns, MSG_CARE_RETURN_N,
         (struct outline_part){.id = "care.returns", .tone = OUTLINE_CAUTION, .icon = "home"});
+    add(call, &list, n.trips, MSG_CARE_TRIP_N,
+        (struct outline_part){.id = "care.trips", .tone = OUTLINE_CAUTION, .icon = "calendar"});
     add(call, &list, n.unkept, MSG_CARE_UNKEPT_N,
         (struct outline_part){.id = "care.unkept", .tone = OUTLINE_CAUTION, .icon = "visit"});
     return list;

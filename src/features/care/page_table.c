@@ -32,7 +32,8 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
     bool is_contact = false;
     struct query *query = db_query(
         call->store->db,
-        "SELECT op, day, way, result, back_on FROM care_entry WHERE person = ?1 AND undone = ''"
+        "SELECT op, day, way, result, back_on, says, leaves_on FROM care_entry"
+        " WHERE person = ?1 AND undone = ''"
         " AND result <> 'going' AND day >= ?2 ORDER BY day DESC, at DESC, turn DESC LIMIT 100",
         "si", one->file.person.id, (int64_t)day_of_instant(call->now) - CARE_REACH_DAYS);
     while (query_next(query)) {
@@ -45,10 +46,14 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
         const char *day = care_day_words(call, (day_number)query_int(query, 1));
         const char *notes = shorten(call, care_read_notes(call, query_int(query, 0)));
         if (value.label == NULL) {
-            value.label =
-                care_join(call, day,
-                          care_result_words_with(call, (enum care_way)way, (enum care_result)result,
-                                                 (day_number)query_int(query, 4)));
+            value.label = care_join(
+                call, day,
+                care_say_report(call,
+                                (struct care_report){.way = (enum care_way)way,
+                                                     .result = (enum care_result)result,
+                                                     .says = care_says_parse(query_text(query, 5)),
+                                                     .trip = {(day_number)query_int(query, 6),
+                                                              (day_number)query_int(query, 4)}}));
             value.line = notes;
             is_contact = care_result_is_contact(result);
         } else if (notes[0] != '\0') {
@@ -114,7 +119,7 @@ void care_table_add_actions(struct ledger_call *call, const struct care_case *on
             ledger_add(call, (struct outline_part){
                                  .kind = OUTLINE_BUTTON,
                                  .id = LP(call, "%s.%s", id, care_result_word(usual[i])),
-                                 .label = care_result_words(call, way, usual[i]),
+                                 .label = care_label_result(call, one, way, usual[i]),
                                  .deed = care_entry_deed(call, one, way, usual[i], 0, NULL, NULL)});
         }
     }

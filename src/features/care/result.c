@@ -36,6 +36,7 @@ bool care_result_fits(enum care_result result, enum care_way way)
     case CARE_AWAY:
     case CARE_HOSPITAL:
     case CARE_HOME:
+    case CARE_PLANNED:
         return way != CARE_BY_CURTAIN;
     case CARE_REACHED:
     case CARE_UNREACHED:
@@ -46,14 +47,8 @@ bool care_result_fits(enum care_result result, enum care_way way)
     }
 }
 
-bool care_result_tells_register(int result)
-{
-    return result == CARE_SEEN || result == CARE_HOME || result == CARE_HOSPITAL ||
-           result == CARE_MOVED;
-}
-
 bool care_result_is_contact(int result)
 {
     return result == CARE_SEEN || result == CARE_PHONED || result == CARE_REACHED ||
-           result == CARE_ELSEWHERE || result == CARE_EVACUATED;
+           result == CARE_ELSEWHERE || result == CARE_EVACUATED || result == CARE_MET;
 }

@@ -21,7 +21,9 @@
     X(UNREACHED, "unreached")   /* in an emergency response */                                     \
     X(ELSEWHERE, "elsewhere")   /* 联系上了，还在外面: a contact that ends no absence */  \
     X(EVACUATED, "evacuated")   /* 已转移: a contact, and an absence until the response ends */ \
-    X(GOING, "going")           /* 我去: the member takes the case */
+    X(GOING, "going")           /* 我去: the member takes the case */                            \
+    X(PLANNED, "planned")       /* 要出门: an absence is announced or called off; no news */    \
+    X(MET, "met")               /* 见到了，还在外面: a button that enters `seen` */
 #define CARE_RESULT_ENUM(name, word) CARE_##name,
 enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
 #undef CARE_RESULT_ENUM
@@ -31,13 +33,12 @@ const char *care_result_word(enum care_result result);
 int care_result_parse(const char *word);
 /* Whether that can come of going about it in this way. */
 bool care_result_fits(enum care_result result, enum care_way way);
-/* Whether it sets the resident's state in the register; and the same results as a list in SQL. */
-bool care_result_tells_register(int result);
-#define CARE_REGISTER_RESULTS "('seen', 'home', 'hospital', 'moved')"
 /* Whether somebody has seen or heard the resident; and the same results as a list in SQL. */
 bool care_result_is_contact(int result);
 #define CARE_CONTACT_WORDS "'seen', 'phoned', 'reached', 'elsewhere', 'evacuated'"
 #define CARE_CONTACT_RESULTS "(" CARE_CONTACT_WORDS ")"
+/* The entries that are neither a check nor an attempt at one. */
+#define CARE_INTENTIONS "('going', 'planned')"
 /* A contact, or word of where she is. */
 #define CARE_NEWS_RESULTS "(" CARE_CONTACT_WORDS ", 'away', 'hospital')"
 /* The contacts that the list of an emergency response records. */

@@ -57,7 +57,7 @@ static bool find_entry(struct ledger_call *call, const struct care_case *residen
     struct query *query = db_query(
         call->store->db,
         "SELECT result FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3 AND undone = ''"
-        " AND result <> 'going' ORDER BY at, turn",
+        " AND result NOT IN" CARE_INTENTIONS " ORDER BY at, turn",
         "sis", resident->file.person.id, (int64_t)day_of_instant(call->now),
         care_way_word(stop->way));
     while (query_next(query)) {
@@ -96,9 +96,7 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
     if (standing->alert != CARE_CALM) {
         /* A visit settles whatever else is due. */
         add(call, list, resident,
-            (struct care_stop){.state = CARE_STOP_ALERT,
-                               .way = CARE_BY_VISIT,
-                               .what = care_describe_case(call, resident).causes});
+            (struct care_stop){.state = CARE_STOP_ALERT, .way = CARE_BY_VISIT});
         return;
     }
     bool has_visit = add_follow_up(call, list, resident);
@@ -107,13 +105,14 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
         struct care_stop stop = {.state = CARE_STOP_DONE, .way = way};
         bool has_hour = way == CARE_BY_CURTAIN || way == CARE_BY_CALL;
         if (due == NULL || (has_visit && !has_hour) ||
-            !(care_owes(call, resident, way) || (way == CARE_BY_CURTAIN && standing->is_unseen))) {
+            !(care_owes(call, resident, way) ||
+              (way == CARE_BY_CALL && resident->task == CARE_TASK_CALL) ||
+              (way == CARE_BY_CURTAIN && standing->is_unseen))) {
             continue;
         }
         if (due->day <= day_of_instant(call->now)) {
             stop.state = has_hour ? CARE_STOP_TIMED : CARE_STOP_DUE;
-            stop.due_at = has_hour ? instant_of_day(day_of_instant(call->now), due->kind->until_s)
-                                   : instant_of_day(due->day, 0);
+            stop.due_at = has_hour ? resident->owed[way].due_at : instant_of_day(due->day, 0);
             stop.what = text_in(due->kind->name, call->lang);
             add(call, list, resident, stop);
         } else if (find_entry(call, resident, &stop)) {
@@ -125,9 +124,8 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
 static void add_station(struct ledger_call *call, struct candidates *list)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
-    bool is_on_duty =
-        care_is_on_duty(call->catalogue, call->station, call->member->id, call->now) &&
-        care_may_be_steward(call->member, call->station);
+    bool is_on_duty = care_is_on_duty(call->catalogue, call->station, call->member->id, call->now);
+    bool is_officer = care_may_be_steward(call->member, call->station);
     bool has_taken =
         db_int(
             call->store->db, 0,
@@ -153,7 +151,8 @@ static void add_station(struct ledger_call *call, struct candidates *list)
         struct care_case *resident = arena_alloc(call->arena, sizeof *resident);
         *resident = care_case_of(call, file);
         if (is_near || resident->is_called ||
-            (is_on_duty &&
+            (resident->standing.is_unseen && care_owes(call, resident, CARE_BY_CURTAIN)) ||
+            (is_on_duty && is_officer &&
              (resident->standing.alert != CARE_CALM || resident->standing.is_unseen))) {
             add_stops(call, list, resident);
         }
@@ -176,15 +175,24 @@ static int compare(const void *first, const void *second)
 static void offer_results(struct ledger_call *call, const struct care_case *resident,
                           struct care_stop *stop)
 {
-    static const enum care_result usual[] = {
-        CARE_SEEN, CARE_NO_ANSWER, CARE_PHONED, CARE_UNANSWERED, CARE_AWAY, CARE_OPEN, CARE_SHUT};
+    static const enum care_result usual[] = {CARE_SEEN,   CARE_MET,       CARE_NO_ANSWER,
+                                             CARE_PHONED, CARE_ELSEWHERE, CARE_UNANSWERED,
+                                             CARE_AWAY,   CARE_OPEN,      CARE_SHUT};
+    stop->place = care_find_shown_place(&resident->standing);
     if (stop->state == CARE_STOP_DUE && resident->standing.stay.since != 0) {
         stop->results[0] = (struct care_offered){CARE_HOSPITAL, LT(call, MSG_CARE_STILL_HOSPITAL)};
         stop->results[1] = (struct care_offered){CARE_HOME, LT(call, MSG_CARE_RESULT_HOME)};
-        stop->results_len = 2;
+        stop->results[2] = (struct care_offered){CARE_AWAY, LT(call, MSG_CARE_LEFT_HOSPITAL)};
+        stop->results[3] = (struct care_offered){CARE_MET, LT(call, MSG_CARE_SEEN_HOSPITAL)};
+        stop->results[4] = (struct care_offered){CARE_SEEN, LT(call, MSG_CARE_SEEN_HOME)};
+        stop->results_len = 5;
+        return;
     }
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
-        if (stop->results_len < CARE_STOP_RESULTS_MAX && care_result_fits(usual[i], stop->way) &&
+        bool needs_absence = usual[i] == CARE_MET || usual[i] == CARE_ELSEWHERE;
+        if (stop->results_len < CARE_STOP_RESULTS_MAX &&
+            (!needs_absence || resident->standing.place != CARE_AT_HOME) &&
+            care_result_fits(usual[i], stop->way) &&
             care_case_may_enter(call, resident, stop->way, usual[i])) {
             stop->results[stop->results_len++] = (struct care_offered){
                 usual[i], care_label_result(call, resident, stop->way, usual[i])};
@@ -212,6 +220,7 @@ static struct care_stop open_stop(const struct ledger_asker *asker,
     stop.door = resident->door;
     stop.phone = resident->details != NULL ? resident->details->phone : "";
     struct care_case_words words = care_describe_case(&call, resident);
+    stop.what = stop.state == CARE_STOP_ALERT ? words.causes : stop.what;
     stop.advice = stop.state == CARE_STOP_ALERT ? words.advice
                   : stop.advice != NULL         ? stop.advice
                                                 : "";
@@ -269,7 +278,19 @@ struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
     json_t *sealed = entry->words[0] == '\0' ? NULL
                                              : json_pack("{s{ssss}ss}", "notes", "zh", "", "en", "",
                                                          "words", entry->words);
-    return care_entry_deed(&call, &resident, entry->way, entry->result,
-                           day_of_instant(asker->now) - day_of_instant(entry->at), sealed,
-                           LEDGER_TO_DESK);
+    /* The entry says what its button said, even if her record has changed while it waited. */
+    struct care_report report = {
+        .way = entry->way,
+        .result = entry->result,
+        .says =
+            entry->place >= 0 || entry->result == CARE_MET
+                ? care_find_says(entry->result,
+                                 entry->place >= 0 ? (enum care_place)entry->place : CARE_IS_AWAY)
+                : CARE_SAYS_BY_RESULT,
+        .days_ago = day_of_instant(asker->now) - day_of_instant(entry->at)};
+    bool is_news = care_result_is_contact((int)entry->result) ||
+                   care_find_told_state((int)entry->result, report.says) >= 0;
+    report.noted_at =
+        is_news && report.says != CARE_SAYS_BY_RESULT && entry->at < asker->now ? entry->at : 0;
+    return care_report_deed(&call, &resident, report, sealed, LEDGER_TO_DESK);
 }

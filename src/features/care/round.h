@@ -15,7 +15,7 @@ enum care_stop_state {
     CARE_STOP_DONE, /* It has an entry of today. */
 };
 
-enum { CARE_STOP_RESULTS_MAX = 4 };
+enum { CARE_STOP_RESULTS_MAX = 6 };
 
 /* One thing to do for one resident. The texts are in the asker's language, and "" if unknown. */
 struct care_stop {
@@ -29,8 +29,9 @@ struct care_stop {
     const char *what;          /* the alert, the kind of care, or what came of it */
     enum care_stop_state state;
     enum care_way way;
-    instant due_at; /* TIMED: the hour; DUE: the start of the day */
-    bool is_well;   /* DONE: the resident was seen or heard, or the curtain was open */
+    enum care_place place; /* for which the results are worded */
+    instant due_at;        /* TIMED: the hour; DUE: the start of the day */
+    bool is_well;          /* DONE: the resident was seen or heard, or the curtain was open */
     /* The usual results that the member may enter. The ledger's page has the others. */
     struct care_offered {
         enum care_result result;
@@ -56,6 +57,7 @@ struct care_round_entry {
     const char *person, *words;
     enum care_way way;
     enum care_result result;
+    int place;  /* that of the stop; -1: the page is of an earlier release */
     instant at; /* when it was noted, which may be long before it arrives */
 };
 /* The op that enters this; its rule judges the right. NULL: the resident is unknown, or the station

@@ -82,8 +82,10 @@ static void count_register(struct store *store, struct tally *tally, const struc
     }
     tally->rests_until = 0;
     if (person->state == PERSON_IN_HOSPITAL) {
-        care_tally_count(tally,
-                         &(struct entry){day, CARE_BY_VISIT, CARE_HOSPITAL, person->state_at, 0});
+        care_tally_count(tally, &(struct entry){.day = day,
+                                                .way = CARE_BY_VISIT,
+                                                .result = CARE_HOSPITAL,
+                                                .at = person->state_at});
     }
 }
 
@@ -96,19 +98,37 @@ static day_number find_last_day(struct store *store, instant now)
                                                    : INT32_MAX;
 }
 
-/* What came before the last visit that found them has no bearing. Without a recent one, a failed
- * visit or a stay in hospital must not be forgotten merely because it is old. */
+/* A visit that says nothing of her whereabouts may have been made during an absence. Returns the
+ * day from which the entries must be read to know that. */
+static int64_t find_absence_start(struct store *store, const char *person, int64_t seen_on)
+{
+    return db_int(store->db, seen_on,
+                  "SELECT coalesce(min(day), ?2) FROM care_entry WHERE person = ?1"
+                  " AND result IN('away', 'evacuated', 'hospital') AND day <= ?2 AND day >= ?3"
+                  " AND undone = '' AND (back_on >= ?2 OR day >= ?4)",
+                  "siii", person, seen_on, seen_on - CARE_REACH_DAYS,
+                  seen_on - CARE_EVACUATED_DAYS);
+}
+
+/* What came before the last visit that found them at home has no bearing. Without a recent one, a
+ * failed visit or a stay in hospital must not be forgotten merely because it is old. */
 static int64_t find_first_day(struct store *store, const struct person *person, day_number today,
                               day_number last)
 {
     day_number reach = today - CARE_REACH_DAYS;
-    int64_t seen_on =
-        db_int(store->db, 0,
-               "SELECT day FROM care_entry WHERE person = ?1 AND day > ?2 AND day <= ?3"
-               " AND way = 'visit' AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
-               "sii", person->id, (int64_t)reach, (int64_t)last);
-    if (seen_on != 0) {
-        return seen_on;
+    struct query *visit =
+        db_query(store->db,
+                 "SELECT day, says FROM care_entry WHERE person = ?1 AND day > ?2 AND day <= ?3"
+                 " AND way = 'visit' AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
+                 "sii", person->id, (int64_t)reach, (int64_t)last);
+    if (query_next(visit)) {
+        int64_t seen_on = query_int(visit, 0);
+        bool is_home =
+            care_find_told_state(CARE_SEEN, care_says_parse(query_text(visit, 1))) == PERSON_HERE;
+        query_end(visit);
+        if (is_home || person->state != PERSON_IN_HOSPITAL) {
+            return is_home ? seen_on : find_absence_start(store, person->id, seen_on);
+        }
     }
     if (person->state == PERSON_IN_HOSPITAL) {
         reach = least(reach, day_of_instant(person->state_at));
@@ -116,14 +136,18 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
     return least(reach, care_find_last_contact(store, person->id));
 }
 
+#define ENTRY_COLUMNS                                                                              \
+    "SELECT day, way, result, at, back_on, op, member, turn, says, leaves_on FROM care_entry"
+/* An announced absence outlasts the visits before it begins. */
 #define ENTRIES                                                                                    \
-    "SELECT day, way, result, at, back_on, op, member, turn FROM care_entry"                       \
-    " WHERE person = ?1 AND day >= ?2 AND day <= ?3 AND undone = ''"
+    ENTRY_COLUMNS                                                                                  \
+    " WHERE person = ?1 AND day >= ?2 AND day <= ?3 AND undone = '' UNION ALL " ENTRY_COLUMNS      \
+    " WHERE person = ?1 AND result = 'planned' AND day < ?2 AND undone = ''"
 /* A kiosk cannot make an entry of its op `reach`, so it reads the op until the hub sends one. */
 #define UNSENT_CHECKS                                                                              \
     " UNION ALL SELECT (judged_at + 28800) / 86400, 'call',"                                       \
     " coalesce(body ->> 'exact', replace(body ->> 'word', 'moved', 'reached')),"                   \
-    " judged_at, 0, n, body ->> 'by', turn FROM op"                                                \
+    " judged_at, 0, n, body ->> 'by', turn, coalesce(body ->> 'says', ''), 0 FROM op"              \
     " WHERE acked = 0 AND kind = 'reach' AND code = 'accepted' AND body ->> 'ref' = ?1"
 #define IN_ORDER " ORDER BY day, at, turn"
 
@@ -131,7 +155,7 @@ static void note_latest(struct care_standing *out, const struct entry *entry, co
 {
     instant day_end = instant_of_day(entry->day + 1, 0) - 1;
     if (entry->way == CARE_BY_CURTAIN || entry->result == CARE_GOING ||
-        entry->result == CARE_LATER) {
+        entry->result == CARE_LATER || entry->result == CARE_PLANNED) {
         return;
     }
     out->latest = (struct care_latest){entry->at < day_end ? entry->at : day_end, entry->way,
@@ -139,6 +163,17 @@ static void note_latest(struct care_standing *out, const struct entry *entry, co
     str_copy(out->latest.member, sizeof out->latest.member, member);
     if (entry->result == CARE_REACHED || care_result_needs_exact((int)entry->result)) {
         out->checked_at = out->latest.at;
+    }
+}
+
+static void note_taking(struct store *store, struct tally *tally, int result, const char *member)
+{
+    struct member staff; /* A building head's knock is not the result of a taking. */
+    if (result == CARE_GOING) {
+        str_copy(tally->taker, sizeof tally->taker, member);
+    } else if (result == CARE_NO_ANSWER && tally->taken_at != 0 &&
+               member_find(store, member, &staff)) {
+        tally->taken_at = 0;
     }
 }
 
@@ -155,23 +190,23 @@ static void read_entries(struct store *store, const struct person *person, insta
         day_number day = (day_number)query_int(query, 0);
         int way = care_way_parse(query_text(query, 1));
         int result = care_result_parse(query_text(query, 2));
-        if (result == CARE_GOING) {
-            str_copy(tally->taker, sizeof tally->taker, query_text(query, 6));
-        }
-        struct member staff; /* A building head's knock is not the result of a taking. */
-        if (result == CARE_NO_ANSWER && tally->taken_at != 0 &&
-            member_find(store, query_text(query, 6), &staff)) {
-            tally->taken_at = 0;
-        }
+        note_taking(store, tally, result, query_text(query, 6));
         bool is_later =
             query_int(query, 3) >= person->state_at && day >= day_of_instant(person->state_at);
+        bool is_unsent = !is_hub(store) && query_int(query, 5) != 0;
+        enum care_says says = care_says_parse(query_text(query, 8));
         /* The register has heard of this stay, and says that it is over. A merge can lose its end.
          */
-        if (result == CARE_HOSPITAL && person->state == PERSON_HERE && is_later &&
-            query_int(query, 3) > person->state_at && (is_hub(store) || query_int(query, 5) == 0)) {
-            result = CARE_HOME;
+        if (care_find_told_state(result, says) == PERSON_IN_HOSPITAL &&
+            person->state == PERSON_HERE && is_later && query_int(query, 3) > person->state_at &&
+            !is_unsent) {
+            result = result == CARE_HOSPITAL ? CARE_HOME
+                     : result == CARE_SEEN   ? result
+                                             : CARE_PHONED;
+            says = says == CARE_SAYS_BY_RESULT ? says : CARE_SAYS_HOME;
         }
-        if (care_result_tells_register(result)) {
+        int told = care_find_told_state(result, says);
+        if (told >= 0) {
             is_register_due = is_register_due && query_int(query, 3) != person->state_at &&
                               !(is_later && by_entries == person->state);
         }
@@ -179,15 +214,20 @@ static void read_entries(struct store *store, const struct person *person, insta
             count_register(store, tally, person, by_entries);
             is_register_due = false;
         }
-        by_entries = result == CARE_SEEN || result == CARE_HOME ? PERSON_HERE
-                     : result == CARE_HOSPITAL                  ? PERSON_IN_HOSPITAL
-                     : result == CARE_MOVED                     ? PERSON_MOVED
-                                                                : by_entries;
+        by_entries = told >= 0 ? (enum person_state)told : by_entries;
         if (way >= 0 && result >= 0) { /* else a later release's */
-            struct entry entry = {day, (enum care_way)way, (enum care_result)result,
-                                  query_int(query, 3), (day_number)query_int(query, 4)};
+            struct entry entry = {day,
+                                  (enum care_way)way,
+                                  (enum care_result)result,
+                                  query_int(query, 3),
+                                  (day_number)query_int(query, 4),
+                                  says,
+                                  (day_number)query_int(query, 9)};
             care_tally_count(tally, &entry);
             note_latest(tally->out, &entry, query_text(query, 6));
+        }
+        if (told == PERSON_IN_HOSPITAL) {
+            tally->is_stay_unsent = is_unsent;
         }
     }
     if (is_register_due) {
@@ -204,9 +244,6 @@ static bool is_missed(const struct care_due *due, instant now)
  * A contact on an earlier day is no such news, even if it was noted later. */
 static instant find_silence(struct store *store, const struct care_file *file)
 {
-    if (file->person.state != PERSON_HERE) {
-        return 0;
-    }
     return db_int(store->db, 0,
                   "SELECT s.at FROM care_silence s WHERE s.person = ?1 AND s.at >= ?2"
                   " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.person = ?1"
@@ -242,6 +279,9 @@ static struct care_stay find_stay(struct store *store, const struct tally *tally
 {
     const struct person *person = &tally->file->person;
     struct care_stay stay = tally->stay;
+    if (tally->is_stay_unsent && person->state != PERSON_IN_HOSPITAL) {
+        return stay;
+    }
     if (person->state != PERSON_IN_HOSPITAL || (stay.since == 0 && !is_hub(store))) {
         return (struct care_stay){.since = 0};
     }
@@ -303,18 +343,36 @@ static instant find_watch_start(const struct tally *tally, const struct care_pla
     return midnight + (can_wait ? second : 0);
 }
 
-static void find_absence(const struct tally *tally, day_number today)
+/* Sets where she is, and what staff must confirm about that. */
+static void find_whereabouts(struct store *store, struct tally *tally, day_number today)
 {
     struct care_standing *out = tally->out;
-    if (tally->away_on == 0 || today > tally->rests_until) {
-        return;
+    out->stay = tally->stay = find_stay(store, tally);
+    if (out->stay.since == 0 && tally->away_on != 0 && today <= tally->rests_until) {
+        out->is_evacuated = tally->is_evacuated;
+        out->expected_on = today >= tally->rests_until - 1 ? tally->rests_until - 1 : 0;
+        out->away_on = today < tally->rests_until ? tally->away_on : 0;
+        out->back_on = today < tally->rests_until ? tally->back_on : 0;
     }
-    out->is_evacuated = tally->is_evacuated;
-    out->expected_on =
-        out->stay.since == 0 && today >= tally->rests_until - 1 ? tally->rests_until - 1 : 0;
-    if (today < tally->rests_until) {
-        out->away_on = tally->away_on;
-        out->back_on = tally->back_on;
+    out->place = out->stay.since != 0 ? CARE_IN_HOSPITAL
+                 : out->away_on == 0  ? CARE_AT_HOME
+                 : out->is_evacuated  ? CARE_IS_EVACUATED
+                                      : CARE_IS_AWAY;
+    out->doubt_on = tally->doubt_on = out->place != CARE_AT_HOME ? tally->doubt_on : 0;
+    out->confirm_by = care_tally_find_limit(tally);
+    out->has_watch =
+        care_due_by(out, CARE_BY_CALL) != NULL || care_due_by(out, CARE_BY_CURTAIN) != NULL;
+    if (today <= tally->trip.back_on) {
+        out->trip = tally->trip;
+    }
+}
+
+/* In hospital nothing is listed and nothing is missed. The steward is asked about it instead. */
+static void put_off_dues(struct care_standing *out, day_number today)
+{
+    for (size_t i = 0; i < out->dues_len; i++) {
+        struct care_due *due = &out->dues[i];
+        due->day = later_of(due->day, out->place == CARE_IN_HOSPITAL ? today + 1 : due->since);
     }
 }
 
@@ -334,23 +392,25 @@ static void stand_under(struct store *store, const struct care_file *stored,
     if (plan == NULL && !lacks_sign) {
         tally.stay = begin_stay(day_of_instant(file->person.state_at), file->person.state_at);
         out->stay = find_stay(store, &tally);
+        out->place = out->stay.since != 0 ? CARE_IN_HOSPITAL : CARE_AT_HOME;
         return;
     }
     read_entries(store, &file->person, now, find_last_day(store, now), &tally);
-    for (size_t i = 0; i < out->dues_len; i++) {
-        out->dues[i].day = later_of(out->dues[i].day, out->dues[i].since);
-    }
-    /* During a stay in hospital nothing is missed. The steward is asked about it instead. */
-    out->stay = find_stay(store, &tally);
-    bool is_home = out->stay.since == 0;
+    find_whereabouts(store, &tally, day_of_instant(now));
+    put_off_dues(out, day_of_instant(now));
+    bool is_home = out->place != CARE_IN_HOSPITAL || out->doubt_on != 0;
+    bool is_unconfirmed = out->has_watch && out->confirm_by != 0 && now >= out->confirm_by;
     const struct care_due *curtain = is_home ? care_due_by(out, CARE_BY_CURTAIN) : NULL;
     const struct care_due *call = is_home ? care_due_by(out, CARE_BY_CALL) : NULL;
     out->rings_at = is_home ? tally.rings_at : 0;
-    out->watched_from = lacks_sign && tally.rests_until != 0 ? find_watch_start(&tally, plan) : 0;
+    lacks_sign = lacks_sign && care_needs_signs(out, now);
+    out->watched_from = lacks_sign && tally.rests_until != 0 && out->doubt_on == 0
+                            ? find_watch_start(&tally, plan)
+                            : 0;
     const bool holds[CARE_ALERT_COUNT] = {
         [CARE_STILL_SHUT] = tally.shut >= SHUT_LOOKS,
         [CARE_NO_REPLY] = tally.has_no_reply,
-        [CARE_NOT_CALLED] = is_missed(call, now) && !tally.has_no_reply,
+        [CARE_NOT_CALLED] = (is_missed(call, now) || is_unconfirmed) && !tally.has_no_reply,
         [CARE_NO_SIGN] = lacks_sign && now >= out->watched_from,
         [CARE_NOT_REACHED] = out->rings_at != 0 && now >= out->rings_at};
     for (enum care_alert cause = CARE_ALERT_COUNT - 1; cause != CARE_CALM; cause--) {
@@ -364,7 +424,6 @@ static void stand_under(struct store *store, const struct care_file *stored,
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
     out->failed_on = is_home ? tally.failed_on : 0;
     out->unkept_on = find_unkept(&tally, day_of_instant(now));
-    find_absence(&tally, day_of_instant(now));
 }
 
 void care_stand(struct store *store, const struct care_file *file, instant now,

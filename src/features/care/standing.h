@@ -5,7 +5,7 @@
 #define FEATURES_CARE_STANDING_H
 
 #include "features/care/file.h"
-#include "features/care/result.h"
+#include "features/care/whereabouts.h"
 
 /* SQL: the latest time of which the care_entry e tells. A contact that is noted late was over when
  * its day ended in Beijing, but an absence still holds when it is noted. */
@@ -45,6 +45,9 @@ struct care_stay {
     instant sign_at;
 };
 
+/* A stay in hospital must be confirmed this many days after the last word of it, by this hour. */
+enum { CARE_STAY_DAYS = 7, CARE_CONFIRM_BY_S = 16 * HOUR_S };
+
 /* An evacuation pauses care for at most this long, even if nobody ends the response. */
 enum { CARE_EVACUATED_DAYS = 7 };
 
@@ -80,11 +83,23 @@ struct care_standing {
      * during a known absence does not count. */
     day_number failed_on;
     day_number unkept_on; /* when a check was due that has been left undone for too long, or 0 */
+    /* Where she is by the latest statement. The next fields have the details. */
+    enum care_place place;
     struct care_stay stay;
     day_number away_on, back_on; /* 0: the resident is not away; the return is not known */
     bool is_evacuated;           /* That is why she is or was away. */
     day_number expected_on; /* She was due back today or yesterday, and there is no news; or 0. */
-    instant watched_from;   /* when her silent sensors count again after an absence, or 0 */
+    /* The day of a contact during the absence whose author did not know of the absence, or 0. */
+    day_number doubt_on;
+    /* By when such a doubt must be settled, or a stay in hospital confirmed; or 0. After that her
+     * silent sensors count again, and with `has_watch` she has the alert CARE_NOT_CALLED. */
+    instant confirm_by;
+    bool has_watch; /* She has calls or a curtain watch. */
+    /* An announced absence that nobody has confirmed yet. It pauses nothing. */
+    struct care_trip {
+        day_number leaves_on, back_on; /* 0: there is none */
+    } trip;
+    instant watched_from; /* when her silent sensors count again after an absence, or 0 */
     struct care_latest latest;
     instant checked_at; /* the last of CARE_CHECK_RESULTS, or 0 */
 };
@@ -93,6 +108,21 @@ struct care_standing {
 static inline bool care_is_pressing(const struct care_standing *standing)
 {
     return standing->alert != CARE_CALM || standing->rings_at != 0;
+}
+
+/* The place from which a page's buttons start. On the day after she was due back they still ask
+ * whether she is home. */
+static inline enum care_place care_find_shown_place(const struct care_standing *standing)
+{
+    return standing->place == CARE_AT_HOME && standing->expected_on != 0 ? CARE_IS_AWAY
+                                                                         : standing->place;
+}
+
+/* Whether her silent sensors are noted. In hospital they are only while the stay is in question. */
+static inline bool care_needs_signs(const struct care_standing *standing, instant now)
+{
+    return standing->place != CARE_IN_HOSPITAL || standing->doubt_on != 0 ||
+           (standing->confirm_by != 0 && now >= standing->confirm_by);
 }
 
 void care_stand(struct store *store, const struct care_file *file, instant now,

@@ -1,6 +1,6 @@
 #include "features/care/tally.h"
 
-enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7 };
+enum { LATER_DAYS = 3, AWAY_DAYS = 3 };
 
 /* The first day on which care goes on. Nobody knows the hour of a return, so its day is free. */
 static day_number end_of_absence(const struct entry *entry)
@@ -40,7 +40,7 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     case CARE_AWAY:
         return later_of(back, end_of_absence(entry));
     case CARE_HOSPITAL:
-        return later_of(back, entry->day + HOSPITAL_DAYS);
+        return later_of(back, entry->day + CARE_STAY_DAYS);
     case CARE_MOVED: /* until a terminal hears it of the register */
         return entry->day + CARE_REACH_DAYS;
     case CARE_OPEN:
@@ -76,7 +76,7 @@ static bool is_in_watch(const struct care_standing *standing, const struct entry
 static bool is_excused(const struct tally *tally, const struct entry *entry)
 {
     bool must_answer = tally->is_evacuated && tally->stay.since == 0 && entry->way == CARE_BY_CALL;
-    return is_absent(tally, entry->day) && !must_answer;
+    return is_absent(tally, entry->day) && !must_answer && tally->doubt_on == 0;
 }
 
 static void count_failure(struct tally *tally, const struct entry *entry)
@@ -92,14 +92,16 @@ static void count_news(struct tally *tally, const struct entry *entry)
     struct tally next = {.out = tally->out,
                          .file = tally->file,
                          .seen_on = tally->seen_on,
+                         .trip = tally->trip,
+                         .is_stay_unsent = tally->is_stay_unsent,
                          .silent_at = tally->silent_at};
     if (entry->result == CARE_SEEN) {
         next.seen_on = entry->day;
     } else if (entry->result == CARE_PHONED) {
-        next.stay = tally->stay;
+        next.stay = entry->says == CARE_SAYS_HOME ? next.stay : tally->stay;
         count_sign(&next.stay, CARE_SIGN_PHONE, entry->at);
     } else if (entry->result == CARE_AWAY) {
-        next.stay = tally->stay;
+        next.stay = entry->says == CARE_SAYS_AWAY ? next.stay : tally->stay;
         next.rests_until = end_of_absence(entry);
         next.away_on =
             entry->day < tally->rests_until && tally->away_on != 0 ? tally->away_on : entry->day;
@@ -108,7 +110,7 @@ static void count_news(struct tally *tally, const struct entry *entry)
         bool goes_on = tally->stay.since != 0 && entry->at > tally->file->person.state_at;
         next.stay = begin_stay(entry->day, entry->at);
         next.stay.since = goes_on ? tally->stay.since : entry->day;
-        next.rests_until = entry->day + HOSPITAL_DAYS;
+        next.rests_until = entry->day + CARE_STAY_DAYS;
     }
     *tally = next;
 }
@@ -118,18 +120,41 @@ static bool is_after(const struct entry *entry, instant at)
     return at != 0 && entry->at >= at && entry->day >= day_of_instant(at);
 }
 
+instant care_tally_find_limit(const struct tally *tally)
+{
+    const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
+    if (tally->doubt_on != 0) { /* If she is at home, her next call is missed by then. */
+        return instant_of_day(tally->doubt_on + 1,
+                              call != NULL ? least(call->kind->until_s, CARE_CONFIRM_BY_S)
+                                           : CARE_CONFIRM_BY_S);
+    }
+    /* Nobody was asked before the file was opened here, or before the watch began. */
+    day_number first = day_of_instant(tally->file->opened_at);
+    const struct care_due *watch = call != NULL ? call : care_due_by(tally->out, CARE_BY_CURTAIN);
+    first = watch != NULL ? later_of(first, watch->since) : first;
+    return tally->stay.since == 0
+               ? 0
+               : instant_of_day(later_of(tally->stay.told_on + CARE_STAY_DAYS, first + 1),
+                                CARE_CONFIRM_BY_S);
+}
+
 /* A door that stayed shut on a routine visit before the alert says little. */
 bool care_tally_has_knock(const struct tally *tally)
 {
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
     const struct entry *knock = &tally->knock;
-    return tally->is_knock_in_alert || is_after(knock, call != NULL ? missed_at(call) : 0) ||
+    instant limit = care_tally_find_limit(tally);
+    return tally->is_knock_in_alert ||
+           is_after(knock, limit != 0     ? limit
+                           : call != NULL ? missed_at(call)
+                                          : 0) ||
            is_after(knock, tally->silent_at) || is_after(knock, tally->rings_at);
 }
 
 static void count_entry(struct tally *tally, const struct entry *entry)
 {
-    bool is_resting = entry->day < tally->rests_until;
+    /* Earlier releases listed her call again after a week in hospital, and took it for an alert. */
+    bool is_resting = entry->says != CARE_SAYS_BY_RESULT || entry->day < tally->rests_until;
     for (size_t i = 0; i < tally->out->dues_len; i++) {
         tally->out->dues[i].day = next_due(tally, &tally->out->dues[i], entry);
     }
@@ -177,7 +202,7 @@ static void count_entry(struct tally *tally, const struct entry *entry)
     }
 }
 
-void care_tally_count(struct tally *tally, const struct entry *entry)
+static void count_result(struct tally *tally, const struct entry *entry)
 {
     const struct tally before = *tally;
     struct entry step = *entry;
@@ -199,5 +224,60 @@ void care_tally_count(struct tally *tally, const struct entry *entry)
         tally->away_on = before.away_on;
         tally->back_on = before.back_on;
         tally->is_evacuated = before.is_evacuated;
+    }
+}
+
+/* The contact ends her case, and the absence goes on. */
+static void count_contact_in_absence(struct tally *tally, const struct entry *entry)
+{
+    const struct tally before = *tally;
+    count_result(tally, entry);
+    tally->stay = before.stay;
+    tally->rests_until = before.rests_until;
+    tally->away_on = before.away_on;
+    tally->back_on = before.back_on;
+    tally->is_evacuated = before.is_evacuated;
+    tally->doubt_on = entry->says == CARE_SAYS_NOTHING ? entry->day : 0;
+    for (size_t i = 0; i < tally->out->dues_len; i++) {
+        tally->out->dues[i].day = later_of(tally->out->dues[i].day, before.rests_until);
+    }
+}
+
+/* Word of where she is settles an announced absence once that has begun. */
+static bool settles_trip(const struct tally *tally, const struct entry *entry)
+{
+    bool is_absence = entry->result == CARE_AWAY || entry->result == CARE_HOSPITAL;
+    return (is_absence && entry->day >= tally->trip.leaves_on) ||
+           (entry->result == CARE_AWAY && entry->back_on >= tally->trip.back_on);
+}
+
+void care_tally_count(struct tally *tally, const struct entry *entry)
+{
+    bool is_contact = care_result_is_contact((int)entry->result);
+    bool is_discharge = entry->says == CARE_SAYS_HOME && tally->stay.since != 0;
+    bool leaves_place = entry->says == CARE_SAYS_NOTHING || entry->says == CARE_SAYS_STILL_OUT ||
+                        entry->says == CARE_SAYS_HOSPITAL;
+    if (entry->result == CARE_PLANNED) {
+        tally->trip = (struct care_trip){entry->leaves_on, entry->back_on};
+        return;
+    }
+    if (settles_trip(tally, entry)) {
+        tally->trip = (struct care_trip){0, 0};
+    }
+    if (is_contact && leaves_place && is_absent(tally, entry->day)) {
+        count_contact_in_absence(tally, entry);
+    } else {
+        count_result(tally, entry);
+    }
+    if (is_contact && entry->says == CARE_SAYS_HOSPITAL) {
+        struct entry stay = *entry;
+        stay.result = CARE_HOSPITAL;
+        count_entry(tally, &stay);
+    }
+    /* The curtains that fell into a stay in hospital were not missed. */
+    for (size_t i = 0; is_discharge && i < tally->out->dues_len; i++) {
+        struct care_due *due = &tally->out->dues[i];
+        due->day =
+            due->kind->way == CARE_BY_CURTAIN ? later_of(due->day, entry->day + 1) : due->day;
     }
 }

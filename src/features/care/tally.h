@@ -12,12 +12,16 @@ struct entry {
     enum care_result result;
     instant at;
     day_number back_on; /* 0: not known */
+    enum care_says says;
+    day_number leaves_on;
 };
 
 struct tally {
     struct care_standing *out;
     const struct care_file *file;
-    day_number failed_on, away_on, back_on;
+    day_number failed_on, away_on, back_on, doubt_on;
+    struct care_trip trip;
+    bool is_stay_unsent; /* This kiosk has recorded the stay, and the hub has not answered yet. */
     struct care_stay stay;
     unsigned spent; /* a bit for each way in which the visit cannot be put off any more */
     day_number seen_on, looked_on, unseen_on, rests_until;
@@ -60,6 +64,8 @@ static inline instant missed_at(const struct care_due *due)
 }
 
 void care_tally_count(struct tally *tally, const struct entry *entry);
+/* See `confirm_by` in struct care_standing. */
+instant care_tally_find_limit(const struct tally *tally);
 /* Whether the last unanswered door belongs to the alert. */
 bool care_tally_has_knock(const struct tally *tally);
 

@@ -35,39 +35,93 @@ bool care_is_day_off(const struct catalogue *catalogue, const char *station, ins
 }
 
 /* A duty at the station comes before one by phone. */
-static bool find_duty_at(struct store *store, const struct station *station, instant at,
-                         struct member *out)
+static const struct duty *find_duty_at(struct store *store, const struct station *station,
+                                       instant at, struct member *out)
 {
     struct present_duty duties[PRESENCE_DUTIES_MAX];
-    size_t n = presence_list_duties(store_catalogue_locked(store), station, at, duties);
+    size_t n = station != NULL
+                   ? presence_list_duties(store_catalogue_locked(store), station, at, duties)
+                   : 0;
     for (int is_there = 1; is_there >= 0; is_there--) {
         for (const struct present_duty *one = duties; one < duties + n; one++) {
             if (one->is_at_station == (is_there != 0) && one->is_certain && !one->duty->is_vacant &&
                 member_find(store, one->duty->member, out) && out->is_active &&
                 care_works_at(out, station->id)) {
-                return true;
+                return one->duty;
             }
         }
     }
-    return false;
+    return NULL;
 }
 
-/* A call that is overdue stays with the member who was on duty when it fell due. */
-static bool find_duty(struct store *store, const char *station, instant due_at, instant now,
-                      struct member *out)
+const struct duty *care_find_duty(struct store *store, const char *station, instant now)
+{
+    struct member member;
+    return find_duty_at(store, catalogue_find_station(store_catalogue_locked(store), station), now,
+                        &member);
+}
+
+/* The time for which one member is on duty, within the hours for the calls. */
+struct shift {
+    char member[CONTENT_ID_SIZE];
+    instant until;
+};
+
+/* Replaces the shift with the next one. Begin with `until` at the start of the calling hours. */
+static bool find_next_shift(struct store *store, const char *station, instant due_at,
+                            struct shift *shift)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct care_plan *plan = catalogue_find_care(catalogue, station);
     const struct station *found = catalogue_find_station(catalogue, station);
+    struct member member;
+    instant at = shift->until;
     if (plan == NULL || !plan->has_duty_calls) {
         return false;
     }
-    instant at = find_calling_start(due_at);
-    at = now >= due_at ? due_at - 1 : now > at ? now : at;
-    while (at < due_at && !find_duty_at(store, found, at, out)) {
+    while (at < due_at && find_duty_at(store, found, at, &member) == NULL) {
         at = presence_find_edge(catalogue, found, at);
     }
-    return at < due_at;
+    if (at >= due_at) {
+        return false;
+    }
+    str_copy(shift->member, sizeof shift->member, member.id);
+    do {
+        at = presence_find_edge(catalogue, found, at);
+    } while (at < due_at && find_duty_at(store, found, at, &member) != NULL &&
+             str_equal(member.id, shift->member));
+    shift->until = at < due_at ? at : due_at;
+    return true;
+}
+
+/* A call that is overdue stays with the member who was on duty when it fell due. */
+static bool give_to_duty(struct store *store, const char *station, instant now,
+                         struct care_owed *owed)
+{
+    struct shift shift = {.until = find_calling_start(owed->due_at)};
+    while (find_next_shift(store, station, owed->due_at, &shift)) {
+        if (shift.until > now || shift.until == owed->due_at) {
+            str_copy(owed->member, sizeof owed->member, shift.member);
+            owed->as = CARE_AS_ON_DUTY;
+            owed->due_at = shift.until;
+            return true;
+        }
+        owed->is_passed_on = true;
+    }
+    return false;
+}
+
+/* A member may have made a call in her duty's last minutes, and record it afterwards. */
+static bool has_had_shift(struct store *store, const char *station, const char *member,
+                          instant due_at, instant now)
+{
+    struct shift shift = {.until = find_calling_start(due_at)};
+    while (find_next_shift(store, station, due_at, &shift) && shift.until <= now) {
+        if (str_equal(shift.member, member)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* A steward who was the chosen caller passes the calls on with the file. */
@@ -92,24 +146,49 @@ static bool find_chosen(struct store *store, const struct care_file *file, struc
            care_may(out, file);
 }
 
+static void give_look_to_duty(struct store *store, const char *station, instant now,
+                              struct care_owed *owed)
+{
+    const struct duty *duty = care_find_duty(store, station, now);
+    if (duty != NULL) {
+        str_copy(owed->member, sizeof owed->member, duty->member);
+        owed->as = CARE_AS_ON_DUTY;
+    }
+}
+
 struct care_owed care_find_owed(struct store *store, const struct care_file *file,
                                 const struct care_kind *kind, day_number day, instant now)
 {
     struct care_owed owed = {.as = CARE_AS_STEWARD};
     struct member member;
-    if (kind->way == CARE_BY_CALL) {
+    const char *station = file->person.station;
+    str_copy(owed.member, sizeof owed.member, file->steward);
+    if (kind->way == CARE_BY_CALL || kind->way == CARE_BY_CURTAIN) {
         owed.due_at = instant_of_day(day, kind->until_s);
-        owed.is_day_off =
-            care_is_day_off(store_catalogue_locked(store), file->person.station, owed.due_at);
     }
-    if (owed.is_day_off && is_hub(store)) {
-        owed.as = find_duty(store, file->person.station, owed.due_at, now, &member)
-                      ? CARE_AS_ON_DUTY
-                  : find_chosen(store, file, &member) ? CARE_AS_CHOSEN
-                                                      : CARE_AS_STEWARD;
+    owed.is_day_off = kind->way == CARE_BY_CALL &&
+                      care_is_day_off(store_catalogue_locked(store), station, owed.due_at);
+    if (owed.is_day_off && is_hub(store) && !give_to_duty(store, station, now, &owed) &&
+        find_chosen(store, file, &member)) {
+        str_copy(owed.member, sizeof owed.member, member.id);
+        owed.as = CARE_AS_CHOSEN;
     }
-    str_copy(owed.member, sizeof owed.member,
-             owed.as == CARE_AS_STEWARD ? file->steward : member.id);
+    return owed;
+}
+
+struct care_owed care_find_owed_today(struct store *store, const struct care_file *file,
+                                      const struct care_standing *standing, enum care_way way,
+                                      instant now)
+{
+    const struct care_due *due = care_due_by(standing, way);
+    struct care_owed owed = {.as = CARE_AS_STEWARD};
+    str_copy(owed.member, sizeof owed.member, file->steward);
+    if (due != NULL) {
+        owed = care_find_owed(store, file, due->kind, day_of_instant(now), now);
+    }
+    if (way == CARE_BY_CURTAIN && standing->is_unseen) {
+        give_look_to_duty(store, file->person.station, now, &owed);
+    }
     return owed;
 }
 
@@ -201,5 +280,10 @@ enum care_task care_find_task(struct store *store, const struct member *member,
         return CARE_TASK_NONE;
     }
     struct care_owed owed = care_find_owed(store, file, call->kind, today, now);
-    return str_equal(owed.member, member->id) ? CARE_TASK_CALL : CARE_TASK_NONE;
+    return str_equal(owed.member, member->id) ||
+                   (owed.is_passed_on &&
+                    has_had_shift(store, station, member->id,
+                                  instant_of_day(today, call->kind->until_s), now))
+               ? CARE_TASK_CALL
+               : CARE_TASK_NONE;
 }

@@ -9,14 +9,22 @@ enum care_owed_as { CARE_AS_STEWARD, CARE_AS_CHOSEN, CARE_AS_ON_DUTY };
 struct care_owed {
     char member[CONTENT_ID_SIZE]; /* "": the file has no steward */
     enum care_owed_as as;
-    instant due_at; /* of a call; else 0 */
-    bool is_day_off;
+    instant due_at;  /* of a call or a curtain, or the end of her duty if that is sooner; else 0 */
+    bool is_day_off; /* of a call */
+    bool is_passed_on; /* A colleague owed the call earlier in the day, and her duty is over. */
 };
 /* Who owes this kind of care on that day. That is the steward, except for the call of a day off.
  * Such a call is owed by the member who is on duty now or next before it is due, if the station
  * has chosen that, and otherwise by the chosen caller. An offline kiosk knows only the steward. */
 struct care_owed care_find_owed(struct store *store, const struct care_file *file,
                                 const struct care_kind *kind, day_number day, instant now);
+/* Who owes today's care of this way. A curtain that nobody has looked at in time is owed by the
+ * member who is on duty now. */
+struct care_owed care_find_owed_today(struct store *store, const struct care_file *file,
+                                      const struct care_standing *standing, enum care_way way,
+                                      instant now);
+/* The rota's duty whose member owes the station's overdue curtains now, or NULL. */
+const struct duty *care_find_duty(struct store *store, const char *station, instant now);
 /* Whether it is a public holiday, or the desk is shut from the morning until then. A duty on the
  * rota does not make a working day. Where the calls follow the rota, an open weekend is off too. */
 bool care_is_day_off(const struct catalogue *catalogue, const char *station, instant due_at);
@@ -39,7 +47,7 @@ enum care_task {
     CARE_TASK_NONE,
     CARE_TASK_ALERT, /* She has taken the alert, or is being rung about it. */
     CARE_TASK_DOOR,  /* She has taken a building rep's report or a whistle, and has no news yet. */
-    CARE_TASK_CALL,  /* She owes today's call, or has made it. */
+    CARE_TASK_CALL,  /* She owes today's call, or owed it while she was on duty. */
 };
 enum care_task care_find_task(struct store *store, const struct member *member,
                               const struct care_file *file, const struct care_standing *standing,

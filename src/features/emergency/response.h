@@ -11,7 +11,8 @@
  * `said_at` gives its time.
  *
  * With `exact`, which is the entry's result, the entry is the only record. The table response_word
- * keeps a `reach` only if an earlier release made it, or if the hub has no file for it. */
+ * keeps a `reach` only if an earlier release made it, or if the hub has no file for it.
+ * `says` is what the entry says about where she is (features/care/whereabouts.h). */
 #ifndef FEATURES_EMERGENCY_RESPONSE_H
 #define FEATURES_EMERGENCY_RESPONSE_H
 

@@ -287,12 +287,13 @@ void response_list_show(struct ledger_call *call)
 }
 
 static void put_check(struct ledger_call *call, const struct ward *ward, const char *id,
-                      enum care_result result, enum msg label)
+                      enum care_result result, enum care_place shown, enum msg label)
 {
     bool is_so = str_equal(ward->said.word, id);
-    json_t *body = json_pack("{ss ss ss si ss}", "station", call->station, "ref", ward->person->id,
-                             "word", result == CARE_REACHED ? "reached" : id, "case", 1, "exact",
-                             care_result_word(result));
+    json_t *body =
+        json_pack("{ss ss ss si ss ss}", "station", call->station, "ref", ward->person->id, "word",
+                  result == CARE_REACHED ? "reached" : id, "case", 1, "exact",
+                  care_result_word(result), "says", care_says_word(care_find_says(result, shown)));
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_CHOICE,
                                      .id = LP(call, "ward.%s", id),
@@ -329,15 +330,18 @@ bool response_list_show_one(struct ledger_call *call)
                                                 person->building, call->arena),
                           people_door_words(&details, call->lang, call->arena)));
     care_put_phones(call, &one);
-    if (one.standing.away_on != 0) {
-        put_check(call, &ward, "reached", CARE_ELSEWHERE, MSG_CARE_RESULT_ELSEWHERE);
-        put_check(call, &ward, "home", CARE_REACHED, MSG_CARE_PHONED_HOME);
+    enum care_place place = one.standing.place;
+    bool is_in_hospital = place == CARE_IN_HOSPITAL;
+    if (place != CARE_AT_HOME) {
+        put_check(call, &ward, "reached", CARE_ELSEWHERE, place,
+                  is_in_hospital ? MSG_CARE_REACHED_HOSPITAL : MSG_CARE_RESULT_ELSEWHERE);
+        put_check(call, &ward, "home", CARE_REACHED, place, MSG_CARE_PHONED_HOME);
     } else {
-        put_check(call, &ward, "reached", CARE_REACHED, MSG_RESPONSE_WORD_REACHED);
+        put_check(call, &ward, "reached", CARE_REACHED, place, MSG_RESPONSE_WORD_REACHED);
     }
-
-    put_check(call, &ward, "unreached", CARE_UNREACHED, MSG_RESPONSE_WORD_UNREACHED);
-    put_check(call, &ward, "moved", CARE_EVACUATED, MSG_RESPONSE_WORD_MOVED);
+    put_check(call, &ward, "unreached", CARE_UNREACHED, place, MSG_RESPONSE_WORD_UNREACHED);
+    put_check(call, &ward, "moved", CARE_EVACUATED, place,
+              is_in_hospital ? MSG_CARE_EVACUATED_AFTER_HOSPITAL : MSG_RESPONSE_WORD_MOVED);
     if (ward.said.word[0] != '\0') {
         care_put_entries(call, &one, 1, false);
     }

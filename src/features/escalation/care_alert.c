@@ -21,6 +21,9 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
     if (standing.watched_from > now && (next_at <= now || standing.watched_from < next_at)) {
         next_at = standing.watched_from;
     }
+    if (standing.confirm_by > now && (next_at <= now || standing.confirm_by < next_at)) {
+        next_at = standing.confirm_by;
+    }
     if (next_at > now) {
         due_set(store, CARE_ALERT_DUE, person, next_at);
     }

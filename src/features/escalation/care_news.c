@@ -2,9 +2,12 @@
 
 #include <jansson.h>
 
+#include "core/content/catalogue/presence.h"
 #include "core/i18n/text.h"
+#include "core/store/internal.h"
 #include "features/care/task.h"
 #include "features/emergency/response.h"
+#include "features/escalation/care_alert.h"
 #include "features/escalation/news.h"
 #include "features/notifications/notification.h"
 
@@ -16,59 +19,136 @@ static void count_for(json_t *counts, const char *member)
                         json_integer(json_integer_value(json_object_get(counts, member)) + 1));
 }
 
-void care_news_send_calls(const struct message_context *context, instant due_at)
+/* On a day off the reminder comes three hours before the member's calls are due. It waits for the
+ * end of the quiet hours, but always leaves one hour. On a working day staff see their list, so it
+ * comes only in the last half hour. */
+static instant find_reminder_time(const struct message_context *context, instant due_at,
+                                  bool is_day_off)
 {
+    instant at = escalation_after_quiet(context->settings, due_at - 3 * (instant)HOUR_S);
+    return !is_day_off ? due_at - HOUR_S / 2 : at < due_at - HOUR_S ? at : due_at - HOUR_S;
+}
+
+/* Reading every file is costly. The calls of a day off can change hands, so they are read hourly
+ * and whenever a duty begins or ends. */
+static bool may_need_reminder(const struct message_context *context, instant due_at, instant since)
+{
+    enum { EARLIEST_S = 6 * HOUR_S };
+    const struct station *station = catalogue_find_station(context->catalogue, context->station);
+    instant now = context->now, at = find_reminder_time(context, due_at, true);
+    if (now >= due_at || now >= due_at - HOUR_S / 2) {
+        return now < due_at;
+    }
+    return (now >= at || second_of_instant(now) >= EARLIEST_S) &&
+           care_is_day_off(context->catalogue, context->station, due_at) &&
+           ((since < at && now >= at) || since / HOUR_S != now / HOUR_S ||
+            presence_find_edge(context->catalogue, station, since) <= now);
+}
+
+void care_news_send_calls(const struct message_context *context, instant due_at, instant since)
+{
+    if (!may_need_reminder(context, due_at, since)) {
+        return;
+    }
     struct arena *arena = context->arena;
     struct care_files files = care_files_of(context->store, context->station, false, arena);
     day_number today = day_of_instant(context->now);
-    json_t *counts = json_object(), *count = NULL;
+    json_t *counts = json_object(), *times = json_object(), *count = NULL;
     const char *member = NULL;
+    bool is_passed_on = false;
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         struct care_standing standing;
         care_stand(context->store, file, context->now, &standing);
         const struct care_kind *kind = care_find_call(&standing, today, context->now);
-        if (kind != NULL && standing.alert == CARE_CALM &&
-            instant_of_day(today, kind->until_s) == due_at) {
-            struct care_owed owed = care_find_owed(context->store, file, kind, today, context->now);
+        if (kind == NULL || standing.alert != CARE_CALM ||
+            instant_of_day(today, kind->until_s) != due_at) {
+            continue;
+        }
+        struct care_owed owed = care_find_owed(context->store, file, kind, today, context->now);
+        if (owed.is_passed_on ||
+            context->now >= find_reminder_time(context, owed.due_at, owed.is_day_off)) {
             count_for(counts, owed.member);
+            json_object_set_new(times, owed.member, json_integer(owed.due_at));
+            is_passed_on = owed.is_passed_on;
         }
     }
     json_object_foreach(counts, member, count)
     {
-        news_send_to_member(context, "calls", due_at, member,
-                            text_fmt(arena, context->settings->lang, MSG_CARE_CALLS_TODAY,
-                                     text_number(arena, json_integer_value(count)),
-                                     text_clock(arena, due_at)));
+        instant at = json_integer_value(json_object_get(times, member));
+        const char *line =
+            text_fmt(arena, context->settings->lang,
+                     is_passed_on ? MSG_CARE_CALLS_PASSED : MSG_CARE_CALLS_TODAY,
+                     text_number(arena, json_integer_value(count)), text_clock(arena, at));
+        news_send_to_member(context, "calls", at, member, line);
     }
+    json_decref(times);
     json_decref(counts);
 }
 
-/* Evacuees get a message of their own, because a response may end after the day's question. */
-static void send_returns(const struct message_context *context, bool only_evacuees)
+/* Each question is a message of its own, which goes out once for the day that it is about. A
+ * response may end after the day's other questions. */
+enum question { ASK_RETURN, ASK_EVACUEE, ASK_DOUBT, ASK_HOSPITAL, ASK_TRIP, QUESTIONS };
+static const struct {
+    const char *name;
+    enum msg words;
+} questions[QUESTIONS] = {{"returns", MSG_CARE_RETURN_N},
+                          {"evacuees", MSG_CARE_RETURN_N},
+                          {"doubts", MSG_CARE_DOUBT_N},
+                          {"stays", MSG_CARE_HOSPITAL_N},
+                          {"trips", MSG_CARE_TRIP_N}};
+
+/* The day for which the steward is asked this, or 0. */
+static day_number find_question_day(const struct care_standing *standing, enum question question)
 {
-    enum { YESTERDAY = 1, EVACUEES = 2, GROUPS = 4 };
+    switch (question) {
+    case ASK_RETURN:
+    case ASK_EVACUEE:
+        return standing->is_evacuated == (question == ASK_EVACUEE) ? standing->expected_on : 0;
+    case ASK_DOUBT:
+        return standing->doubt_on;
+    case ASK_HOSPITAL:
+        return standing->place == CARE_IN_HOSPITAL && standing->doubt_on == 0
+                   ? day_of_instant(standing->confirm_by)
+                   : 0;
+    default:
+        return standing->place != CARE_IN_HOSPITAL ? standing->trip.leaves_on : 0;
+    }
+}
+
+static void send_questions(const struct message_context *context, bool only_evacuees)
+{
+    enum { DAYS = 2, GROUPS = DAYS * QUESTIONS }; /* for today, and for yesterday */
     struct arena *arena = context->arena;
     struct care_files files = care_files_of(context->store, context->station, false, arena);
     day_number today = day_of_instant(context->now);
-    json_t *counts[GROUPS] = {json_object(), json_object(), json_object(), json_object()};
-    json_t *count = NULL;
+    json_t *counts[GROUPS], *count = NULL;
     const char *member = NULL;
+    for (int group = 0; group < GROUPS; group++) {
+        counts[group] = json_object();
+    }
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         struct care_standing standing;
         care_stand(context->store, file, context->now, &standing);
-        if (standing.expected_on != 0 && standing.alert == CARE_CALM &&
-            (standing.is_evacuated || !only_evacuees)) {
-            int group = (standing.expected_on != today ? YESTERDAY : 0) +
-                        (standing.is_evacuated ? EVACUEES : 0);
-            count_for(counts[group], file->steward);
+        for (int group = 0; standing.alert == CARE_CALM && group < GROUPS; group++) {
+            enum question question = (enum question)(group / DAYS);
+            if (find_question_day(&standing, question) == today - group % DAYS &&
+                (question == ASK_EVACUEE || !only_evacuees)) {
+                count_for(counts[group], file->steward);
+            }
+        }
+        /* A stay that an earlier release recorded has no timer yet. */
+        if (standing.has_watch && standing.confirm_by > context->now &&
+            day_of_instant(standing.confirm_by) == today) {
+            due_set(context->store, CARE_ALERT_DUE, file->person.id, context->now);
         }
     }
     for (int group = 0; group < GROUPS; group++) {
         json_object_foreach(counts[group], member, count)
         {
-            news_send_to_member(context, group >= EVACUEES ? "evacuees" : "returns",
-                                instant_of_day(today - group % EVACUEES, 0), member,
-                                text_fmt(arena, context->settings->lang, MSG_CARE_RETURN_N,
+            news_send_to_member(context, questions[group / DAYS].name,
+                                instant_of_day(today - group % DAYS, 0), member,
+                                text_fmt(arena, context->settings->lang,
+                                         questions[group / DAYS].words,
                                          text_number(arena, json_integer_value(count))));
         }
         json_decref(counts[group]);
@@ -81,7 +161,7 @@ void care_news_send_returns(struct store *store, const char *station, instant no
     struct message_context context = message_begin(store, &arena, station, now);
     if (second_of_instant(now) >= ASK_FROM_S &&
         escalation_after_quiet(context.settings, now) <= now) {
-        send_returns(&context, false);
+        send_questions(&context, false);
     }
     arena_fini(&arena);
 }
@@ -106,7 +186,7 @@ void care_news_send_response(struct store *store, const char *station, instant n
     }
     /* Their care resumes after midnight, so this question cannot wait for tomorrow's. */
     if (second_of_instant(now) >= ASK_FROM_S) {
-        send_returns(&context, true);
+        send_questions(&context, true);
     }
     arena_fini(&arena);
 }

@@ -72,23 +72,11 @@ static void watch_requests(const struct window *window)
 
 /* ---- daily calls ---- */
 
-/* On a day off the reminder comes three hours before the calls are due. It waits for the end of the
- * quiet hours, but always leaves one hour. On a working day staff see their list, so it comes only
- * in the last half hour. The calls can change hands, so it looks again hourly, and in that half
- * hour at every run. */
 static void remind_of_calls(const struct window *window, const char *station, instant due_at)
 {
     struct arena arena = {0};
     struct message_context context = message_begin(window->store, &arena, station, window->now);
-    instant at = escalation_after_quiet(context.settings, due_at - 3 * (instant)HOUR_S);
-    at = at < due_at - HOUR_S ? at : due_at - HOUR_S;
-    bool is_hour =
-        window->now >= at && (window->from < at || window->from / HOUR_S != window->now / HOUR_S);
-    if (window->now < due_at &&
-        (window->now >= due_at - HOUR_S / 2 ||
-         (is_hour && care_is_day_off(context.catalogue, station, due_at)))) {
-        care_news_send_calls(&context, due_at);
-    }
+    care_news_send_calls(&context, due_at, window->from);
     arena_fini(&arena);
 }
 

@@ -9,6 +9,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/pages/table.h"
 #include "core/store/internal.h"
+#include "features/care/alarm.h"
 #include "features/care/file.h"
 #include "features/emergency/alarm.h"
 #include "features/requests/jot.h"
@@ -175,6 +176,9 @@ static void put_door(struct ledger_call *call, const struct sensor_device *devic
         put_device(call, device);
     } else if (is_open && device->entry != 0) {
         ledger_fact(call, LT(call, MSG_SENSOR_PLACE), sensor_device_address(call, device));
+    }
+    if (is_open && has_person && call->keys != NULL) {
+        care_alarm_put_whereabouts(call, person.id);
     }
     if (is_open && sensor_device_is_in_doubt(device)) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_HOME_CHECK_BOTH),

@@ -515,8 +515,15 @@ static instant watch_life(struct report *report, int32_t hours)
 {
     struct care_file file;
     if (hours == 0 || !care_file_find(report->store, report->device.person, &file) ||
-        file.is_over || file.person.state != PERSON_HERE) {
+        file.is_over) {
         return 0;
+    }
+    if (file.person.state == PERSON_IN_HOSPITAL) {
+        struct care_standing standing;
+        care_stand(report->store, &file, report->now, &standing);
+        if (!care_needs_signs(&standing, report->now)) {
+            return standing.confirm_by;
+        }
     }
     instant last = later_of(find_last_sign(report->store, &file), report->device.attached_at);
     instant silent_at = find_silence(report);

@@ -10,6 +10,7 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 #include "core/store/records/promised.h"
+#include "features/care/concern.h"
 
 enum { CLOSED_SHOWN_S = 7 * DAY_S };
 
@@ -40,16 +41,18 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
     day_number today = day_of_instant(reader->now);
     care_stand(reader->store, file, reader->now, &standing);
     const struct care_due *due = care_due_by(&standing, CARE_BY_VISIT);
-    struct warden_visits visits = {.has_alert = standing.alert != CARE_CALM,
-                                   .is_away = standing.away_on != 0 && standing.expected_on == 0 &&
-                                              standing.alert == CARE_CALM,
-                                   .is_evacuated = standing.is_evacuated,
-                                   .next_on = due != NULL ? due->day : 0};
+    unsigned questions = CARE_CONCERN_HOSPITAL | CARE_CONCERN_RETURN;
+    struct warden_visits visits = {
+        .has_alert = standing.alert != CARE_CALM,
+        .place = standing.place,
+        .is_away = standing.place != CARE_AT_HOME && standing.alert == CARE_CALM &&
+                   (care_find_follow_ups(&standing, reader->now) & questions) == 0,
+        .next_on = due != NULL ? due->day : 0};
     struct query *last = db_query(
         reader->store->db,
         "SELECT id, result, at, day, member FROM care_entry WHERE person = ?1"
         " AND undone = '' AND result NOT IN('open', 'shut', 'unseen', 'unanswered', 'later',"
-        " 'unreached', 'going')"
+        " 'unreached', 'going', 'planned')"
         " ORDER BY day DESC, at DESC, turn DESC LIMIT 1",
         "s", file->person.id);
     if (query_next(last)) {

@@ -25,11 +25,12 @@ struct warden_elder warden_open_elder(const struct warden_reader *reader,
 
 struct warden_visits {
     bool has_alert, is_due;
-    bool is_away, is_evacuated; /* She is not expected at home today. */
-    day_number next_on;         /* 0: no visits are agreed */
-    instant seen_at;            /* today, by anybody, and with no unanswered door since; else 0 */
-    instant knocked_at;         /* 0 unless the last visit found the door shut */
-    bool has_only_day;          /* That visit was entered on a later day, so its hour is unknown. */
+    enum care_place place;
+    bool is_away;       /* She is not expected at home today. */
+    day_number next_on; /* 0: no visits are agreed */
+    instant seen_at;    /* today, by anybody, and with no unanswered door since; else 0 */
+    instant knocked_at; /* 0 unless the last visit found the door shut */
+    bool has_only_day;  /* That visit was entered on a later day, so its hour is unknown. */
     char own_entry[2 * OP_ID_SIZE + 1]; /* that of seen_at, if it is the warden's; else "" */
 };
 struct warden_visits warden_find_visits(const struct warden_reader *reader, const char *warden,

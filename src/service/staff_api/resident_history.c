@@ -202,7 +202,7 @@ static void gather_visits(struct gathering *gathering)
     struct query *query = db_query(store_db(gathering->call->store),
                                    "SELECT at, op, '', way, result, member, day FROM care_entry"
                                    " WHERE person = ?1 AND undone = '' AND way <> 'curtain'"
-                                   " AND result <> 'going'",
+                                   " AND result NOT IN" CARE_INTENTIONS,
                                    "s", gathering->person);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_VISIT, query);

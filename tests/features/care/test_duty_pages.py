@@ -233,7 +233,7 @@ class DutyTest(PageTest):
         self.show(browser, "duty-results")
 
     def she_makes_the_calls(self, day, gao):
-        today = expect(gao.get("/counter"), "今天 16:00 前，请给 2 位")
+        today = expect(gao.get("/counter"), "今天 13:00 前，请给 2 位")
         expect(today, "“居民的事”里没有等着办的")
         expect(day.sign_in("liu").get("/counter"), "2 位居民打电话，最晚明天")
         self.assertNotRegex(text(expect(gao.get(LEDGER + "care/off"), "王秀英")), "马桂英|宋金花")

@@ -223,6 +223,10 @@ static void test_what_is_open_goes_along(const char *result, int days, unsigned 
     MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", result));
     MUST(&s, "head", OP_CARE_MOVE, ASK);
     pass_days(&s, days);
+    if (days > CARE_STAY_DAYS) { /* A stay that nobody has confirmed is an alert. */
+        CHECK_INT(act(&s, "other", OP_RESIDENT, ACCEPT), REASON_CARE_ALERT_OPEN);
+        MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", result));
+    }
     MUST(&s, "other", OP_RESIDENT, ACCEPT);
     CHECK(care_file_find(s.hub, s.last, &file));
     care_stand(s.hub, &file, s.world.clock.wall, &standing);

@@ -23,5 +23,11 @@ add_test(NAME care_month_of_calls COMMAND ${YIZHAN_JOURNEYS}/test_care_day_off -
 yizhan_extra_tests(care_ordinary_month care_month_of_calls)
 yizhan_test(test_care_absence SOURCES test_care_absence.c stage.c LINKS store_fixture)
 yizhan_test(test_care_whereabouts SOURCES test_care_whereabouts.c stage.c LINKS store_fixture)
+yizhan_test(test_care_questions SOURCES test_care_questions.c stage.c LINKS store_fixture)
+yizhan_test(test_care_entries SOURCES test_care_entries.c stage.c LINKS store_fixture)
+add_test(NAME care_every_entry COMMAND ${YIZHAN_JOURNEYS}/test_care_entries --all
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+yizhan_extra_tests(care_every_entry)
+yizhan_long_tests(test_care_questions test_care_entries)
 yizhan_long_tests(test_care_follow test_care_absence test_care_whereabouts)
 yizhan_long_tests(test_staff_news test_care_content test_absent_staff)

@@ -18,12 +18,12 @@ static void test_nothing_is_missed_in_hospital(const char *care, bool by_registe
     } else {
         enter(&scene, "visit", "hospital");
     }
-    CHECK_STR(leap(&scene, 8, 17), "");
+    CHECK_STR(leap(&scene, 7, 15), "robot bundle, text " LIU_MOBILE);
     CHECK(is_reminded(&scene, &scene.stage.liu, "care.hospital") && !stand(&scene).is_unseen);
     tell_register(&scene, "here");
-    CHECK_STR(leap(&scene, 8, 18), "");
+    CHECK_STR(leap(&scene, 7, 18), "");
     CHECK(stand(&scene).alert == CARE_CALM && !stand(&scene).is_unseen);
-    (void)leap(&scene, 9, 17);
+    (void)leap(&scene, 8, 17);
     CHECK(stand(&scene).alert == CARE_NOT_CALLED || stand(&scene).is_unseen);
     stop(&scene);
 }

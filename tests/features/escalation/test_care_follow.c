@@ -157,7 +157,7 @@ static void test_the_steward_is_asked_about_a_hospital(bool by_register)
     }
     CHECK_STR(leap(&scene, 6, 23), "");
     CHECK(!is_reminded(&scene, liu, "care.hospital"));
-    CHECK_STR(leap(&scene, 8, 12), "");
+    CHECK_STR(leap(&scene, 8, 12), "robot bundle, text " LIU_MOBILE);
     CHECK(is_reminded(&scene, liu, "care.hospital") && !is_reminded(&scene, head, "care.hospital"));
     CHECK_STR(leap(&scene, 9, 9), TOLD);
     CHECK(is_reminded(&scene, head, "care.hospital"));

@@ -506,8 +506,33 @@ static void test_a_report_needs_no_active_kiosk(void)
     end(&stage);
 }
 
+static void test_only_her_words_end_an_absence(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    care(&stage, OP_CARE_ENTER, stage.mine,
+         json_pack("{ss ss si}", "way", "visit", "result", "hospital", "day",
+                   (int)day_of_instant(stage.home.world.clock.wall)));
+    tap(&stage, "value=\"seen\"", "result=no_answer");
+    CHECK(says(&stage.zhou, "In hospital") && count(&stage, "warden_report") == 0);
+    CHECK(says(&stage.zhou, "Seen, still in hospital") && lacks(&stage.zhou, "all is well"));
+    stage.home.world.clock.wall++;
+    tap(&stage, "value=\"met\"", "result=met");
+    CHECK(says(&stage.zhou, "Seen at") && says(&stage.zhou, "In hospital"));
+    tap(&stage, "name=\"undo\"", "");
+    post(&stage.zhou, "/building/visit", TEXT(&stage, "person=%s&result=seen", stage.mine));
+    CHECK_INT(count(&stage, "care_entry WHERE result = 'seen' AND undone = ''"), 1);
+    CHECK_INT(count(&stage, "resident WHERE state = 'in_hospital'"), 1);
+    look(&stage.zhou, "");
+    tap(&stage, "name=\"undo\"", "");
+    tap(&stage, "value=\"met\"", "result=seen");
+    CHECK(says(&stage.zhou, "Seen at") && lacks(&stage.zhou, "In hospital"));
+    end(&stage);
+}
+
 int main(void)
 {
+    test_only_her_words_end_an_absence();
     test_she_sees_her_elders_and_public_requests();
     test_a_visit_is_noted_once_and_undone();
     test_an_unanswered_door_reaches_the_steward();

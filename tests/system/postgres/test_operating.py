@@ -151,6 +151,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE alarm DROP COLUMN ticket CASCADE, DROP COLUMN is_discreet CASCADE;"
              "ALTER TABLE ladder DROP COLUMN taken_at, DROP COLUMN step;"
              "ALTER TABLE care_entry DROP COLUMN back_on CASCADE;"
+             "ALTER TABLE care_entry DROP COLUMN says, DROP COLUMN leaves_on;"
              "ALTER TABLE care_entry DROP COLUMN estate CASCADE, DROP COLUMN building CASCADE;"
              "ALTER TABLE publication DROP COLUMN author, DROP COLUMN leftovers,"
              " DROP COLUMN needs_attention;"

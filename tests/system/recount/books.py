@@ -345,7 +345,7 @@ class Books:
                 elif result in ("no_answer", "later") and entry["way"] == way:
                     may_put_off = False
             if self.people[person]["state"] == "in_hospital":
-                due = max(due, self.people[person]["since"] + 7 * DAY)
+                return False
             if way in ("visit", "patrol") and max(due, since) < today:
                 return True
         return False

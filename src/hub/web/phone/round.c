@@ -50,6 +50,7 @@ static void begin_form(struct html *html, const struct care_stop *stop, const ch
     html_hidden(html, "turn", nonce);
     html_hidden(html, "person", stop->person);
     html_hidden(html, "way", care_way_word(stop->way));
+    html_hidden(html, "place", care_place_word(stop->place));
 }
 
 /* A taking does not wait in the outbox: it would pause the calls long after it was true. */
@@ -177,6 +178,7 @@ static bool read_entry(const struct turn *turn, instant now, struct care_round_e
     }
     out->way = (enum care_way)way;
     out->result = (enum care_result)result;
+    out->place = care_place_parse(form_take_pasted(form, "place", false, turn->arena));
     out->at = now - seconds;
     return true;
 }

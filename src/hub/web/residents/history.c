@@ -99,7 +99,9 @@ static void put_dues(struct resident_page *page)
          due++) {
         int64_t late = day_of_instant(html->now) - due->day;
         const char *text =
-            late < 0 ? html_say(html, MSG_CARE_NEXT, care_day_words(&page->resident.call, due->day))
+            standing->place == CARE_IN_HOSPITAL ? html_say(html, MSG_CARE_PAUSED_IN_HOSPITAL)
+            : late < 0
+                ? html_say(html, MSG_CARE_NEXT, care_day_words(&page->resident.call, due->day))
             : late == 0 ? html_say(html, MSG_RESIDENT_DUE_TODAY)
                         : html_say(html, MSG_RESIDENT_DUE_SINCE, late);
         put_care_fact(html, text_in(due->kind->name, html->lang),

@@ -54,12 +54,15 @@ static void sign(struct turn *turn, enum op_kind kind, json_t *body)
     job->kind = is_report ? job->kind : kind;
 }
 
+/* `shown` is the place for which the page's buttons were worded. */
 static void sign_entry(struct turn *turn, const struct warden_page *page, const char *person,
-                       enum care_result result)
+                       enum care_result result, enum care_place shown)
 {
     sign(turn, OP_CARE_ENTER,
-         json_pack("{sssssssi}", "person", person, "way", care_way_word(CARE_BY_VISIT), "result",
-                   care_result_word(result), "day", (int)day_of_instant(page->reader.now)));
+         json_pack("{ss ss ss si ss}", "person", person, "way", care_way_word(CARE_BY_VISIT),
+                   "result", care_result_word(result == CARE_MET ? CARE_SEEN : result), "day",
+                   (int)day_of_instant(page->reader.now), "says",
+                   care_says_word(care_find_says(result, shown))));
 }
 
 static const char *describe(const struct turn *turn, const struct warden_page *page,
@@ -193,10 +196,12 @@ enum counter_next warden_take_visit(struct turn *turn)
              json_pack("{sssssisi}", "person", person, "op", undo, "restores", 1, "keeps", 1));
         return start_job(turn, 0);
     }
-    if (elder == NULL || (result != CARE_SEEN && result != CARE_NO_ANSWER)) {
+    if (elder == NULL || (result != CARE_SEEN && result != CARE_MET && result != CARE_NO_ANSWER)) {
         return turn_go(turn, "?why=failed");
     }
-    sign_entry(turn, page, person, (enum care_result)result);
+    int shown = care_place_parse(take(turn, "place"));
+    sign_entry(turn, page, person, (enum care_result)result,
+               shown >= 0 ? (enum care_place)shown : CARE_AT_HOME);
     if (result == CARE_NO_ANSWER &&
         warden_find_visits(&page->reader, turn->member.id, elder->file).is_away) {
         return start_job(turn, IS_AWAY);
@@ -229,7 +234,7 @@ enum counter_next warden_take_report(struct turn *turn)
         return warden_show_answers(turn, &answers, text_get(turn->lang, MSG_WARDEN_NO_FORM));
     }
     if (elder != NULL && answers.has_met) {
-        sign_entry(turn, page, answers.about, CARE_SEEN);
+        sign_entry(turn, page, answers.about, CARE_SEEN, CARE_AT_HOME);
     }
     return start_job(turn, NEEDS_REPORT);
 }

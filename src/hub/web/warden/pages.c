@@ -77,18 +77,30 @@ static void put_call(const struct turn *turn, struct html *html, const struct es
 
 /* ---- 我的楼 ---- */
 
-static struct markup markup_standing(struct html *html, const struct warden_elder *elder,
-                                     const struct warden_visits *visits)
+static const char *say_place(struct html *html, const struct warden_visits *visits)
 {
-    const char *tone = "yellow", *words = NULL;
+    switch (visits->place) {
+    case CARE_IN_HOSPITAL:
+        return html_say(html, MSG_WARDEN_HOSPITAL);
+    case CARE_IS_EVACUATED:
+        return html_say(html, MSG_WARDEN_EVACUATED);
+    case CARE_IS_AWAY:
+        return html_say(html, visits->is_away ? MSG_WARDEN_AWAY : MSG_CARE_RESULT_AWAY);
+    default:
+        return NULL;
+    }
+}
+
+static struct markup markup_standing(struct html *html, const struct warden_visits *visits)
+{
+    const char *tone = "yellow", *words = NULL, *place = say_place(html, visits);
     if (visits->seen_at != 0) {
         tone = "green";
         words = html_say(html, MSG_WARDEN_SEEN_AT, text_clock(html->arena, visits->seen_at));
-    } else if (elder->file->person.state == PERSON_IN_HOSPITAL && !visits->has_alert) {
-        words = html_say(html, MSG_WARDEN_HOSPITAL);
-    } else if (visits->is_away) {
-        tone = "muted";
-        words = html_say(html, visits->is_evacuated ? MSG_WARDEN_EVACUATED : MSG_WARDEN_AWAY);
+    } else if (visits->is_away || (visits->place == CARE_IN_HOSPITAL && !visits->has_alert)) {
+        tone = visits->place == CARE_IN_HOSPITAL ? tone : "muted";
+        words = place;
+        place = NULL;
     } else if (visits->knocked_at != 0) {
         words = html_say(html, MSG_WARDEN_KNOCKED,
                          visits->has_only_day
@@ -101,16 +113,33 @@ static struct markup markup_standing(struct html *html, const struct warden_elde
         words = html_say(html, MSG_WARDEN_NEXT,
                          text_date(html->arena, html->lang, instant_of_day(visits->next_on, 0)));
     }
-    return words == NULL ? MARKUP("")
-                         : html_format(html, "<small class=\"%s\">%s</small>", tone, words);
+    if (words == NULL) {
+        return html_some(html, "<small class=\"muted\">%s</small>", place);
+    }
+    return html_format(html, "<small class=\"%s\">%s%s</small>", tone, words,
+                       html_some(html, " · %s", place));
 }
 
-static void put_results(const struct turn *turn, struct html *html, const char *person)
+/* During an absence each button says where the elder was seen. */
+static void put_results(const struct turn *turn, struct html *html, const char *person,
+                        enum care_place place)
 {
     begin_form(turn, html, WARDEN_VISIT);
     html_hidden(html, "person", person);
-    html_button(html, (struct web_button){html_say(html, MSG_WARDEN_SEEN), "check",
-                                          "primary large full", .name = "result", .value = "seen"});
+    if (place == CARE_AT_HOME) {
+        html_button(html,
+                    (struct web_button){html_say(html, MSG_WARDEN_SEEN), "check",
+                                        "primary large full", .name = "result", .value = "seen"});
+    } else {
+        html_hidden(html, "place", care_place_word(place));
+        html_button(html, (struct web_button){
+                              html_say(html, place == CARE_IN_HOSPITAL ? MSG_CARE_SEEN_HOSPITAL
+                                                                       : MSG_CARE_RESULT_MET),
+                              .classes = "large full", .name = "result", .value = "met"});
+        html_button(html,
+                    (struct web_button){html_say(html, MSG_CARE_SEEN_HOME), .classes = "large full",
+                                        .name = "result", .value = "seen"});
+    }
     html_write(html, "<div class=\"pair\">");
     html_button(html, (struct web_button){html_say(html, MSG_WARDEN_NO_ANSWER), .classes = "large",
                                           .name = "result", .value = "no_answer"});
@@ -128,7 +157,7 @@ static void put_elder(const struct turn *turn, struct html *html, const struct w
     struct markup who = html_format(
         html, "<span class=\"grow\"><b>%s</b> <span class=\"muted\">%s %s</span>%s</span>",
         elder->name, str_equal(elder->building, page->building) ? "" : elder->building, elder->door,
-        markup_standing(html, elder, visits));
+        markup_standing(html, visits));
     html_write(html, "<li data-person=\"%s\">", person);
     if (visits->own_entry[0] != '\0') {
         html_write(html, "%s", who);
@@ -139,7 +168,7 @@ static void put_elder(const struct turn *turn, struct html *html, const struct w
     } else {
         html_write(html, "<details><summary>%s<span class=\"btn\">%s</span></summary>", who,
                    html_say(html, MSG_WARDEN_NOTE));
-        put_results(turn, html, person);
+        put_results(turn, html, person, visits->place);
         html_write(html, "</details>");
     }
     html_write(html, "</li>\n");

@@ -139,6 +139,7 @@ static void check_elder(struct view *view, const struct elder *elder)
         view->alerts++;
     } else {
         expect(view, elder, !is.must_ring, "a resident who was not reached has no alert");
+        expect(view, elder, !is.is_unconfirmed, "a stay that nobody has confirmed has no alert");
         check_follow_up(view, elder, row != NULL ? row->tag : "", sought != NULL);
     }
 }
@@ -249,6 +250,7 @@ static void hear_station(struct run *run, int station, struct needs needs)
                                    " AND topic NOT IN('chain', 'alarm', 'alarm_end')"
                                    /* The reminders of calls and returns have their own tests. */
                                    " AND substr(key, 1, 13) <> 'news/returns/'"
+                                   " AND substr(key, 1, 11) <> 'news/stays/'"
                                    " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
                                    "is", run->heard_until, station_ids[station]);
     while (query_next(query)) {

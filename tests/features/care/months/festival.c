@@ -1,6 +1,8 @@
-/* Plays 3 to 15 February 2027 with a rota, hand-overs, absences and a cold spell. The model says
- * who owes each call. She must have had a text and be able to make the call. An elder at home who
- * was not reached must ring at 16:00 sharp, as in version 0.6, and nobody else may. */
+/* Plays 3 February to 5 March 2027 with a rota of whole and half days, hand-overs, absences, a cold
+ * spell and a stay in hospital of a month. The model says who owes each call. She must have had a
+ * text and be able to make the call. An elder at home who was not reached must ring at 16:00 sharp,
+ * as in versions 0.6 and 0.7. Nobody else may, except on the day on which a stay is not confirmed.
+ */
 #include "features/care/months/festival.h"
 
 #include "features/escalation/care_scene.h"
@@ -17,7 +19,9 @@ enum {
     LAST_OFF = 14,
     LAST = 15,
     COLD = 7,
-    THAW = 9
+    THAW = 9,
+    DISCHARGE = FIRST + 30, /* 5 March */
+    FORGOTTEN = FIRST + 21  /* Nobody confirms the stay on this day. */
 };
 enum { LIU, SUN, GAO, HE, STAFF, ELDERS = 5 };
 static const char *const names[STAFF] = {"liu", "sun", "gao", "he"};
@@ -27,8 +31,10 @@ struct play {
     struct rng rng;
     struct clerk staff[STAFF];
     int64_t seed;
-    int day, steward, duty[LAST + 1];
+    int day, steward, half_days, duty[LAST + 1];
+    bool is_morning_only[LAST + 1];
     bool has_duty_calls, was_reminded[STAFF];
+    const char *patient;
     struct ward {
         const char *id;
         int free_until; /* the last day on which she needs no call */
@@ -42,10 +48,22 @@ static void expect(const struct play *play, bool holds, const char *what)
     }
 }
 
+static bool is_duty_day(const struct play *play)
+{
+    return play->has_duty_calls && play->day >= HOLIDAY && play->day <= LAST_HOLIDAY;
+}
+
+/* The member whose duty has ended at noon, or -1. */
+static int find_morning_caller(const struct play *play)
+{
+    return is_duty_day(play) && play->is_morning_only[play->day] ? play->duty[play->day] : -1;
+}
+
+/* Who owes the calls in the afternoon. */
 static int find_caller(const struct play *play)
 {
-    bool is_holiday = play->day >= HOLIDAY && play->day <= LAST_HOLIDAY;
-    return play->has_duty_calls && is_holiday ? play->duty[play->day] : play->steward;
+    return is_duty_day(play) && !play->is_morning_only[play->day] ? play->duty[play->day]
+                                                                  : play->steward;
 }
 
 static void begin(struct play *play)
@@ -61,11 +79,12 @@ static void begin(struct play *play)
                play->has_duty_calls ? "true" : "false");
     for (int day = HOLIDAY; day <= LAST_HOLIDAY; day++) {
         play->duty[day] = rng_chance(&play->rng, 250) ? SUN : GAO + day % 2;
-        buf_printf(&more,
-                   ",['duty','d%d',{'id':'d%d','station':'demo','name':'D','member':'%s',"
-                   "'phone':'" DUTY_LANDLINE
-                   "','starts':'08:30','ends':'17:30','dates':['2027-02-%02d']}]",
-                   day, day, names[play->duty[day]], day);
+        play->is_morning_only[day] = play->duty[day] >= GAO && (day + play->seed) % 2 == 0;
+        buf_printf(
+            &more,
+            ",['duty','d%d',{'id':'d%d','station':'demo','name':'D','member':'%s',"
+            "'phone':'" DUTY_LANDLINE "','starts':'08:30','ends':'%s','dates':['2027-02-%02d']}]",
+            day, day, names[play->duty[day]], play->is_morning_only[day] ? "12:00" : "17:30", day);
     }
     start_with(scene, more.data);
     buf_fini(&more);
@@ -87,6 +106,7 @@ static void begin(struct play *play)
                 NULL);
         }
     }
+    play->patient = add_elder(scene, "ring");
 }
 
 static void hand_over(struct play *play)
@@ -141,9 +161,8 @@ static void wait_calmly(struct play *play, int hour, int minutes)
     const char *routes = stage_take_routes(stage);
     expect(play, strstr(routes, "call ") == NULL, "somebody was rung before the deadline");
     for (int who = 0; who < STAFF; who++) {
-        play->was_reminded[who] =
-            hour > 12 &&
-            (play->was_reminded[who] || strstr(routes, TEXT("text 1370000000%d", who)) != NULL);
+        play->was_reminded[who] = ((hour != 9 && hour != 12 && play->was_reminded[who]) ||
+                                   strstr(routes, TEXT("text 1370000000%d", who)) != NULL);
     }
 }
 
@@ -157,7 +176,9 @@ static void make_call(struct play *play, struct ward *elder)
         struct ledger_page page =
             browse(scene, &play->staff[who], TEXT("care/enter/%s/call", elder->id));
         bool can_call = strstr(page.outline.title, MARKER) != NULL && says(page, "139 0000 5678");
-        expect(play, who == caller ? can_call : who < GAO || !can_call,
+        expect(play,
+               who == caller || who == find_morning_caller(play) ? can_call
+                                                                 : who < GAO || !can_call,
                "the wrong members see the name and the number");
         bool is_told = says(read_reminders(scene, &play->staff[who].member), "by 16:00 today");
         expect(play, play->day < HOLIDAY || play->day > LAST_OFF || is_told == (who == caller),
@@ -166,6 +187,79 @@ static void make_call(struct play *play, struct ward *elder)
     if (rng_chance(&play->rng, 800)) {
         click(scene, &play->staff[caller], "care/enter", "result.phoned");
         elder->free_until = play->day;
+    }
+}
+
+/* A duty that ends at noon has noon as its deadline. Its member can still record a call after
+ * that, and the steward is told at once of the calls that are left. */
+static void pass_noon(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    int early = find_morning_caller(play);
+    struct ward *first = NULL;
+    for (struct ward *elder = play->elders; early >= 0 && elder < play->elders + ELDERS; elder++) {
+        first = first == NULL && elder->free_until < play->day ? elder : first;
+    }
+    if (first != NULL) {
+        expect(play, play->was_reminded[early],
+               "the member on duty in the morning got no reminder");
+        expect(play, says(read_reminders(scene, &play->staff[early].member), "by 12:00 today"),
+               "a duty that ends at noon is shown another deadline");
+    }
+    wait_calmly(play, 12, 5);
+    if (first != NULL) {
+        expect(play, play->was_reminded[play->steward], "the calls were passed on silently");
+        expect(play, is_reminded(scene, &play->staff[early], "care.passed"),
+               "she is not told that her calls were passed on");
+        scene->person = first->id;
+        click(scene, &play->staff[early], "care/enter", "result.phoned");
+        first->free_until = play->day;
+        play->half_days++;
+    }
+}
+
+/* The patient's call is never listed. Every week the steward is asked, and visits her. */
+static void keep_stay(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    const struct clerk *steward = &play->staff[play->steward];
+    bool is_asked = play->day > FIRST && (play->day - FIRST) % CARE_STAY_DAYS == 0;
+    scene->person = play->patient;
+    if (play->day == FIRST) {
+        click(scene, steward, "care/enter", "result.hospital");
+    }
+    expect(play, stand(scene).dues[0].day > day_of_instant(now(scene)),
+           "a patient's call is listed");
+    expect(play, is_reminded(scene, steward, "care.hospital") == is_asked,
+           "the steward is asked about the hospital on the wrong day");
+    if (is_asked && play->day != FORGOTTEN) {
+        click(scene, steward, "care/enter", "result.met");
+    } else if (play->day == DISCHARGE) {
+        click(scene, steward, "care/enter", "result.home");
+    }
+}
+
+/* After the festival the other elders are away. */
+static void finish_stay(struct play *play)
+{
+    struct scene *scene = &play->scene;
+    for (const struct ward *elder = play->elders; elder < play->elders + ELDERS; elder++) {
+        scene->person = elder->id;
+        go_away(scene, 60);
+    }
+    for (; play->day <= DISCHARGE + 1; play->day++) {
+        wait_calmly(play, 9, 0);
+        if (play->day <= DISCHARGE) {
+            keep_stay(play);
+        }
+        bool must_ring = play->day == FORGOTTEN || play->day > DISCHARGE;
+        expect(play,
+               (strstr(leap(scene, JANUARY_31 + play->day, 16), "call ") != NULL) == must_ring,
+               must_ring ? "nobody is rung about the patient" : "staff are rung for an empty flat");
+        if (play->day == FORGOTTEN) {
+            click(scene, &play->staff[play->steward], "care/enter", "result.hospital");
+            stage_pass(&scene->stage, 1);
+        }
     }
 }
 
@@ -192,7 +286,7 @@ static bool pass_deadline(struct play *play)
     return has_missed;
 }
 
-void festival_play(int64_t seed)
+int festival_play(int64_t seed)
 {
     struct play play = {.seed = seed, .steward = LIU, .has_duty_calls = seed % 3 != 0};
     int missed = 0;
@@ -201,7 +295,9 @@ void festival_play(int64_t seed)
     for (play.day = FIRST; play.day <= LAST; play.day++) {
         wait_calmly(&play, 9, 0);
         play_morning(&play);
+        keep_stay(&play);
         wait_calmly(&play, 10, 0);
+        pass_noon(&play);
         wait_calmly(&play, 13, 0);
         if (play.day == HOLIDAY - 1 || rng_chance(&play.rng, 200)) {
             hand_over(&play);
@@ -215,5 +311,7 @@ void festival_play(int64_t seed)
         missed += pass_deadline(&play);
     }
     expect(&play, missed > 0, "no call was missed");
+    finish_stay(&play);
     stop(&play.scene);
+    return play.half_days;
 }

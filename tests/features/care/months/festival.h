@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 
-void festival_play(int64_t seed);
+/* Returns on how many days a duty ended at noon with calls still open. */
+int festival_play(int64_t seed);
 
 #endif

@@ -204,7 +204,7 @@ int main(int argc, char **argv)
         run->is_verbose = str_equal(argv[argc - 1], "--verbose");
         play(run, (int)days);
         free(run);
-        festival_play(seed);
+        met[MET_HALF_DAY] += festival_play(seed);
     }
     for (int i = 0; i < SITUATIONS; i++) {
         printf("%8" PRId64 " %s\n", met[i], words[i]);

@@ -116,7 +116,13 @@ struct expectation model_expect(const struct elder *elder, instant now)
     asked_at = story.sign_at != 0 && story.sign_at < asked_at ? story.sign_at : asked_at;
     instant waits_from = asked_at > elder->opened_at ? asked_at : elder->opened_at;
     bool must_ring = story.unreached_at != 0 && now >= story.unreached_at + 2 * (instant)HOUR_S;
+    day_number confirm_on =
+        story.told_on + WEEK > elder->since ? story.told_on + WEEK : elder->since + 1;
+    bool is_unconfirmed = story.is_in_hospital &&
+                          (elder->watch == CURTAIN || elder->watch == DAILY_CALL) &&
+                          now >= instant_of_day(confirm_on, 16 * HOUR_S);
     return (struct expectation){
+        .is_unconfirmed = is_unconfirmed,
         .failed_on = story.failed_on,
         .away_on = story.away_on,
         .absent_until = story.absent_until,
@@ -135,5 +141,5 @@ struct expectation model_expect(const struct elder *elder, instant now)
         .may_be_unkept =
             !story.is_in_hospital && (elder->watch == CURTAIN || today > story.visited_on + WEEK),
         .may_have_alert = elder->watch == DAILY_CALL || elder->watch == LIFE_SENSOR ||
-                          story.shut >= 2 || must_ring};
+                          story.shut >= 2 || must_ring || is_unconfirmed};
 }

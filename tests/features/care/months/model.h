@@ -71,7 +71,7 @@ struct expectation {
     bool is_failure_open;             /* After a merge a doubtful failure may be listed. */
     bool is_unreached, must_ring;     /* in an emergency response; for two hours */
     bool is_visit_due;                /* A knock that reached nobody leaves it so. */
-    bool is_in_hospital, has_sign, is_asked, is_answer_late;
+    bool is_in_hospital, has_sign, is_asked, is_answer_late, is_unconfirmed;
     bool is_curtain_unkept, may_be_unkept, may_have_alert;
     day_number failed_on, away_on, absent_until; /* These go on after a transfer. */
 };

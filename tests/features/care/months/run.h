@@ -30,6 +30,7 @@ enum { CHIEF = STATIONS, FIXED_STAFF, STAFF_MAX = 12, ELDERS_MAX = 48 };
     X(UNANSWERED, "such questions on a manager's list")                                            \
     X(MESSAGE, "daily messages")                                                                   \
     X(CALL, "calls")                                                                               \
+    X(HALF_DAY, "calls left when a duty ended at noon")                                            \
     X(OTHER_STATION, "changes of station")                                                         \
     X(OTHER_GRID, "changes of grid")                                                               \
     X(OTHER_ROLE, "changes of role")                                                               \
