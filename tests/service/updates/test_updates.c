@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/merge.h"
 #include "core/content/export/export.h"
 #include "core/content/load/key_forms.h"
 #include "core/content/load/menu_limits.h"
@@ -384,7 +385,7 @@ static void test_every_programme_is_one_publication(void)
     CHECK_STR(list("s1"), "");
 }
 
-static void make_station_without_groups(const char *names)
+static void begin_old_station(int edition, const char *names)
 {
     updates_fini(&updates);
     editions_fini(&editions);
@@ -392,8 +393,54 @@ static void make_station_without_groups(const char *names)
     json_decref(content);
     read_demo();
     read_editions();
-    make_old_station(LAST_WITHOUT_GROUPS, names);
+    make_old_station(edition, names);
     read_editions();
+}
+
+static const json_t *drop_days(const json_t *list)
+{
+    json_t *copy = lineage_hold(&updates.lineage, json_deep_copy(list));
+    for (size_t i = 0; i < json_array_size(copy); i++) {
+        json_object_del(json_array_get(copy, i), "weekdays");
+    }
+    return copy;
+}
+
+/* The facts and a question's days are the station's own, and so is the layout of a home screen. */
+static void compare_with_shipped(int edition, const struct descendant *one)
+{
+    const struct section *section = one->example->section;
+    for (size_t i = 0; section->kind != CONTENT_MENU && i < section->shape->len; i++) {
+        const char *key = section->shape->rules[i].key;
+        if (!editions_is_fact(&editions, section, key) &&
+            !merge_is_same(drop_days(json_object_get(one->own, key)), drop_days(json_object_get(one->shipped, key)))) {
+            check_fail("after all updates, %s/%s of edition %d differs from today's in `%s`",
+                       section->key, one->id, edition, key);
+        }
+    }
+}
+
+/* These wizards knew no kinds of station. test_stations.py has the later ones. */
+static void test_the_first_wizards_end_like_today(void)
+{
+    for (int edition = FIRST_WIZARD; edition <= SECOND_WIZARD; edition++) {
+        begin_old_station(edition, NULL);
+        for (int is_calendar = 1; is_calendar >= 0; is_calendar--) {
+            CHECK(list("s1")[0] != '\0');
+            take_all();
+        }
+        CHECK_STR(list("s1"), "");
+        for (const struct descendant *one = updates.lineage.all; one != NULL; one = one->next) {
+            if (one->own != NULL) {
+                compare_with_shipped(edition, one);
+            }
+        }
+    }
+}
+
+static void make_station_without_groups(const char *names)
+{
+    begin_old_station(LAST_WITHOUT_GROUPS, names);
 }
 
 static void test_names_and_groups_arrive(void)
@@ -487,6 +534,7 @@ static void run_tests(void)
     test_official_holidays_replace_an_estimate();
     test_a_station_of_the_first_wizard();
     test_every_programme_is_one_publication();
+    test_the_first_wizards_end_like_today();
     test_names_and_groups_arrive();
     test_a_full_home_gives_up_only_an_unedited_tile();
     test_what_the_api_would_refuse();
