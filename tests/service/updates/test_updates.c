@@ -413,7 +413,8 @@ static void compare_with_shipped(int edition, const struct descendant *one)
     for (size_t i = 0; section->kind != CONTENT_MENU && i < section->shape->len; i++) {
         const char *key = section->shape->rules[i].key;
         if (!editions_is_fact(&editions, section, key) &&
-            !merge_is_same(drop_days(json_object_get(one->own, key)), drop_days(json_object_get(one->shipped, key)))) {
+            !merge_is_same(drop_days(json_object_get(one->own, key)),
+                           drop_days(json_object_get(one->shipped, key)))) {
             check_fail("after all updates, %s/%s of edition %d differs from today's in `%s`",
                        section->key, one->id, edition, key);
         }
