@@ -6,7 +6,9 @@ set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXE
   GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 
 set(parts hub)
+set(programs_with_symbols yizhan-hub)
 if(YIZHAN_KIOSK)
+  list(APPEND programs_with_symbols yizhan-kiosk pinyin.so)
   list(APPEND parts kiosk)
 endif()
 
@@ -80,6 +82,7 @@ set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_BINARY_DIR}/refuse_unknown_version
 configure_file(refuse_unknown_version.cmake.in ${CPACK_PROJECT_CONFIG_FILE} @ONLY)
 set(CPACK_DEBIAN_PACKAGE_VERSION ${version})
 set(CPACK_DEB_COMPONENT_INSTALL ON)
+set(CPACK_COMPONENTS_ALL ${parts}) # Otherwise the hub alone would make a package of another name.
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION misc)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)

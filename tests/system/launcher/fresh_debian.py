@@ -42,7 +42,7 @@ class FreshDebian:
         subprocess.run(["git", "init", "--quiet", self.clone], check=True)
         subprocess.run([*git, "fetch", "--quiet", "--upload-pack",
                         "git -c safe.directory='*' upload-pack", ROOT, "HEAD"], check=True)
-        subprocess.run([*git, "checkout", "--quiet", "--force", "FETCH_HEAD"], check=True)
+        subprocess.run([*git, "checkout", "--quiet", "FETCH_HEAD"], check=True)
         subprocess.run(["chroot", self.root, "chown", "-R", USER + ":", CLONE], check=True)
 
     def _install(self, suite):

@@ -57,6 +57,11 @@ class HubOnlyTest(StageTest):
         self.stage.start_kiosk(content=content).book_small_table()
         self.assertEqual([row["state"] for row in hub.wait_report("booking")], ["booked"])
 
+        debian.run("sudo apt-get install --no-install-recommends dpkg-dev file && rm -f *.deb"
+                   " && cpack --config build/CPackConfig.cmake")
+        self.assertEqual([one.name.split("_")[0] for one in debian.clone.glob("*.deb")],
+                         ["yizhan-hub"])
+
 
 if __name__ == "__main__":
     become_root()
