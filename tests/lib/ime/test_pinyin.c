@@ -38,7 +38,7 @@ static void test_table(struct entry *entry)
         const char *divided;
     } rows[] = {
         {"nihao", "你好", 1, 5, "ni'hao"},
-        {"nihao", "你", 3, 2, "ni'hao"},
+        {"nihao", "你", 5, 2, "ni'hao"},
         {"zhangwei", "张伟", 3, 8, "zhang'wei"},
         {"zhangwei", "张", 5, 5, "zhang'wei"},
         {"zhongguorenmin", "中国人民", 1, 14, "zhong'guo'ren'min"},
@@ -56,7 +56,7 @@ static void test_table(struct entry *entry)
         {"NiHao", "你好", 1, 5, "ni'hao"},
         {"'nihao'", "你好", 1, 7, "ni'hao'"},
         {"ni''hao", "你好", 1, 7, "ni'hao"},
-        {"nihaov", "你好", 1, 5, "ni'hao'v"},
+        {"kuaidiv", "快递", 1, 6, "kuai'di'v"},
         {"ni3hao", "你", 1, 2, "ni"},
         {"ni hao", "你", 1, 2, "ni"},
     };

@@ -161,7 +161,8 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(espeak.espeak_SetVoiceByName(b"cmn-latn-pinyin"), 0)
         heard = page[page.index("𡘙") + 1:page.index("office")].encode()
         said = espeak.espeak_TextToPhonemes(ctypes.byref(ctypes.c_char_p(heard)), 1, 0).decode()
-        self.assertRegex(said, r"^j'i\S* z\.'@\S*n\S* '\S*r\S* 'yE\S*$")  # yī rén èr yuè
+        # Versions of eSpeak differ in their marks for stress and for the ends of words.
+        self.assertRegex(re.sub(r"[\s\d'_|]", "", said), r"^jiz\.@n@rj?yE$")  # yī rén èr yuè
 
     def test_large_tables_go_on_with_their_heads(self):
         path = self.make("form/long", "pdf")
