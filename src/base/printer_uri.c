@@ -67,12 +67,17 @@ static enum status take_flow(const char *value, struct printer_uri *uri, char wh
     return ERR_PARSE;
 }
 
-/* Cuts the settings of a serial line off a device's path. */
+/* Cuts the settings of a serial line off a device's path. Any other question mark belongs to the
+ * path. */
 static enum status take_settings(struct printer_uri *uri, char why[PRINTER_WHY_SIZE])
 {
     enum status status = OK;
+    char *mark = strchr(uri->name, '?');
 
-    for (char *mark = strchr(uri->name, '?'); mark != NULL && status == OK;) {
+    while (mark != NULL && !str_starts(mark, "?baud=") && !str_starts(mark, "?flow=")) {
+        mark = strchr(mark + 1, '?');
+    }
+    while (mark != NULL && status == OK) {
         char *setting = mark + 1;
         *mark = '\0';
         mark = strchr(setting, '&');

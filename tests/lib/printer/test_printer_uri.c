@@ -20,6 +20,8 @@ static void test_good(void)
         {"dev:/dev/ttyS0?baud=9600", PRINTER_AT_DEVICE, PRINTER_KIND_ASKED, "/dev/ttyS0", ""},
         {"dev:/dev/ttyS0?flow=none&baud=9600", PRINTER_AT_DEVICE, PRINTER_KIND_ASKED, "/dev/ttyS0",
          ""},
+        {"dev:/dev/lp?1&2", PRINTER_AT_DEVICE, PRINTER_KIND_ASKED, "/dev/lp?1&2", ""},
+        {"dev:/dev/a?b?baud=9600", PRINTER_AT_DEVICE, PRINTER_KIND_ASKED, "/dev/a?b", ""},
         {"tcp://printer", PRINTER_AT_TCP, PRINTER_KIND_ASKED, "printer", "9100"},
         {"tcp://10.0.0.9:9100", PRINTER_AT_TCP, PRINTER_KIND_ASKED, "10.0.0.9", "9100"},
         {"tcp://10.0.0.9:65535", PRINTER_AT_TCP, PRINTER_KIND_ASKED, "10.0.0.9", "65535"},
@@ -34,7 +36,7 @@ static void test_good(void)
         CHECK_INT(printer_uri_kind(&uri), table[i].kind);
         CHECK_STR(uri.name, table[i].name);
         CHECK_STR(uri.service, table[i].service);
-        CHECK_INT(uri.baud, table[i].text != NULL && strstr(table[i].text, "S0?") ? 9600 : 0);
+        CHECK_INT(uri.baud, table[i].text != NULL && strstr(table[i].text, "=9600") ? 9600 : 0);
         CHECK_STR(why, "");
     }
 }
@@ -66,10 +68,11 @@ static void test_bad(void)
         {"dev:?baud=9600", "dev: needs a path"},
         {"dev:/dev/ttyS0?baud=", "9600"},
         {"dev:/dev/ttyS0?baud=9601", "9600"},
+        {"dev:x?flow=none?baud=9600", "dsrdtr, rtscts"},
         {"dev:x?flow=dtr", "dsrdtr, rtscts"},
         {"dev:x?baud=9600&", "once each"},
         {"dev:x?flow=none&flow=rtscts", "once each"},
-        {"dev:x?parity=even", "once each"},
+        {"dev:x?baud=9600&parity=even", "once each"},
     };
     char long_uri[400] = "tcp://";
     struct printer_uri before = {.target = PRINTER_AT_DEVICE, .name = "kept"};
