@@ -213,11 +213,11 @@ enum status wyoming_check(const struct wyoming_call *call)
     return close_connection(&self);
 }
 
-/* English needs a space between two pieces, and Chinese does not. */
-static void join_text(struct buf *out, const char *text)
+/* Two pieces need a space between them, except after a Chinese character. */
+static void join_text(struct buf *out, const char *language, const char *text)
 {
     unsigned char last = out->len > 0 ? (unsigned char)out->data[out->len - 1] : ' ';
-    if (last > ' ' && last < 0x80 && (unsigned char)text[0] > ' ') {
+    if (last > ' ' && (last < 0x80 || !str_equal(language, "zh")) && (unsigned char)text[0] > ' ') {
         buf_putc(out, ' ');
     }
     buf_puts(out, text);
@@ -238,7 +238,7 @@ static enum status transcribe_piece(const struct wyoming_call *call, const char 
     json_t *transcript = await_event(&self, "transcript");
     const char *text = json_string_value(json_object_get(transcript, "text"));
     if (text != NULL) {
-        join_text(out, text);
+        join_text(out, language, text);
     } else {
         fail(&self, ERR_PARSE);
     }

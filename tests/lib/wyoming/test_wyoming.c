@@ -110,6 +110,28 @@ static void test_answers(struct canned_server *server)
     CHECK_INT(ask(server, endless, ""), ERR_PARSE);
 }
 
+static void *serve_twice(void *ctx)
+{
+    (void)serve(ctx);
+    return serve(ctx);
+}
+
+/* SenseVoice ends a piece with an emoji, which is removed later. */
+static void check_two_pieces(struct canned_server *server, const char *language, const char *text)
+{
+    enum { SAMPLES = 31 * WYOMING_RATE_HZ };
+    static int16_t samples[SAMPLES];
+    struct wyoming_call call = {.address = &server->address, .limit_ms = PATIENCE_MS};
+    struct buf heard = {0};
+    pthread_t thread;
+    server->answer = "{\"type\":\"transcript\",\"data\":{\"text\":\"help😡\"}}\n";
+    CHECK_INT(pthread_create(&thread, NULL, serve_twice, server), 0);
+    CHECK_INT(wyoming_transcribe(&call, language, samples, SAMPLES, &heard), OK);
+    CHECK_INT(pthread_join(thread, NULL), 0);
+    CHECK_STR(heard.data != NULL ? heard.data : "", text);
+    buf_fini(&heard);
+}
+
 int main(void)
 {
     test_only_this_machine_can_be_named();
@@ -124,6 +146,8 @@ int main(void)
     CHECK_INT(bind(server.fd, (struct sockaddr *)&server.address.socket, server.address.len), 0);
     CHECK_INT(listen(server.fd, 1), 0);
     test_answers(&server);
+    check_two_pieces(&server, "en", "help😡 help😡");
+    check_two_pieces(&server, "zh", "help😡help😡");
     CHECK(close(server.fd) == 0 && unlink(uri + strlen("unix://")) == 0 && rmdir(folder) == 0);
     return check_done();
 }
