@@ -12,6 +12,8 @@ enum {
     PAUSE_FRAMES = 25,   /* an elder may look for a word for two seconds */
     BEGIN_FRAMES = 80,
     SENTENCE_FRAMES = 150,
+    SETTLED_FRAMES_LEAST = 10,
+    TONE_PURITY = 3000, /* a tone's power over that of everything else */
 };
 
 static int measure_frame(const int16_t *samples)
@@ -26,17 +28,38 @@ static int measure_frame(const int16_t *samples)
     return distance / (FRAME_SAMPLES / LEVEL_PER_STEP);
 }
 
-void loudness_measure(struct loudness *loudness, const int16_t *samples, size_t n)
+/* In a sine wave, each step between two samples is a fixed share of the sum of its neighbours. The
+ * factor is twice the cosine of the angle per sample, and so tells a tone from mains hum. */
+static bool is_pure_tone(const int16_t *samples)
 {
-    for (; loudness->n < n / FRAME_SAMPLES && loudness->n < LOUDNESS_FRAMES_MAX; loudness->n++) {
-        loudness->levels[loudness->n] = measure_frame(samples + loudness->n * FRAME_SAMPLES);
+    const double factor_at_200_hz = 1.9938, factor_at_5000_hz = -0.77;
+    double steps = 0, sums = 0, products = 0;
+    for (size_t i = 3; i < FRAME_SAMPLES; i++) {
+        double step = samples[i - 1] - samples[i - 2];
+        double sum = samples[i] - samples[i - 3] - step;
+        steps += step * step;
+        sums += sum * sum;
+        products += step * sum;
     }
+    if (steps < 1) {
+        return false;
+    }
+    double factor = products / steps, rest = sums - factor * products;
+    return factor < factor_at_200_hz && factor > factor_at_5000_hz && rest * TONE_PURITY < steps;
 }
 
 void loudness_add_frame(struct loudness *loudness, const int16_t *samples)
 {
     if (loudness->n < LOUDNESS_FRAMES_MAX) {
         loudness->levels[loudness->n++] = measure_frame(samples);
+        loudness->tones += is_pure_tone(samples);
+    }
+}
+
+void loudness_measure(struct loudness *loudness, const int16_t *samples, size_t n)
+{
+    while (loudness->n < n / FRAME_SAMPLES && loudness->n < LOUDNESS_FRAMES_MAX) {
+        loudness_add_frame(loudness, samples + loudness->n * FRAME_SAMPLES);
     }
 }
 
@@ -79,33 +102,44 @@ struct loudness_range {
     int room, voice;
 };
 
-static struct loudness_range find_range(const struct loudness *loudness)
+static struct loudness_range find_range(const struct loudness *loudness, size_t first)
 {
-    size_t n = loudness->n;
+    size_t n = loudness->n - first;
     if (n <= CLICK_FRAMES) {
         return (struct loudness_range){0, 0};
     }
     int sorted[LOUDNESS_FRAMES_MAX];
-    memcpy(sorted, loudness->levels, n * sizeof sorted[0]);
+    memcpy(sorted, loudness->levels + first, n * sizeof sorted[0]);
     qsort(sorted, n, sizeof sorted[0], compare_levels);
     return (struct loudness_range){sorted[n / 5], sorted[n - 1 - CLICK_FRAMES]};
 }
 
 bool loudness_is_even(const struct loudness *loudness)
 {
-    struct loudness_range range = find_range(loudness);
+    struct loudness_range range = find_range(loudness, 0);
     return range.voice <= range.room + range.room / 5;
+}
+
+/* Many sound cards begin each recording with a pop, which fades for some tenths of a second. */
+static size_t count_settling(const struct loudness *loudness)
+{
+    size_t n = 0;
+    while (n + SETTLED_FRAMES_LEAST < loudness->n &&
+           (n < CLICK_FRAMES || loudness->levels[n] > loudness->levels[n + 1])) {
+        n++;
+    }
+    return n;
 }
 
 bool loudness_is_steady(const struct loudness *loudness)
 {
-    struct loudness_range range = find_range(loudness);
-    return range.voice <= range.room + range.room / 2;
+    struct loudness_range range = find_range(loudness, count_settling(loudness));
+    return range.voice <= range.room + range.room / 2 && 2 * loudness->tones <= loudness->n;
 }
 
 int loudness_grade_peak(const struct loudness *loudness)
 {
-    return grade_level(find_range(loudness).voice);
+    return grade_level(find_range(loudness, count_settling(loudness)).voice);
 }
 
 bool loudness_ends_note(const struct loudness *loudness)
@@ -115,7 +149,7 @@ bool loudness_ends_note(const struct loudness *loudness)
 
 bool loudness_ends_sentence(const struct loudness *loudness)
 {
-    struct loudness_range range = find_range(loudness);
+    struct loudness_range range = find_range(loudness, 0);
     int above_room = range.room * 5 / 2 + LEVEL_PER_STEP, below_voice = range.voice / 8;
     int least = above_room > below_voice ? above_room : below_voice;
     size_t n = loudness->n;

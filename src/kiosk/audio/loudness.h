@@ -15,6 +15,7 @@ enum { LOUDNESS_FRAMES_PER_S = 10, LOUDNESS_FRAMES_MAX = NOTE_MOST_S * LOUDNESS_
 struct loudness {
     int levels[LOUDNESS_FRAMES_MAX]; /* mean distance of a frame's samples from their mean */
     size_t n;
+    size_t tones; /* frames that hold a pure tone */
 };
 
 /* Takes the whole recording so far, and measures the frames that are new. */
@@ -30,7 +31,7 @@ bool loudness_is_dead(const struct loudness *loudness);
 /* Whether there is only an even hiss or hum, for which a recogniser would invent words. */
 bool loudness_is_even(const struct loudness *loudness);
 /* Whether there is probably only noise. Unlike the above, this includes a rumble that wavers, and
- * so also a voice that hardly rises above it. */
+ * so also a voice that hardly rises above it. A pure tone is a test signal, and no noise. */
 bool loudness_is_steady(const struct loudness *loudness);
 /* Whether the signal has been dead for so long that the visitor should not talk on. */
 bool loudness_ends_note(const struct loudness *loudness);

@@ -1,5 +1,5 @@
 yizhan_test(test_listen SOURCES test_listen.c LINKS screens_world)
-yizhan_test(test_loudness SOURCES test_loudness.c LINKS kiosk)
+yizhan_test(test_loudness SOURCES test_loudness.c LINKS kiosk m)
 
 # The real programs, with a file as the microphone.
 function(add_listening_test name file)

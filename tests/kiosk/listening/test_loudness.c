@@ -1,4 +1,6 @@
 /* When a sentence is over, and which recordings count as dead. */
+#include <math.h>
+
 #include "kiosk/audio/loudness.h"
 #include "support/check.h"
 
@@ -30,8 +32,51 @@ static struct loudness hear(const struct stretch *stretch)
 
 #define HEAR(...) hear((const struct stretch[]){__VA_ARGS__})
 
+/* Three seconds of a sine wave with hiss, on an offset that fades as a sound card settles. */
+struct signal {
+    int hz, amplitude, hiss, pop;
+    bool has_word; /* half a second that is three times as loud, soon after the start */
+};
+
+static bool is_steady(struct signal signal)
+{
+    enum { SAMPLES = 30 * FRAME };
+    static int16_t samples[SAMPLES];
+    struct loudness loudness = {0};
+    uint32_t dice = 1;
+    for (int i = 0; i < SAMPLES; i++) {
+        double s = i / (10.0 * FRAME);
+        dice = dice * 1664525 + 1013904223;
+        double hiss = signal.hiss * (dice / (double)INT32_MAX - 1);
+        samples[i] = (int16_t)(signal.amplitude * sin(6.283185307179586 * signal.hz * s) +
+                               hiss * (signal.has_word && s >= 0.4 && s < 0.9 ? 3 : 1) +
+                               signal.pop * exp(-s / 0.15));
+    }
+    loudness_measure(&loudness, samples, SAMPLES);
+    return loudness_is_steady(&loudness);
+}
+
+static void test_a_test_tone_is_no_noise(void)
+{
+    CHECK(!is_steady((struct signal){.hz = 500, .amplitude = 12000}));
+    CHECK(!is_steady((struct signal){.hz = 437, .amplitude = 2000}));
+    CHECK(!is_steady((struct signal){.hz = 1000, .amplitude = 32000, .hiss = 1}));
+    CHECK(is_steady((struct signal){.hiss = 60}));
+    CHECK(is_steady((struct signal){.hz = 50, .amplitude = 12000}));             /* mains hum */
+    CHECK(is_steady((struct signal){.hz = 1000, .amplitude = 500, .hiss = 10})); /* USB's whine */
+}
+
+static void test_a_settling_card_is_no_voice(void)
+{
+    CHECK(is_steady((struct signal){.hiss = 60, .pop = 30000}));
+    CHECK(!is_steady((struct signal){.hiss = 60, .has_word = true}));
+    CHECK(!is_steady((struct signal){.hiss = 60, .pop = 3000, .has_word = true}));
+}
+
 int main(void)
 {
+    test_a_test_tone_is_no_noise();
+    test_a_settling_card_is_no_voice();
     struct loudness slow = HEAR({50, 60}, {3000, 6}, {50, 22}, {900, 10}, {50, 0});
     CHECK_INT(slow.n, 60 + 6 + 22 + 10 + 25);
     struct loudness quiet = HEAR({1, 10}, {6, 10}, {1, 0});

@@ -22,15 +22,12 @@ def add_microphone(content):
 
 
 def microphone(folder):
-    """What a kiosk hears by: a tone of a minute and a half, in a file of this folder. It is louder
-    and softer in turns, because a steady one would be taken for noise."""
+    """What a kiosk hears by: a tone of a minute and a half, in a file of this folder."""
     tone = os.path.join(folder, "tone.pcm")
     wave_len = 16000 // TONE_HZ
     with open(tone, "wb") as file:
-        file.write(b"".join(
-            array.array("h", [int(level * math.sin(2 * math.pi * i / wave_len))
-                              for i in range(wave_len)]).tobytes() * (TONE_HZ // 4)
-            for level in (12000, 5000)) * 180)
+        file.write(array.array("h", [int(12000 * math.sin(2 * math.pi * i / wave_len))
+                                     for i in range(wave_len)]).tobytes() * (TONE_HZ * 90))
     return {"SDL_AUDIODRIVER": "disk", "SDL_DISKAUDIOFILEIN": tone,
             "SDL_DISKAUDIOFILE": os.path.join(folder, "sound.pcm")}
 
