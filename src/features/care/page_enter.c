@@ -176,14 +176,13 @@ static char ask_note(struct ledger_call *call, const struct care_note *note, siz
 }
 
 /* The texts are boxes, in which Enter does not send the form: that would say "seen". */
-static struct choices ask_findings(struct ledger_call *call, const struct care_case *one,
-                                   struct choices chosen)
+static struct choices ask_notes(struct ledger_call *call, const struct care_case *one,
+                                struct choices chosen)
 {
     struct jot_form jot;
     if (is_brief(call, one)) {
         return chosen;
     }
-    chosen.days_ago = ask_day(call, chosen.days_ago);
     for (size_t i = 0; is_noted(one->plan, chosen.way) && i < one->plan->notes_len; i++) {
         chosen.notes[i] = ask_note(call, &one->plan->notes[i], i, chosen.notes[i]);
     }
@@ -205,6 +204,15 @@ static struct choices ask_findings(struct ledger_call *call, const struct care_c
                                                                .width = 2});
     }
     return chosen;
+}
+
+static struct choices ask_findings(struct ledger_call *call, const struct care_case *one,
+                                   struct choices chosen)
+{
+    if (!is_brief(call, one)) {
+        chosen.days_ago = ask_day(call, chosen.days_ago);
+    }
+    return ask_notes(call, one, chosen);
 }
 
 static const struct care_trip no_trip = {0, 0};
@@ -308,12 +316,12 @@ static void put_absence(struct ledger_call *call, const struct care_case *one,
     call->page.up = path_of(call, one, chosen);
     struct care_trip trip = care_trip_ask(call, &one->standing, is_announced);
     if (trip.leaves_on != 0 || is_announced) {
+        bool is_later = trip.leaves_on != 0;
+        chosen.days_ago = 0;
+        chosen = ask_notes(call, one, chosen);
         ledger_submit(call, "care.save", LT(call, MSG_CARE_SAVE),
-                      trip.leaves_on != 0
-                          ? make_entry(call, one,
-                                       &(struct choices){chosen.way, 0, "000000", "", ""},
-                                       CARE_PLANNED, trip, call->page.up)
-                          : make_entry(call, one, &chosen, CARE_AWAY, trip, then));
+                      make_entry(call, one, &chosen, is_later ? CARE_PLANNED : CARE_AWAY, trip,
+                                 is_later ? call->page.up : then));
         return;
     }
     chosen = ask_findings(call, one, chosen);

@@ -1,6 +1,8 @@
 /* What staff are asked to follow up, although it rings no phone. */
 #include "features/care/page.h"
 
+#include <string.h>
+
 #include "core/domain/request_sql.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
@@ -247,10 +249,18 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
                    one->file.steward[0] != '\0' ? ledger_member_name(call, one->file.steward)
                                                 : LT(call, MSG_CARE_NO_STEWARD));
     care_table_add_actions(call, one, row.id, CARE_BY_VISIT, false);
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_REMARK,
-                         .tone = OUTLINE_CAUTION,
-                         .label = care_join(call, follow_up->what, say_phones(call, one))});
+    const struct care_standing *standing = &one->standing;
+    const char *limit =
+        standing->has_watch && standing->confirm_by != 0
+            ? LF(call, MSG_CARE_CONFIRM_BY, "",
+                 text_moment(call->arena, call->lang, standing->confirm_by, call->now))
+            : "";
+    ledger_add(call,
+               (struct outline_part){
+                   .kind = OUTLINE_REMARK,
+                   .tone = OUTLINE_CAUTION,
+                   .label = care_join(call, care_join(call, follow_up->what, say_phones(call, one)),
+                                      limit + strspn(limit, " "))});
     if (follow_up->concern == CARE_CONCERN_HOSPITAL) {
         put_answer(call, one, row.id, CARE_HOME, MSG_CARE_RESULT_HOME);
         put_answer(call, one, row.id, CARE_HOSPITAL, MSG_CARE_STILL_HOSPITAL);

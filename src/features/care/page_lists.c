@@ -227,7 +227,10 @@ static const struct care_due *due_within(const struct ledger_call *call,
     const struct care_due *due = care_due_by(&one->standing, way);
     bool is_listed =
         one->standing.alert != CARE_CALM || (one->standing.is_unseen && way == CARE_BY_CURTAIN);
-    return !is_listed && due != NULL && due->day < day_of_instant(call->now) + days ? due : NULL;
+    bool is_paused = one->standing.place == CARE_IN_HOSPITAL; /* Nobody knows until when. */
+    return !is_listed && !is_paused && due != NULL && due->day < day_of_instant(call->now) + days
+               ? due
+               : NULL;
 }
 
 static void put_views(struct ledger_call *call, struct care_cases cases, const struct scope *scope,

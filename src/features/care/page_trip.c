@@ -80,7 +80,7 @@ void care_trip_offer(struct ledger_call *call, const struct care_case *one, enum
                      enum outline_part_kind kind)
 {
     const struct care_standing *standing = &one->standing;
-    if (standing->trip.leaves_on == 0 || way == CARE_BY_CURTAIN) {
+    if (standing->trip.leaves_on == 0 || way == CARE_BY_CURTAIN || !(one->may || one->is_called)) {
         return;
     }
     if (standing->trip.leaves_on <= day_of_instant(call->now) &&

@@ -214,6 +214,14 @@ class DutyTest(PageTest):
                                 " AND body ->> 'path' = 'care/off' ORDER BY n")[-1]
         self.assertCountEqual(reading["ids"].split(), set(shown))
 
+    def test_an_absence_is_announced_on_the_form_for_leaving(self):
+        day = self.begin_eve()
+        liu, away = day.sign_in("liu"), f"care/enter/{day.people[0]}/call/0/0/away"
+        expect(press(liu, away, "care.save", leaves="2027-02-09", back="2027-02-08"), "不能晚于")
+        page = press(liu, away, "care.save", leaves="2027-02-09", back="2027-02-18", words="去女儿家")
+        expect(expect(page, "关爱照常"), "说好2月9日出门，2月18日回来")
+        expect(expect(liu.get(LEDGER + "care/day"), "去女儿家"), 'value="call.1.phoned"')
+
     def test_a_phone_shows_every_result(self):
         day = self.begin_eve()
         self.pass_days(1)

@@ -58,7 +58,7 @@ static void test_an_unconfirmed_stay_rings_on_its_eighth_day(struct scene *scene
     click(scene, LIU, "care/enter", "result.hospital");
     CHECK_STR(leap(scene, 7, 8), "");
     CHECK_STR(leap(scene, 7, 9), ASKED);
-    struct ledger_page day = browse(scene, LIU, "care/day");
+    struct ledger_page day = browse(scene, LIU, "care/week");
     CHECK(ledger_page_part(&day, "care.week") != NULL && ledger_page_part(&day, "call.1") == NULL);
     press(scene, LIU, open_path(scene, &LIU->member, TEXT("care/enter/%s/call", scene->person)),
           "result.unanswered");
