@@ -73,11 +73,14 @@ static bool is_possible(const struct trial *trial, const struct row *row)
                (str_equal(row->result, "seen") || str_equal(row->result, "met") ||
                 str_equal(row->result, "no_answer"));
     }
+    if (trial->role == GREETER && !row->is_for_task) {
+        return false;
+    }
     if (trial->way_in == PHONE) { /* The round leads to the ledger for the others. */
         return !str_equal(row->way, "response") && !str_equal(row->result, "away") &&
                !str_equal(row->result, "planned") && !str_equal(row->result, "moved");
     }
-    return trial->role != GREETER || row->is_for_task;
+    return true;
 }
 
 /* ---- before the entry ---- */
