@@ -512,6 +512,25 @@ static bool needs_code(struct store *store, bool is_request, const char *program
     return is_needed;
 }
 
+/* A public board shows the day of filing, which would tell who has complained or made a wish. A
+ * child's booking would tell where the child is going to be. */
+static bool exposes_owner(struct store *store, bool is_request, const char *programme)
+{
+    struct arena arena = {0};
+    const struct request_kind *kind =
+        is_request ? retired_find_request(store, programme, &arena) : NULL;
+    const struct series *series =
+        is_request ? NULL : retired_find_bookable(store, programme, &arena);
+    bool is_so = kind != NULL ? kind->answer_hours > 0 : series != NULL && series->is_collected;
+    arena_fini(&arena);
+    return is_so ||
+           (is_request &&
+            db_int(
+                store->db, 0,
+                "SELECT 1 FROM content WHERE kind = 'wall' AND (body ->> 'request') = ?1 LIMIT 1",
+                "s", programme) != 0);
+}
+
 /* Of rows whether it is a request, programme, instant, the minute or turn it was moved from or "",
  * and the station where it was made. */
 static void put_found(struct store *store, struct query *query, enum contact_proof proof,
@@ -523,7 +542,8 @@ static void put_found(struct store *store, struct query *query, enum contact_pro
         bool is_request = query_int(query, 0) != 0;
         if (retired_is_discreet(store, is_request, query_text(query, 1)) ||
             (proof != CONTACT_CONFIRMED &&
-             needs_code(store, is_request, query_text(query, 1), query_text(query, 4)))) {
+             (needs_code(store, is_request, query_text(query, 1), query_text(query, 4)) ||
+              exposes_owner(store, is_request, query_text(query, 1))))) {
             continue;
         }
         buf_printf(out, "%s{\"kind\":\"%s\"", separator, is_request ? "request" : "booking");
