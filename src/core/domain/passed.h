@@ -29,10 +29,11 @@ struct request_status {
     bool has_system;    /* The party is another system, which has no job. */
     bool is_referred;   /* It was refused because another office is responsible. */
     bool is_following;  /* It only gives the follower of a posting a ticket (REQUEST_IS_WORK). */
-    bool is_unrated;    /* Its kind asks for no confirmation, rating or reopening. */
+    bool is_unrated;    /* Nobody is asked to confirm, rate or reopen it. */
     bool is_joined;     /* Others have reported the same, and wait for it. */
     bool is_claim_over; /* It claimed a posting, and no longer holds it. */
     bool is_rated;      /* The resident has rated it herself. */
+    bool is_assigned;   /* It was passed to a colleague, who has yet to take it. */
     /* Staff have noted these from a call, and the resident's own word replaces them. */
     bool is_confirmation_noted;
     int32_t noted_rating; /* 0: none */

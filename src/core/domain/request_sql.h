@@ -13,6 +13,10 @@
     "SELECT " MERGED_LEAD " FROM request r WHERE r.ticket = ?1 UNION ALL SELECT g.ticket"          \
     " FROM request r JOIN request g ON g.merged_into = " MERGED_LEAD                               \
     " WHERE r.ticket = ?1 AND g.merged_into <> ''"
+/* The same for the group of the row, as a list for IN. */
+#define MERGED_TICKETS                                                                             \
+    "(SELECT " MERGED_LEAD " UNION ALL SELECT mate.ticket FROM request mate"                       \
+    " WHERE mate.merged_into = " MERGED_LEAD " AND mate.merged_into <> '')"
 /* Following a posting files a request that is closed at once and has no due time. It is no work. */
 #define REQUEST_IS_WORK "(r.due_at <> 0 OR r.closed_at IS NULL OR r.closed_at <> r.filed_at)"
 #define REQUEST_IS_COUNTED "(" REQUEST_IS_UNMERGED " AND " REQUEST_IS_WORK ")"
@@ -20,6 +24,10 @@
 #define REQUEST_BODY "coalesce(nullif(r.corrected_body, ''), o.body)"
 /* The kind whose form the resident filled in, and to whose terms she agreed. */
 #define REQUEST_FIRST_KIND "coalesce(nullif(r.first_kind, ''), r.kind)"
+
+/* A member of staff has found it herself, so it has no resident (features/requests/finding.h). */
+#define REQUEST_IS_FINDING                                                                         \
+    "EXISTS (SELECT 1 FROM op found WHERE found.n = r.op AND (found.body ->> 'found') IS NOT NULL)"
 
 /* The resident still waits, also where her request was merged. REQUEST_HAS_OPEN_STATE always agrees
  * with it. The partial indexes need this one, and request_listed the other. */

@@ -30,7 +30,12 @@ const char *request_say(enum lang lang, const struct request_status *status,
     if (status->is_claim_over && state == REQUEST_REFUSED) {
         return text_get(lang, MSG_PHONES_CLAIM_ENDED);
     }
-    if (state == REQUEST_DONE && (status->is_unrated || to == TOLD_LIST)) {
+    if (state == REQUEST_FILED && status->is_assigned && status->passed == PASSED_NO &&
+        to == TOLD_RESIDENT) {
+        return text_get(lang, MSG_SHIFT_TOLD);
+    }
+    if ((state == REQUEST_DONE && to == TOLD_LIST) ||
+        (request_is_completed(state) && status->is_unrated)) {
         return text_get(lang, to == TOLD_LIST ? MSG_CONCERN_STATE_DONE : MSG_PHONES_STEP_DONE);
     }
     /* A colleague must still take a request that a rule has passed to a party. */

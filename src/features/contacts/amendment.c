@@ -118,7 +118,8 @@ void amendment_apply(struct application *a)
 {
     const char *ticket = a->body.ticket;
     struct query *row = db_query(a->store->db,
-                                 "SELECT r.op, o.body, " REQUEST_IS_AWAITED " FROM request r"
+                                 "SELECT r.op, o.body, " REQUEST_IS_AWAITED ", " REQUEST_BODY
+                                 " ->> 'picked' FROM request r"
                                  " JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                                  "s", ticket);
     if (!query_next(row)) {
@@ -127,6 +128,7 @@ void amendment_apply(struct application *a)
     int64_t record = query_int(row, 0);
     json_t *filing = json_loads(query_text(row, 1), 0, NULL);
     a->stays_open = query_int(row, 2) != 0;
+    bool was_picked = !query_is_null(row, 3); /* A change of kind can do that too. */
     query_end(row);
     db_run(a->store->db,
            "INSERT INTO request_note(ticket, op, turn, at) VALUES(?1, ?2, ?3, ?4)"
@@ -135,6 +137,9 @@ void amendment_apply(struct application *a)
     request_attachments_schedule(a->store, ticket);
     if (filing != NULL) {
         merge_corrections(a->store, ticket, filing);
+        if (was_picked) {
+            json_object_set_new(filing, "picked", json_integer(1));
+        }
         store_filing(a, record, filing);
         json_decref(filing);
     }

@@ -13,6 +13,7 @@
 #include "core/store/internal.h"
 #include "features/contacts/amendment.h"
 #include "features/contacts/contact.h"
+#include "features/contacts/phone.h"
 #include "features/contacts/place.h"
 #include "features/jobs/job.h"
 #include "features/riders/amenity.h"
@@ -20,6 +21,7 @@
 struct answers_page {
     struct answer_revision revision;
     struct right_matter rights;
+    json_t *person;
     bool has_unread_part; /* An answer that the filing lacks may be in there. */
     size_t asked;
 };
@@ -306,7 +308,11 @@ static void show_form(struct answers_page *page)
     if (page->asked == 0) {
         return;
     }
-    struct ledger_deed *deed = ask_job_words(page);
+    /* A kiosk makes one op at a time, so it has a page of its own for the phone number. */
+    struct ledger_deed *deed =
+        call->is_browser ? contact_ask_phone(call, revision->ticket, page->person) : NULL;
+    struct ledger_deed *words = ask_job_words(page);
+    deed = words != NULL ? ledger_deed_join(deed, words) : deed;
     if (row_int(revision->body, "amends") != 0) {
         deed = ledger_deed_join(answer_revision_make_op(revision, call->page.up), deed);
         if (has_live_job(call, revision->ticket)) {
@@ -348,6 +354,7 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
     bool may_read =
         right == AMEND_ALL_ANSWERS && (page.rights.is_own || !page.rights.is_confidential);
     json_t *person = sealed != 0 && may_read ? ledger_open(call, sealed) : NULL;
+    page.person = person;
     page.has_unread_part = sealed != 0 && person == NULL;
     if (answer_revision_begin(call, ticket, person, &page.revision) && page.revision.is_open) {
         show_form(&page);

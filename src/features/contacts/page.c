@@ -14,6 +14,7 @@
 #include "features/contacts/answers_page.h"
 #include "features/contacts/contact.h"
 #include "features/contacts/door.h"
+#include "features/contacts/phone.h"
 #include "features/contacts/place.h"
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
@@ -101,7 +102,7 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
-    bool leads_to_door = is_optional && holder->is_request;
+    bool leads_to_door = is_optional && holder->is_request && !call->is_browser;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
     const char *typed =
         ask(call, holder,
@@ -180,6 +181,26 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
     if (str_equal(ledger_field(call, question), "yes")) {
         json_object_set_new(holder->changes, "card", json_string(card));
     }
+}
+
+struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *ticket, json_t *person)
+{
+    struct slip_holder holder = {.is_request = true, .person = person};
+    if (row_text(person, "phone")[0] == '\0' ||
+        !contact_may_correct(call->store, call->member, ticket)) {
+        return NULL;
+    }
+    holder.changes = json_object();
+    ask_phone(call, &holder, true);
+    if (json_object_size(holder.changes) == 0) {
+        json_decref(holder.changes);
+        return NULL;
+    }
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", ticket), holder.changes,
+                    call->page.up, LT(call, MSG_DETAILS_SAVED));
+    deed->erase_days = 1;
+    return deed;
 }
 
 /* A kiosk begins with the phone number, and asks for the door if that is left empty. */

@@ -278,7 +278,19 @@ static void set_place(const struct place_form *form, bool is_first)
     bool is_personal = form->field->class == FIELD_CLASS_PERSONAL ||
                        (sealed != NULL && json_object_get(sealed, "words") == NULL &&
                         json_object_get(sealed, "note_s") == NULL);
-    json_t *personal = is_personal ? NULL : take_personal(form->place);
+    /* The envelope gets the whole place, so that none of its readers gets only the words. */
+    json_t *whole = json_deep_copy(form->place);
+    json_t *words = is_personal ? NULL : take_personal(form->place);
+    json_t *personal =
+        words != NULL
+            ? json_incref(json_equal(words, sealed) &&
+                                  json_equal(form->place,
+                                             answer_revision_find(revision->filing, form->field))
+                              ? words
+                              : whole)
+            : NULL;
+    json_decref(words);
+    json_decref(whole);
     json_t *rest = json_object_size(form->place) > 0 ? json_incref(form->place) : NULL;
     bool has_changed = answer_revision_set(revision, form->field, is_personal ? NULL : rest,
                                            is_personal ? rest : personal);

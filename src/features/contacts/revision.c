@@ -69,6 +69,17 @@ static const char *say_answer(const struct answer_revision *revision, const stru
     return words[0] != '\0' ? LP(call, "%s %s", near, words) : near;
 }
 
+static const char *say_former_place(const struct answer_revision *revision,
+                                    const struct field *field, bool is_personal)
+{
+    struct answer_reader reader = {revision->call->catalogue, LANG_ZH, revision->call->arena};
+    if (!answers_place_is_typed(field, revision->person)) {
+        return say_answer(revision, field, is_personal ? revision->person : revision->filing);
+    }
+    return answers_say_place(&reader, field, revision->filing, revision->person,
+                             is_personal ? PLACE_SHOWS_ALL : PLACE_SHOWS_CHOSEN);
+}
+
 static json_t *ensure_member(json_t *object, const char *name, json_t *(*make)(void))
 {
     if (json_object_get(object, name) == NULL) {
@@ -94,7 +105,9 @@ static bool set_in_part(struct answer_revision *revision, const struct field *fi
         json_decref(value);
         return false;
     }
-    const char *before = say_answer(revision, field, part), *after = "";
+    const char *before = field->kind == FIELD_PLACE ? say_former_place(revision, field, is_personal)
+                                                    : say_answer(revision, field, part),
+               *after = "";
     if (value == NULL) {
         json_array_append_new(
             ensure_member(revision->body, is_personal ? "drops_personal" : "drops", json_array),

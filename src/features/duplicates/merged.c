@@ -4,6 +4,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/domain/rules_version.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
@@ -18,6 +19,7 @@
 #include "features/escalation/watch.h"
 #include "features/jobs/job.h"
 #include "features/requests/attachments.h"
+#include "features/requests/follow_up.h"
 #include "features/requests/passed.h"
 #include "features/riders/sighting.h"
 
@@ -420,6 +422,7 @@ static enum reason decide_at_hub(struct application *a)
 static void decide(struct application *a)
 {
     verdict_set_by_hub(a, is_hub(a->store) ? decide_at_hub(a) : REASON_NONE);
+    a->verdict.rules = is_hub(a->store) ? RULES_LATEST : RULES_UNRECORDED;
 }
 
 /* A kind lists its urgencies from the highest to the lowest. */
@@ -434,6 +437,29 @@ static const char *pick_urgency(struct store *store, const struct request_ties *
     bool is_higher = own != NULL && other != NULL ? other < own : duplicate->due_at < lead->due_at;
     arena_fini(&arena);
     return is_higher ? duplicate->urgency : lead->urgency;
+}
+
+/* A contact with one side counts for the other too, so that side no longer has to be rung by its
+ * due time. Its promise is kept only if the contact came in time for it. */
+static void share_contact(struct application *a, const struct request_ties *reached,
+                          struct request_ties *waiting)
+{
+    if (!follow_up_is_contacted(a->store, reached->lead) ||
+        !follow_up_awaits_contact(a->store, waiting->lead) || waiting->due_at >= reached->due_at) {
+        return;
+    }
+    instant at =
+        db_int(a->store->db, a->judged_at,
+               "SELECT min(at) FROM ticket_event WHERE ticket IN (" REQUEST_GROUP_TICKETS ")"
+               " AND kind IN('contacted', 'agree')",
+               "s", reached->lead);
+    counted_changes_mark_request(a->store, waiting->lead);
+    db_run(
+        a->store->db,
+        "UPDATE request_promise SET due_at = (SELECT p.due_at FROM request_promise p WHERE p.op = ?2)"
+        " WHERE due_at >= ?3 AND op IN (SELECT r.op FROM request r WHERE " MERGED_GROUP("?1") ")",
+        "sii", waiting->lead, reached->op, at);
+    waiting->due_at = reached->due_at;
 }
 
 /* Merging must not turn a late request into one that is in time. */
@@ -466,6 +492,10 @@ static void apply(struct application *a)
     bool has_own_job = duplicate.has_job && str_equal(duplicate.lead, a->body.ticket);
     if ((has_own_job || !str_equal(lead.lead, into)) && request_passed_set_aside(a)) {
         return;
+    }
+    if (a->verdict.rules >= RULES_KEPT_PROMISES) {
+        share_contact(a, &lead, &duplicate);
+        share_contact(a, &duplicate, &lead);
     }
     bool is_sooner = duplicate.due_at != 0 && (lead.due_at == 0 || duplicate.due_at < lead.due_at);
     regroup(a->store, a->body.ticket, into);

@@ -1,23 +1,34 @@
 #include "features/duplicates/reclassify.h"
 
+#include <stdlib.h>
+
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
+#include "core/domain/rules_version.h"
 #include "core/staff/right.h"
 #include "core/store/envelopes/search_block.h"
 #include "core/store/internal.h"
+#include "core/store/records/promised.h"
 #include "core/store/records/retired.h"
 #include "features/duplicates/merged.h"
 #include "features/duplicates/ties.h"
+#include "features/requests/follow_up.h"
 
 /* Readers of the answers look their questions up by id, so an answer for staff must not meet an
- * open question of the same id. */
-static bool opens_an_answer(const struct request_kind *from, const struct request_kind *to)
+ * open question of the same id. A place may, once staff have confirmed it. */
+static bool opens_an_answer(const struct request_kind *from, const struct request_kind *to,
+                            const json_t *filing, bool is_picked)
 {
     for (size_t i = 0; i < from->fields_len; i++) {
-        const struct field *same = request_find_field(to, from->fields[i].id);
-        if (from->fields[i].class == FIELD_CLASS_STAFF && same != NULL &&
-            same->class == FIELD_CLASS_OPEN) {
+        const struct field *field = &from->fields[i], *same = request_find_field(to, field->id);
+        bool is_free = field->kind == FIELD_PLACE &&
+                       (is_picked || row_int(filing, "picked") != 0 ||
+                        json_object_get(json_object_get(filing, "fields"), field->id) == NULL);
+        if (field->class == FIELD_CLASS_STAFF && same != NULL && same->class == FIELD_CLASS_OPEN &&
+            !is_free) {
             return true;
         }
     }
@@ -25,34 +36,43 @@ static bool opens_an_answer(const struct request_kind *from, const struct reques
 }
 
 /* A kind of which the hub has no version may have been confidential. */
-static bool shows_more_than(struct store *store, const char *id, const struct request_kind *to)
+static bool shows_more_than(struct store *store, const char *id, const struct request_kind *to,
+                            const json_t *filing, bool is_picked)
 {
     struct arena arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct request_kind *from = retired_find_request(store, id, &arena);
-    bool shows_more = !to->is_confidential &&
-                      (from == NULL || from->is_confidential ||
-                       (!request_is_discreet(catalogue, to) &&
-                        (request_is_discreet(catalogue, from) || opens_an_answer(from, to))));
+    bool shows_more =
+        !to->is_confidential &&
+        (from == NULL || from->is_confidential ||
+         (!request_is_discreet(catalogue, to) &&
+          (request_is_discreet(catalogue, from) || opens_an_answer(from, to, filing, is_picked))));
     arena_fini(&arena);
     return shows_more;
 }
 
-static bool shows_more(struct store *store, const char *lead, const struct request_kind *to)
+/* Staff confirm only the lead's place. */
+static bool shows_more(struct store *store, const char *lead, const struct request_kind *to,
+                       bool is_picked)
 {
     bool shows = false;
-    struct query *row = db_query(
-        store->db, "SELECT r.kind, " REQUEST_FIRST_KIND " FROM request r WHERE " MERGED_GROUP("?1"),
-        "s", lead);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT r.kind, " REQUEST_FIRST_KIND ", " REQUEST_BODY ", r.ticket"
+                 " FROM request r JOIN op o ON o.n = r.op WHERE " MERGED_GROUP("?1"),
+                 "s", lead);
     while (query_next(row)) {
-        shows = shows || shows_more_than(store, query_text(row, 0), to) ||
-                shows_more_than(store, query_text(row, 1), to);
+        json_t *filing = json_loads(query_text(row, 2), 0, NULL);
+        bool is_confirmed = is_picked && str_equal(query_text(row, 3), lead);
+        shows = shows || shows_more_than(store, query_text(row, 0), to, filing, is_confirmed) ||
+                shows_more_than(store, query_text(row, 1), to, filing, is_confirmed);
+        json_decref(filing);
     }
     return shows;
 }
 
 enum reason reclassify_find_objection(struct store *store, const char *ticket,
-                                      const struct request_kind *to)
+                                      const struct request_kind *to, bool is_picked)
 {
     struct request_ties ties;
     const struct catalogue *catalogue = store_catalogue_locked(store);
@@ -71,7 +91,7 @@ enum reason reclassify_find_objection(struct store *store, const char *ticket,
     bool is_discreet = request_is_discreet(catalogue, to);
     return str_equal(to->id, ties.kind)                               ? REASON_NOT_ALLOWED_NOW
            : request_kind_has_own_course(catalogue, to, ties.station) ? REASON_OWN_COURSE
-           : shows_more(store, ticket, to)                            ? REASON_SHOWS_MORE
+           : shows_more(store, ticket, to, is_picked)                 ? REASON_SHOWS_MORE
            : is_discreet && ties.is_sighting                          ? REASON_OWN_COURSE
            : is_discreet && ties.is_merged                            ? REASON_NOT_ALIKE
            : is_discreet && ties.is_with_others                       ? REASON_WITH_OUTSIDER
@@ -79,6 +99,50 @@ enum reason reclassify_find_objection(struct store *store, const char *ticket,
 }
 
 /* ---- the op ---- */
+
+static bool is_picked(const struct application *a)
+{
+    return row_int(a->body.json, "picked") == 1;
+}
+
+/* A limit that is still running can only get shorter. One that staff have kept by coming or
+ * answering stays kept, unless the new kind is stricter, or the limit was no longer the first
+ * promise. */
+static instant find_due(struct application *a, const struct request_ties *ties,
+                        const struct urgency *urgency)
+{
+    struct arena arena = {0};
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    const struct station *station = catalogue_find_station(catalogue, ties->station);
+    if (station == NULL || ties->due_at == 0) {
+        return ties->due_at;
+    }
+    struct term term = urgency->term;
+    if (urgency->days_after_contact > 0 && follow_up_is_contacted(a->store, ties->lead)) {
+        term = (struct term){.unit = TERM_WORKING_DAYS, .n = urgency->days_after_contact};
+    }
+    instant due_at = catalogue_due(catalogue, station, &term, a->judged_at);
+    instant last_visit = db_int(
+        a->store->db, 0, "SELECT max(r.agreed_until) FROM request r WHERE " MERGED_GROUP("?1"), "s",
+        a->body.ticket);
+    due_at = due_at > last_visit ? due_at : last_visit;
+    struct query *row = db_query(a->store->db,
+                                 "SELECT " PROMISED_IS_FIRST_LIMIT ", " PROMISED_URGENCY
+                                 " FROM request r WHERE r.op = ?1 AND " PROMISED_HAS_COME,
+                                 "i", ties->op);
+    if (!query_next(row)) {
+        return due_at < ties->due_at ? due_at : ties->due_at;
+    }
+    const struct urgency *former = promised_read(retired_find_request(a->store, ties->kind, &arena),
+                                                 ties->urgency, query_text(row, 1), &arena);
+    bool is_stricter =
+        former != NULL && ((urgency->is_danger && !former->is_danger) ||
+                           due_at < catalogue_due(catalogue, station, &former->term, a->judged_at));
+    bool is_new_limit = is_stricter || query_int(row, 0) == 0;
+    query_end(row);
+    arena_fini(&arena);
+    return is_new_limit ? due_at : ties->due_at;
+}
 
 static enum reason decide_at_hub(struct application *a)
 {
@@ -95,16 +159,9 @@ static enum reason decide_at_hub(struct application *a)
     if (urgency == NULL || a->body.note[0] != '\0') {
         return urgency == NULL ? REASON_UNKNOWN_KIND : REASON_BAD_BODY;
     }
-    const struct station *station = catalogue_find_station(catalogue, ties.station);
-    instant due_at = station != NULL
-                         ? catalogue_due(catalogue, station, &urgency->term, a->judged_at)
-                         : ties.due_at;
-    instant last_visit = db_int(
-        a->store->db, 0, "SELECT max(r.agreed_until) FROM request r WHERE " MERGED_GROUP("?1"), "s",
-        a->body.ticket);
-    due_at = due_at > last_visit ? due_at : last_visit;
-    a->verdict.due_at = due_at < ties.due_at ? due_at : ties.due_at;
-    return reclassify_find_objection(a->store, a->body.ticket, to);
+    a->verdict.due_at = find_due(a, &ties, urgency);
+    a->verdict.rules = RULES_LATEST;
+    return reclassify_find_objection(a->store, a->body.ticket, to, is_picked(a));
 }
 
 static void decide(struct application *a)
@@ -127,6 +184,37 @@ static void drop_from_search(struct store *store, const char *lead)
     }
 }
 
+static void pick_place(struct application *a)
+{
+    struct query *row = db_query(a->store->db,
+                                 "SELECT " REQUEST_BODY
+                                 " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+                                 "s", a->body.ticket);
+    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    query_end(row);
+    char *text = json_object_set_new(filing, "picked", json_integer(1)) == 0
+                     ? json_dumps(filing, JSON_COMPACT)
+                     : NULL;
+    if (text != NULL) {
+        db_run(a->store->db, "UPDATE request SET corrected_body = ?2 WHERE ticket = ?1", "ss",
+               a->body.ticket, text);
+    }
+    free(text);
+    json_decref(filing);
+}
+
+/* Staff can note an arrival only while the work has not begun. */
+static void await_arrival(struct application *a, const struct request_kind *to)
+{
+    const struct urgency *urgency = to != NULL ? request_find_urgency(to, a->body.urgency) : NULL;
+    if (urgency != NULL && urgency->is_arrival && a->verdict.rules >= RULES_KEPT_PROMISES) {
+        db_run(a->store->db,
+               "UPDATE request AS r SET state = 'taken' WHERE " MERGED_GROUP(
+                   "?1") " AND r.state = 'working' AND r.due_at <> ?2",
+               "si", a->body.ticket, a->verdict.due_at);
+    }
+}
+
 static void apply(struct application *a)
 {
     if (!is_hub(a->store)) {
@@ -135,6 +223,10 @@ static void apply(struct application *a)
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     const struct request_kind *to = catalogue_find_request(catalogue, a->body.request);
     const char *name = to != NULL && !request_is_discreet(catalogue, to) ? to->name.zh : "";
+    await_arrival(a, to);
+    if (is_picked(a)) {
+        pick_place(a);
+    }
     db_run(a->store->db,
            "UPDATE request AS r SET first_kind = " REQUEST_FIRST_KIND ", kind = ?2, urgency = ?3,"
            " due_at = ?4 WHERE " MERGED_GROUP("?1") " AND " REQUEST_IS_AWAITED,

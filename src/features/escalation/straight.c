@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -58,6 +59,17 @@ static const char *choose_member(struct store *store, const struct incident *req
     return chosen;
 }
 
+/* A finding is its finder's from the start, which is no decision against the route. */
+static bool is_undecided(struct store *store, const struct incident *request)
+{
+    return request->state == INCIDENT_WAITING && request->owner[0] == '\0'
+               ? true
+               : db_int(store->db, 0,
+                        "SELECT 1 FROM request r WHERE r.ticket = ?1 AND " REQUEST_IS_FINDING
+                        " AND (SELECT count(*) FROM ticket_event e WHERE e.ticket = ?1) = 1",
+                        "s", request->ref) != 0;
+}
+
 /* Staff who were quicker than the route have decided. */
 static bool pass_on(struct store *store, const struct hub_keys *keys, const char *ticket,
                     struct arena *arena, instant now)
@@ -65,7 +77,7 @@ static bool pass_on(struct store *store, const struct hub_keys *keys, const char
     struct incident request;
     struct route_match *matches = NULL;
     if (!incident_read(store, REACH_REQUEST, ticket, arena, &request) ||
-        request.state != INCIDENT_WAITING || request.owner[0] != '\0' ||
+        !is_undecided(store, &request) ||
         db_int(store->db, 0, "SELECT 1 FROM job WHERE ticket = ?1 LIMIT 1", "s", ticket) != 0 ||
         route_list_straight(store, keys, ticket, arena, &matches) == 0) {
         return false;
@@ -73,7 +85,9 @@ static bool pass_on(struct store *store, const struct hub_keys *keys, const char
     struct job_body job = {.ticket = ticket,
                            .party = matches->partner->id,
                            .answer_s = (int64_t)matches->route->answer_minutes * MINUTE_S};
-    job.to = request.is_urgent ? "" : choose_member(store, &request, matches->route->member, arena);
+    job.to = request.is_urgent || request.owner[0] != '\0'
+                 ? ""
+                 : choose_member(store, &request, matches->route->member, arena);
     if (job.to == NULL) {
         return false;
     }

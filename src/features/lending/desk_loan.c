@@ -26,7 +26,7 @@ bool desk_loan_is_its(const struct application *a)
     return is_made_at_pc(a->store, a->op->kiosk, a->body.station, a->body.helper);
 }
 
-static bool may_help(struct application *a, const char *station)
+bool desk_loan_may_help(struct application *a, const char *station)
 {
     struct member member;
     return a->context->by_staff ||
@@ -74,10 +74,10 @@ static bool may_return(struct application *a, const struct thing_said *said)
 
 enum reason desk_loan_object(struct application *a, const struct thing_said *said)
 {
-    return !may_help(a, said->station) ? REASON_NO_RIGHT
-           : a->kind == OP_LEND        ? object_to_loan(a, said)
-           : may_return(a, said)       ? REASON_NONE
-                                       : REASON_NOT_ALLOWED_NOW;
+    return !desk_loan_may_help(a, said->station) ? REASON_NO_RIGHT
+           : a->kind == OP_LEND                  ? object_to_loan(a, said)
+           : may_return(a, said)                 ? REASON_NONE
+                                                 : REASON_NOT_ALLOWED_NOW;
 }
 
 /* ---- extending ---- */

@@ -34,10 +34,12 @@ struct desk_act {
 bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now,
                         struct desk_act *out);
 
-/* ---- for thing.c ---- */
+/* ---- for thing.c and hand_out.c ---- */
 
-/* Whether this loan or return was made at the PC. */
+/* Whether this loan, return or hand-out was made at the PC. */
 bool desk_loan_is_its(const struct application *a);
+/* Whether its helper may handle that station's stock. */
+bool desk_loan_may_help(struct application *a, const char *station);
 /* Returns why such an op is refused, or REASON_NONE. */
 enum reason desk_loan_object(struct application *a, const struct thing_said *said);
 

@@ -7,6 +7,7 @@
 #include "core/store/envelopes/erase_at_once.h"
 #include "core/store/internal.h"
 #include "features/lending/content.h"
+#include "features/lending/desk_loan.h"
 #include "features/lending/thing.h"
 #include "features/riders/card.h"
 
@@ -30,7 +31,10 @@ static bool read_asked(struct application *a, struct asked *out)
     int64_t n = row_int(a->body.json, "n");
     *out = (struct asked){.said = {.act = THING_GIVEN, .n = (int32_t)n}};
     struct thing_said *said = &out->said;
-    if (n < 1 || n > EACH_MAX || !station_of_op(a, said->station) ||
+    bool has_station = desk_loan_is_its(a)
+                           ? str_copy(said->station, sizeof said->station, a->body.station)
+                           : station_of_op(a, said->station);
+    if (n < 1 || n > EACH_MAX || !has_station ||
         !take_text(a->body.json, "item", out->item, sizeof out->item) ||
         !take_text(a->body.json, "group", said->group, sizeof said->group)) {
         return false;
@@ -112,6 +116,8 @@ static void judge(struct application *a)
     bool is_given = row_int(a->body.json, "is_given") != 0;
     if (!read_asked(a, &asked)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (desk_loan_is_its(a) && !desk_loan_may_help(a, asked.said.station)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     } else if (is_given && a->store->role == STORE_HUB) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else if (!is_given && !is_hub(a->store)) {

@@ -4,7 +4,9 @@
  * Without one the terminal gives by what it knows, and that is final: where it turns out to be one
  * too many, of the stock or for that person, staff are told (features/lending/shelf.h). A quota
  * counts by group, over all stations. A kiosk knows its own hand-outs to the cards that share a
- * quota, and those to a phone number until the hub has them. */
+ * quota, and those to a phone number until the hub has them.
+ *
+ * At the staff's PC the hub makes the op, with the further members `station` and `helper`. */
 #ifndef FEATURES_LENDING_HAND_OUT_H
 #define FEATURES_LENDING_HAND_OUT_H
 

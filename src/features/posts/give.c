@@ -7,6 +7,7 @@
 #include "core/staff/right.h"
 #include "features/care/file.h"
 #include "features/posts/pages.h"
+#include "features/requests/notes.h"
 #include "features/wardens/warden.h"
 
 /* The receiver of a warden's rows that are only taken back. No account has this id. */
@@ -109,9 +110,8 @@ static const char *describe_receiver(struct ledger_call *call, const struct memb
                            : text_word(call->lang, "counter_role", member_role_word(to->role));
 }
 
-/* Returns why the receiver cannot take all of these rows, or NULL. */
-static const char *find_obstacle(struct ledger_call *call, const struct member *to,
-                                 struct works works)
+const char *posts_find_obstacle(struct ledger_call *call, const struct member *to,
+                                struct works works)
 {
     struct warden_charge charge = {.estate = NULL};
     if (is_nobody(to)) {
@@ -136,15 +136,19 @@ static const char *find_obstacle(struct ledger_call *call, const struct member *
                                       : NULL;
 }
 
-static struct ledger_deed *make_deed(struct ledger_call *call, const struct work *work,
-                                     const struct member *to)
+struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work *work,
+                                    const struct member *to, const char *note)
 {
     json_t *body = is_nobody(to) ? json_object() : json_pack("{ss}", "to", to->id);
     if (work->kind == WORK_REQUEST) {
         json_object_set_new(body, "ticket", json_string(work->id));
         json_object_set_new(body, "note", json_string(phrase_get(LANG_ZH, MSG_POSTS_NOTE)));
         json_object_set_new(body, "former", json_string(work->holder));
-        return ledger_deed(call, OP_TRANSFER, body, NULL, NULL, "");
+        struct ledger_deed *deed =
+            ledger_deed(call, OP_TRANSFER, body,
+                        note[0] != '\0' ? json_pack("{ss}", "note", note) : NULL, NULL, "");
+        deed->erase_days = request_notes_erase_days(call->store, work->id);
+        return deed;
     }
     if (work->kind != WORK_BUILDING) {
         json_object_set_new(body, "person", json_string(work->id));
@@ -207,6 +211,17 @@ static const struct member *ask_receiver(const struct hand_over *giving)
                                                          .options_len = giving->receivers_len}));
 }
 
+const struct member *posts_ask_receiver(struct ledger_call *call, struct works works)
+{
+    struct hand_over giving = {.call = call, .whose = call->member, .works = works};
+    list_receivers(&giving);
+    if (giving.receivers_len == 0) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTS_NO_RECEIVER), NULL);
+        return NULL;
+    }
+    return ask_receiver(&giving);
+}
+
 static void show_form(const struct hand_over *giving)
 {
     struct ledger_call *call = giving->call;
@@ -216,7 +231,7 @@ static void show_form(const struct hand_over *giving)
     ledger_form(call, MSG_POSTS_GIVE, NULL);
     note_requests(call, works);
     const struct member *to = ask_receiver(giving);
-    const char *obstacle = to != NULL ? find_obstacle(call, to, works) : NULL;
+    const char *obstacle = to != NULL ? posts_find_obstacle(call, to, works) : NULL;
     if (obstacle != NULL) {
         ledger_field_error(call, "to", obstacle);
     }
@@ -227,7 +242,7 @@ static void show_form(const struct hand_over *giving)
     for (struct work *work = works.all; work < works.all + works.n; work++) {
         ledger_add(call, work_make_row(call, work));
         if (to != NULL && !str_equal(work->holder, to->id)) {
-            all = ledger_deed_join(all, make_deed(call, work, to));
+            all = ledger_deed_join(all, posts_make_deed(call, work, to, ""));
             n++;
         }
     }
@@ -269,8 +284,8 @@ static void show_rows(const struct hand_over *giving, const struct member *to)
         struct outline_part row = work_make_row(call, work);
         row.id = LP(call, "work.%td", work - works.all + 1);
         if (!str_equal(work->holder, to->id) &&
-            find_obstacle(call, to, (struct works){work, 1}) == NULL) {
-            struct ledger_deed *deed = make_deed(call, work, to);
+            posts_find_obstacle(call, to, (struct works){work, 1}) == NULL) {
+            struct ledger_deed *deed = posts_make_deed(call, work, to, "");
             deed->said = say_given(call, to, 1);
             row.deed = deed;
         } else {

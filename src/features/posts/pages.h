@@ -44,6 +44,14 @@ void work_put_table(struct ledger_call *call, struct works works, const struct m
 
 /* give.c */
 bool posts_show_give(struct ledger_call *call, const struct member *whose);
+/* Asks who is to get these rows of the member's own. Returns NULL until somebody is chosen. */
+const struct member *posts_ask_receiver(struct ledger_call *call, struct works works);
+/* Returns why the receiver cannot take all of these rows, or NULL. */
+const char *posts_find_obstacle(struct ledger_call *call, const struct member *to,
+                                struct works works);
+/* The op that hands one row over. `note` is for the receiver of a request, and may be "". */
+struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work *work,
+                                    const struct member *to, const char *note);
 /* link.c */
 bool posts_show_link(struct ledger_call *call);
 

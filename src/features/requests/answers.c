@@ -70,8 +70,8 @@ static const char *append(const struct answer_reader *reader, const char *text, 
                                            : arena_printf(reader->arena, "%s %s", text, more);
 }
 
-const char *answers_name_place(const struct answer_reader *reader, const json_t *place,
-                               bool is_exact)
+static const char *name_place(const struct answer_reader *reader, const json_t *place,
+                              bool is_exact)
 {
     const struct estate *estate =
         catalogue_recall_estate(reader->catalogue, row_text(place, "estate"));
@@ -134,10 +134,10 @@ static const char *say_door(const struct answer_reader *reader, const json_t *pl
 {
     const char *point = row_text(place, "point"), *room = row_text(place, "room");
     const char *text = point[0] != '\0' && shown != NULL ? say_point(reader, point, shown)
-                                                         : answers_name_place(reader, place, true);
+                                                         : name_place(reader, place, true);
     int64_t unit = row_int(place, "unit"), spoken_s = row_int(place, "note_s");
     *is_whole = text[0] != '\0' && (row_text(place, "landmark")[0] == '\0' ||
-                                    !str_equal(text, answers_name_place(reader, place, false)));
+                                    !str_equal(text, name_place(reader, place, false)));
     const char *const parts[] = {
         text_word(reader->lang, "side", row_text(place, "side")),
         unit > 0 ? SAY(reader, MSG_PLACE_UNIT_NAME, text_number(reader->arena, unit)) : "",
@@ -147,6 +147,56 @@ static const char *say_door(const struct answer_reader *reader, const json_t *pl
         text = append(reader, text, parts[i]);
     }
     return text + strspn(text, " ");
+}
+
+static json_t *find_value(const json_t *part, const struct field *field)
+{
+    return json_object_get(json_object_get(part, "fields"), field->id);
+}
+
+bool answers_place_is_typed(const struct field *field, const json_t *personal)
+{
+    const json_t *place = find_value(personal, field);
+    return field->class != FIELD_CLASS_PERSONAL && json_object_get(place, "room") == NULL &&
+           (json_object_get(place, "words") != NULL || json_object_get(place, "note_s") != NULL);
+}
+
+static const char *find_shown(const json_t *part, const struct field *field)
+{
+    return json_string_value(
+        json_array_get(json_object_get(json_object_get(part, "shown"), field->id), 1));
+}
+
+const char *answers_say_place(const struct answer_reader *reader, const struct field *field,
+                              const json_t *filing, const json_t *personal,
+                              enum place_detail detail)
+{
+    static const struct {
+        const char *name;
+        enum place_detail detail;
+    } parts[] = {{"point", PLACE_SHOWS_BUILDING}, {"unit", PLACE_SHOWS_CHOSEN},
+                 {"side", PLACE_SHOWS_CHOSEN},    {"room", PLACE_SHOWS_ALL},
+                 {"words", PLACE_SHOWS_ALL},      {"note_s", PLACE_SHOWS_ALL}};
+    json_t *place = json_object();
+    bool is_whole = true;
+    json_object_update(place, find_value(filing, field));
+    json_object_update(place, find_value(personal, field));
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (parts[i].detail > detail) {
+            json_object_del(place, parts[i].name);
+        }
+    }
+    const char *shown = find_shown(find_value(filing, field) != NULL ? filing : personal, field);
+    const char *text = detail == PLACE_SHOWS_AREA ? name_place(reader, place, false)
+                                                  : say_door(reader, place, shown, &is_whole);
+    /* The content has lost the place, so only the words that the visitor read are left. */
+    if (!is_whole && detail == PLACE_SHOWS_ALL && shown != NULL) {
+        const char *words = row_text(place, "words");
+        text = append(reader, shown, strstr(shown, words) == NULL ? words : "");
+    }
+    text = arena_strdup(reader->arena, text);
+    json_decref(place);
+    return text;
 }
 
 /* A request does not say in which language it was filed, but a Chinese question has a Chinese

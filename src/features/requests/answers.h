@@ -21,9 +21,21 @@ const char *answers_say_fixed(const struct answer_reader *reader, const struct f
 /* The same for the answer in this part of a request. A renamed option keeps its name as filed. */
 const char *answers_say_chosen(const struct answer_reader *reader, const struct field *field,
                                const struct json_t *part);
-/* The estate or road of a place, and with `is_exact` its building or landmark; or "". */
-const char *answers_name_place(const struct answer_reader *reader, const struct json_t *place,
-                               bool is_exact);
+/* How much of a place a reader gets. Each step adds to the one before. */
+enum place_detail {
+    PLACE_SHOWS_AREA,     /* the estate or road */
+    PLACE_SHOWS_BUILDING, /* the building, landmark or point */
+    PLACE_SHOWS_CHOSEN,   /* the unit and the side of the road */
+    PLACE_SHOWS_ALL,      /* the room, and the typed words */
+};
+/* Joins the halves of a place that the filing and its personal part have, as far as `detail`
+ * allows. Either part may be NULL. Returns "" if nothing is left. */
+const char *answers_say_place(const struct answer_reader *reader, const struct field *field,
+                              const struct json_t *filing, const struct json_t *personal,
+                              enum place_detail detail);
+/* Whether the personal part has this place only because words were typed or spoken into it. Its
+ * chosen parts are then as public as its question. */
+bool answers_place_is_typed(const struct field *field, const struct json_t *personal);
 /* The name of a point on the station's plan. */
 const char *answers_name_point(const struct answer_reader *reader, const char *station,
                                const struct plan_point *point);

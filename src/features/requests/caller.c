@@ -15,7 +15,8 @@ bool caller_may_note(const struct member *member, const struct right_matter *req
 bool caller_offers(const struct request_status *status, enum op_kind kind)
 {
     bool is_noted = kind == OP_WITHDRAW || kind == OP_RATE ||
-                    (kind == OP_CONFIRM && status->state != REQUEST_CONFIRMED);
+                    (kind == OP_CONFIRM && status->state != REQUEST_CONFIRMED) ||
+                    (kind == OP_REOPEN && status->state != REQUEST_REFUSED);
     return is_noted && request_offers(status, kind, MOVER_VISITOR);
 }
 

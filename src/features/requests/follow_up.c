@@ -39,29 +39,53 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
     return day;
 }
 
-/* Returns the working days that follow the contact, or 0 if none is awaited. A reopening or a
- * merged duplicate brings the promise back. */
+/* A reopening brings the promise back. */
+#define IS_CONTACTED                                                                               \
+    "EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket IN " MERGED_TICKETS                       \
+    " AND e.kind IN('contacted', 'agree') AND NOT EXISTS (SELECT 1 FROM ticket_event x"            \
+    " WHERE x.ticket = r.ticket AND x.kind = 'reopen' AND x.turn > e.turn))"
+
+bool follow_up_is_contacted(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM request r WHERE r.ticket = ?1 AND " IS_CONTACTED,
+                  "s", ticket) != 0;
+}
+
+/* The columns from `first` on are a form, an urgency and its former terms. */
+static int32_t read_days(struct store *store, struct query *row, int first)
+{
+    struct arena arena = {0};
+    const struct request_kind *kind = retired_find_request(store, query_text(row, first), &arena);
+    const struct urgency *urgency =
+        promised_read(kind, query_text(row, first + 1), query_text(row, first + 2), &arena);
+    int32_t days = urgency != NULL ? urgency->days_after_contact : 0;
+    arena_fini(&arena);
+    return days;
+}
+
+/* Returns the working days that follow the contact, or 0 if none is awaited. The contact that the
+ * filing promised is still awaited under another kind, unless that has set a limit of its own. */
 static int32_t find_days(struct store *store, const char *ticket)
 {
-    struct query *query = db_query(
+    enum { DUE, PRESENT, IS_FIRST_LIMIT = PRESENT + 3, FILED };
+    struct query *row = db_query(
         store->db,
-        "SELECT r.kind, r.urgency, r.due_at, " PROMISED_URGENCY
-        " FROM request r WHERE r.ticket = ?1"
-        " AND r.due_at <> 0 AND " REQUEST_IS_OPEN " AND coalesce((SELECT e.kind FROM ticket_event e"
-        "  WHERE e.ticket = ?1 AND e.kind IN('contacted', 'reopen', 'merge')"
-        "  ORDER BY e.turn DESC LIMIT 1), '') <> 'contacted'",
+        "SELECT r.due_at, r.kind, r.urgency, " PROMISED_URGENCY ", " PROMISED_IS_FIRST_LIMIT
+        ", " PROMISED_FILED_FORM ", " PROMISED_FILED_ID ", " PROMISED_FILED_URGENCY
+        " FROM request r JOIN request g ON g.op = r.op JOIN op fo ON fo.n = r.op WHERE r.ticket = ?1"
+        " AND r.due_at <> 0 AND " REQUEST_IS_OPEN " AND NOT " REQUEST_IS_FINDING
+        " AND NOT " IS_CONTACTED,
         "s", ticket);
-    if (!query_next(query)) {
+    if (!query_next(row)) {
         return 0;
     }
-    struct arena arena = {0};
-    const struct request_kind *kind = retired_find_request(store, query_text(query, 0), &arena);
-    const struct urgency *urgency =
-        promised_read(kind, query_text(query, 1), query_text(query, 3), &arena);
-    int32_t days = urgency != NULL ? urgency->days_after_contact : 0;
-    day_number due = day_of_instant(query_int(query, 2));
-    query_end(query);
-    arena_fini(&arena);
+    int32_t days = read_days(store, row, PRESENT);
+    if (days == 0 && query_int(row, IS_FIRST_LIMIT) != 0 &&
+        !str_equal(query_text(row, FILED), query_text(row, PRESENT))) {
+        days = read_days(store, row, FILED);
+    }
+    day_number due = day_of_instant(query_int(row, DUE));
+    query_end(row);
     /* A promise that ends before the chosen day can only be for the contact. */
     return days == 0 && find_chosen_day(store, ticket) > due ? 1 : days;
 }
@@ -88,6 +112,13 @@ static void judge_contact(struct application *a, const struct station *station)
     }
 }
 
+void follow_up_judge_visit(struct application *a, const struct station *station)
+{
+    if (is_hub(a->store) && station != NULL && follow_up_awaits_contact(a->store, a->body.ticket)) {
+        judge_contact(a, station);
+    }
+}
+
 void follow_up_judge(struct application *a, enum request_state state, const struct station *station)
 {
     bool is_satisfied = str_equal(a->body.note, "satisfied");
@@ -105,7 +136,7 @@ void follow_up_judge(struct application *a, enum request_state state, const stru
 
 /* The figures measure by the new due time only if this first contact has kept the promise. A later
  * day to which the request was put off stays, and does not count for them. */
-static void write_contact(struct application *a, int64_t op)
+void follow_up_write_contact(struct application *a, int64_t op)
 {
     db_run(a->store->db, "UPDATE request SET due_at = ?2 WHERE op = ?1 AND due_at < ?2", "ii", op,
            a->verdict.due_at);
@@ -117,13 +148,13 @@ static void write_contact(struct application *a, int64_t op)
         " AND op IN (SELECT op FROM request WHERE ticket = ?1 UNION ALL"
         " SELECT op FROM request WHERE merged_into = ?1 AND merged_into <> '')",
         "sii", a->body.ticket, a->verdict.due_at, a->judged_at);
-    ticket_event_add(a, a->body.ticket, EVENT_CONTACTED, "");
 }
 
 void follow_up_write(struct application *a, int64_t op)
 {
     if (str_equal(a->body.note, "reached")) {
-        write_contact(a, op);
+        follow_up_write_contact(a, op);
+        ticket_event_add(a, a->body.ticket, EVENT_CONTACTED, "");
         return;
     }
     bool is_satisfied = str_equal(a->body.note, "satisfied");

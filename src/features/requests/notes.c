@@ -17,8 +17,8 @@ enum { ERASE_DAYS_USUAL = 90 };
 bool request_notes_may_write(enum member_role role, enum op_kind kind,
                              const struct right_matter *request)
 {
-    /* Whoever answers the phone may leave a note for the colleague who has the request. */
-    bool is_for_all = kind == OP_REQUEST_NOTE && !request->is_confidential;
+    /* Whoever answers the phone may leave a note or a reply without taking the request over. */
+    bool is_for_all = kind != OP_CALL_BACK && !request->is_confidential;
     return member_may(role, is_for_all ? RIGHT_JOT : RIGHT_OPEN_REQUEST, request);
 }
 

@@ -118,12 +118,13 @@ void request_photo_put_body(const char *ticket, const struct op_id *step, const 
     buf_puts(out, is_shown ? ",\"number\":1}" : "}");
 }
 
-/* The row of the op that the photo came with, or 0 if that did not settle this request. */
+/* The row of the op that the photo came with, or 0 if that is no such step of this request. */
 static int64_t find_step(struct application *a)
 {
     return db_int(a->store->db, 0,
-                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND kind IN('done', 'job_finish')"
-                  " AND code = 'accepted'",
+                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND code = 'accepted'"
+                  " AND (kind IN('done', 'job_finish', 'request_note')"
+                  " OR kind = 'file' AND (body ->> 'found') IS NOT NULL)",
                   "bs", a->body.op.bytes, sizeof a->body.op.bytes, a->body.ticket);
 }
 
@@ -132,11 +133,13 @@ static enum reason find_objection(struct application *a)
     if (!db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket)) {
         return REASON_UNKNOWN_TICKET;
     }
-    /* Whoever has entered that a party has finished may add its photos. */
+    /* Whoever has written a note, or entered that a party has finished, may add the photos. */
     bool is_own_entry =
-        db_int(a->store->db, 0,
-               "SELECT 1 FROM job_step WHERE op = ?1 AND kind = 'job_finish' AND member = ?2", "is",
-               find_step(a), a->body.by) != 0;
+        db_int(
+            a->store->db, 0,
+            "SELECT 1 FROM job_step WHERE op = ?1 AND kind = 'job_finish' AND member = ?2"
+            " UNION ALL SELECT 1 FROM op WHERE n = ?1 AND kind = 'request_note' AND (body ->> 'by') = ?2",
+            "is", find_step(a), a->body.by) != 0;
     if (!right_holds(a, is_own_entry ? RIGHT_JOT : RIGHT_SETTLE, a->body.ticket)) {
         return REASON_NO_RIGHT;
     }

@@ -2,8 +2,8 @@
  * backed up, journalled and erased like other personal data. No kiosk is told of it.
  *
  *   photo          ticket op by   `op` is the step of the request that the photo came with: its
- *                                 `done` or `job_finish`. With "number": 1 the ticket's page shows
- *                                 it.
+ *                                 `done`, a `job_finish`, a `request_note` or a finding's `file`.
+ *                                 With "number": 1 the ticket's page shows it.
  *   photo_show     ticket op by   `op` is a photo of staff, which "number" shows (1) or hides (0).
  *   visitor_photo  ticket         It comes from the phone of a visitor who has the signed code,
  *                                 while the request is open. Only the hub makes this op.

@@ -19,8 +19,10 @@
 #include "features/requests/agreed.h"
 #include "features/requests/attachments.h"
 #include "features/requests/caller.h"
+#include "features/requests/finding.h"
 #include "features/requests/follow_up.h"
 #include "features/requests/passed.h"
+#include "features/requests/times.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
 
@@ -140,6 +142,7 @@ static void file_judge(struct application *a)
     } else {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_NO_CLOCK);
     }
+    finding_judge(a, kind, station->id);
 }
 
 static void file_effect(struct application *a)
@@ -153,14 +156,13 @@ static void file_effect(struct application *a)
            a->body.urgency, request_state_word(state), a->judged_at, a->verdict.due_at);
     a->stays_open = true;
     if (is_hub(a->store)) {
+        finding_write(a);
         sighting_filed(a);
         concern_filed(a);
     }
 }
 
 /* ---- moves ---- */
-
-enum { DELAY_MAX_S = 60 * DAY_S };
 
 struct request_row {
     int64_t op;
@@ -255,7 +257,7 @@ static instant move_to_working_day(struct application *a, const struct request_r
 static bool is_within_reach(struct application *a, const struct request_row *row, instant until)
 {
     enum { STAFFED_DAYS_MAX = 20 };
-    if (until <= a->judged_at + DELAY_MAX_S) {
+    if (times_is_in_reach(until, a->judged_at)) {
         return true;
     }
     const struct station *station = station_of(a, row->kiosk);
@@ -314,6 +316,9 @@ static void move_judge(struct application *a)
     }
     if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_AGREE) {
         agreed_judge(a);
+    }
+    if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_AGREE) {
+        follow_up_judge_visit(a, station_of(a, row.kiosk));
     }
     if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_FOLLOW_UP) {
         follow_up_judge(a, row.facts.state, station_of(a, row.kiosk));
@@ -384,6 +389,9 @@ static void write_move(struct application *a, const struct request_row *row)
     if (a->kind == OP_AGREE) {
         agreed_write(a, row->op);
     }
+    if (a->kind == OP_AGREE && a->verdict.due_at != 0) {
+        follow_up_write_contact(a, row->op);
+    }
 }
 
 static void move_effect(struct application *a)
@@ -407,7 +415,9 @@ static void move_effect(struct application *a)
         request_passed_dispute(a);
         return;
     }
-    to = to == REQUEST_DONE && caller_is_satisfied(a) ? REQUEST_CONFIRMED : to;
+    to = to == REQUEST_DONE && (caller_is_satisfied(a) || finding_is(a->store, a->body.ticket))
+             ? REQUEST_CONFIRMED
+             : to;
     bool confirms_job = row.is_finished && request_is_completed(to);
     if (confirms_job) {
         close_finished(a, row, to);

@@ -3,6 +3,8 @@
 #include <assert.h>
 
 #include "core/content/catalogue/working_time.h"
+#include "core/i18n/text.h"
+#include "core/parse/moment.h"
 
 static const struct {
     int from_h, until_h;
@@ -33,4 +35,26 @@ instant times_delayed(const struct catalogue *catalogue, const char *station, in
                              from);
     }
     return until;
+}
+
+bool times_is_in_reach(instant until, instant now)
+{
+    return until > now && until <= now + TIMES_AHEAD_DAYS * (instant)DAY_S;
+}
+
+const char *times_read_due(const char *typed, instant now, enum lang lang, struct arena *arena,
+                           instant *out)
+{
+    day_number today = day_of_instant(now), day = 0, last = today + TIMES_AHEAD_DAYS - 1;
+    const char *problem = moment_read_day(typed, moment_look_ahead(today), lang, arena, &day);
+    if (problem != NULL) {
+        return problem;
+    }
+    if (day < today || day > last) {
+        return text_fmt(arena, lang, MSG_FINDING_DAY_RANGE,
+                        text_date(arena, lang, instant_of_day(last, 0)));
+    }
+    *out = times_coming(day, COMING_TIMES - 1).until;
+    *out = *out > now ? *out : instant_of_day(day, DAY_S - 1);
+    return NULL;
 }

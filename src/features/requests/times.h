@@ -2,7 +2,9 @@
 #ifndef FEATURES_REQUESTS_TIMES_H
 #define FEATURES_REQUESTS_TIMES_H
 
+#include "base/arena.h"
 #include "base/instant.h"
+#include "base/lang.h"
 #include "core/content/catalogue/catalogue.h"
 
 /* Whoever was rung up says “Thursday, in the morning”, or an hour. */
@@ -20,5 +22,13 @@ extern const int times_delays[DELAYS];
  * days. */
 instant times_delayed(const struct catalogue *catalogue, const char *station, instant due_at,
                       int days, instant now);
+
+/* How far ahead staff may set a due time. */
+enum { TIMES_AHEAD_DAYS = 60 };
+bool times_is_in_reach(instant until, instant now);
+/* Reads a typed day, and sets the due time at the end of its working hours. Returns NULL, or a
+ * sentence that says what is wrong. */
+const char *times_read_due(const char *typed, instant now, enum lang lang, struct arena *arena,
+                           instant *out);
 
 #endif

@@ -302,7 +302,9 @@ static bool read_request(const struct gathering *g, struct asked *r)
     r->until = query_int(query, 1);
     query_end(query);
     if (kind != NULL && !request_is_discreet(g->catalogue, kind)) {
-        r->subject.what = shorten(g->arena, kind->name.zh);
+        r->subject.what =
+            shorten(g->arena, kind->visitors != 0 ? kind->name.zh
+                                                  : text_get(LANG_ZH, MSG_CALLER_YOUR_MATTER));
     }
     read_steps(g, r);
     r->wording = wording_of(g->catalogue, kind);

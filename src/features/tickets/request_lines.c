@@ -14,30 +14,69 @@ static const struct urgency *find_urgency(const struct ticket_builder *b)
                : NULL;
 }
 
-/* Only a promise to come or to answer gives a request `came_at`. */
+static bool has_event(const struct ticket_view *view, enum op_kind kind, instant at)
+{
+    for (size_t i = 0; i < view->events_len; i++) {
+        if (str_equal(view->events[i].kind, op_kind_word(kind)) &&
+            (at == 0 || view->events[i].at == at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Only a first promise to come or to answer gives a request `came_at`. */
+static bool was_arrival_kept(const struct ticket_builder *b)
+{
+    return b->view->came_at != 0 && find_urgency(b) != NULL &&
+           has_event(b->view, OP_WORK, b->view->came_at);
+}
+
 static bool was_answer_promised(const struct ticket_builder *b)
 {
     const struct urgency *urgency = b->view->came_at != 0 ? find_urgency(b) : NULL;
-    return urgency != NULL && !urgency->is_arrival;
+    return urgency != NULL && !was_arrival_kept(b) &&
+           (!urgency->is_arrival || has_event(b->view, OP_REPLY, b->view->came_at));
+}
+
+/* As PROMISED_IS_FIRST_LIMIT. */
+static bool is_first_limit(const struct ticket_view *view)
+{
+    return view->first_due_at == view->due_at && !has_event(view, OP_REOPEN, 0);
+}
+
+/* The first such event of the present time limit, or 0. A change of kind may have begun that. */
+static instant find_in_limit(const struct ticket_view *view, enum op_kind wanted)
+{
+    instant at = 0;
+    bool is_first = is_first_limit(view);
+    for (size_t i = 0; i < view->events_len; i++) {
+        int kind = op_kind_parse(view->events[i].kind);
+        at = kind == OP_REOPEN || (kind == OP_RECLASSIFY && !is_first) ? 0
+             : kind == (int)wanted && at == 0                          ? view->events[i].at
+                                                                       : at;
+    }
+    return at;
 }
 
 static instant find_answer(const struct ticket_builder *b)
 {
-    instant at = 0;
-    for (size_t i = 0, n = was_answer_promised(b) ? b->view->events_len : 0; i < n; i++) {
-        int kind = op_kind_parse(b->view->events[i].kind);
-        at = kind == OP_REOPEN ? 0 : kind == OP_REPLY && at == 0 ? b->view->events[i].at : at;
-    }
-    return at;
+    const struct urgency *urgency = find_urgency(b);
+    bool is_promised =
+        urgency != NULL &&
+        ((was_answer_promised(b) && (is_first_limit(b->view) || !urgency->is_arrival)) ||
+         (b->reading->kind->is_for_messages && !urgency->is_arrival));
+    return is_promised ? find_in_limit(b->view, OP_REPLY) : 0;
 }
 
 /* Returns when staff came or answered, if that is the present promise, and otherwise 0. */
 static instant find_arrival(const struct ticket_builder *b)
 {
     const struct urgency *urgency = find_urgency(b);
-    return urgency != NULL && urgency->is_arrival ? b->limit.came_at
-           : b->limit.is_replaced                 ? 0
-                                                  : b->answered_at;
+    bool counts = urgency != NULL &&
+                  (urgency->is_arrival || (was_arrival_kept(b) && is_first_limit(b->view)));
+    instant came_at = counts ? find_in_limit(b->view, OP_WORK) : 0;
+    return b->limit.is_replaced ? 0 : came_at != 0 ? came_at : b->answered_at;
 }
 
 /* After a late arrival the holder reads that it was late, and gets no countdown either. */
@@ -54,12 +93,14 @@ static struct timeliness judge_time(const struct ticket_builder *b)
     return timeliness_judge(&facts, b->now);
 }
 
-/* The promise's words no longer apply after a postponement, an agreed visit or a first contact. */
+/* The promise's words no longer apply after a postponement, an agreed visit or a first contact,
+ * which may have been with a merged neighbour. */
 static const char *say_promise(const struct ticket_builder *b)
 {
     const struct urgency *urgency = find_urgency(b);
     if (!b->shows_programme || b->limit.is_replaced || b->limit.is_contacted ||
-        promise_words_ask_to_ring(urgency)) {
+        promise_words_ask_to_ring(urgency) ||
+        (urgency != NULL && urgency->days_after_contact > 0 && has_event(b->view, OP_MERGE, 0))) {
         return NULL;
     }
     const char *words =
@@ -170,7 +211,7 @@ static void add_outcome(struct ticket_builder *b, instant due_at, instant at, en
 
 static void add_arrival(struct ticket_builder *b, instant due_at, instant at)
 {
-    if (was_answer_promised(b)) {
+    if (at == b->answered_at || (at == b->view->came_at && was_answer_promised(b))) {
         add_outcome(b, due_at, at, MSG_TICKET_REPLIED_IN_TIME, MSG_TICKET_REPLIED_LATE,
                     MSG_TICKET_REPLIED_LINE);
     } else {

@@ -53,9 +53,10 @@ static bool is_news(const struct ticket_view *view, const struct ticket_event *e
 
 static const char *name_event(const struct ticket_builder *b, const struct ticket_event *event)
 {
-    const char *helped = b->reading->is_kept
-                             ? NULL
-                             : helped_event_words(b->arena, b->lang, event->kind, event->helper);
+    const char *helped =
+        !b->reading->is_kept ? helped_event_words(b->arena, b->lang, event->kind, event->helper)
+        : event->helper[0] != '\0' ? text_word(b->lang, "helped_event", event->kind)
+                                   : NULL;
     if (helped != NULL) {
         return helped;
     }

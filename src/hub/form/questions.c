@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "hub/form/fields.h"
+#include "service/intent/addition.h"
 #include "service/intent/draft.h"
 #include "service/intent/field_limits.h"
 
@@ -58,8 +59,9 @@ static void put_option_extras(struct intake *intake, const struct field *field,
         intake_end_select(intake, name);
     }
     if (!text_is_empty(option->warning)) {
-        const char *tell =
-            intake->call.member != NULL ? html_say(html, MSG_INTAKE_TELL_CALLER) : "";
+        const char *tell = intake->call.member != NULL && !intake->call.is_finding
+                               ? html_say(html, MSG_INTAKE_TELL_CALLER)
+                               : "";
         struct markup warning =
             html_format(html, "%s<span><span class=\"plain-only\">%s · </span>%s <b>%s</b></span>",
                         markup_icon(html, "alert"), option->name, tell, option->warning);
@@ -285,8 +287,8 @@ static void put_text_question(struct intake *intake, const struct field *field,
                               struct intake_field as)
 {
     struct html *html = &intake->html;
-    bool is_first = intake->call.member != NULL && field == intake->call.kind->fields &&
-                    intake->call.errors == NULL;
+    bool is_first = intake->call.member != NULL && intake->call.kind->visitors != 0 &&
+                    field == intake->call.kind->fields && intake->call.errors == NULL;
     const char *list =
         field->options_len > 0 ? arena_printf(html->arena, "phrases-%s", field->id) : NULL;
     as.more = html_attributes(html, " maxlength=\"%d\"%a%a", field_text_most(field),
@@ -397,6 +399,14 @@ void intake_put_questions(struct intake *intake)
     const struct request_kind *kind = intake->call.kind;
     for (size_t i = 0; i < kind->fields_len; i++) {
         intake_put_question(intake, &kind->fields[i]);
+    }
+    if (intake->call.member != NULL && kind->visitors != 0) {
+        intake_put_input(intake, (struct intake_field){
+                                     .name = PHONE_IN_ADDITION,
+                                     .label = text_get(intake->call.lang, MSG_ADDITION_LABEL),
+                                     .more = html_attributes(&intake->html, " maxlength=\"%d\"",
+                                                             ADDITION_POINTS_MAX),
+                                     .is_optional = true});
     }
     put_urgencies(intake);
 }

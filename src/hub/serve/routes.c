@@ -294,6 +294,7 @@ static size_t body_max(void *ctx, const char *method, const char *path)
         return COUNTER_IMPORT_FORM_MAX;
     }
     if (str_starts(path, COUNTER_ROOT COUNTER_PHOTOS "/matter/") ||
+        str_starts(path, COUNTER_ROOT COUNTER_PHOTOS "/new/found/") ||
         str_equal(path, COUNTER_ROOT PICTURES_UPLOAD)) {
         return COUNTER_PHOTOS_FORM_MAX;
     }

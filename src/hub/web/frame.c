@@ -246,11 +246,12 @@ static void put_own_menu(const struct turn *turn, struct html *html)
                html_say_word(html, "counter_role", member_role_word(turn->member.role)),
                markup_icon_as(html, "down", "i caret"));
     html_write(html,
-               "<ul><li><a href=\"" COUNTER_ROOT "/hand_over\">%s</a></li>"
+               "<ul><li><a href=\"" COUNTER_ROOT "/my_month\">%s</a></li>"
+               "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/shift\">%s</a></li>"
                "<li><a href=\"" COUNTER_ROOT "/link\">%s</a></li>%s%s"
                "<li><a class=\"language\" href=\"%s\"%a>%s</a></li><li>",
-               html_say(html, MSG_STAFF_HAND_OVER), html_say(html, MSG_LINK_TITLE),
-               make_pin_item(turn, html),
+               html_say(html, MSG_MY_MONTH_TITLE), html_say(html, MSG_STAFF_HAND_OVER),
+               html_say(html, MSG_LINK_TITLE), make_pin_item(turn, html),
                html_some(html, "<li><a href=\"" COUNTER_ROOT "/more\">%s</a></li>",
                          chooses_station(turn) ? html_say(html, MSG_WEB_STATIONS) : NULL),
                language.href, language.more, language.label);
@@ -522,10 +523,12 @@ enum counter_next frame_show_more(struct turn *turn)
     turn->path = "/more";
     frame_begin(turn, &html, title, "column more");
     html_begin_head(&html, title);
-    html_write(&html, "</div><div class=\"stack\"><div class=\"line\">%s%s%s",
-               make_button(&html, MSG_STAFF_HAND_OVER, "swap", NULL, COUNTER_ROOT "/hand_over"),
-               make_button(&html, MSG_LINK_TITLE, "phone", NULL, COUNTER_ROOT "/link"),
-               markup_button(&html, switch_language(&html, NULL)));
+    html_write(
+        &html, "</div><div class=\"stack\"><div class=\"line\">%s%s%s%s",
+        make_button(&html, MSG_MY_MONTH_TITLE, "chart", NULL, COUNTER_ROOT "/my_month"),
+        make_button(&html, MSG_STAFF_HAND_OVER, "swap", NULL, COUNTER_ROOT COUNTER_LEDGER "/shift"),
+        make_button(&html, MSG_LINK_TITLE, "phone", NULL, COUNTER_ROOT "/link"),
+        markup_button(&html, switch_language(&html, NULL)));
     html_form(&html, "/out", "out");
     html_submit(&html, html_say(&html, MSG_COUNTER_SIGN_OUT), NULL);
     html_write(&html, "</div>\n");

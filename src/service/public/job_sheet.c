@@ -54,20 +54,23 @@ static bool is_released(const json_t *filing, const struct field *place)
            (place->class == FIELD_CLASS_STAFF && row_int(filing, "picked") != 0);
 }
 
-static const char *say_place(const struct job_reader *reader, const char *ticket,
-                             const json_t *filing, const struct field *field)
+/* Paper gets the chosen parts of a released place, and never typed words or a room. */
+static void add_place(const struct job_reader *reader, const char *ticket, const json_t *filing,
+                      const struct field *field, struct job_sheet *sheet)
 {
-    const json_t *place = find_value(filing, field->id);
-    if (place != NULL) {
-        bool is_exact = is_released(filing, field);
-        bool is_point = row_text(place, "point")[0] != '\0' && row_text(place, "words")[0] == '\0';
-        return is_exact && is_point ? answers_say_filed(WORDS(reader), field, filing, field->id)
-                                    : answers_name_place(WORDS(reader), place, is_exact);
-    }
-    json_t *personal = open_personal(reader, ticket);
-    const char *name = answers_name_place(WORDS(reader), find_value(personal, field->id), false);
+    json_t *personal = find_value(filing, field->id) == NULL ? open_personal(reader, ticket) : NULL;
+    const json_t *typed =
+        answers_place_is_typed(field, personal) ? find_value(personal, field->id) : NULL;
+    bool is_chosen = personal == NULL ? find_value(filing, field->id) != NULL
+                                      : row_int(typed, "building") != 0 ||
+                                            row_text(typed, "landmark")[0] != '\0' ||
+                                            row_text(typed, "point")[0] != '\0';
+    bool is_exact = is_chosen && is_released(filing, field);
+    sheet->place = answers_say_place(WORDS(reader), field, filing, personal,
+                                     is_exact ? PLACE_SHOWS_CHOSEN : PLACE_SHOWS_AREA);
+    sheet->lacks_place = sheet->place[0] == '\0';
+    sheet->is_vague = field->class != FIELD_CLASS_PERSONAL && !is_exact;
     json_decref(personal);
-    return name;
 }
 
 static void add_answers(const struct job_reader *reader, const char *ticket, const json_t *filing,
@@ -77,11 +80,7 @@ static void add_answers(const struct job_reader *reader, const char *ticket, con
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         if (field->kind == FIELD_PLACE && sheet->place[0] == '\0') {
-            sheet->place = say_place(reader, ticket, filing, field);
-            sheet->lacks_place = sheet->place[0] == '\0';
-            sheet->is_vague =
-                field->class != FIELD_CLASS_PERSONAL &&
-                (find_value(filing, field->id) == NULL || !is_released(filing, field));
+            add_place(reader, ticket, filing, field, sheet);
         }
         bool is_fixed = field->class == FIELD_CLASS_OPEN && field->kind != FIELD_TEXT &&
                         field->kind != FIELD_PLACE;
@@ -202,14 +201,17 @@ bool job_sheet_is_held(struct store *store, const struct job *job, instant now)
 /* ---- the resident ---- */
 
 static void add_doors(const struct job_reader *reader, const struct request_kind *kind,
-                      const json_t *part, struct job_contact *out)
+                      const json_t *filing, const json_t *personal, struct job_contact *out)
 {
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
-        if (field->kind == FIELD_PLACE && find_value(part, field->id) != NULL) {
+        const char *door =
+            field->kind == FIELD_PLACE
+                ? answers_say_place(WORDS(reader), field, filing, personal, PLACE_SHOWS_ALL)
+                : "";
+        if (door[0] != '\0') {
             out->doors[out->doors_len++] =
-                (struct job_answer){text_in(field->label, reader->lang),
-                                    answers_say_filed(WORDS(reader), field, part, field->id)};
+                (struct job_answer){text_in(field->label, reader->lang), door};
         }
     }
 }
@@ -233,9 +235,8 @@ bool job_sheet_read_contact(const struct job_reader *reader, const struct job *j
                                               ? NULL
                                               : text_word(reader->lang, "notify_staff", way)};
     if (kind != NULL) {
-        out->doors = arena_array(arena, 2 * kind->fields_len + 1, sizeof *out->doors);
-        add_doors(reader, kind, filing, out);
-        add_doors(reader, kind, personal, out);
+        out->doors = arena_array(arena, kind->fields_len + 1, sizeof *out->doors);
+        add_doors(reader, kind, filing, personal, out);
     }
     json_decref(filing);
     json_decref(personal);

@@ -75,6 +75,7 @@
     X(wardens)                                                                                     \
     X(warden_links)                                                                                \
     X(posts)                                                                                       \
+    X(shift)                                                                                       \
     X(sensor_source)                                                                               \
     X(sensors)                                                                                     \
     X(dismissal)                                                                                   \

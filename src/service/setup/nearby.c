@@ -106,7 +106,8 @@ static const char *add_object(const struct nearby_reader *reader, const char *ki
     return id;
 }
 
-/* Officers' rights and the figures go by grid, so every place needs one. */
+/* Officers' rights and the figures go by grid, so every place needs one. The streets share theirs.
+ */
 static const char *need_grid(struct nearby_reader *reader)
 {
     if (reader->target.grid == NULL) {
@@ -158,8 +159,12 @@ static const char *add_estate(struct nearby_reader *reader, const char *line)
     const char *name = arena_strndup(reader->arena, line, (size_t)(end - line));
     const char *problem = judge_object_name(reader, "estate", name);
     if (problem == NULL) {
+        const char *grid =
+            reader->target.grid != NULL
+                ? reader->target.grid
+                : add_object(reader, "grid", json_pack("{so}", "name", json_make_text(name, "")));
         (void)add_object(reader, "estate",
-                         json_pack("{ss so s[{si si sb}]}", "grid", need_grid(reader), "name",
+                         json_pack("{ss so s[{si si sb}]}", "grid", grid, "name",
                                    json_make_text(name, ""), "buildings", "first", first, "last",
                                    last, "typed_doors", 1));
     }

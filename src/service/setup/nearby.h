@@ -22,7 +22,7 @@ struct nearby {
 struct nearby_target {
     json_t *content; /* a copy (core/content/diff/copy.h) */
     const char *station;
-    const char *grid; /* If it is NULL, one grid is made for all the places. */
+    const char *grid; /* If it is NULL, each estate gets a new grid, and the streets share one. */
     const char *salt; /* It keeps the new ids apart from those of retired objects, and may be "". */
 };
 

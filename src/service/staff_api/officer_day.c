@@ -7,6 +7,7 @@
 #include "core/store/records/retired.h"
 #include "features/jobs/job_sql.h"
 #include "lib/db/db.h"
+#include "service/staff_api/requests/request_list.h"
 
 enum {
     AT_TICKET,
@@ -83,11 +84,50 @@ static void find_tickets(const struct request_reader *reader, struct found found
     }
 }
 
+static void add_ticket(const struct request_reader *reader, struct found *found, const char *ticket)
+{
+    if (found->n[URGENCY_USUAL] < OFFICER_LIST_MAX) {
+        found->tickets[URGENCY_USUAL][found->n[URGENCY_USUAL]++] =
+            arena_strdup(reader->arena, ticket);
+    }
+}
+
+static void find_calls(const struct request_reader *reader, struct found *found,
+                       struct officer_day *day)
+{
+    struct request_list calls =
+        request_list_find(reader, &(struct request_filter){.skips_settled = true}, REQUEST_TAB_CALL,
+                          0, OFFICER_LIST_MAX);
+    for (size_t i = 0; i < calls.n; i++) {
+        add_ticket(reader, found, calls.tickets[i]);
+    }
+    day->lists[OFFICER_TO_RING].total = calls.counts[REQUEST_TAB_CALL].n;
+    day->untaken = calls.counts[REQUEST_TAB_WAITING].n;
+}
+
+/* The request would otherwise just vanish from her page, and she might go there for nothing. */
+static void find_withdrawn(const struct request_reader *reader, struct found *found,
+                           struct officer_day *day)
+{
+    struct query *row = db_query(
+        store_db(reader->store),
+        "SELECT r.ticket FROM kiosk k CROSS JOIN request r INDEXED BY request_listed ON r.kiosk = k.id"
+        " WHERE (?1 = '' OR k.station = ?1) AND r.state = 'withdrawn' AND r.closed_at >= ?3 AND r.owner = ?2"
+        " AND " REQUEST_IS_COUNTED " ORDER BY r.closed_at DESC, r.op",
+        "ssi", reader->member->station, reader->member->id,
+        instant_of_day(day_of_instant(reader->now) - 1, 0));
+    for (; query_next(row); day->lists[OFFICER_WITHDRAWN].total++) {
+        add_ticket(reader, found, query_text(row, 0));
+    }
+}
+
 struct officer_day officer_day_read(const struct request_reader *reader)
 {
     struct officer_day day = {0};
     struct found found[OFFICER_LISTS] = {0};
     find_tickets(reader, found, &day);
+    find_calls(reader, &found[OFFICER_TO_RING], &day);
+    find_withdrawn(reader, &found[OFFICER_WITHDRAWN], &day);
     for (size_t list = 0; list < OFFICER_LISTS; list++) {
         struct officer_requests *out = &day.lists[list];
         out->items = arena_array(reader->arena, OFFICER_LIST_MAX, sizeof *out->items);

@@ -5,9 +5,11 @@
 #include "service/staff_api/requests/request_summary.h"
 
 enum officer_list {
-    OFFICER_TODAY,   /* She has taken them, and they are urgent, or due or agreed by tonight. */
-    OFFICER_WAITING, /* They were passed to her, or are in her grids and are nobody's. */
-    OFFICER_LATER,   /* She has taken them, and they can wait. */
+    OFFICER_TODAY,     /* She has taken them, and they are urgent, or due or agreed by tonight. */
+    OFFICER_WAITING,   /* They were passed to her, or are in her grids and are nobody's. */
+    OFFICER_LATER,     /* She has taken them, and they can wait. */
+    OFFICER_TO_RING,   /* Their residents are unhappy, or are to be asked how it went. */
+    OFFICER_WITHDRAWN, /* She had them, and they were withdrawn since yesterday. */
     OFFICER_LISTS
 };
 
@@ -20,6 +22,7 @@ struct officer_day {
         size_t n;     /* of `items`; at most OFFICER_LIST_MAX */
         size_t total; /* with those that were left out */
     } lists[OFFICER_LISTS];
+    size_t untaken; /* at the whole station */
 };
 
 struct officer_day officer_day_read(const struct request_reader *reader);

@@ -1,6 +1,8 @@
 #include "service/web_form/phone_in.h"
 
 #include "base/str.h"
+#include "features/requests/finding.h"
+#include "features/requests/times.h"
 #include "service/intent/alike.h"
 #include "service/intent/answer_text.h"
 #include "service/intent/compose.h"
@@ -89,8 +91,19 @@ enum status phone_in_make(struct phone_in *call, const struct env *env,
                                     .station = call->station,
                                     .seed = seed};
     struct intent *intent = arena_alloc(call->arena, sizeof *intent);
+    const char *day = call->is_finding ? call->get(call, PHONE_IN_UNTIL) : "";
+    instant until = 0;
+    const char *problem =
+        day[0] != '\0' ? times_read_due(day, call->now, call->lang, call->arena, &until) : NULL;
+    if (problem != NULL) {
+        phone_in_complain(call, PHONE_IN_UNTIL, problem);
+    }
     enum status status =
         phone_in_compose(call, intent) ? make_op(call, &source, intent, out) : ERR_PARSE;
+    if (status == OK && call->is_finding) {
+        out->body.len--; /* its closing brace */
+        buf_printf(&out->body, ",\"" FINDING_MEMBER "\":%lld}", (long long)until);
+    }
     keys_wipe(intent, sizeof *intent);
     return status;
 }

@@ -15,6 +15,8 @@
 #define PHONE_IN_ADDRESS "f.address" /* the Chinese words of a form of address */
 #define PHONE_IN_NOTIFY "f.notify"   /* "", "family" or "text" */
 #define PHONE_IN_URGENCY "f.urgency"
+#define PHONE_IN_ADDITION "f.addition" /* free words beside the answers, which only staff enter */
+#define PHONE_IN_UNTIL "f.until"       /* the day by which a finding must be put right */
 #define PHONE_IN_SESSION "f.session"
 #define PHONE_IN_SEATS "f.seats"
 #define PHONE_IN_MINUTES "f.minutes"
@@ -49,6 +51,7 @@ struct phone_in {
     const struct answered_posting *posting; /* that the request claims; may be NULL */
     bool
         is_one_line; /* The form is of an older release, which asked only for a line and a phone. */
+    bool is_finding; /* The member has seen it herself (features/requests/finding.h). */
     const char *(*get)(const struct phone_in *call, const char *name); /* "": not given */
     const char *typed;                                                 /* for `get` */
     struct phone_in_error *errors;

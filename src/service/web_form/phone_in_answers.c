@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/building.h"
+#include "service/intent/addition.h"
 #include "service/intent/field_limits.h"
 
 /* ---- single values ---- */
@@ -318,6 +319,10 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
     if (call->posting != NULL) {
         draft->posting = *call->posting;
     }
+    if (call->member != NULL) {
+        read_text(call, PHONE_IN_ADDITION, ADDITION_POINTS_MAX, draft->addition.text,
+                  sizeof draft->addition.text);
+    }
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
         if (!draft_applies(draft, kind, i)) {
@@ -474,6 +479,10 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
     const struct contact_policy *policy =
         call->kind != NULL ? &call->kind->contact : &call->series->contact;
     struct draft_contact *contact = &draft->contact;
+    if (call->is_finding) {
+        contact->choice = PHONE_CHOICE_NONE;
+        return;
+    }
     read_phone(call, policy->phone, contact);
     if (phone_in_takes_name(call)) {
         read_text(call, PHONE_IN_NAME, PHONE_IN_NAME_MOST, contact->name, sizeof contact->name);

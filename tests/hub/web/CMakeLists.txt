@@ -20,7 +20,7 @@ yizhan_test(test_counter_twins SOURCES test_twin_pages.c browser.c LINKS store_f
 yizhan_test(test_counter_warden SOURCES test_warden.c browser.c LINKS store_fixture hub)
 
 # In a real browser.
-foreach(name IN ITEMS admin alarm_chain alarm_link alerts care_follow crash page day drafts facts guide hall intake intake_browser jobs ledger ledger_tables life link merging neighbours new_address officer posts proxy rebook records requests residents routes sessions setup sheet shelf staying_up studio today trouble warden)
+foreach(name IN ITEMS admin alarm_chain alarm_link alerts care_follow crash page day drafts facts guide hall intake intake_browser jobs ledger ledger_tables life link merging neighbours new_address officer own_day posts proxy rebook records requests residents routes sessions setup sheet shelf staying_up studio today trouble warden)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

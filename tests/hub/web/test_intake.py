@@ -216,7 +216,7 @@ class Intake(Station):
 
     def every_form_opens_within_the_rights(self):
         head = self.hire("sun", "head")
-        links = {client: {link for path in ("/new", "/new/book")
+        links = {client: {link.partition("?")[0] for path in ("/new", "/new/book")
                           for link in client.get("/counter" + path).links
                           if re.search("/new/(request|book)/", link)}
                  for client in (head, self.clerk)}

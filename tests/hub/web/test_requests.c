@@ -596,8 +596,7 @@ static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
     send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
     send(s, &s->greeter, ticket, "move=request_note&text=other+tab&turn=1");
     CHECK_INT(count_kept_notes(s), 2);
-    send(s, &s->greeter, ticket, "move=reply&text=not+hers");
-    CHECK(says(&s->greeter, "notice bad"));
+    send(s, &s->greeter, ticket, "move=reply&text=a+colleague+answers");
     send(s, &s->head, ticket, "move=request_note&text=+%0A");
     CHECK(says(&s->head, "notice bad"));
     send(s, &s->head, ticket, "move=reply&text=at+eleven");
@@ -609,6 +608,7 @@ static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
     world_settle(&s->home.world);
     CHECK(query_ticket_opened_json(s->hub, &s->home.world.hub.keys, ticket, &told, NULL));
     CHECK(strstr(told.data, "at eleven") != NULL && strstr(told.data, "mended") != NULL);
+    CHECK(strstr(told.data, "a colleague answers") != NULL);
     CHECK(strstr(told.data, "again") == NULL && strstr(told.data, "hearing") == NULL);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%hearing%'"), 0);
     buf_fini(&told);

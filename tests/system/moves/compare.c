@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/domain/request_sql.h"
 #include "core/i18n/passed_words.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "features/data_rights/copy.h"
@@ -283,8 +284,9 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
         const char *kept = find_cell(sheet, ticket, MSG_REQUESTS_KEPT);
         const char *counted = walk_select(
             walk, slip,
-            "SELECT CASE WHEN r.closed_at <= p.due_at THEN '按时' ELSE '晚了' END"
-            " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1");
+            FORMAT("SELECT CASE WHEN r.closed_at <= p.due_at OR %s THEN '按时' ELSE '晚了' END"
+                   " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1",
+                   walk->table->is_arrival ? WALK_CAME_IN_TIME : "FALSE"));
         walk_expect_in(walk, slip, "the workbook, unlike the reports", kept, counted);
         walk_expect_in(walk, slip, "the staff web page", walk_read(walk, ON_WEB, slip),
                        FORMAT(">%s<", kept));

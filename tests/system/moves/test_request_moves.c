@@ -1,18 +1,26 @@
 /* Two neighbours report the same fault. They, the manager and a repairer make pairs of moves. */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/records/promised.h"
 #include "features/requests/agreed.h"
 #include "hub/web/requests/job_parts.h"
 #include "system/moves/walk.h"
 
 #define PARTNER(id)                                                                                \
     ",[\"partner\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"The " id "\"}]"
+#define PLACE                                                                                      \
+    "{\"id\":\"place\",\"kind\":\"place\",\"place\":\"spot\",\"class\":\"open\",\"label\":\"P\"}"
+#define TYPED_PLACE "behind the bins"
 #define POOR .kept = "<b>不好</b>", .reader = ON_WEB
 
 static const char content[] = PARTNER(
-    "plumber") ",[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"Leak\","
+    "plumber") ",[\"estate\",\"e\",{\"id\":\"e\",\"station\":\"demo\",\"grid\":\"g1\",\"name\":\"Elm Court\","
+               "\"buildings\":[{\"first\":1,\"last\":9,\"units\":3,\"floors\":1,\"rooms\":1}]}]"
+               ",[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"Leak\","
+               "\"fields\":[" PLACE "],"
                "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}]";
 
 enum { SLOWER = 1, RETIRED = 2, NO_PARTNER = 4 };
@@ -23,9 +31,10 @@ static const char *vary(struct walk *walk)
     const char *kind = arena_printf(
         &walk->phone.arena,
         ",[\"request\",\"fault\",{\"id\":\"fault\",\"station\":\"demo\",\"name\":\"Fault\","
-        "\"fields\":[{\"id\":\"n\",\"kind\":\"number\",\"class\":\"open\",\"max\":999,\"label\":\"N\"}],"
+        "\"fields\":[{\"id\":\"n\",\"kind\":\"number\",\"class\":\"open\",\"max\":999,\"label\":\"N\"}," PLACE
+        "],"
         "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"},"
-        "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"%s\",\"within\":{\"unit\":\"hours\",\"n\":%d}}]}]",
+        "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"%s\",\"arrival\":true,\"within\":{\"unit\":\"hours\",\"n\":%d}}]}]",
         is_slower ? "Unhurried" : "U", is_slower ? 200 : 2);
     return arena_printf(&walk->phone.arena, "%s%s", walk->changes & RETIRED ? "" : kind,
                         walk->changes & NO_PARTNER ? "" : PARTNER("estate"));
@@ -58,7 +67,10 @@ static bool press_correct(struct walk *walk, const struct walk_move *move, int s
     const char *number = arena_printf(arena, "%d", 1 + (int)(walk->steps % 999));
     look(&walk->browser, path);
     submit(&walk->browser, "contact.save",
-           arena_printf(arena, "part=contact.save&f.answer_0=%s", number));
+           arena_printf(arena,
+                        "part=contact.save&f.answer_0=%s"
+                        "&f.phone=1380000567%d&f.estate=e&f.building=6&f.words=" TYPED_PLACE,
+                        number, slip));
     follow(&walk->browser);
     walk_expect_in(walk, slip, "the corrected page", walk->browser.html,
                    arena_printf(arena, "<dd>%s<", number));
@@ -106,6 +118,7 @@ static const struct walk_move moves[] = {
      .is_new = true},
     {"caller_confirm_rated", ON_WEB, OP_CONFIRM, "rating=2", POOR, .is_new = true},
     {"caller_rate", ON_WEB, OP_RATE, "rating=2", POOR, .is_new = true},
+    {"caller_reopen", ON_WEB, OP_REOPEN, "note=#", .reader = ON_WEB, .is_new = true},
     {"caller_withdraw", ON_WEB, OP_WITHDRAW, .kept = "替居民撤回了", .reader = ON_WEB,
      .is_new = true},
     {"call_back", ON_WEB, OP_CALL_BACK, "result=reached&text=#", .reader = ON_WEB},
@@ -138,6 +151,8 @@ static const struct walk_move moves[] = {
 static const char *const starts[] = {
     "",
     "take visit",
+    "take work",
+    "take:1 work:1",
     "job",
     "merge:1 take",
     "merge:1 job accept",
@@ -151,10 +166,56 @@ static const char *const starts[] = {
     NULL,
 };
 
+/* A place with typed words is stored whole in the envelope. */
 static void begin(struct walk *walk)
 {
-    walk_file(walk, "fault", "");
-    walk_file(walk, "fault", "");
+    for (int slip = 0; slip < 2; slip++) {
+        struct intent *intent = walk_make_intent(walk, OP_FILE, slip);
+        snprintf(
+            intent->person.json, sizeof intent->person.json,
+            "{\"name\":\"张\",\"phone\":\"%s\",\"fields\":{\"place\":{\"estate\":\"e\",\"building\":6,"
+            "\"words\":\"" TYPED_PLACE "\"}}}",
+            intent->person.phone);
+        walk_file_intent(walk, intent, "fault");
+    }
+}
+
+static void check_place(struct walk *walk, int slip)
+{
+    const char *web = walk_read(walk, ON_WEB, slip), *job = walk_read(walk, ON_JOB_PAGE, slip);
+    bool is_opened = strstr(web, "class=\"card contact shown\"") != NULL;
+    walk_expect_in(walk, slip, "the staff's address", web,
+                   is_opened ? "Elm Court 6 号楼 " TYPED_PLACE : "Elm Court 6 号楼");
+    if (strstr(job, "Fault") != NULL || strstr(job, "Leak") != NULL) {
+        walk_expect_in(walk, slip, "the party's address", job, "Elm Court 6 号楼");
+    }
+    if (strstr(job, TYPED_PLACE) != NULL ||
+        strstr(walk_read(walk, ON_PHONE, slip), TYPED_PLACE) != NULL) {
+        walk_fail(walk, slip, "a page without a login", "it shows the typed words of the place");
+    }
+}
+
+/* Once staff have come in time, the figures never count the request as late. Its page does not
+ * either, unless a later move has set another limit. */
+static void check_promise(struct walk *walk, int slip)
+{
+    const char *is_same_limit = walk_select(
+        walk, slip,
+        "SELECT CASE WHEN r.due_at = p.due_at AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = r.ticket"
+        " AND x.kind IN('delay', 'agree', 'reopen')) THEN 'yes' ELSE 'no' END FROM request r JOIN request_promise p ON p.op = r.op"
+        " WHERE r.ticket = ?1 AND " WALK_CAME_IN_TIME);
+    if (is_same_limit[0] == '\0') {
+        return;
+    }
+    walk_expect(walk, slip, "the figures' promise",
+                walk_select(walk, slip,
+                            "SELECT 'kept' FROM request r WHERE r.ticket = ?1 AND " PROMISED_CAME_AT
+                            " <= " PROMISED_DUE),
+                "kept");
+    if (str_equal(is_same_limit, "yes") &&
+        strstr(walk_read(walk, ON_WEB, slip), ">超时 ") != NULL) {
+        walk_fail(walk, slip, "the staff web page", "it calls a kept promise overdue");
+    }
 }
 
 /* The words are worked out from the job and the op, which the pages do not read for them. Only the
@@ -165,6 +226,7 @@ static void check_words(struct walk *walk, int slip)
         const char *facts, *resident, *staff;
     } words[] = {
         {"filed", "还没人接", "待接单"},
+        {"assigned", "已交给同事办", "待接单"},
         {"taken", "有人管了", "已接单"},
         {"working", "正在办", "办理中"},
         {"done", "办好了，等您确认", "等居民确认"},
@@ -186,7 +248,9 @@ static void check_words(struct walk *walk, int slip)
         " AND r.state <> 'withdrawn' AND j.state IN('passed', 'accepted', 'finished')),"
         " (SELECT CASE WHEN o.body ->> 'referred' IS NOT NULL THEN 'referred' END FROM op o"
         " WHERE r.state = 'refused' AND o.kind = 'refuse' AND o.ticket IN (" REQUEST_GROUP_TICKETS
-        ") ORDER BY o.n DESC LIMIT 1), r.state) FROM request r WHERE r.ticket = ?1",
+        ") ORDER BY o.n DESC LIMIT 1), CASE WHEN r.state = 'filed' AND r.owner <> '' AND (SELECT e.kind FROM ticket_event e"
+        " WHERE e.ticket = r.ticket AND e.kind IN('transfer', 'merge', 'reopen')"
+        " ORDER BY e.turn DESC LIMIT 1) <> 'reopen' THEN 'assigned' END, r.state) FROM request r WHERE r.ticket = ?1",
         "s", walk->tickets[slip]);
     const char *facts = query_next(row) ? arena_strdup(arena, query_text(row, 1)) : "";
     bool is_untaken = query_int(row, 0) != 0, is_told = false;
@@ -245,6 +309,8 @@ static void compare(struct walk *walk, int slip)
         walk_fail(walk, slip, "the resident's page", "it waits for the station, not the system");
     }
     check_return(walk, slip);
+    check_place(walk, slip);
+    check_promise(walk, slip);
     bool has_rated =
         db_int(store_db(walk->hub), 0,
                "SELECT count(*) FROM op WHERE ticket = ?1 AND body ->> 'rating' IS NOT NULL", "s",
@@ -266,11 +332,12 @@ int main(int argc, char **argv)
     static const struct walk_table table = {content,
                                             moves,
                                             starts,
-                                            " visitor_photo consent shortcut ",
+                                            " photo visitor_photo consent shortcut ",
                                             begin,
                                             compare,
                                             .days = 1,
                                             .vary = vary,
-                                            .urgency = "紧急"};
+                                            .urgency = "紧急",
+                                            .is_arrival = true};
     return walk_main(&table, argc, argv);
 }

@@ -48,10 +48,15 @@ struct intent_answer walk_submit(struct walk *walk, const struct intent *intent)
 void walk_file(struct walk *walk, const char *kind, const char *posting)
 {
     struct intent *intent = walk_make_intent(walk, OP_FILE, walk->slips);
+    str_copy(intent->file.posting, sizeof intent->file.posting, posting);
+    walk_file_intent(walk, intent, kind);
+}
+
+void walk_file_intent(struct walk *walk, struct intent *intent, const char *kind)
+{
     assert(walk->slips < WALK_SLIPS_MAX);
     str_copy(intent->file.request, sizeof intent->file.request, kind);
     str_copy(intent->file.urgency, sizeof intent->file.urgency, "urgent");
-    str_copy(intent->file.posting, sizeof intent->file.posting, posting);
     struct intent_answer answer = walk_submit(walk, intent);
     str_copy(walk->tickets[walk->slips++], TICKET_SIZE, answer.ticket);
     world_settle(&walk->home.world);

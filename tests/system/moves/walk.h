@@ -55,6 +55,7 @@ struct walk_table {
     /* If set, it returns further rows of content, which depend on walk->changes. */
     const char *(*vary)(struct walk *walk);
     const char *urgency; /* of its requests, as staff read it */
+    bool is_arrival;     /* Its requests are filed with a promise to come. */
 };
 
 struct walk {
@@ -88,6 +89,7 @@ int walk_main(const struct walk_table *table, int argc, char **argv);
 
 /* Files a request at the kiosk as the next slip. Its urgency is "urgent". `posting` may be "". */
 void walk_file(struct walk *walk, const char *kind, const char *posting);
+void walk_file_intent(struct walk *walk, struct intent *intent, const char *kind);
 /* A move that makes the change of content `value`, or takes it back. */
 bool walk_change_content(struct walk *walk, const struct walk_move *move, int slip);
 /* A move that lets `value` minutes pass. */
@@ -113,6 +115,11 @@ struct json_t *walk_read_matter(struct walk *walk, struct store *store, int slip
 bool walk_press(struct walk *walk, const struct walk_move *move, int slip);
 
 /* ---- compare.c ---- */
+
+/* SQL about `request r` and its `request_promise p`. */
+#define WALK_CAME_IN_TIME                                                                                                                   \
+    "EXISTS (SELECT 1 FROM ticket_event came JOIN request one ON one.ticket = came.ticket WHERE came.kind = 'work' AND came.at <= p.due_at" \
+    " AND " MERGED_LEAD " IN(one.ticket, one.merged_into))"
 
 void walk_compare(struct walk *walk);
 void walk_expect(struct walk *walk, int slip, const char *surface, const char *got,

@@ -133,25 +133,34 @@ class Books:
         self.filed += 1
         self.requests[body["ticket"]] = {
             "item": Item(body["grid"], (kind["id"], category)), "state": "open",
-            "promised": op["due_at"], "closed": None, "posted": math.inf, "was_delayed": False,
+            "promised": None if "found" in body else op["due_at"], "found": body.get("found"),
+            "first_due": op["due_at"], "came_as_other": math.inf, "was_reclassified": False,
+            "first_terms": next(one for one in kind["urgencies"] if one["id"] == body["urgency"]),
+            "closed": None, "posted": math.inf, "was_delayed": False,
             "came": math.inf, "came_lately": math.inf, "is_put_off": False,
             "urgencies": kind["urgencies"], "urgency": body["urgency"],
             "duplicates": [], "place": self.filed,
-            "is_taken": False, "filed": op["at"], "due": op["due_at"], "rating": None, "ordered": None,
-            "passed_on": None}
+            "is_taken": "found" in body, "filed": op["at"], "due": op["due_at"], "rating": None,
+            "ordered": None, "passed_on": None}
 
     def _reclassify(self, op, body):
         kind, request = self.content["request"][body["request"]], self.requests[body["ticket"]]
+        if op["due_at"] != request["due"]:  # A new limit needs its own arrival.
+            for one in (request, *request["duplicates"]):
+                one["came_lately"] = math.inf
         request.update(due=op["due_at"], urgencies=kind["urgencies"], urgency=body["urgency"])
         for one in (request, *request["duplicates"]):
             one["item"] = Item(one["item"].grid, (kind["id"], kind.get("category")))
+            one["was_reclassified"] = True
 
     def _merge(self, op, body):
         duplicate, lead = self.requests.pop(body["ticket"]), self.requests[body["into"]]
         lead["duplicates"] += [duplicate, *duplicate["duplicates"]]
         lead["urgency"] = next(one["id"] for one in lead["urgencies"]
                                if one["id"] in (lead["urgency"], duplicate["urgency"]))
-        lead.update({key: min(lead[key], duplicate[key]) for key in ("due", "promised")})
+        lead.update({key: min(lead[key], duplicate[key])
+                     for key in ("due", "came", "came_lately", "came_as_other")})
+        lead["promised"] = min(filter(None, (lead["promised"], duplicate["promised"])), default=None)
 
     def _withdraw(self, op, body):
         lead = self.requests[body["ticket"]]
@@ -159,7 +168,7 @@ class Books:
             return self._refuse(op, body)
         heir = min(lead["duplicates"], key=lambda one: one["place"])
         lead.update({key: heir[key] for key in (
-            "item", "filed", "was_delayed", "passed_on", "came", "came_lately", "is_put_off")})
+            "item", "filed", "was_delayed", "passed_on", "is_put_off")})
 
     def _take(self, op, body):
         self.requests[body["ticket"]]["is_taken"] = True
@@ -168,6 +177,23 @@ class Books:
         request = self.requests[body["ticket"]]
         for one in (request, *request["duplicates"]):
             one.update({key: min(one[key], op["at"]) for key in ("came", "came_lately")})
+            if one["was_reclassified"]:
+                request["came_as_other"] = min(request["came_as_other"], op["at"])
+
+    @staticmethod
+    def _kept_at(request):
+        """When an arrival kept the promise of the filing that was due first."""
+        terms = min((request, *request["duplicates"]), key=lambda one: (
+            one["found"] is not None, one["first_due"], one["place"]))["first_terms"]
+        return (request["came"] if terms.get("arrival") else
+                request["came_as_other"] if terms.get("days_after_contact") else math.inf)
+
+    def _has_come(self, request):
+        if request["is_put_off"] or request["came_lately"] > request["due"]:
+            return False
+        if request["due"] == request["promised"] and self._kept_at(request) <= request["due"]:
+            return True
+        return self._promises_arrival(request) and request["due"] != request["found"]
 
     @staticmethod
     def _promises_arrival(request):
@@ -192,8 +218,9 @@ class Books:
 
     def _done(self, op, body):
         self.requests[body["ticket"]].update(state="settled", settled=op["at"], closed=op["at"])
-        if op["op"] == "done" and any(form["request"] == self.requests[body["ticket"]]["item"].of[0]
-                                      for form in self.own("matching")[0]["forms"]):
+        if op["op"] != "posting_step" and any(
+                form["request"] == self.requests[body["ticket"]]["item"].of[0]
+                for form in self.own("matching")[0]["forms"]):
             self.offers[body["ticket"]] = {"is_job": False, "checked": day_of(op["at"])}
 
     def _refuse(self, op, body):
@@ -377,8 +404,7 @@ class Books:
         for request in self.requests.values():
             if request["state"] == "open":
                 stock["open"].append(request["item"])
-                has_come = (self._promises_arrival(request) and not request["is_put_off"]
-                            and request["came_lately"] <= request["due"])
+                has_come = self._has_come(request)
                 stock["overdue"] += [request["item"]] * (request["due"] < instant and not has_come)
                 stock["unanswered"] += [request["item"]] * (not request["is_taken"])
         matching = self.own("matching")[0]
@@ -407,13 +433,12 @@ class Books:
     def _flows_of_matters(self):
         for request in self.requests.values():
             moments = {"filed": request["filed"], "ordered": request["ordered"] or request["passed_on"]}
-            promised = request["promised"]
-            came = request["came"] if self._promises_arrival(request) else math.inf
-            if promised < min(request["closed"] or math.inf, came, request["posted"], self.now):
+            promised, came = request["promised"], self._kept_at(request)
+            if promised and promised < min(request["closed"] or math.inf, came, request["posted"], self.now):
                 moments.update(late=promised, delayed=request["was_delayed"] and request["due"] > promised and promised)
             if request["state"] == "settled":
                 at, rating = request["settled"], request["rating"] or 0
-                moments.update({"settled": at, "settled-in-time": min(at, came) <= promised and at,
+                moments.update({"settled": at, "settled-in-time": promised and min(at, came) <= promised and at,
                                 "rated": rating > 0 and at, "satisfied": rating >= 4 and at})
             if request["state"] == "dropped" and request["ending"]:
                 moments[request["ending"]] = request["closed"]

@@ -1,6 +1,7 @@
 /* Requests, walls, offers and alarms. */
 #include "base/str.h"
 #include "features/matching/content.h"
+#include "features/requests/finding.h"
 #include "features/wall/content.h"
 #include "system/recount/story.h"
 
@@ -171,10 +172,14 @@ static void file(struct life *life, struct story *story, const struct request_ki
     const char *grid = story_chance(life, 8) ? STORY_ANY(life, life->catalogue->grids)->id
                                              : story_grid(life, story);
     bool is_noted = kind->visitors == 0 || story_chance(life, 15);
-    char more[100] = "";
+    char more[200] = "";
     story->subject = kind;
     story->n = kind->is_on_the_way && !is_noted;
-    if (is_noted) {
+    if (is_noted && finding_fits(life->catalogue, kind) && story_chance(life, 50)) {
+        snprintf(more, sizeof more, ",'kiosk':'%s','helper':'%s','found':%lld",
+                 story->scene->kiosks[0].id, story->scene->head.id,
+                 story_chance(life, 50) ? (long long)story_within(life, 10 * 24) : 0);
+    } else if (is_noted) {
         snprintf(more, sizeof more, ",'kiosk':'%s'", story->scene->kiosks[0].id);
     } else if (story->n != 0) {
         snprintf(more, sizeof more, ",'spot':'road/corner','what':'other'");

@@ -178,9 +178,15 @@ instant story_hand_out(struct life *life, struct story *story)
     do {
         article = &STORY_ANY_OF(life, catalogue_supplies, CONTENT_SUPPLY)->article;
     } while (!str_equal(article->station, story->scene->station));
-    struct outcome outcome = story_act(
-        life, story, (struct act){.kind = OP_HAND_OUT, .has_contact = true},
-        "'item':'%s','group':'%s','n':%d", article->id, article->group, 1 + story_roll(life, 2));
+    struct act act = {
+        .kind = OP_HAND_OUT, .has_contact = true, .is_at_counter = story_chance(life, 25)};
+    char desk[200] = "";
+    if (act.is_at_counter) {
+        snprintf(desk, sizeof desk, "'station':'%s','helper':'%s','settles':1,", article->station,
+                 story->scene->head.id);
+    }
+    struct outcome outcome = story_act(life, story, act, "%s'item':'%s','group':'%s','n':%d", desk,
+                                       article->id, article->group, 1 + story_roll(life, 2));
     if (!outcome.is_done && story_chance(life, 10)) { /* it may have run out */
         STORY_DO(life, story, OP_COUNT, "'station':'%s','group':'%s','n':%d", story->scene->station,
                  article->group, article->count);

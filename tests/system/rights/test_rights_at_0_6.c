@@ -41,7 +41,7 @@ static void check_member(struct world *world, const struct clerk *clerk, const s
     CHECK_INT(work(world, handler, OP_TAKE, ticket, "").reason, REASON_NONE);
     CHECK_INT(sign(world, clerk, OP_CONTACT, ticket, "\"amends\":1,\"fields\":{\"floor\":3}"),
               expected);
-    CHECK_INT(sign(world, clerk, OP_REPLY, ticket, "\"note\":\"Which entrance?\""), expected);
+    CHECK_INT(sign(world, clerk, OP_REPLY, ticket, "\"note\":\"Which entrance?\""), REASON_NONE);
     CHECK_INT(work(world, handler, OP_DONE, ticket, "Mended").reason, REASON_NONE);
     CHECK_INT(work(world, clerk, OP_FOLLOW_UP, ticket, "satisfied").reason, expected);
     CHECK_STR(world_state(world->kiosks[0].store, ticket), may ? "confirmed" : "done");

@@ -7,6 +7,10 @@
 #include "core/domain/request_sql.h"
 #include "core/store/store.h"
 
+/* A statement with these conditions is longer than the 4,095 characters that C guarantees for a
+ * string. Neither gcc nor clang has such a limit. */
+#pragma GCC diagnostic ignored "-Woverlength-strings"
+
 struct json_t;
 
 /* SQL about `request r`: its urgency as JSON, or '' if the content still has it unchanged. A
@@ -40,27 +44,68 @@ void promised_merge(struct store *store, const char *key, const char *text,
         "p.due_at") " THEN 0 ELSE p.due_at END FROM request_promise p WHERE p.op = r.op), r.due_at)"
 
 /* clang-format off */
-/* The kind of event with which staff keep the promise of `request r` before they complete it:
- * 'work' if somebody is to come, 'reply' if they are to answer, and otherwise ''. */
-#define PROMISED_EVENT                                                                             \
-    "(SELECT CASE WHEN CAST(terms.body ->> 'arrival' AS INTEGER) <> 0 THEN 'work'"                 \
+/* The kind of event with which staff keep the promise `terms.body` of this form before they complete
+ * the request: 'work' if somebody is to come, 'reply' if they are to answer, else `otherwise`. */
+#define PROMISED_EVENT_OF(form, otherwise)                                                         \
+    "CASE WHEN CAST(terms.body ->> 'arrival' AS INTEGER) <> 0 THEN 'work'"                         \
     " WHEN CAST(terms.body ->> 'reply' AS INTEGER) <> 0 OR EXISTS (SELECT 1 FROM content t"        \
-    "  WHERE t.kind = 'request' AND t.id = r.kind"                                                 \
-    "  AND CAST(t.body ->> 'for_messages' AS INTEGER) <> 0) THEN 'reply' ELSE '' END"              \
-    " FROM (SELECT coalesce(nullif(" PROMISED_URGENCY ", ''), (SELECT u.value FROM content t,"     \
-    " json_each(t.body ->> 'urgencies') AS u WHERE t.kind IN('request', 'jot') AND t.id = r.kind"  \
-    " AND (u.value ->> 'id') = r.urgency LIMIT 1)) AS body) AS terms)"
-/* The time of the first such event, or NULL. It takes the place of the completion in the comparison
- * with PROMISED_DUE. */
+    "  WHERE t.kind = 'request' AND t.id = " form                                                  \
+    "  AND CAST(t.body ->> 'for_messages' AS INTEGER) <> 0) THEN 'reply' ELSE " otherwise " END"
+#define PROMISED_TODAY(form, urgency)                                                              \
+    "(SELECT u.value FROM content t, json_each(t.body ->> 'urgencies') AS u"                       \
+    " WHERE t.kind IN('request', 'jot') AND t.id = " form " AND (u.value ->> 'id') = " urgency     \
+    " LIMIT 1)"
+/* That event for the present kind of `request r`, or ''. */
+#define PROMISED_EVENT                                                                             \
+    "(SELECT " PROMISED_EVENT_OF("r.kind", "''") " FROM (SELECT coalesce(nullif("                  \
+    PROMISED_URGENCY ", ''), " PROMISED_TODAY("r.kind", "r.urgency") ") AS body) AS terms)"
+
+/* SQL about a `request g` and its filing `op fo`: the form and the urgency that were filed, and that
+ * urgency as JSON if the content has changed it since. */
+#define PROMISED_FILED_FORM "coalesce(nullif(g.first_kind, ''), g.kind)"
+#define PROMISED_FILED_ID "coalesce(fo.body ->> 'urgency', g.urgency)"
+#define PROMISED_FILED_URGENCY                                                                     \
+    "(SELECT f.body FROM former_urgency f WHERE f.form = " PROMISED_FILED_FORM                     \
+    " AND f.id = " PROMISED_FILED_ID " AND f.revision >= fo.revision ORDER BY f.revision LIMIT 1)"
+/* Whether the event `w` keeps the first promise of `request r`. That is the promise of its filing,
+ * or of the filing in its merged group that was due first. Staff who change the kind and then go
+ * there have also kept a promise to get in touch. */
+#define PROMISED_KEEPS_FIRST                                                                       \
+    "w.kind = (SELECT " PROMISED_EVENT_OF("terms.form",                                            \
+    "CASE WHEN CAST(terms.body ->> 'days_after_contact' AS INTEGER) > 0 AND EXISTS (SELECT 1"      \
+    " FROM ticket_event c WHERE c.ticket = w.ticket AND c.kind = 'reclassify' AND c.turn < w.turn)"\
+    " THEN 'work' ELSE '' END")                                                                    \
+    " FROM (SELECT " PROMISED_FILED_FORM " AS form, coalesce(" PROMISED_FILED_URGENCY ", "         \
+    PROMISED_TODAY(PROMISED_FILED_FORM, PROMISED_FILED_ID) ") AS body"                             \
+    " FROM request g CROSS JOIN op fo ON fo.n = g.op WHERE g.ticket IN " MERGED_TICKETS            \
+    " ORDER BY (fo.body ->> 'found') IS NOT NULL, CAST(fo.data ->> 'due_at' AS BIGINT) NULLS LAST,"\
+    " g.op LIMIT 1) AS terms)"
+/* The time of the first such event anywhere in the group, or NULL. It takes the place of the
+ * completion in the comparison with PROMISED_DUE. */
 #define PROMISED_CAME_AT                                                                           \
-    "(SELECT w.at FROM ticket_event w WHERE w.ticket = r.ticket"                                   \
-    " AND CASE WHEN w.kind IN('work', 'reply') THEN w.kind = " PROMISED_EVENT " ELSE FALSE END"    \
-    " ORDER BY w.turn LIMIT 1)"
+    "(SELECT min(w.at) FROM ticket_event w WHERE w.ticket IN " MERGED_TICKETS                      \
+    " AND CASE WHEN w.kind IN('work', 'reply') THEN " PROMISED_KEEPS_FIRST " ELSE FALSE END)"
+
+/* The present time limit is still that of the first promise. */
+#define PROMISED_IS_FIRST_LIMIT                                                                    \
+    "(EXISTS (SELECT 1 FROM request_promise q WHERE q.op = r.op AND q.due_at = r.due_at)"          \
+    " AND " REQUEST_REOPENED_AT " IS NULL)"
+/* Whether the event `w` keeps the present time limit. A kind that has set a new limit needs an event
+ * of its own, and the day of a finding is kept only by completing it. */
+#define PROMISED_KEEPS_LIMIT                                                                       \
+    "CASE WHEN " PROMISED_IS_FIRST_LIMIT " THEN w.kind = " PROMISED_EVENT                          \
+    " OR " PROMISED_KEEPS_FIRST " ELSE w.kind = " PROMISED_EVENT                                   \
+    " AND NOT EXISTS (SELECT 1 FROM ticket_event c WHERE c.ticket = r.ticket"                      \
+    "  AND c.kind = 'reclassify' AND c.turn > w.turn)"                                             \
+    " AND NOT EXISTS (SELECT 1 FROM op dated WHERE dated.n = r.op"                                 \
+    "  AND CAST(dated.body ->> 'found' AS BIGINT) = r.due_at) END"
 /* Staff have come or answered as promised within the present time limit, so the open request is not
- * overdue. struct request_limit says the same in C. */
+ * overdue. An arrival counts for the whole group, but each resident is owed her own reply.
+ * features/tickets/request_lines.c says the same in C. */
 #define PROMISED_HAS_COME                                                                          \
-    "EXISTS (SELECT 1 FROM ticket_event w WHERE w.ticket = r.ticket"                               \
-    " AND CASE WHEN w.kind IN('work', 'reply') AND w.at <= r.due_at THEN w.kind = " PROMISED_EVENT \
+    "EXISTS (SELECT 1 FROM ticket_event w WHERE w.ticket IN " MERGED_TICKETS                       \
+    " AND CASE WHEN (w.kind = 'work' OR w.kind = 'reply' AND w.ticket = r.ticket)"                 \
+    " AND w.at <= r.due_at THEN " PROMISED_KEEPS_LIMIT                                             \
     " AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = r.ticket"                      \
     "  AND (x.kind IN('delay', 'agree') OR x.kind = 'reopen' AND x.turn > w.turn)"                 \
     "  AND NOT EXISTS (SELECT 1 FROM ticket_event y WHERE y.ticket = r.ticket"                     \

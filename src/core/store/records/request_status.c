@@ -6,24 +6,27 @@
 #define FLAGS(X)                                                                                   \
     X(is_referred)                                                                                 \
     X(has_system)                                                                                  \
-    X(is_following) X(is_unrated) X(is_joined) X(is_claim_over) X(is_confirmation_noted)
+    X(is_following)                                                                                \
+    X(is_unrated) X(is_joined) X(is_claim_over) X(is_confirmation_noted) X(is_assigned)
 
 struct request_status request_status_read(struct store *store, struct query *row, int first)
 {
     enum { STATE, PASSED, OWNER, KIND, IS_REFERRED, RATING, IS_WORK, SIGHTINGS, CLAIMS };
-    enum { IS_CONFIRMATION_NOTED = CLAIMS + 1, IS_RATING_NOTED };
+    enum { IS_CONFIRMATION_NOTED = CLAIMS + 1, IS_RATING_NOTED, IS_ASSIGNED, IS_FINDING };
     struct arena arena = {0};
     const struct request_kind *kind =
         retired_find_request(store, query_text(row, first + KIND), &arena);
-    struct request_status status = {.state = request_state_of(query_text(row, first + STATE)),
-                                    .passed = passed_of(query_text(row, first + PASSED)),
-                                    .is_referred = query_int(row, first + IS_REFERRED) != 0,
-                                    .is_rated = !query_is_null(row, first + RATING),
-                                    .is_following = query_int(row, first + IS_WORK) == 0,
-                                    .is_unrated =
-                                        wording_of(store_catalogue_locked(store), kind)->is_unrated,
-                                    .is_claim_over = query_int(row, first + CLAIMS) != 0,
-                                    .is_joined = query_int(row, first + SIGHTINGS) > 1};
+    struct request_status status = {
+        .state = request_state_of(query_text(row, first + STATE)),
+        .passed = passed_of(query_text(row, first + PASSED)),
+        .is_referred = query_int(row, first + IS_REFERRED) != 0,
+        .is_rated = !query_is_null(row, first + RATING),
+        .is_following = query_int(row, first + IS_WORK) == 0,
+        .is_unrated = wording_of(store_catalogue_locked(store), kind)->is_unrated ||
+                      query_int(row, first + IS_FINDING) != 0,
+        .is_assigned = query_int(row, first + IS_ASSIGNED) != 0,
+        .is_claim_over = query_int(row, first + CLAIMS) != 0,
+        .is_joined = query_int(row, first + SIGHTINGS) > 1};
     arena_fini(&arena);
     status.is_confirmation_noted =
         status.state == REQUEST_CONFIRMED && query_int(row, first + IS_CONFIRMATION_NOTED) != 0;

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/domain/member_name.h"
 #include "core/domain/passed.h"
+#include "core/domain/request_sql.h"
 #include "core/i18n/phrase.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
@@ -97,15 +98,22 @@ static void put_note(struct store *store, const struct hub_keys *keys, const cha
 }
 
 /* Which colleague goes on with it, and what others said of it, is nothing that visitors are told.
- */
+ * Staff who came for a request before it was merged have come for the whole group. */
 static void put_events(struct store *store, const struct hub_keys *keys, const char *number,
                        struct buf *out)
 {
-    struct query *query = db_query(store->db,
-                                   "SELECT turn, at, kind, note FROM ticket_event WHERE ticket = ?1"
-                                   " AND kind NOT IN('hand_over','join','mended','reprint')"
-                                   " ORDER BY turn",
-                                   "s", number);
+    struct query *query = db_query(
+        store->db,
+        "SELECT turn, at, kind, note FROM ticket_event WHERE ticket = ?1"
+        " AND kind NOT IN('hand_over','join','mended','reprint')"
+        " UNION ALL SELECT w.turn, w.at, w.kind, '' FROM request r CROSS JOIN ticket_event w ON w.kind = 'work'"
+        " WHERE r.ticket = ?1 AND r.state <> 'withdrawn' AND w.ticket IN " MERGED_TICKETS
+        " AND w.turn = (SELECT min(a.turn) FROM ticket_event a"
+        " WHERE a.ticket = w.ticket AND a.kind = 'work')"
+        " AND w.ticket = (SELECT min(a.ticket) FROM ticket_event a WHERE a.turn = w.turn)"
+        " AND NOT EXISTS (SELECT 1 FROM ticket_event own WHERE own.ticket = ?1 AND own.turn = w.turn)"
+        " ORDER BY 1",
+        "s", number);
     const char *separator = "";
     buf_puts(out, ",\"events\":[");
     while (query_next(query)) {

@@ -1,6 +1,7 @@
 #include "features/stats/indicators/history.h"
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "core/store/records/counted_changes.h"
 
@@ -47,7 +48,8 @@ void history_record(struct application *a)
     } else if (a->kind == OP_FILE || a->kind == OP_CARE_WISH || a->kind == OP_WARDEN_REPORT) {
         db_run(a->store->db,
                "INSERT INTO request_promise(op, kiosk, due_at)"
-               " SELECT op, kiosk, due_at FROM request WHERE op = ?1 ON CONFLICT DO NOTHING",
+               " SELECT op, kiosk, CASE WHEN " REQUEST_IS_FINDING " THEN 0 ELSE due_at END"
+               " FROM request r WHERE op = ?1 ON CONFLICT DO NOTHING",
                "i", a->n);
         mark_new_request(a);
     } else if (a->kind == OP_SUPPLEMENT || a->kind == OP_SUPPLEMENT_DROP) {

@@ -15,10 +15,14 @@
 #define HISTORIES                                                                                  \
     "SELECT r.ticket, r.kind, r.grid, r.filed_at, CAST(filing.data ->> 'due_at' AS BIGINT),"       \
     " r.due_at, " REQUEST_IS_UNMERGED ", " REQUEST_IS_UNTAKEN ", e.kind, o.judged_at,"             \
-    " CAST(o.data ->> 'due_at' AS BIGINT), o.ticket = r.ticket,"                                   \
-    " CASE WHEN e.kind IN('work', 'reply') THEN e.kind = " PROMISED_EVENT " ELSE FALSE END"        \
+    " CASE WHEN o.kind <> 'file' THEN CAST(o.data ->> 'due_at' AS BIGINT) END, o.ticket = r.ticket,"                                   \
+    " CASE WHEN e.kind IN('work', 'reply') THEN e.kind = " PROMISED_EVENT                       \
+    " OR EXISTS (SELECT 1 FROM ticket_event w WHERE w.ticket = e.ticket AND w.turn = e.turn"       \
+    " AND " PROMISED_KEEPS_FIRST ") ELSE FALSE END,"                                               \
+    " CAST(filing.body ->> 'found' AS BIGINT), " REQUEST_FIRST_KIND ", o.body ->> 'request'"        \
     " FROM request r CROSS JOIN op filing ON filing.n = r.op"                                      \
-    " LEFT JOIN ticket_event e ON e.ticket = r.ticket AND e.turn % 1024 <> 512"                    \
+    " LEFT JOIN ticket_event e ON e.ticket IN " MERGED_TICKETS                                     \
+    " AND (e.ticket = r.ticket OR e.kind = 'work') AND e.turn % 1024 <> 512"                    \
     " LEFT JOIN op o ON o.n = e.turn / 1024"                                                       \
     " WHERE r.kiosk" KIOSKS " AND r.filed_at < ?2 AND r.state <> 'provisional'"                    \
     " AND (" REQUEST_IS_AWAITED " OR r.closed_at >= ?2"                                            \
@@ -37,12 +41,16 @@ enum {
     AT_TIME,
     AT_NEW_DUE,
     AT_IS_OWN,
-    AT_KEEPS_PROMISE
+    AT_KEEPS_PROMISE,
+    AT_FOUND,
+    AT_FIRST_KIND,
+    AT_NEW_KIND
 };
 
 struct past_request {
     struct counted row;
     struct request_limit limit;
+    const char *kind_then;
     instant due_at, due_today;
     bool is_closed, is_merged, is_taken, is_taken_today, has_later_events;
 };
@@ -57,6 +65,7 @@ static struct past_request begin_request(const struct count *count, struct query
                 .subject = kind,
                 .ref = arena_strdup(count->arena, query_text(row, AT_TICKET)),
                 .traits = wall_is_claimed_by(count->catalogue, kind) ? COUNTED_CLAIM : 0},
+        .kind_then = arena_strdup(count->arena, query_text(row, AT_FIRST_KIND)),
         .due_at = query_int(row, query_is_null(row, AT_FIRST_DUE) ? AT_DUE : AT_FIRST_DUE),
         .due_today = query_int(row, AT_DUE),
         .is_taken_today = query_int(row, AT_IS_UNTAKEN) == 0};
@@ -66,7 +75,11 @@ static void follow_event(struct past_request *request, struct query *row)
 {
     const char *event = query_text(row, AT_EVENT);
     int kind = op_kind_parse(event);
-    if (query_int(row, AT_KEEPS_PROMISE) != 0) { /* A promised reply counts like an arrival. */
+    if (kind == OP_RECLASSIFY && query_int(row, AT_NEW_DUE) != request->due_at) {
+        request->limit.came_at = 0;
+    }
+    /* A promised reply counts like an arrival. */
+    if (query_int(row, AT_KEEPS_PROMISE) != 0 && query_int(row, AT_FOUND) != request->due_at) {
         request_limit_follow(&request->limit, op_kind_word(OP_WORK), query_int(row, AT_TIME));
     } else if (kind != OP_WORK) {
         request_limit_follow(&request->limit, event, query_int(row, AT_TIME));
@@ -117,10 +130,15 @@ struct counted_rows past_requests_list(const struct count *count, const struct f
             add_request(reading, &request);
             request = begin_request(then, row);
         }
+        bool changes_kind = op_kind_parse(query_text(row, AT_EVENT)) == OP_RECLASSIFY;
         if (query_int(row, AT_TIME) < until) {
             follow_event(&request, row);
+            if (changes_kind) {
+                request.kind_then = arena_strdup(count->arena, query_text(row, AT_NEW_KIND));
+            }
         } else {
             request.has_later_events = true;
+            request.row.subject = changes_kind ? request.kind_then : request.row.subject;
         }
     }
     add_request(reading, &request);

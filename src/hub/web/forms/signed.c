@@ -50,7 +50,14 @@ static int64_t take_number(const struct turn *turn, const char *name, int64_t ma
 static void add_times(const struct turn *turn, struct buf *body)
 {
     if (turn->job->kind == OP_DELAY) {
-        put_int(body, "number", take_number(turn, "number", INT64_MAX));
+        const struct env *env = turn->counter->env;
+        const char *typed = form_take_pasted(turn->request->form, "until", false, turn->arena);
+        instant until = take_number(turn, "number", INT64_MAX);
+        if (typed[0] != '\0' &&
+            times_read_due(typed, env->wall(env->ctx), turn->lang, turn->arena, &until) != NULL) {
+            until = 0;
+        }
+        put_int(body, "number", until);
     } else if (turn->job->kind == OP_TELL && take_number(turn, "seen_at", INT64_MAX) != 0) {
         put_int(body, "seen_at", take_number(turn, "seen_at", INT64_MAX));
     } else if (turn->job->kind == OP_AGREE) {

@@ -5,6 +5,7 @@
 #include "base/url.h"
 #include "core/content/catalogue/building.h"
 #include "core/staff/stead.h"
+#include "core/store/ops/submit.h"
 #include "features/emergency/life.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
@@ -136,6 +137,47 @@ static const char *name_draft(const struct turn *turn, const char *path)
     return arena_printf(turn->arena, "%s/%s", path + 1, turn->tab);
 }
 
+static void carry(struct phone_in *call, const char *note, const char *from, const char *to)
+{
+    const char *value = form_take_pasted(note, from, false, call->arena);
+    if (value[0] != '\0') {
+        suggest(call, to, value);
+    }
+}
+
+/* The note's line goes into the form's own question for words, or else beside the answers. */
+static void carry_note(struct intake *intake)
+{
+    static const char *const same[] = {PHONE_IN_PHONE, PHONE_IN_NAME, PHONE_IN_NOTIFY};
+    static const char *const parts[] = {"at", "building", "side", "words"};
+    struct turn *turn = intake->staff->turn;
+    struct phone_in *call = &intake->call, note = *call;
+    const char *typed = drafts_find(&turn->author, name_draft(turn, INTAKE_NOTE_PATH)).fields;
+    const char *line = PHONE_IN_ADDITION;
+    const struct field *from = NULL, *to = NULL;
+    note.kind = catalogue_find_jot(intake->catalogue, call->station);
+    if (note.kind == NULL || typed == NULL) {
+        return;
+    }
+    for (size_t i = call->kind->fields_len; i-- > 0;) {
+        const struct field *field = &call->kind->fields[i];
+        to = field->kind == FIELD_PLACE ? field : to;
+        if (field->kind == FIELD_TEXT && field->condition.kind == CONDITION_NONE) {
+            line = phone_in_name(call, field, "");
+        }
+    }
+    for (size_t i = note.kind->fields_len; i-- > 0;) {
+        from = note.kind->fields[i].kind == FIELD_PLACE ? &note.kind->fields[i] : from;
+    }
+    carry(call, typed, "what", line);
+    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++) {
+        carry(call, typed, same[i], same[i]);
+    }
+    for (size_t i = 0; from != NULL && to != NULL && i < sizeof parts / sizeof parts[0]; i++) {
+        carry(call, typed, phone_in_name(&note, from, parts[i]), phone_in_name(call, to, parts[i]));
+    }
+}
+
 bool intake_find_stranded(struct intake *intake, const char *path)
 {
     struct turn *turn = intake->staff->turn;
@@ -153,13 +195,23 @@ void intake_find_values(struct intake *intake, const char *path)
     intake->staff->path = path;
     turn->query = counter_add_query(turn->arena, intake->staff->carried,
                                     arena_printf(turn->arena, "tab=%s", turn->tab));
+    intake->staff->follows_note = call->kind != NULL && get_place(turn, "noted")[0] != '\0';
+    if (intake->staff->follows_note) {
+        turn->query = counter_add_query(turn->arena, turn->query, "noted=1");
+    }
     intake->staff->draft = draft_for_page(
-        &turn->author, name_draft(turn, path), arena_printf(turn->arena, "%s%s", path, turn->query),
+        &turn->author, name_draft(turn, intake->staff->follows_note ? INTAKE_NOTE_PATH : path),
+        arena_printf(turn->arena, "%s%s", path, turn->query),
         call->kind != NULL ? call->kind->shown : call->series->shown);
     call->typed = turn->request->form != NULL ? turn->request->form : intake->staff->draft.fields;
     if (call->typed[0] == '\0') {
         suggest(call, PHONE_IN_SESSION, get_place(turn, "session"));
-        suggest_caller(intake);
+        if (intake->staff->follows_note) {
+            carry_note(intake);
+        }
+        if (!call->is_finding) {
+            suggest_caller(intake);
+        }
     }
 }
 
@@ -217,6 +269,14 @@ bool intake_send(struct intake *intake)
     }
     job->steps = &steps;
     job->kind = intake->call.kind != NULL ? OP_FILE : OP_BOOK;
+    if (intake->call.is_finding) { /* Its photos are signed ops that name this one. */
+        job->op = job->jot.op;
+        job->erase_days = intake->call.kind->contact.erase_days;
+        (void)str_copy(job->ticket, sizeof job->ticket, job->jot.ticket);
+        if (!submit_origin(turn->store, OP_PHOTO, job->origin)) {
+            (void)str_copy(job->origin, sizeof job->origin, COUNTER_ASKS_AS);
+        }
+    }
     job->raises_alarm = life_is_reported(intake->catalogue, job->jot.body.data);
     (void)str_copy(job->onward, sizeof job->onward, intake->staff->draft.link);
     (void)str_copy(job->then_query, sizeof job->then_query, intake->staff->carried);

@@ -8,11 +8,16 @@
 
 struct turn;
 
+#define INTAKE_NOTE_PATH "/jot"
+#define INTAKE_FOUND_PATH "/new/found"
+
 struct intake_staff {
     struct turn *turn;
     const char *resident; /* the id of the caller in the register, or "" */
     const char *carried;  /* the station and the resident as a query: "" or "?…" */
     const char *path;     /* of the form, after COUNTER_ROOT */
+    bool follows_note;    /* The clerk came from the note of this tab, whose draft this form takes
+                             over. */
     struct web_draft draft;
     struct web_draft stranded; /* of a form that is no longer offered; its fields may be NULL */
 };
@@ -32,7 +37,7 @@ bool intake_send(struct intake *intake);
 
 /* The address of a staff page for the same caller. */
 const char *intake_link(const struct intake *intake, const char *path);
-/* The frame, the heading and the two tabs. */
+/* The frame, the heading and the tabs. */
 void intake_begin_page(struct intake *intake, bool is_booking);
 /* A row that leads to another form for the same caller. `line` may be NULL. */
 void intake_put_row(struct intake *intake, const char *icon, const char *path, const char *name,

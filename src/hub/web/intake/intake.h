@@ -9,6 +9,8 @@
 turn_handler intake_answer_note;
 /* The form of the kind in turn->rest, where "/POSTING" may follow. */
 turn_handler intake_answer_request;
+/* 我自己发现的: the kinds, and the form of the one in turn->rest. */
+turn_handler intake_answer_finding;
 /* What can be booked; the form of the series or room in turn->rest; and the result. */
 turn_handler intake_show_bookables, intake_answer_booking, intake_show_booked;
 

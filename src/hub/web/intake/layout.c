@@ -12,15 +12,19 @@ void intake_begin_page(struct intake *intake, bool is_booking)
 {
     struct html *html = &intake->html;
     const char *title = text_get(intake->call.lang, MSG_WEB_INTAKE);
+    bool is_finding = intake->call.is_finding;
     frame_begin(intake->staff->turn, html, title, "intake");
-    html_write(html,
-               "<div class=\"head\"><h1>%s</h1><nav class=\"tabs\" aria-label=\"%s\">"
-               "<a href=\"%s\"%a>%s</a><a href=\"%s\"%a>%s</a></nav></div>\n",
-               title, title, intake_link(intake, "/new"),
-               html_attribute(html, "aria-current", is_booking ? NULL : "true"),
-               html_say(html, MSG_INTAKE_TAB_REQUEST), intake_link(intake, "/new/book"),
-               html_attribute(html, "aria-current", is_booking ? "true" : NULL),
-               html_say(html, MSG_INTAKE_TAB_BOOKING));
+    html_write(
+        html,
+        "<div class=\"head\"><h1>%s</h1><nav class=\"tabs\" aria-label=\"%s\">"
+        "<a href=\"%s\"%a>%s</a><a href=\"%s\"%a>%s</a><a href=\"%s\"%a>%s</a></nav></div>\n",
+        title, title, intake_link(intake, "/new"),
+        html_attribute(html, "aria-current", is_booking || is_finding ? NULL : "true"),
+        html_say(html, MSG_INTAKE_TAB_REQUEST), intake_link(intake, "/new/book"),
+        html_attribute(html, "aria-current", is_booking ? "true" : NULL),
+        html_say(html, MSG_INTAKE_TAB_BOOKING), intake_link(intake, INTAKE_FOUND_PATH),
+        html_attribute(html, "aria-current", is_finding ? "true" : NULL),
+        html_say(html, MSG_FINDING_TITLE));
     intake_put_stranded(intake);
 }
 
@@ -70,6 +74,9 @@ void intake_begin_form(struct intake *intake, struct text name, struct text line
     html_hidden(html, "turn", turn);
     html_hidden(html, "station", intake->call.station);
     html_hidden(html, "resident", intake->staff->resident);
+    if (intake->staff->follows_note) {
+        html_hidden(html, "noted", "1");
+    }
     html_write(html, "<header><h2>%s</h2>%s</header><div class=\"body stack\">\n", name,
                html_some(html, "<span class=\"small\">%s</span>", line));
     if (intake->call.errors != NULL) {

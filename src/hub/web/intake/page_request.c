@@ -12,8 +12,6 @@
 #include "hub/web/intake/call.h"
 #include "hub/web/intake/intake.h"
 
-#define NOTE_PATH "/jot"
-
 static bool is_listed(const struct intake *intake, const struct request_kind *kind)
 {
     return phone_in_may_file(intake->call.member, intake->call.station, kind) &&
@@ -45,6 +43,21 @@ static bool choose_posting(struct intake *intake, const struct request_kind *kin
     return true;
 }
 
+/* The form of this kind begins with what the clerk has typed into the note beside the list. */
+static void put_kind(struct intake *intake, const struct request_kind *kind)
+{
+    struct html *html = &intake->html;
+    const char *href = intake_link(intake, arena_printf(html->arena, "/new/request/%s", kind->id));
+    if (intake->call.kind != NULL) {
+        href = counter_add_query(
+            html->arena, href,
+            arena_printf(html->arena, "tab=%s&noted=1", intake->staff->turn->tab));
+    }
+    html_write(html,
+               "<li>%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a></span></li>\n",
+               markup_icon(html, kind->icon), href, kind->name);
+}
+
 static void put_kinds(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -62,9 +75,7 @@ static void put_kinds(struct intake *intake)
                            arena_printf(html->arena, COUNTER_LEDGER "/walls/%s", wall->id),
                            text_in(kind->name, html->lang), NULL);
         } else if (is_listed(intake, kind)) {
-            intake_put_row(intake, kind->icon,
-                           arena_printf(html->arena, "/new/request/%s", kind->id),
-                           text_in(kind->name, html->lang), NULL);
+            put_kind(intake, kind);
         }
     }
     html_write(html, "</ul>");
@@ -110,10 +121,15 @@ static enum counter_next show(struct intake *intake)
         put_kinds(intake);
         return frame_end(intake->staff->turn, html);
     }
-    html_write(html, "<div class=\"split wide\">");
+    bool is_note = !is_listed(intake, kind) && intake->call.posting == NULL;
+    html_write(html, "<div class=\"split %s\">", is_note ? "kinds-first" : "wide");
+    if (is_note) {
+        put_kinds(intake);
+    }
     const char *line = promise_words_fit(find_station(intake), text_in(kind->line, html->lang),
                                          html->now, html->arena);
-    intake_begin_form(intake, kind->name, (struct text){line, line});
+    intake_begin_form(intake, is_note ? draft_title_of(MSG_INTAKE_OTHER_MATTER) : kind->name,
+                      (struct text){line, line});
     if (kind->answer_hours > 0) {
         html_notice(html, "", html_say(html, MSG_STAFF_IS_PUBLIC));
     }
@@ -126,16 +142,15 @@ static enum counter_next show(struct intake *intake)
     intake_put_danger_advice(intake);
     intake_put_questions(intake);
     intake_end_form(intake, &kind->contact, text_get(html->lang, MSG_COUNTER_JOT_DO));
-    html_write(html, "<div class=\"stack\">");
-    if (is_listed(intake, kind) || intake->call.posting != NULL) {
+    if (!is_note) {
+        html_write(html, "<div class=\"stack\">");
         put_promises(intake);
         struct facts facts = kind->facts;
         facts = services_word_facts(find_station(intake), facts, html->now, html->arena);
         intake_put_facts(intake, &facts);
-    } else {
-        put_kinds(intake);
+        html_write(html, "</div>");
     }
-    html_write(html, "</div></div>");
+    html_write(html, "</div>");
     return frame_end(intake->staff->turn, html);
 }
 
@@ -164,7 +179,7 @@ enum counter_next intake_answer_withdrawn(struct intake *intake, const char *pat
     }
     intake->call.kind = find_note(intake);
     if (intake->call.kind != NULL) {
-        intake_find_values(intake, NOTE_PATH);
+        intake_find_values(intake, INTAKE_NOTE_PATH);
         intake->call.typed = intake->staff->draft.fields[0] != '\0'
                                  ? intake->staff->draft.fields
                                  : intake->staff->stranded.fields;
@@ -182,11 +197,11 @@ enum counter_next intake_answer_note(struct turn *turn)
     }
     intake.call.kind = find_note(&intake);
     if (intake.call.kind == NULL) {
-        (void)intake_find_stranded(&intake, NOTE_PATH);
+        (void)intake_find_stranded(&intake, INTAKE_NOTE_PATH);
         return show(&intake);
     }
     intake.call.is_one_line = form != NULL && form_find(form, "resident", &len) == NULL;
-    intake_find_values(&intake, NOTE_PATH);
+    intake_find_values(&intake, INTAKE_NOTE_PATH);
     return answer(&intake);
 }
 

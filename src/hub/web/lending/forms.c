@@ -12,6 +12,7 @@
 #include "core/store/body.h"
 #include "features/contacts/contact.h"
 #include "features/lending/label.h"
+#include "features/publishing/page_edit.h"
 #include "hub/form/form.h"
 #include "hub/web/lending/parts.h"
 #include "service/staff_api/desk.h"
@@ -46,7 +47,7 @@ static void submit(struct counter_job *job, struct store *store)
         return;
     }
     job->status =
-        job->kind == OP_LEND || job->kind == OP_RETURN
+        job->kind == OP_LEND || job->kind == OP_RETURN || job->kind == OP_HAND_OUT
             ? stead_submit(store, env, job->kind, &job->op, jot->ticket, job->said.data,
                            jot->box != NULL ? &jot->envelope : NULL, &job->verdict)
             : desk_submit(store, env, job->kind, &job->op, job->said.data, NULL, &job->verdict);
@@ -57,7 +58,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 {
     char id[2 * OP_ID_SIZE + 1];
     hex_encode(job->op.bytes, sizeof job->op.bytes, id);
-    const char *query = !is_stored || job->status != OK         ? "refused=failed"
+    const char *query = !is_stored || job->status != OK ? "refused=failed"
+                        : job->kind == OP_HAND_OUT || job->kind == OP_HAND_OUT_UNDO
+                            ? arena_printf(arena, "given=%s", id)
                         : job->verdict.code == VERDICT_ACCEPTED ? arena_printf(arena, "done=%s", id)
                         : job->kind == OP_LOAN_UNDO             ? "refused=undo"
                                                                 : "refused=changed";
@@ -292,12 +295,62 @@ static enum counter_next take_about_loan(const struct lending_place *place, enum
     return send_signed(place, kind, body);
 }
 
-static enum counter_next take_undo(const struct lending_place *place)
+static enum counter_next take_hand_out(struct lending_place *place)
+{
+    char phone[PHONE_SIZE] = "";
+    const struct supply *supply = lending_find_supply(place, take(place, "group"));
+    if (supply == NULL) {
+        return refuse(place, "", "changed");
+    }
+    if (supply->terms.times > 0 && !phone_dial(take(place, "phone"), phone)) {
+        return lending_answer(
+            place, &(struct lending_item){.supply = supply},
+            &(struct lending_typed){.phone = take(place, "phone"),
+                                    .phone_error =
+                                        text_get(place->turn->lang, MSG_LOAN_DESK_BAD_PHONE)});
+    }
+    (void)begin_body(place, OP_HAND_OUT, supply->article.group, "");
+    lending_make_hand_out(place, supply, phone);
+    return start_job(place, "");
+}
+
+/* Publishes at once that the group is lent by number, and leaves the member's draft alone. */
+static enum counter_next take_naming(const struct lending_place *place)
+{
+    struct turn *turn = place->turn;
+    const struct lendable *lendable =
+        catalogue_find_group(place->catalogue, place->station->id, take(place, "group"));
+    if (lendable == NULL || lendable->lent != LENT_COUNTED) {
+        return refuse(place, "", "changed");
+    }
+    struct ledger_call call = {.store = turn->store,
+                               .arena = turn->arena,
+                               .station = place->station->id,
+                               .is_browser = true};
+    struct page_edit edit = page_edit_begin(&call);
+    json_t *lent = json_string("scanned"),
+           *contact = json_pack("{ss ss}", "phone", "required", "name", "surname");
+    const char *kind = content_kind_word(CONTENT_LENDABLE);
+    (void)copy_set(edit.after, &(struct thing){kind, lendable->article.id, "", "lent"}, lent);
+    (void)copy_set(edit.after, &(struct thing){kind, lendable->article.id, "", "contact"}, contact);
+    json_decref(lent);
+    json_decref(contact);
+    enum counter_next next =
+        send_signed(place, OP_EDIT,
+                    json_pack("{ss so sb}", "station", place->station->id, "edits",
+                              page_edit_end(&edit), "keeps_draft", 1));
+    (void)str_copy(
+        turn->job->onward, sizeof turn->job->onward,
+        lending_link(place, "", arena_printf(turn->arena, "group=%s", lendable->article.group)));
+    return next;
+}
+
+static enum counter_next take_undo(const struct lending_place *place, enum op_kind kind)
 {
     struct op_id op;
     const char *id = take(place, "op");
     return hex_decode(id, op.bytes, sizeof op.bytes)
-               ? send_signed(place, OP_LOAN_UNDO, json_pack("{ss}", "op", id))
+               ? send_signed(place, kind, json_pack("{ss}", "op", id))
                : refuse(place, "", "undo");
 }
 
@@ -311,13 +364,16 @@ enum counter_next lending_take_form(struct turn *turn)
     if (str_equal(move, "back") || str_equal(move, "broken") || str_equal(move, "lost")) {
         return take_return(&place, move);
     }
-    return str_equal(move, "scan")      ? take_scan(&place)
-           : str_equal(move, "lend")    ? take_loan(&place, false)
-           : str_equal(move, "look")    ? take_loan(&place, true)
-           : str_equal(move, "extend")  ? take_about_loan(&place, OP_LOAN_EXTEND)
-           : str_equal(move, "forgive") ? take_about_loan(&place, OP_FORGIVE)
-           : str_equal(move, "undo")    ? take_undo(&place)
-           : str_equal(move, "count")   ? take_count(&place)
-           : str_equal(move, "fetch")   ? take_fetch(&place)
-                                        : refuse(&place, "", "changed");
+    return str_equal(move, "scan")        ? take_scan(&place)
+           : str_equal(move, "lend")      ? take_loan(&place, false)
+           : str_equal(move, "look")      ? take_loan(&place, true)
+           : str_equal(move, "extend")    ? take_about_loan(&place, OP_LOAN_EXTEND)
+           : str_equal(move, "forgive")   ? take_about_loan(&place, OP_FORGIVE)
+           : str_equal(move, "undo")      ? take_undo(&place, OP_LOAN_UNDO)
+           : str_equal(move, "give")      ? take_hand_out(&place)
+           : str_equal(move, "take_back") ? take_undo(&place, OP_HAND_OUT_UNDO)
+           : str_equal(move, "name")      ? take_naming(&place)
+           : str_equal(move, "count")     ? take_count(&place)
+           : str_equal(move, "fetch")     ? take_fetch(&place)
+                                          : refuse(&place, "", "changed");
 }

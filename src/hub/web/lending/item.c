@@ -6,7 +6,7 @@
 #include "features/lending/label.h"
 #include "features/lending/loan_item.h"
 #include "features/publishing/publication.h"
-#include "hub/web/editor/place.h"
+
 #include "hub/web/lending/parts.h"
 
 enum { NUMBERS_SHOWN = 60, DAYS_OFFERED = 14, NAME_MOST = 20 };
@@ -143,14 +143,15 @@ static void put_due_choice(struct lending_place *place, const struct loan_term *
 static void put_unnamed(struct lending_place *place, const struct article *article)
 {
     struct html *html = &place->html;
-    html_write(html, "<p class=\"small\">%s", html_say(html, MSG_LOAN_DESK_UNNAMED));
+    html_write(html, "<p class=\"small\">%s</p>\n", html_say(html, MSG_LOAN_DESK_UNNAMED));
     if (publication_may(html->store, &place->turn->member, place->station->id)) {
-        html_write(
-            html, " <a href=\"%s\">%s</a>",
-            place_edit_address(html->arena, place->station->id, CONTENT_LENDABLE, article->id),
-            html_say(html, MSG_LOAN_DESK_NAME_THEM));
+        lending_begin_form(place, "line");
+        html_hidden(html, "group", article->group);
+        html_button(html,
+                    (struct web_button){html_say(html, MSG_LOAN_DESK_NAME_THEM),
+                                        .classes = "little", .name = "move", .value = "name"});
+        html_write(html, "</form>\n");
     }
-    html_write(html, "</p>\n");
 }
 
 static void put_lending(struct lending_place *place, const struct lending_item *item,

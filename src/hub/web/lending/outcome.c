@@ -114,4 +114,17 @@ void lending_put_outcome(struct lending_place *place)
     if (done != NULL && refused == NULL) {
         put_act(place, done);
     }
+    if (turn_query(place->turn, "given") != NULL) {
+        lending_put_hand_out(place, turn_query(place->turn, "given"));
+    }
+    const char *group = turn_query(place->turn, "group");
+    const struct lendable *named =
+        done != NULL && group != NULL
+            ? catalogue_find_group(place->catalogue, place->station->id, group)
+            : NULL;
+    if (named != NULL && named->lent == LENT_SCANNED) {
+        html_write(html, "<div class=\"body\" id=\"outcome\">");
+        html_outcome(html, "good", html_say(html, MSG_DESK_SUPPLY_NAMED));
+        html_write(html, "</div>\n");
+    }
 }

@@ -119,6 +119,7 @@ static void put_head(struct lending_place *place, const struct loan_day *today)
 static void put_scan(struct lending_place *place, const struct lending_item *item)
 {
     struct html *html = &place->html;
+    bool asks_recipient = item != NULL && item->supply != NULL && item->supply->terms.times > 0;
     bool asks_phone = item != NULL && item->code[0] != '\0' && item->lendable != NULL &&
                       item->lendable->contact.phone == PHONE_REQUIRED && item->loan.op == 0 &&
                       !item->is_broken && !item->lies_elsewhere;
@@ -133,7 +134,8 @@ static void put_scan(struct lending_place *place, const struct lending_item *ite
                " maxlength=\"250\" spellcheck=\"false\" autocapitalize=\"characters\" required%a>"
                "</div></form>\n",
                markup_icon(html, "scan"), html_say(html, MSG_LOAN_DESK_CODE),
-               html_say(html, MSG_LOAN_DESK_SCAN), html_flag(!asks_phone, "autofocus"));
+               html_say(html, MSG_LOAN_DESK_SCAN),
+               html_flag(!asks_phone && !asks_recipient, "autofocus"));
 }
 
 /* ---- the lists ---- */
@@ -244,7 +246,9 @@ enum counter_next lending_answer(struct lending_place *place, const struct lendi
     html_write(html, "<div class=\"split wide\"><div class=\"stack\">");
     html_card_begin(html, (struct web_card){.id = "scan"});
     put_scan(place, item);
-    if (item != NULL) {
+    if (item != NULL && item->supply != NULL) {
+        lending_put_supply(place, item->supply, typed);
+    } else if (item != NULL) {
         lending_put_item(place, item, typed);
     }
     lending_put_outcome(place);
@@ -272,7 +276,10 @@ enum counter_next lending_show(struct turn *turn)
     if (code == NULL && group == NULL) {
         return lending_answer(&place, NULL, NULL);
     }
-    return lending_find_item(&place, code != NULL ? code : "", group != NULL ? group : "", &item)
+    item =
+        (struct lending_item){.supply = code == NULL ? lending_find_supply(&place, group) : NULL};
+    return item.supply != NULL || lending_find_item(&place, code != NULL ? code : "",
+                                                    group != NULL ? group : "", &item)
                ? lending_answer(&place, &item, &(struct lending_typed){.until = 0})
                : turn_go(turn, lending_link(&place, "", "refused=unknown"));
 }

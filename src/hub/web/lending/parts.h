@@ -54,7 +54,8 @@ struct lending_item {
     const struct lendable *lendable; /* NULL: this station does not lend it. */
     struct loan_row loan;            /* of a coded item; its `op` is 0 if it is not out */
     bool is_broken, lies_elsewhere;
-    struct away_item where; /* of a coded item */
+    struct away_item where;      /* of a coded item */
+    const struct supply *supply; /* It is handed out, and the rest is empty. */
 };
 /* Finds an item by the body of its code, or else a group. */
 bool lending_find_item(const struct lending_place *place, const char *code, const char *group,
@@ -69,6 +70,17 @@ struct lending_typed {
 };
 void lending_put_item(struct lending_place *place, const struct lending_item *item,
                       const struct lending_typed *typed);
+
+/* ---- supply.c ---- */
+
+const struct supply *lending_find_supply(const struct lending_place *place, const char *group);
+void lending_put_supply(struct lending_place *place, const struct supply *supply,
+                        const struct lending_typed *typed);
+/* Completes the body that the job has begun, and seals the phone number if a quota needs it. */
+void lending_make_hand_out(const struct lending_place *place, const struct supply *supply,
+                           const char *phone);
+/* Writes how the hand-out with this id went, or its undoing. */
+void lending_put_hand_out(struct lending_place *place, const char *id);
 
 /* ---- page.c ---- */
 

@@ -133,10 +133,7 @@
     if (!entry.photos.length) return fields;
     const body = new FormData();
     for (const [name, value] of fields) body.append(name, value);
-    for (const photo of entry.photos) {
-      const bytes = Uint8Array.from(atob(photo.split(",")[1]), letter => letter.charCodeAt(0));
-      body.append("photo", new Blob([bytes], {type: "image/jpeg"}), "photo.jpg");
-    }
+    for (const photo of entry.photos) body.append("photo", photoAsBlob(photo), "photo.jpg");
     return body;
   }
 

@@ -137,15 +137,15 @@ static void put_stop(struct html *html, const struct care_stop *stop, const char
     html_write(html, "</details></li>\n");
 }
 
-void phone_put_round(struct html *html, const struct request_reader *reader, size_t limit,
-                     const char *nonce)
+size_t phone_put_round(struct html *html, const struct request_reader *reader, size_t limit,
+                       const char *nonce)
 {
     struct ledger_asker asker = {reader->store, reader->keys, reader->member, reader->now,
                                  reader->lang};
     struct care_round round = care_round_list(&asker, limit, reader->shown, reader->arena);
     if (round.n == 0) {
         html_write(html, "<section id=\"round\" data-live hidden></section>\n");
-        return;
+        return 0;
     }
     const char *more = round.left_out > 0 ? html_say(html, MSG_PHONE_ROUND_MORE, round.left_out)
                                           : html_say(html, MSG_CARE_TITLE);
@@ -159,6 +159,7 @@ void phone_put_round(struct html *html, const struct request_reader *reader, siz
     }
     html_write(html, "</ul>");
     html_card_end(html);
+    return round.n;
 }
 
 /* ---- its form ---- */

@@ -22,7 +22,7 @@
 #include "service/staff_api/requests/next_step.h"
 
 /* One record of a reading must be able to name everybody on the page. */
-enum { ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_LISTS * OFFICER_LIST_MAX, NONCE_BYTES = 8 };
+enum { ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX, NONCE_BYTES = 8 };
 
 struct officer_page {
     struct turn *turn;
@@ -177,10 +177,17 @@ static void put_take(struct officer_page *page, const struct request_summary *su
 static void put_row(struct officer_page *page, const struct request_summary *summary)
 {
     struct html *html = page->html;
-    html_write(html, "<li data-subject=\"%s\"><span class=\"grow\">%s<small>%s%s%s</small></span>",
+    bool is_open = request_is_open(summary->status.state);
+    html_write(html,
+               "<li data-subject=\"%s\"><span class=\"grow\">%s<small>%s%s%s</small>%s</span>",
                summary->ticket, request_row_format_link(html, summary),
-               format_urgency(html, summary), html_some(html, "%s · ", summary->where),
-               format_due(html, summary));
+               is_open ? format_urgency(html, summary) : MARKUP(""),
+               html_some(html, "%s · ", summary->where),
+               is_open ? format_due(html, summary)
+               : summary->rating != 0
+                   ? request_row_format_rating(html, summary)
+                   : html_format(html, "%s", request_say(html->lang, &summary->status, TOLD_STAFF)),
+               request_row_format_note(html, summary));
     if (summary->main_move == OP_TAKE) {
         put_take(page, summary);
     } else {
@@ -190,18 +197,25 @@ static void put_row(struct officer_page *page, const struct request_summary *sum
     html_write(html, "</li>\n");
 }
 
-static void put_list(struct officer_page *page, const struct officer_requests *list,
-                     bool is_waiting)
+static void put_list(struct officer_page *page, const struct officer_day *day,
+                     enum officer_list which)
 {
+    static const struct {
+        enum msg title;
+        const char *id, *tab;
+    } cards[OFFICER_LISTS] = {[OFFICER_WAITING] = {MSG_PHONE_TO_TAKE, "waiting", "waiting"},
+                              [OFFICER_LATER] = {MSG_PHONE_LATER, "later", "mine"},
+                              [OFFICER_TO_RING] = {MSG_REQUESTS_TAB_CALL, "to-ring", "call"},
+                              [OFFICER_WITHDRAWN] = {MSG_PHONE_WITHDRAWN, "withdrawn", "settled"}};
     struct html *html = page->html;
-    struct markup beside = format_more(html, list, is_waiting ? "waiting" : "mine");
-    if (is_waiting) {
+    const struct officer_requests *list = &day->lists[which];
+    struct markup beside = format_more(html, list, cards[which].tab);
+    if (which == OFFICER_WAITING || which == OFFICER_TO_RING) {
         beside = html_format(html, "<span class=\"tag yellow\">%d</span>%s", list->total, beside);
     }
-    const char *title = html_say(html, is_waiting ? MSG_PHONE_TO_TAKE : MSG_PHONE_LATER);
-    html_card_begin(html,
-                    (struct web_card){title, is_waiting ? "waiting" : "later", .beside = beside,
-                                      .is_live = true, .more = html_flag(list->n == 0, "hidden")});
+    html_card_begin(html, (struct web_card){html_say(html, cards[which].title), cards[which].id,
+                                            .beside = beside, .is_live = true,
+                                            .more = html_flag(list->n == 0, "hidden")});
     html_write(html, "<ul class=\"rows\">\n");
     for (size_t i = 0; i < list->n; i++) {
         put_row(page, &list->items[i]);
@@ -318,7 +332,30 @@ static void put_help(const struct turn *turn, struct html *html, const char *sta
     html_write(html, "%s</p>\n", markup_button(html, desk));
 }
 
-enum counter_next phone_show_today(struct turn *turn)
+static void put_own_pages(struct html *html)
+{
+    html_write(
+        html, "<div class=\"line even own-pages\">%s%s%s</div>\n",
+        markup_button(html, (struct web_button){html_say(html, MSG_FINDING_TITLE), "camera",
+                                                .href = COUNTER_ROOT "/new/found"}),
+        markup_button(html, (struct web_button){html_say(html, MSG_MY_MONTH_TITLE), "chart",
+                                                .href = COUNTER_ROOT "/my_month"}),
+        markup_button(html, (struct web_button){html_say(html, MSG_STAFF_HAND_OVER), "swap",
+                                                .href = COUNTER_ROOT COUNTER_LEDGER "/shift"}));
+}
+
+static void put_untaken(struct html *html, const struct officer_day *day)
+{
+    size_t own = day->lists[OFFICER_WAITING].total, n = day->untaken > own ? day->untaken - own : 0;
+    html_write(html,
+               "<p id=\"untaken\" data-live%a><a href=\"" COUNTER_ROOT
+               "/requests?view=waiting\">%s</a></p>\n",
+               html_flag(n == 0, "hidden"), html_say(html, MSG_PHONE_OTHERS_WAIT, n));
+}
+
+enum counter_next phone_show_today(struct turn *turn,
+                                   void (*put_sessions)(const struct turn *turn, struct html *html,
+                                                        bool has_bookings))
 {
     const struct env *env = turn->counter->env;
     unsigned char nonce[NONCE_BYTES];
@@ -333,11 +370,23 @@ enum counter_next phone_show_today(struct turn *turn)
     put_news(&page);
     json_t *overview = counter_ask_desk(turn, "overview", "", "");
     put_banners(&page, overview);
-    put_jobs(&page, &day.lists[OFFICER_TODAY], has_other_work(&html, overview));
+    size_t mark = html_mark(&html);
+    size_t due = phone_put_round(
+        &html, &page.reader,
+        ROUND_MAX - day.lists[OFFICER_TO_RING].n - day.lists[OFFICER_WITHDRAWN].n, page.nonce);
+    struct markup round = html_cut(&html, mark);
+    put_jobs(&page, &day.lists[OFFICER_TODAY],
+             due > 0 || day.untaken > 0 || day.lists[OFFICER_WAITING].n > 0 ||
+                 day.lists[OFFICER_TO_RING].n > 0 || has_other_work(&html, overview));
     json_decref(overview);
-    put_list(&page, &day.lists[OFFICER_WAITING], true);
-    phone_put_round(&html, &page.reader, ROUND_MAX, page.nonce);
-    put_list(&page, &day.lists[OFFICER_LATER], false);
+    put_list(&page, &day, OFFICER_WAITING);
+    put_untaken(&html, &day);
+    put_list(&page, &day, OFFICER_TO_RING);
+    put_list(&page, &day, OFFICER_WITHDRAWN);
+    html_write(&html, "%s", round);
+    put_sessions(turn, &html, false);
+    put_list(&page, &day, OFFICER_LATER);
+    put_own_pages(&html);
     put_help(turn, &html, station);
     html_write(&html, "</div>\n");
     request_rows_record(turn, &page.reader, "today");

@@ -14,23 +14,49 @@ enum { NOT_FOUND = 404, NOT_READABLE = 500 };
 
 /* ---- choosing ---- */
 
-void photos_put_field(const struct turn *turn, struct html *html, const char *ticket)
+static void end_field(const struct turn *turn, struct html *html)
 {
     const char *refusal = turn_query(turn, "photo");
+    const char *error = refusal == NULL
+                            ? ""
+                            : html_say(html, str_equal(refusal, "large")  ? MSG_PHOTOS_TOO_LARGE
+                                             : str_equal(refusal, "none") ? MSG_PHOTOS_NONE_CHOSEN
+                                                                          : MSG_PHOTOS_BROKEN);
+    html_hidden(html, PHOTOS_PAGE_FIELD,
+                arena_printf(html->arena, "%s%s", turn->request->path,
+                             turn->query != NULL ? turn->query : ""));
+    html_write(html, "<p class=\"error\" role=\"alert\">%s</p></fieldset>", error);
+}
+
+void photos_put_field(const struct turn *turn, struct html *html, const char *ticket)
+{
     html_write(html, "<div class=\"card\"><div class=\"body\">");
     photo_field_begin(html, MSG_PHOTOS_AFTER, REQUEST_PHOTOS_MAX, COUNTER_PHOTOS_MB);
-    html_hidden(html, PHOTOS_PAGE_FIELD, turn->request->path);
     if (request_photos_may_be_shown(turn->store, ticket)) {
         html_write(html,
                    "<label class=\"check\"><input type=\"checkbox\" name=\"" PHOTOS_SHOWN_FIELD
                    "\" value=\"1\">%s</label>",
                    html_say(html, MSG_PHOTOS_SHOW_THEM));
     }
-    const char *error = refusal == NULL
-                            ? ""
-                            : html_say(html, str_equal(refusal, "large") ? MSG_PHOTOS_TOO_LARGE
-                                                                         : MSG_PHOTOS_BROKEN);
-    html_write(html, "<p class=\"error\" role=\"alert\">%s</p></fieldset></div></div>\n", error);
+    end_field(turn, html);
+    html_write(html, "</div></div>\n");
+}
+
+void photos_put_plain_field(const struct turn *turn, struct html *html)
+{
+    photo_field_begin(html, MSG_PHOTOS_TITLE, REQUEST_PHOTOS_MAX, COUNTER_PHOTOS_MB);
+    end_field(turn, html);
+}
+
+struct attributes photos_make_note_attributes(struct html *html, const char *ticket,
+                                              const char *kind)
+{
+    return html_attributes(
+        html,
+        " formenctype=\"multipart/form-data\" formaction=\"" COUNTER_ROOT COUNTER_PHOTOS
+        "/matter/%s\""
+        " data-entry=\"%s · %s\" data-onward=\"" COUNTER_ROOT "/matter/%s\" data-photos-only",
+        ticket, kind, html_say(html, MSG_PHOTOS_ADD_TO), ticket);
 }
 
 /* Only a browser without script follows `formaction`; phone/outbox.js reads the rest. */
@@ -153,7 +179,7 @@ static enum counter_next show_page(struct turn *turn, const struct request_photo
 {
     struct html html;
     const char *title =
-        text_get(turn->lang, photo->is_visitors ? MSG_PHOTOS_FROM_RESIDENT : MSG_PHOTOS_AFTER);
+        text_get(turn->lang, photo->is_visitors ? MSG_PHOTOS_FROM_RESIDENT : MSG_PHOTOS_TITLE);
     struct web_button back = {
         text_get(turn->lang, MSG_PHOTOS_BACK), "back", "end",
         .href = html_address(turn->arena, COUNTER_ROOT "/matter/%s", photo->ticket)};

@@ -10,9 +10,11 @@
 #define PHOTOS_PAGE_FIELD "photos_page" /* where the browser is sent if a photo is refused */
 
 /* upload.c: takes a form with photos at COUNTER_PHOTOS + PATH. `dispatch` gets its other fields as
- * an ordinary form for PATH. If that settles a request, the photos are stored with it. If any photo
- * cannot be used, nothing is changed. */
+ * an ordinary form for PATH. If that settles a request, adds a note or files a finding, the photos
+ * are stored with it. If any photo cannot be used, nothing is changed. */
 enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch);
+/* For the handler of such a form: whether it has come with a photo. */
+bool photos_are_sent(const struct turn *turn);
 
 /* pages.c: the card of the form in which photos are chosen. */
 void photos_put_field(const struct turn *turn, struct html *html, const char *ticket);
@@ -20,6 +22,10 @@ void photos_put_field(const struct turn *turn, struct html *html, const char *ti
  * it waits for a signal, and must hold nothing personal. */
 struct attributes photos_make_attributes(const struct turn *turn, struct html *html,
                                          const char *ticket, const char *kind);
+/* … the field alone, and the button's attributes, for photos that come before the work is done. */
+void photos_put_plain_field(const struct turn *turn, struct html *html);
+struct attributes photos_make_note_attributes(struct html *html, const char *ticket,
+                                              const char *kind);
 /* … the card of a request's photos, which is hidden if there are none. */
 void photos_put_card(const struct turn *turn, struct html *html, const char *ticket);
 /* … /photo/ID, the page of one photo, and /photo/ID.jpg. Sending the file is recorded as a look. */

@@ -11,6 +11,8 @@ function preparePhotoFields(within) {
 }
 
 const photosOf = form => [...form.querySelectorAll(".photo-field .photos img")].map(image => image.src);
+const photoAsBlob = photo =>
+  new Blob([Uint8Array.from(atob(photo.split(",")[1]), letter => letter.charCodeAt(0))], {type: "image/jpeg"});
 /* It is fulfilled when no photo is being shrunk any more. */
 let photosReady = Promise.resolve();
 

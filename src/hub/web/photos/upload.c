@@ -16,6 +16,7 @@
 #include "service/staff_api/desk.h"
 
 #define LOG_MODULE "photos"
+#define HAS_PHOTOS_FIELD "photos_sent"
 #include "base/log.h"
 
 _Static_assert(PHOTO_BYTES_MAX + SEAL_OVERHEAD <= ENVELOPE_BOX_MAX, "a photo fits an envelope");
@@ -42,8 +43,9 @@ static void send_back(struct counter_job *job, const char *page, enum status why
     job->uses_kept = false;
     job->later.status = SEE_OTHER;
     job->later.type = "text/plain; charset=utf-8";
-    (void)snprintf(job->later.location, sizeof job->later.location, COUNTER_ROOT "%s?photo=%s",
-                   page, why == ERR_LIMIT ? "large" : "broken");
+    (void)snprintf(job->later.location, sizeof job->later.location, COUNTER_ROOT "%s%cphoto=%s",
+                   page, strchr(page, '?') != NULL ? '&' : '?',
+                   why == ERR_LIMIT ? "large" : "broken");
 }
 
 static enum counter_next encode_photos(struct counter_job *job, struct store *reader)
@@ -75,7 +77,7 @@ static enum status store_photo(const struct counter *counter, struct store *stor
     }
     free(box);
     if (status == OK && verdict.code != VERDICT_ACCEPTED) {
-        LOG_WARN("a photo of a settled request was refused: %s", reason_word(verdict.reason));
+        LOG_WARN("a photo of a request was refused: %s", reason_word(verdict.reason));
     }
     return status;
 }
@@ -122,7 +124,9 @@ static enum counter_next add_photos(struct turn *turn, const struct multipart *f
     bool is_shown = form_find(form->fields.data, PHOTOS_SHOWN_FIELD, &len) != NULL && len > 0;
     struct photo_batch *batch = xalloc(sizeof *batch);
     batch->addition = (struct job_addition){store_photos, destroy_batch};
-    batch->erase_days = request_notes_erase_days(turn->store, turn->job->ticket);
+    batch->erase_days = turn->job->kind == OP_FILE
+                            ? turn->job->erase_days
+                            : request_notes_erase_days(turn->store, turn->job->ticket);
     batch->n = form->n;
     if (!form_take(form->fields.data, PHOTOS_PAGE_FIELD, batch->page, sizeof batch->page) ||
         !draft_link_is_good(batch->page)) {
@@ -137,6 +141,12 @@ static enum counter_next add_photos(struct turn *turn, const struct multipart *f
     return COUNTER_READS;
 }
 
+bool photos_are_sent(const struct turn *turn)
+{
+    size_t len = 0;
+    return form_find(turn->request->form, HAS_PHOTOS_FIELD, &len) != NULL;
+}
+
 enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch)
 {
     static const struct multipart_limits limits = {PHOTO_FIELD_NAME, REQUEST_PHOTOS_MAX, FIELDS_MAX,
@@ -145,12 +155,14 @@ enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch)
     struct multipart form;
     enum counter_next next = COUNTER_ANSWERS;
     if (multipart_split(turn->request, &limits, &form)) {
+        buf_puts(&form.fields, form.n > 0 ? "&" HAS_PHOTOS_FIELD "=1" : "");
         next = multipart_dispatch(turn, &form, path, dispatch);
     } else {
         counter_refuse(turn, BAD_REQUEST, MSG_PHOTOS_TOO_MANY);
     }
-    if (next == COUNTER_CHANGES &&
-        (turn->job->kind == OP_DONE || turn->job->kind == OP_JOB_FINISH) && form.n > 0) {
+    enum op_kind kind = turn->job->kind;
+    if (next == COUNTER_CHANGES && form.n > 0 &&
+        (kind == OP_DONE || kind == OP_JOB_FINISH || kind == OP_REQUEST_NOTE || kind == OP_FILE)) {
         next = add_photos(turn, &form);
     }
     buf_wipe(&form.fields);

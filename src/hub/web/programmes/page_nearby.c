@@ -5,12 +5,15 @@
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/nearby_fields.h"
 
-/* Returns the only grid or the chosen one, or else NULL. */
+/* The choice that makes new grids. No id in the content has a dot. */
+#define OWN_GRIDS "new.grids"
+
+/* Returns the chosen grid, or the only one if none is chosen, or else NULL. */
 static const char *find_grid(const json_t *grids, const char *chosen)
 {
     for (size_t i = 0; i < json_array_size(grids); i++) {
         const char *id = json_word(json_array_get(grids, i), "id");
-        if (json_array_size(grids) == 1 || str_equal(id, chosen)) {
+        if ((json_array_size(grids) == 1 && chosen[0] == '\0') || str_equal(id, chosen)) {
             return id;
         }
     }
@@ -24,6 +27,8 @@ static void put_grids(struct html *html, const json_t *grids, const char *chosen
         .error = is_sent && chosen == NULL ? html_say(html, MSG_QUESTIONS_UNCHOSEN) : NULL};
     html_select_begin(html, &field);
     html_option(html, "", html_say(html, MSG_INTAKE_CHOOSE), false);
+    html_option(html, OWN_GRIDS, html_say(html, MSG_NEARBY_OWN_GRIDS),
+                chosen != NULL && str_equal(chosen, OWN_GRIDS));
     for (size_t i = 0; i < json_array_size(grids); i++) {
         const json_t *grid = json_array_get(grids, i);
         html_option(html, json_word(grid, "id"),
@@ -40,7 +45,7 @@ static void put_form(const struct editor_place *place, struct html *html,
     html_hidden(html, "station", place->sitting->station);
     html_write(html, "<div class=\"body stack\"><p>%s</p>", html_say(html, MSG_NEARBY_LINE));
     nearby_fields_put(html, nearby, true);
-    if (json_array_size(grids) > 1) {
+    if (json_array_size(grids) > 0) {
         put_grids(html, grids, grid, place->turn->request->form != NULL);
     }
     html_write(html, "</div><footer>");
@@ -62,13 +67,14 @@ enum counter_next programmes_handle_nearby(struct turn *turn)
     const char *form = turn->request->form != NULL ? turn->request->form : "";
     struct nearby nearby = nearby_fields_read(form, turn->arena);
     json_t *after = json_copy((json_t *)objects_content(studio)), *grids = copy_list(after, "grid");
+    const char *chosen = form_take_pasted(form, "f.grid", false, turn->arena);
+    bool makes_grids = str_equal(chosen, OWN_GRIDS);
     const struct nearby_target target = {
-        after, turn->station,
-        find_grid(grids, form_take_pasted(form, "f.grid", false, turn->arena)),
+        after, turn->station, find_grid(grids, chosen),
         arena_printf(turn->arena, "-%x",
                      (unsigned)turn->counter->env->wall(turn->counter->env->ctx))};
     bool is_sound = form[0] != '\0' && nearby_add(&nearby, target, turn->lang, turn->arena) &&
-                    (target.grid != NULL || json_array_size(grids) == 0);
+                    (target.grid != NULL || makes_grids || json_array_size(grids) == 0);
     if (is_sound && json_equal(after, objects_content(studio))) {
         nearby.problems[NEARBY_ESTATES] = text_get(turn->lang, MSG_NEARBY_NO_BUILDINGS);
         is_sound = false;
@@ -85,7 +91,7 @@ enum counter_next programmes_handle_nearby(struct turn *turn)
         if (!is_sound || !programme_put_obstacles(&page, &html, after)) {
             editor_put_unpublished(&page.place, &html);
         }
-        put_form(&page.place, &html, &nearby, grids, target.grid);
+        put_form(&page.place, &html, &nearby, grids, makes_grids ? OWN_GRIDS : target.grid);
         next = frame_end(turn, &html);
     }
     json_decref(grids);

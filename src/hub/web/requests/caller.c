@@ -1,14 +1,17 @@
 /* The card on which staff note what the resident says on the phone (features/requests/caller.h). */
 #include "features/requests/caller.h"
 
+#include <stdlib.h>
+
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "hub/web/requests/parts.h"
 
 static bool offers(const struct request_view *view, enum op_kind kind)
 {
-    return caller_may_note(&view->turn->member, &view->rights) &&
+    return !view->summary.is_finding && caller_may_note(&view->turn->member, &view->rights) &&
            caller_offers(&view->summary.status, kind);
 }
 
@@ -31,6 +34,11 @@ static void put_form(const struct request_view *view, enum op_kind kind, enum ms
     request_view_begin_form(view, kind, "stack close");
     if (kind == OP_WITHDRAW) {
         html_write(html, "<p>%s</p>", html_say(html, MSG_CALLER_WITHDRAW_SURE));
+    } else if (kind == OP_REOPEN) {
+        html_textarea(html, (struct web_field){html_say(html, MSG_REOPEN_ASK), "note", "",
+                                               .more = html_attributes(
+                                                   html, " maxlength=\"%d\" rows=\"2\" required",
+                                                   REQUEST_WORDS_CHARACTERS)});
     } else if (!view->summary.status.is_rated) {
         put_ratings(html, kind == OP_CONFIRM);
     }
@@ -52,7 +60,8 @@ void request_put_follow_up(const struct request_view *view)
 {
     struct html *html = view->html;
     bool is_to_ring = row_int(view->details, "is_to_ring") != 0;
-    if (!offers(view, OP_CONFIRM) && !offers(view, OP_RATE) && !offers(view, OP_WITHDRAW)) {
+    if (!offers(view, OP_CONFIRM) && !offers(view, OP_RATE) && !offers(view, OP_WITHDRAW) &&
+        !offers(view, OP_REOPEN)) {
         return;
     }
     const char *title = html_say(html, is_to_ring ? MSG_STAFF_WHY_TO_RING : MSG_CALLER_TITLE);
@@ -62,10 +71,13 @@ void request_put_follow_up(const struct request_view *view)
         put_form(view, OP_CONFIRM, MSG_CALLER_CONFIRM);
     } else if (offers(view, OP_WITHDRAW)) {
         put_folded_form(view, OP_WITHDRAW, MSG_CALLER_WITHDRAW, MSG_TICKET_DO_WITHDRAW);
-    } else if (view->summary.rating != 0) {
+    } else if (view->summary.rating != 0 && offers(view, OP_RATE)) {
         put_folded_form(view, OP_RATE, MSG_CALLER_CORRECT, MSG_CALLER_RATE);
-    } else {
+    } else if (offers(view, OP_RATE)) {
         put_form(view, OP_RATE, MSG_CALLER_RATE);
+    }
+    if (offers(view, OP_REOPEN)) {
+        put_folded_form(view, OP_REOPEN, MSG_CALLER_REOPEN, MSG_CALLER_REOPEN_DO);
     }
     if (is_to_ring) {
         request_view_put_button(view, OP_FOLLOW_UP, "unreached", "",
@@ -80,8 +92,9 @@ bool request_take_callers_move(struct turn *turn, enum op_kind kind)
     struct counter_job *job = turn->job;
     const char *chosen = request_take_words(turn, "rating");
     const char *step = request_take_words(turn, "turn");
+    const char *note = request_take_words(turn, "note");
     int64_t rating = 0;
-    if (!number_parse(turn->rest, job->ticket) || chosen == NULL || step == NULL ||
+    if (!number_parse(turn->rest, job->ticket) || chosen == NULL || step == NULL || note == NULL ||
         (chosen[0] != '\0' &&
          !str_to_int(chosen, 0, kind == OP_WITHDRAW ? 0 : TICKET_RATINGS, &rating)) ||
         (kind == OP_RATE && rating == 0)) {
@@ -94,6 +107,9 @@ bool request_take_callers_move(struct turn *turn, enum op_kind kind)
     if (rating > 0) {
         put_int(&job->said, "rating", rating);
     }
+    if (kind == OP_REOPEN && note[0] != '\0') {
+        put_text(&job->said, "note", note);
+    }
     buf_putc(&job->said, '}');
     stead_make_ids(turn->store, turn->counter->env, kind,
                    arena_printf(turn->arena, "yizhan counter caller 1 %s %s %s %s", turn->cookie,
@@ -104,6 +120,13 @@ bool request_take_callers_move(struct turn *turn, enum op_kind kind)
 
 void request_submit_callers_move(struct counter_job *job, struct store *store)
 {
-    job->status = stead_submit(store, job->counter->env, job->kind, &job->op, "", job->said.data,
-                               NULL, &job->verdict);
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    job->status =
+        envelope_seal_texts(store, job->counter->env, job->kind, &job->said, &box, &envelope);
+    if (job->status == OK) {
+        job->status = stead_submit(store, job->counter->env, job->kind, &job->op, "",
+                                   job->said.data, box != NULL ? &envelope : NULL, &job->verdict);
+    }
+    free(box);
 }

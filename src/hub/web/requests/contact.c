@@ -7,8 +7,10 @@
 #include "base/str.h"
 #include "core/i18n/titled_name.h"
 #include "features/contacts/amendment.h"
+#include "features/riders/card_errands.h"
 #include "features/sensors/device.h"
 #include "hub/web/front_desk/front_desk.h"
+#include "hub/web/requests/amend_link.h"
 #include "hub/web/requests/parts.h"
 #include "service/search/crisis_form.h"
 
@@ -68,8 +70,15 @@ static void put_person(const struct request_view *view, const json_t *person)
     put_places(view);
     put_phone(view, row_text(person, "phone"));
     if (row_text(person, "phone")[0] != '\0' && row_int(view->details, "may_open") != 0) {
+        char card[CARD_ID_SIZE];
+        /* The page of an errand's contact details also asks whether its station card is wrong. */
+        bool has_own_page =
+            !request_is_open(view->summary.status.state) ||
+            card_find_of_errand(html->store, view->reader.keys, view->summary.op, card);
         html_write(html, "<p class=\"small\">%s</p>",
-                   markup_correct_phone(html, view->summary.ticket));
+                   has_own_page ? markup_correct_phone(html, view->summary.ticket)
+                                : request_format_amend_link(view->turn, html, view->summary.ticket,
+                                                            MSG_DETAILS_CORRECT));
     }
 }
 
@@ -178,7 +187,9 @@ void request_put_contact(const struct request_view *view)
                                             view->person != NULL ? "contact shown" : "contact",
                                             .beside = html_cut(html, mark), .is_live = true});
     html_write(html, "<div class=\"body stack close\">");
-    if (view->person != NULL) {
+    if (view->summary.is_finding) {
+        html_write(html, "<p class=\"muted\">%s</p>", html_say(html, MSG_FINDING_NO_CALLER));
+    } else if (view->person != NULL) {
         put_person(view, view->person);
     } else if (has_person && may_open) {
         (view->rights.is_own ? put_opening : put_reasons)(view);

@@ -1,5 +1,6 @@
-/* The list of requests as a spreadsheet. A file outlives every erasure, so nothing is decrypted for
- * it: it has no names, phone numbers, doors or residents' own words. The export is recorded. */
+/* The list of requests as a spreadsheet. A file outlives every erasure, so nothing personal is
+ * decrypted for it: it has no names, phone numbers, doors or residents' own words. The export is
+ * recorded. */
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/domain/calendar.h"
@@ -12,14 +13,12 @@
 #include "hub/web/requests/choice.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
+#include "hub/web/requests/sheet.h"
 #include "lib/db/db.h"
 
 enum { EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503 };
 
-static const struct {
-    enum msg head;
-    double em;
-} columns[] = {
+static const struct request_column columns[] = {
     {MSG_COUNTER_NUMBER, 8},       {MSG_REQUESTS_WHAT, 16},     {MSG_REQUESTS_KIND, 8},
     {MSG_REQUESTS_WHERE, 12},      {MSG_COUNTER_GRID, 6},       {MSG_REQUESTS_HOW_URGENT, 4},
     {MSG_REQUESTS_STATE, 6},       {MSG_REQUESTS_HANDLER, 5},   {MSG_COUNTER_FILED, 9},
@@ -29,31 +28,6 @@ static const struct {
     {MSG_RECOUNT_CONFIRMED_BY, 7}, {MSG_RECOUNT_RATED_BY, 7},   {MSG_STAFF_PROMISED, 14},
 };
 enum { COLUMNS = sizeof columns / sizeof columns[0] };
-
-/* The texts are copied, because the file is written on another thread. */
-static void add_row(struct arena *arena, struct paper_table *table,
-                    const char *const texts[COLUMNS], enum paper_cell_kind kind)
-{
-    struct paper_row *row = arena_array(arena, 1, sizeof *row);
-    row->cells = arena_array(arena, COLUMNS, sizeof *row->cells);
-    for (size_t i = 0; i < COLUMNS; i++) {
-        row->cells[i] = (struct paper_cell){.text = arena_strdup(arena, texts[i]), .kind = kind};
-    }
-    *(table->last != NULL ? &table->last->next : &table->first) = row;
-    table->last = row;
-    table->rows_len++;
-}
-
-static const char *say_time(struct arena *arena, instant at)
-{
-    char date[DATE_TEXT_SIZE];
-    int32_t second = second_of_instant(at);
-    if (at == 0) {
-        return "";
-    }
-    date_write(day_of_instant(at), date);
-    return arena_printf(arena, "%s %02d:%02d", date, second / HOUR_S, second % HOUR_S / MINUTE_S);
-}
 
 /* What the resident was told when the request was closed. */
 static const char *find_result(const struct request_reader *reader, const struct hub_keys *keys,
@@ -89,8 +63,9 @@ static const char *name_station(const struct request_reader *reader, const char 
 
 static enum msg say_counted(const struct request_summary *summary)
 {
-    return summary->is_duplicate ? MSG_RECOUNT_DUPLICATE
-           : summary->is_claim   ? MSG_RECOUNT_CLAIM
+    return summary->is_duplicate                               ? MSG_RECOUNT_DUPLICATE
+           : summary->is_claim                                 ? MSG_RECOUNT_CLAIM
+           : summary->is_finding && summary->first_due_at == 0 ? MSG_FINDING_COUNTED
            : summary->status.is_following || summary->status.state == REQUEST_PROVISIONAL
                ? MSG_RECOUNT_NO
                : MSG_RECOUNT_YES;
@@ -102,7 +77,7 @@ static const char *say_source(enum lang lang, bool is_given, bool is_noted)
 }
 
 static void add_request(const struct request_reader *reader, const struct hub_keys *keys,
-                        const struct request_summary *summary, struct arena *kept,
+                        const struct request_summary *summary, struct counter_job *job,
                         struct paper_table *table)
 {
     char number[NUMBER_SHOWN_SIZE];
@@ -117,55 +92,23 @@ static void add_request(const struct request_reader *reader, const struct hub_ke
         request_row_say_urgency(reader->lang, summary->urgency),
         request_say(reader->lang, &summary->status, TOLD_STAFF),
         summary->handler,
-        say_time(arena, summary->filed_at),
-        say_time(arena, summary->due_at),
-        say_time(arena, summary->closed_at),
+        request_sheet_say_time(arena, summary->filed_at),
+        request_sheet_say_time(arena, summary->due_at),
+        request_sheet_say_time(arena, summary->closed_at),
         request_row_say_kept(arena, reader->lang, summary),
         request_row_say_rating(arena, reader->lang, summary),
         find_result(reader, keys, summary),
         name_station(reader, summary->station),
         text_get(reader->lang, say_counted(summary)),
-        say_time(arena, summary->first_due_at),
-        say_time(arena, summary->came_at),
-        say_source(reader->lang, summary->status.state == REQUEST_CONFIRMED,
+        request_sheet_say_time(arena, summary->first_due_at),
+        request_sheet_say_time(arena, summary->came_at),
+        say_source(reader->lang, summary->status.state == REQUEST_CONFIRMED && !summary->is_finding,
                    summary->status.is_confirmation_noted),
         say_source(reader->lang, summary->rating != 0, summary->status.noted_rating != 0),
         promise_words_say(catalogue_find_station(store_catalogue(reader->store), summary->station),
-                          summary->promised, summary->filed_at, reader->lang, arena)};
-    add_row(kept, table, texts, PAPER_TEXT);
-}
-
-static struct paper_table *begin_document(const struct request_reader *reader, enum request_tab tab,
-                                          struct arena *arena, struct document *out)
-{
-    char today[DATE_TEXT_SIZE];
-    const char *heads[COLUMNS], *title = text_get(reader->lang, MSG_WEB_NAV_REQUESTS);
-    const char *view = text_word(reader->lang, "requests_tab", request_tab_word(tab));
-    struct paper_sheet *sheet = arena_array(arena, 1, sizeof *sheet);
-    struct paper_block *block = arena_array(arena, 1, sizeof *block);
-    date_write(day_of_instant(reader->now), today);
-    *sheet = (struct paper_sheet){
-        .title = title, .name = title, .line = view, .first = block, .last = block};
-    *block = (struct paper_block){
-        .kind = BLOCK_TABLE,
-        .table = {.columns = arena_array(arena, COLUMNS, sizeof(struct paper_column)),
-                  .columns_len = COLUMNS,
-                  .head_rows = 1,
-                  .head_columns = 1}};
-    for (size_t i = 0; i < COLUMNS; i++) {
-        block->table.columns[i] = (struct paper_column){columns[i].em, true};
-        heads[i] = text_get(reader->lang, columns[i].head);
-    }
-    add_row(arena, &block->table, heads, PAPER_LABEL);
-    *out = (struct document){.lang = reader->lang,
-                             .title = arena_printf(arena, "%s %s %s", title, view, today),
-                             .author = arena_strdup(arena, reader->member->name),
-                             .made = text_fmt(arena, reader->lang, MSG_REQUESTS_EXPORTED,
-                                              reader->member->name, say_time(arena, reader->now)),
-                             .made_at = reader->now,
-                             .first = sheet,
-                             .last = sheet};
-    return &block->table;
+                          summary->is_finding ? NULL : summary->promised, summary->filed_at,
+                          reader->lang, arena)};
+    request_sheet_add_row(job, table, texts);
 }
 
 /* ---- the rows behind the report ---- */
@@ -256,11 +199,13 @@ enum counter_next requests_export(struct turn *turn)
         return COUNTER_CHANGES;
     }
     reader.keys = NULL;
-    struct paper_table *table = begin_document(&reader, choice.tab, &job->paper_arena, &job->paper);
+    struct paper_table *table = request_sheet_begin(
+        job, &reader, text_get(reader.lang, MSG_WEB_NAV_REQUESTS),
+        text_word(reader.lang, "requests_tab", request_tab_word(choice.tab)), columns, COLUMNS);
     for (size_t i = 0; i < list.n; i++) {
         struct request_summary summary;
         if (request_summary_read(&reader, list.tickets[i], &summary)) {
-            add_request(&reader, turn->counter->keys, &summary, &job->paper_arena, table);
+            add_request(&reader, turn->counter->keys, &summary, job, table);
         }
     }
     enum status status = add_counted_rows(&reader, &choice.filter, job);

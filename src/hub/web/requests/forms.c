@@ -5,7 +5,7 @@
  *   note     the member's own words for the resident
  *   text     an internal note; with the move "reply", the reply
  *   system_notice   the form said that a system reads `note`
- *   to, result, number, day, time, referred      as the move needs them
+ *   to, result, number, until, day, time, referred      as the move needs them
  *
  * job_forms.c has the fields of a job. */
 #include <string.h>
@@ -17,6 +17,7 @@
 #include "features/jobs/job_sql.h"
 #include "features/requests/notes.h"
 #include "hub/form/form.h"
+#include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
 #include "hub/web/requests/regroup.h"
 #include "hub/web/requests/requests.h"
@@ -138,6 +139,10 @@ static bool sign_form(struct turn *turn, struct draft *move)
         (void)str_copy(move->move, sizeof move->move, op_kind_word(OP_TAKE));
         job->page = op_kind_word(OP_DONE);
     }
+    if (str_equal(move->move, op_kind_word(OP_PHOTO))) { /* Photos come with a step. */
+        (void)str_copy(move->move, sizeof move->move, op_kind_word(OP_REQUEST_NOTE));
+        text = text_get(turn->lang, MSG_PHOTOS_ADDED);
+    }
     if (!is_ours(op_kind_parse(move->move))) {
         return false;
     }
@@ -214,7 +219,10 @@ enum counter_next requests_take_form(struct turn *turn)
 {
     const char *word = request_take_words(turn, "move");
     int kind = word != NULL ? op_kind_parse(word) : -1;
-    if (kind == OP_CONFIRM || kind == OP_RATE || kind == OP_WITHDRAW) {
+    if (kind == OP_PHOTO && !photos_are_sent(turn) && number_parse(turn->rest, turn->job->ticket)) {
+        return turn_go(turn, arena_printf(turn->arena, "/matter/%s?photo=none", turn->job->ticket));
+    }
+    if (kind == OP_CONFIRM || kind == OP_RATE || kind == OP_WITHDRAW || kind == OP_REOPEN) {
         return take_callers_form(turn, (enum op_kind)kind);
     }
     /* As for a ledger's op, the personal part is encrypted and submitted with it. */

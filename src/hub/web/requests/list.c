@@ -43,9 +43,11 @@ static void put_head(const struct list_page *page)
                                 .href = make_link(page, "/requests.xlsx", page->choice->tab, 1)};
     html_write(
         html,
-        "<div class=\"head\"><h1>%s</h1><p class=\"muted\" id=\"news\" data-live>%s</p>%s</div>\n",
+        "<div class=\"head\"><h1>%s</h1><p class=\"muted\" id=\"news\" data-live>%s</p><a href=\"" COUNTER_ROOT
+        "/my_month\">%s</a>%s</div>\n",
         html_say(html, MSG_WEB_NAV_REQUESTS),
-        html_say(html, MSG_REQUESTS_NEWS, news.filed, news.done), markup_button(html, export));
+        html_say(html, MSG_REQUESTS_NEWS, news.filed, news.done),
+        html_say(html, MSG_MY_MONTH_TITLE), markup_button(html, export));
     if (page->choice->lacks_older) {
         html_notice(html, "warn", html_say(html, MSG_FIND_LACKS_OLDER));
     }

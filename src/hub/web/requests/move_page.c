@@ -8,6 +8,7 @@
 #include "features/requests/agreed.h"
 #include "features/requests/times.h"
 #include "features/wall/posting.h"
+#include "hub/html/moment_field.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
@@ -138,6 +139,14 @@ static void put_delays(const struct request_view *view, const struct web_draft *
                    text_moment(html->arena, html->lang, until, html->now));
     }
     end_choices(html);
+    const char *typed = draft_field(draft, "until", html->arena);
+    instant due_at = 0;
+    html_input(html, (struct web_field){
+                         html_say(html, MSG_FINDING_OTHER_DAY), "until", typed, "until",
+                         .error = typed[0] != '\0' ? times_read_due(typed, html->now, html->lang,
+                                                                    html->arena, &due_at)
+                                                   : NULL,
+                         .classes = "own-day", .more = html_moment(html, MOMENT_DAY)});
 }
 
 static void put_visit(struct html *html, const char *ticket, const struct web_draft *draft)

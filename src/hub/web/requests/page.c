@@ -211,6 +211,11 @@ static void put_due(const struct request_view *view)
     struct html *html = view->html;
     const struct request_summary *summary = &view->summary;
     /* On time is judged by the first promise, so it would be confusing beside a later time. */
+    if (summary->is_finding && summary->first_due_at == 0 &&
+        request_is_completed(summary->status.state)) {
+        put_line(html, MSG_REQUESTS_LIMIT, request_row_say_time(html, summary->due_at));
+        return;
+    }
     if (summary->due_at != 0 && request_is_completed(summary->status.state)) {
         put_line(html, MSG_REQUESTS_LIMIT, request_row_say_time(html, summary->due_at));
         page_put_fact(html, html_say(html, MSG_REQUESTS_KEPT),
@@ -239,7 +244,7 @@ static void put_lines(const struct request_view *view, bool wants_notices)
 static void put_answers(const struct request_view *view)
 {
     struct html *html = view->html;
-    const json_t *open = json_object_get(view->details, "answers");
+    json_t *open = request_view_list_open_answers(view);
     json_t *personal = request_view_pick_answers(view, false);
     bool needs_place = view->person == NULL && json_array_size(open) == 0;
     const char *place = needs_place ? view->summary.where : "";
@@ -260,6 +265,7 @@ static void put_answers(const struct request_view *view)
         html_write(html, "<div class=\"line asked\">%s%s</div>", answers, link);
     }
     page_put_recording(html, view->person);
+    json_decref(open);
     json_decref(personal);
 }
 
@@ -303,6 +309,7 @@ static void put_facts(const struct request_view *view)
     put_due(view);
     put_lines(view, false);
     put_line(html, MSG_COUNTER_GRID, summary->grid);
+    put_line(html, MSG_COUNTER_OWNER, summary->awaited);
     /* Those who may open a confidential request learn its true kind here. */
     put_line(html, MSG_REQUESTS_KIND, has_other_kind ? title : "");
     html_write(html, "</dl></div>");
@@ -364,9 +371,14 @@ static void put_page(const struct request_view *view)
     put_head(view);
     put_entry_outcome(view);
     put_dangers(view);
-    if (session->outcome == OUTCOME_DONE &&
-        str_equal(session->outcome_word, op_kind_word(OP_FILE))) {
-        if (str_equal(session->opened, view->summary.ticket)) {
+    /* The script that sends a finding's photos has fetched this page once already. */
+    bool is_found = view->summary.is_finding && view->summary.events == 1 &&
+                    turn_query(view->turn, "found") != NULL;
+    if (is_found || (session->outcome == OUTCOME_DONE &&
+                     str_equal(session->outcome_word, op_kind_word(OP_FILE)))) {
+        if (view->summary.is_finding) {
+            html_outcome(html, "good", html_say(html, MSG_FINDING_FILED));
+        } else if (str_equal(session->opened, view->summary.ticket)) {
             put_read_out(view);
         }
     } else {
@@ -379,6 +391,7 @@ static void put_page(const struct request_view *view)
     put_facts(view);
     regroup_put_card(view);
     photos_put_card(view->turn, html, view->summary.ticket);
+    request_put_photo_form(view);
     moderation_put_links(view->turn, html, view->summary.ticket);
     request_put_timeline(view);
     html_write(html, "</div><div class=\"stack\">\n");

@@ -21,6 +21,8 @@ void request_put_readers(const struct request_view *view);
 bool request_sign_consent(struct turn *turn, const char *reader, const char *result);
 /* timeline.c: the field for a note or a reply, and every step. */
 void request_put_timeline(const struct request_view *view);
+/* … the folded form that adds photos to an open request. */
+void request_put_photo_form(const struct request_view *view);
 /* move_page.c: the short page of a move that needs words or a time. */
 bool request_has_move_page(enum op_kind kind);
 void request_put_move_page(const struct request_view *view, enum op_kind kind);

@@ -9,10 +9,13 @@
 #include "features/duplicates/merged.h"
 #include "features/duplicates/reclassify.h"
 #include "features/duplicates/ties.h"
+#include "hub/web/requests/amend_link.h"
 #include "hub/web/requests/rows.h"
 #include "lib/db/db.h"
 
 enum { CANDIDATES_MAX = 40 };
+/* It ends the value of a kind whose choice also confirms the place. */
+#define PICKED " picked"
 
 bool regroup_is_move(int kind)
 {
@@ -44,14 +47,24 @@ static void put_choice(struct html *html, const char *value, const char *label)
     html_choose(html, (struct web_choice){label, "result", value, .is_required = true});
 }
 
-static size_t put_kinds(const struct request_view *view)
+/* Whether the new kind would make public a place that was noted down only for staff. */
+static bool opens_place(const struct request_view *view, const struct request_kind *kind)
+{
+    const struct field *place = view->summary.place;
+    return place != NULL && place->class == FIELD_CLASS_STAFF && view->summary.where[0] != '\0' &&
+           request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN) != NULL;
+}
+
+static size_t put_kinds(const struct request_view *view, bool is_picked)
 {
     struct html *html = view->html;
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t n = 0;
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if (reclassify_find_objection(html->store, view->summary.ticket, kind) != REASON_NONE) {
+        if (opens_place(view, kind) != is_picked ||
+            reclassify_find_objection(html->store, view->summary.ticket, kind, is_picked) !=
+                REASON_NONE) {
             continue;
         }
         const char *name = text_in(kind->name, html->lang);
@@ -60,7 +73,9 @@ static size_t put_kinds(const struct request_view *view)
                    : name;
         for (size_t k = 0; k < kind->urgencies_len; k++, n++) {
             const struct urgency *urgency = &kind->urgencies[k];
-            put_choice(html, arena_printf(html->arena, "%s %s", kind->id, urgency->id),
+            put_choice(html,
+                       arena_printf(html->arena, "%s %s%s", kind->id, urgency->id,
+                                    is_picked ? PICKED : ""),
                        kind->urgencies_len == 1 ? name
                                                 : arena_printf(html->arena, "%s · %s", name,
                                                                text_in(urgency->name, html->lang)));
@@ -101,15 +116,44 @@ static size_t put_candidates(const struct request_view *view)
     return n;
 }
 
+static size_t put_group(struct html *html, size_t mark, struct markup legend, size_t n)
+{
+    struct markup choices = html_cut(html, mark);
+    if (n > 0) {
+        html_write(html,
+                   "<fieldset><legend>%s</legend><div class=\"choices\">\n%s</div></fieldset>",
+                   legend, choices);
+    }
+    return n;
+}
+
+static size_t put_choices(const struct request_view *view, enum op_kind kind)
+{
+    struct html *html = view->html;
+    size_t n = 0, mark = html_mark(html);
+    if (kind == OP_RECLASSIFY) {
+        struct markup legend = html_format(
+            html, "%s %s", html_say(html, MSG_REGROUP_CONFIRM_PLACE, view->summary.where),
+            request_format_amend_link(view->turn, html, view->summary.ticket,
+                                      MSG_REGROUP_WRONG_PLACE));
+        n = put_group(html, mark, legend, put_kinds(view, true));
+        mark = html_mark(html);
+    }
+    const char *legend = n > 0 ? html_say(html, MSG_REGROUP_OTHER_KINDS)
+                               : html_say_word(html, "regroup_choose", op_kind_word(kind));
+    return n + put_group(html, mark, html_format(html, "%s", legend),
+                         kind == OP_MERGE ? put_candidates(view) : put_kinds(view, false));
+}
+
 void regroup_put_form(const struct request_view *view, enum op_kind kind)
 {
     struct html *html = view->html;
     const char *ticket = view->summary.ticket, *move = op_kind_word(kind);
     bool is_merge = kind == OP_MERGE;
     enum reason reason = is_merge ? merged_find_objection(html->store, ticket, NULL, html->now)
-                                  : reclassify_find_objection(html->store, ticket, NULL);
+                                  : reclassify_find_objection(html->store, ticket, NULL, false);
     size_t mark = html_mark(html);
-    size_t n = reason != REASON_NONE ? 0 : is_merge ? put_candidates(view) : put_kinds(view);
+    size_t n = reason != REASON_NONE ? 0 : put_choices(view, kind);
     struct markup choices = html_cut(html, mark);
     if (n == 0) {
         html_notice(html, "",
@@ -120,10 +164,8 @@ void regroup_put_form(const struct request_view *view, enum op_kind kind)
     request_view_begin_form(view, kind, "stack");
     html_write(
         html,
-        "<div class=\"card\"><div class=\"body stack\"><fieldset><legend>%s</legend>"
-        "<div class=\"choices\">\n%s</div></fieldset><p class=\"small\">%s</p></div></div>\n",
-        html_say_word(html, "regroup_choose", move), choices,
-        html_say_word(html, "regroup_hint", move));
+        "<div class=\"card\"><div class=\"body stack\">%s<p class=\"small\">%s</p></div></div>\n",
+        choices, html_say_word(html, "regroup_hint", move));
     struct web_button button = {html_say_word(html, "requests_do", move),
                                 .classes = "primary large"};
     html_write(html, "<div class=\"dock\">%s</div></form>\n", markup_button(html, button));
@@ -142,8 +184,14 @@ void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice)
         /* A choice that the content does not have is refused by the rule, and is not stored. */
         const struct request_kind *to = catalogue_find_request(
             store_catalogue(turn->store), arena_strndup(turn->arena, choice, len));
+        const char *id = choice + len + (choice[len] == ' '), *rest = id + strcspn(id, " ");
         const struct urgency *urgency =
-            to != NULL && choice[len] == ' ' ? request_find_urgency(to, choice + len + 1) : NULL;
+            to != NULL
+                ? request_find_urgency(to, arena_strndup(turn->arena, id, (size_t)(rest - id)))
+                : NULL;
+        if (str_equal(rest, PICKED)) {
+            put_int(&body, "picked", 1);
+        }
         put_text(&body, "request", urgency != NULL ? to->id : "none");
         put_text(&body, "urgency", urgency != NULL ? urgency->id : "none");
     }

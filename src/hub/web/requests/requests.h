@@ -9,6 +9,9 @@ struct turn;
 /* /requests and /requests.xlsx, with the query of hub/web/requests/choice.h. */
 enum counter_next requests_show_list(struct turn *turn);
 enum counter_next requests_export(struct turn *turn);
+/* /my_month and /my_month.xlsx. */
+enum counter_next requests_show_month(struct turn *turn);
+enum counter_next requests_export_month(struct turn *turn);
 /* /matter/NUMBER, and /matter/NUMBER/MOVE for a move that needs words. */
 enum counter_next requests_show_one(struct turn *turn);
 /* The forms of those pages. */

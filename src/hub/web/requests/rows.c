@@ -15,6 +15,7 @@ struct request_reader request_rows_begin(struct turn *turn)
                                    .lang = turn->lang,
                                    .now = env->wall(env->ctx),
                                    .keys = turn->counter->keys,
+                                   .place_keys = turn->counter->keys,
                                    .shown =
                                        arena_array(turn->arena, 1, sizeof(struct access_shown))};
 }
@@ -158,9 +159,22 @@ static const char *name_handlers(const struct html *html, const struct request_s
                : arena_printf(html->arena, "%s → %s", summary->handler, summary->party);
 }
 
+static const char *say_state(const struct html *html, const struct request_summary *summary)
+{
+    return summary->awaited[0] != '\0' ? summary->awaited
+                                       : request_say(html->lang, &summary->status, TOLD_STAFF);
+}
+
+struct markup request_row_format_note(struct html *html, const struct request_summary *summary)
+{
+    const char *note = summary->hand_over_note;
+    return html_some(html, "<small class=\"typed hand-over\">%s</small>",
+                     note[0] != '\0' ? html_say(html, MSG_SHIFT_NOTE_IS, note) : NULL);
+}
+
 struct markup request_row_format_handler(struct html *html, const struct request_summary *summary)
 {
-    const char *state = request_say(html->lang, &summary->status, TOLD_STAFF);
+    const char *state = say_state(html, summary);
     struct markup handler = html_some(html, "%s ", name_handlers(html, summary));
     return summary->status.state == REQUEST_FILED
                ? html_format(html, "%s<span class=\"tag yellow\">%s</span>", handler, state)
@@ -213,7 +227,7 @@ struct markup request_row_format_rating(struct html *html, const struct request_
 
 static struct markup format_cells(struct html *html, const struct request_summary *summary)
 {
-    const char *words = request_say(html->lang, &summary->status, TOLD_STAFF);
+    const char *words = say_state(html, summary);
     struct markup lead =
         request_is_open(summary->status.state)
             ? request_row_format_urgency(html, summary)
@@ -225,12 +239,13 @@ static struct markup format_cells(struct html *html, const struct request_summar
                                                : request_row_format_due(html, summary);
     return html_format(
         html,
-        "<span class=\"lead\">%s</span><span class=\"grow\">%s<small>%s%s%s%s</small></span>"
+        "<span class=\"lead\">%s</span><span class=\"grow\">%s<small>%s%s%s%s</small>%s</span>"
         "<span class=\"trail\">%s</span>",
         lead, request_row_format_link(html, summary),
         html_some(html, "%s · ", summary->where[0] != '\0' ? summary->where : summary->grid),
         html_some(html, "%s ", name_handlers(html, summary)), state,
-        html_some(html, " · %s", request_row_say_visit(html, summary)), trail);
+        html_some(html, " · %s", request_row_say_visit(html, summary)),
+        request_row_format_note(html, summary), trail);
 }
 
 void request_row_put_to_take(struct html *html, const struct request_summary *summary)

@@ -34,6 +34,8 @@ void request_row_put_to_take(struct html *html, const struct request_summary *su
 /* The link that opens the request, and a tag if it was reopened. */
 struct markup request_row_format_link(struct html *html, const struct request_summary *summary);
 struct markup request_row_format_urgency(struct html *html, const struct request_summary *summary);
+/* What the colleague wrote who has passed it to the reader, or nothing. */
+struct markup request_row_format_note(struct html *html, const struct request_summary *summary);
 /* Who has it, and its state. */
 struct markup request_row_format_handler(struct html *html, const struct request_summary *summary);
 /* The due time, in red words when it is near or past. Of a settled request: whether it was kept. */

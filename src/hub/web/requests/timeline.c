@@ -1,5 +1,7 @@
 /* The history of a request, the latest step first, under the field for a note or a reply. */
 #include "base/str.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
 
@@ -12,6 +14,7 @@ static const struct step_look {
 } looks[] = {
     {"file", "ticket", BY_RESIDENT},
     {"jot", "pencil", BY_STAFF_MEMBER},
+    {"found", "eye", BY_STAFF_MEMBER},
     {"take", "user", BY_STAFF_MEMBER},
     {"work", "wrench", BY_STAFF_MEMBER},
     {"done", "check", BY_STAFF_MEMBER},
@@ -190,7 +193,7 @@ static void put_form(const struct request_view *view)
 {
     struct html *html = view->html;
     struct web_draft draft = request_view_draft(view, "write", "");
-    bool may_reply = request_view_allows(view, OP_REPLY);
+    bool may_reply = request_view_allows(view, OP_REPLY) && !view->summary.is_finding;
     if (!request_view_allows(view, OP_REQUEST_NOTE)) {
         request_view_put_unused(view, &draft);
         return;
@@ -210,6 +213,25 @@ static void put_form(const struct request_view *view)
     html_write(html, "</div></form></div>\n");
 }
 
+void request_put_photo_form(const struct request_view *view)
+{
+    struct html *html = view->html;
+    if (!request_is_open(view->summary.status.state) ||
+        !request_view_allows(view, OP_REQUEST_NOTE)) {
+        return;
+    }
+    html_write(html, "<details class=\"add-photos\"%a><summary class=\"btn\">%s%s</summary>",
+               html_flag(turn_query(view->turn, "photo") != NULL, "open"),
+               markup_icon(html, "camera"), html_say(html, MSG_PHOTOS_ADD_TO));
+    request_view_begin_form(view, OP_PHOTO, "stack close");
+    photos_put_plain_field(view->turn, html);
+    struct web_button button = {
+        html_say(html, MSG_PHOTOS_SAVE), .classes = "primary",
+        .more = photos_make_note_attributes(html, view->summary.ticket, view->summary.kind)};
+    html_write(html, "<div class=\"line\">%s</div></form></details>\n",
+               markup_button(html, button));
+}
+
 void request_put_timeline(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -221,6 +243,9 @@ void request_put_timeline(const struct request_view *view)
     html_write(html, "<ol class=\"timeline\" id=\"timeline\" data-live>\n");
     for (size_t i = 0; i < view->steps_len; i++) {
         struct request_step step = view->steps[i];
+        if (view->summary.is_finding && str_equal(step.kind, "jot")) {
+            step.kind = "found";
+        }
         /* A former door is shown only together with the present one. */
         if (view->person == NULL && str_equal(step.kind, op_kind_word(OP_CONTACT)) &&
             step.note_state != NOTE_ERASED) {

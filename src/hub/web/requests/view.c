@@ -3,10 +3,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "features/requests/answers.h"
 #include "features/requests/notes.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/requests/regroup.h"
+#include "lib/db/db.h"
 
 bool request_view_allows(const struct request_view *view, enum op_kind kind)
 {
@@ -123,15 +125,47 @@ static json_t *pick_fields(const json_t *from, const json_t *fields, bool wants_
     return picked;
 }
 
+/* A place with typed words may have a half in either part, so the page says it once and whole. */
+static json_t *list_without_typed_place(const struct request_view *view, json_t *part)
+{
+    if (view->summary.is_place_typed) {
+        json_object_del(json_object_get(part, "fields"), view->summary.place->id);
+        json_object_del(json_object_get(part, "shown"), view->summary.place->id);
+    }
+    json_t *answers =
+        answers_read(view->reader.store, view->summary.ticket, part, view->reader.lang);
+    json_decref(part);
+    return answers;
+}
+
 json_t *request_view_pick_answers(const struct request_view *view, bool wants_places)
 {
     const json_t *fields = json_object_get(view->person, "fields");
     const json_t *shown = json_object_get(view->person, "shown");
-    json_t *part =
-        json_pack("{s:o, s:o*}", "fields", pick_fields(fields, fields, wants_places), "shown",
-                  shown != NULL ? pick_fields(shown, fields, wants_places) : NULL);
-    json_t *answers =
-        answers_read(view->reader.store, view->summary.ticket, part, view->reader.lang);
-    json_decref(part);
+    return list_without_typed_place(
+        view, json_pack("{s:o, s:o*}", "fields", pick_fields(fields, fields, wants_places), "shown",
+                        shown != NULL ? pick_fields(shown, fields, wants_places) : NULL));
+}
+
+json_t *request_view_list_open_answers(const struct request_view *view)
+{
+    const struct request_reader *reader = &view->reader;
+    const struct field *place = view->summary.place;
+    if (!view->summary.is_place_typed) {
+        return json_incref(json_object_get(view->details, "answers"));
+    }
+    struct query *row =
+        db_query(store_db(reader->store),
+                 "SELECT " REQUEST_BODY " FROM request r JOIN op o ON o.n = r.op WHERE r.op = ?1",
+                 "i", view->summary.op);
+    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    query_end(row);
+    struct answer_reader words = {store_catalogue(reader->store), reader->lang, reader->arena};
+    const char *where = view->person != NULL ? answers_say_place(&words, place, filing,
+                                                                 view->person, PLACE_SHOWS_ALL)
+                                             : view->summary.where;
+    json_t *answers = list_without_typed_place(view, filing);
+    json_array_insert_new(answers, 0,
+                          json_pack("[ss]", text_in(place->label, reader->lang), where));
     return answers;
 }

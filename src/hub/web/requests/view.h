@@ -49,4 +49,7 @@ struct markup request_view_format_audience(struct html *html, bool is_for_reside
  * name a place, or all the others. */
 struct json_t *request_view_pick_answers(const struct request_view *view, bool wants_places);
 
+/* Likewise the answers that are not personal. A place with typed words is among them, and whole. */
+struct json_t *request_view_list_open_answers(const struct request_view *view);
+
 #endif

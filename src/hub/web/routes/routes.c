@@ -83,6 +83,8 @@ static const struct route {
     /* Requests */
     {"/requests", requests_show_list, NULL, NAV_REQUESTS, 0},
     {"/requests.xlsx", requests_export, NULL, NAV_REQUESTS, 0},
+    {"/my_month", requests_show_month, NULL, NAV_REQUESTS, 0},
+    {"/my_month.xlsx", requests_export_month, NULL, NAV_REQUESTS, 0},
     {"/matter/*", requests_show_one, requests_take_form, NAV_REQUESTS, 0},
     {"/move", NULL, counter_take_move, NAV_REQUESTS, 0},
     {"/open", NULL, counter_take_move, NAV_REQUESTS, 0},
@@ -102,6 +104,8 @@ static const struct route {
     {"/new", intake_answer_note, NULL, NAV_NONE, 0},
     {"/jot", intake_answer_note, intake_answer_note, NAV_NONE, 0},
     {"/new/request/*", intake_answer_request, intake_answer_request, NAV_NONE, 0},
+    {"/new/found", intake_answer_finding, NULL, NAV_NONE, 0},
+    {"/new/found/*", intake_answer_finding, intake_answer_finding, NAV_NONE, 0},
     {"/new/book", intake_show_bookables, NULL, NAV_NONE, 0},
     {"/new/book/*", intake_answer_booking, intake_answer_booking, NAV_NONE, 0},
     {"/new/booked/*", intake_show_booked, NULL, NAV_NONE, 0},
@@ -326,7 +330,9 @@ static enum counter_next dispatch(struct turn *turn)
     }
     /* No other form may come this way, because hub/serve/door.c limits sign-ins by their address.
      */
-    if (turn->request->form != NULL && str_starts(turn->request->path, COUNTER_PHOTOS "/matter/")) {
+    if (turn->request->form != NULL &&
+        (str_starts(turn->request->path, COUNTER_PHOTOS "/matter/") ||
+         str_starts(turn->request->path, COUNTER_PHOTOS "/new/found/"))) {
         return photos_take_form(turn, dispatch);
     }
     if (turn->request->form != NULL && str_equal(turn->request->path, PICTURES_UPLOAD)) {

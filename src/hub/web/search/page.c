@@ -8,6 +8,7 @@
 #include "core/content/load/phrases.h"
 #include "core/crypto/ticket.h"
 #include "core/staff/member.h"
+#include "features/residents/import/grammar.h"
 #include "hub/web/forms/typed.h"
 #include "hub/web/frame.h"
 #include "hub/web/search/content.h"
@@ -219,6 +220,47 @@ static const char *strip_title(const char *typed, struct arena *arena)
     return NULL;
 }
 
+/* Returns the words with a full name at their start cut to its surname, or else NULL. */
+static const char *cut_to_surname(const char *typed, struct arena *arena)
+{
+    const char *name = arena_strndup(arena, typed, strcspn(typed, " 0123456789"));
+    size_t len = 0;
+    if (name[0] == '\0' || !grammar_is_name(name)) {
+        return NULL;
+    }
+    (void)utf8_next(name, strlen(name), &len);
+    return arena_printf(arena, "%.*s %s", (int)len, name, typed + strlen(name));
+}
+
+/* Most forms ask only for a surname, so a full name finds neither requests nor bookings. */
+static void add_by_surname(struct html *html, const struct record_search *search, const char *typed,
+                           struct record_results *results)
+{
+    const char *words = results->is_by_number ? NULL : cut_to_surname(typed, search->arena);
+    struct record_search again = *search;
+    bool is_wanted = false, has_found = false;
+    for (int i = 0; i < RECORD_KINDS; i++) {
+        again.most[i] = (i == RECORD_REQUEST || i == RECORD_BOOKING) && results->of[i].n == 0
+                            ? search->most[i]
+                            : 0;
+        is_wanted = is_wanted || again.most[i] > 0;
+    }
+    if (words == NULL || !is_wanted) {
+        return;
+    }
+    struct record_results more = record_search_run(&again, words);
+    for (int i = 0; i < RECORD_KINDS; i++) {
+        if (again.most[i] > 0 && more.of[i].n > 0) {
+            results->of[i] = more.of[i];
+            has_found = true;
+        }
+    }
+    html_notice(html, "",
+                has_found ? html_say(html, MSG_FIND_BY_SURNAME,
+                                     arena_strndup(html->arena, words, strcspn(words, " ")))
+                          : NULL);
+}
+
 static void put_results(struct turn *turn, struct html *html, const struct asked *asked)
 {
     struct record_search search = {turn->store, turn->counter->keys, &turn->member,
@@ -236,6 +278,9 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
     }
     if (name != NULL && has_hits(&results)) {
         html_notice(html, "", html_say(html, MSG_FIND_ALSO_BY_NAME, asked->typed, name));
+    }
+    if (name == NULL) {
+        add_by_surname(html, &search, asked->typed, &results);
     }
     struct results_page page = {turn, html, &search, request_rows_begin(turn)};
     bool has_rows = false;
@@ -259,8 +304,8 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
             html, "<p class=\"body none\"><b>%s</b> %s</p>\n",
             html_say(html, has_content || has_advice ? MSG_FIND_ALSO_NO_RECORD : MSG_FIND_NONE),
             html_say(html, MSG_FIND_NONE_HELP));
-    } else if (!results.is_by_number && results.of[RECORD_REQUEST].n == 0 &&
-               may_miss_requests(turn, asked)) {
+    }
+    if (!results.is_by_number && results.unlent_code == NULL && may_miss_requests(turn, asked)) {
         html_write(html, "<p class=\"body muted\">%s</p>\n", html_say(html, MSG_FIND_NOT_BY_NAME));
     }
     if (!results.is_by_number && results.unlent_code == NULL &&

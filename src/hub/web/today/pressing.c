@@ -29,7 +29,7 @@ static void choose(struct pressing *pressing, const struct request_list *list, s
                    bool (*fits)(const struct request_summary *summary, instant now))
 {
     struct request_reader reader = pressing->reader;
-    reader.keys = NULL;
+    reader.keys = reader.place_keys = NULL;
     for (size_t i = 0; i < list->n && pressing->n < most; i++) {
         struct request_summary summary;
         bool is_new = true;

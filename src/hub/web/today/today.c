@@ -50,6 +50,8 @@ static void put_head(const struct turn *turn, struct html *html, const json_t *o
     html_write(html,
                "<div class=\"head\"><h1>%s</h1><p class=\"muted\" id=\"date\" data-live>%s</p>",
                html_say(html, MSG_WEB_NAV_TODAY), text_day(html->arena, html->lang, html->now));
+    html_write(html, "<a class=\"whole\" href=\"" COUNTER_ROOT "/my_month\">%s</a>",
+               html_say(html, MSG_MY_MONTH_TITLE));
     today_put_duty(turn, html);
     html_write(html, "</div>\n");
     page_outcome(html, turn->session, NULL);
@@ -80,7 +82,7 @@ static const char *find_station(const struct turn *turn)
 enum counter_next today_show(struct turn *turn)
 {
     if (phone_has_today(turn)) {
-        return phone_show_today(turn);
+        return phone_show_today(turn, today_put_sessions);
     }
     struct html html;
     /* The list of requests used to have this address, and bookmarks still lead here. */

@@ -21,6 +21,7 @@
 #include "features/escalation/content.h"
 #include "features/requests/additions.h"
 #include "features/requests/answers.h"
+#include "features/requests/finding.h"
 #include "features/tickets/staff.h"
 #include "features/wall/content.h"
 #include "lib/db/db.h"
@@ -218,30 +219,30 @@ static const char *say_what(struct answers *answers, const struct request_kind *
     return cut_first_words(arena, chosen);
 }
 
-static const char *say_where(struct answers *answers, const struct request_kind *kind)
+/* A list names only the building of a home. Any other place is whole, as far as the reader may see.
+ */
+static const char *say_place(struct answers *answers, const struct field *field, bool has_box,
+                             struct request_summary *out)
 {
-    const char *amenity = answers_name_amenity(&answers->words, row_text(answers->open, "spot"));
-    if (amenity[0] != '\0') {
-        return amenity;
+    const struct request_reader *reader = answers->reader;
+    bool is_open = json_object_get(json_object_get(answers->open, "fields"), field->id) != NULL;
+    if (!is_open || answers->is_corrected) {
+        (void)find_personal(answers, field);
     }
-    for (size_t i = 0; i < kind->fields_len; i++) {
-        const struct field *field = &kind->fields[i];
-        const json_t *place = field->kind == FIELD_PLACE ? find_answer(answers, field) : NULL;
-        if (place != NULL) {
-            const char *name = answers_name_place(&answers->words, place, true);
-            return name[0] != '\0'
-                       ? name
-                       : answers_say_filed(&answers->words, field, answers->open, field->id);
-        }
-        /* A public place that was typed is encrypted, like any typed text. */
-        if (field->kind == FIELD_PLACE && field->class == FIELD_CLASS_OPEN) {
-            const char *words = row_text(find_personal(answers, field), "words");
-            if (words[0] != '\0') {
-                return cut_first_words(answers->reader->arena, words);
-            }
-        }
+    json_t *personal = json_incref(answers->personal);
+    if (personal == NULL && !is_open && field->class != FIELD_CLASS_PERSONAL &&
+        reader->place_keys != NULL && has_box) {
+        personal = envelope_open(reader->store, reader->place_keys, answers->op, NULL);
     }
-    return "";
+    out->is_place_typed = answers_place_is_typed(field, personal);
+    enum place_detail detail = answers->personal == NULL && !is_open ? PLACE_SHOWS_CHOSEN
+                               : is_open || out->is_place_typed      ? PLACE_SHOWS_ALL
+                                                                     : PLACE_SHOWS_BUILDING;
+    bool may_see = out->is_place_typed || (answers->personal != NULL && !is_open);
+    const char *text =
+        answers_say_place(&answers->words, field, answers->open, may_see ? personal : NULL, detail);
+    json_decref(personal);
+    return text;
 }
 
 /* ---- the row ---- */
@@ -301,6 +302,62 @@ static const char *read_review_note(const struct answers *answers, struct query 
     return note;
 }
 
+static const char *read_hand_over_note(const struct request_reader *reader, const char *ticket)
+{
+    int64_t op = db_int(
+        store_db(reader->store), 0,
+        "SELECT n.op FROM request_note n WHERE n.ticket = ?1 AND n.turn = (SELECT max(e.turn)"
+        " FROM ticket_event e WHERE e.ticket = ?1 AND e.kind = 'transfer') LIMIT 1",
+        "s", ticket);
+    json_t *opened = op != 0 ? request_reader_open(reader, ticket, op) : NULL;
+    const char *note = arena_strdup(reader->arena, row_text(opened, "note"));
+    json_decref(opened);
+    return note;
+}
+
+/* The officers of its grid get it first, although anybody may take it. */
+static const char *say_awaited(const struct request_reader *reader, const char *grid,
+                               const char *station)
+{
+    const char *words = "";
+    struct query *row =
+        db_query(store_db(reader->store),
+                 "SELECT min(name), count(*) FROM member WHERE is_active <> 0 AND role <> 'warden'"
+                 " AND station IN('', ?2) AND instr(' ' || grids || ' ', ' ' || ?1 || ' ') > 0",
+                 "ss", grid, station);
+    while (query_next(row)) {
+        int64_t n = query_int(row, 1);
+        words = n == 0   ? ""
+                : n == 1 ? text_fmt(reader->arena, reader->lang, MSG_SHIFT_AWAITS_ONE,
+                                    query_text(row, 0))
+                         : text_fmt(reader->arena, reader->lang, MSG_SHIFT_AWAITS_SEVERAL,
+                                    query_text(row, 0), text_number(reader->arena, n));
+    }
+    return words;
+}
+
+/* Who is to deal with it, and when. */
+static void describe_course(const struct request_reader *reader, struct query *row, bool may_open,
+                            struct request_summary *out)
+{
+    const struct catalogue *catalogue = store_catalogue(reader->store);
+    if (!agreed_visit_is_on_hold(&out->status)) {
+        out->agreed_at = query_int(row, AT_AGREED);
+        out->agreed_until = query_int(row, AT_AGREED_UNTIL);
+    }
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        if (str_equal(catalogue->grids[i].id, query_text(row, AT_GRID))) {
+            out->grid = text_in(catalogue->grids[i].name, reader->lang);
+        }
+    }
+    if (out->status.state == REQUEST_FILED && out->handler[0] == '\0' && out->grid[0] != '\0') {
+        out->awaited = say_awaited(reader, query_text(row, AT_GRID), out->station);
+    }
+    if (out->status.is_assigned && out->is_own && may_open) {
+        out->hand_over_note = read_hand_over_note(reader, out->ticket);
+    }
+}
+
 static void describe(const struct request_reader *reader, const struct request_kind *kind,
                      struct query *row, bool may_open, struct request_summary *out)
 {
@@ -340,16 +397,15 @@ static void describe(const struct request_reader *reader, const struct request_k
         out->what =
             arena_printf(reader->arena, "%s · %s", out->what, text_in(urgency->name, reader->lang));
     }
-    out->where = say_where(&answers, form);
-    if (!agreed_visit_is_on_hold(&out->status)) {
-        out->agreed_at = query_int(row, AT_AGREED);
-        out->agreed_until = query_int(row, AT_AGREED_UNTIL);
-    }
-    for (size_t i = 0; i < catalogue->grids_len; i++) {
-        if (str_equal(catalogue->grids[i].id, query_text(row, AT_GRID))) {
-            out->grid = text_in(catalogue->grids[i].name, reader->lang);
+    out->where = answers_name_amenity(&answers.words, row_text(answers.open, "spot"));
+    for (size_t i = 0; i < form->fields_len && out->where[0] == '\0'; i++) {
+        if (form->fields[i].kind == FIELD_PLACE) {
+            out->place = &form->fields[i];
+            out->where = say_place(&answers, out->place, query_int(row, AT_HAS_PERSON) != 0, out);
         }
     }
+    out->is_finding = json_object_get(answers.open, FINDING_MEMBER) != NULL;
+    describe_course(reader, row, may_open, out);
     json_decref(answers.open);
     json_decref(answers.personal);
 }
@@ -364,6 +420,8 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .op = query_int(row, AT_OP),
         .typed = "",
         .where = "",
+        .awaited = "",
+        .hand_over_note = "",
         .grid = "",
         .handler = arena_strdup(reader->arena, query_text(row, AT_HANDLER)),
         .status = request_status_read(reader->store, row, AT_STATUS),
@@ -456,7 +514,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         " EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
         ", " REQUEST_FIRST_KIND ", r.party_name, r.party_name_en, " PROMISED_URGENCY
         ", " PROMISED_DUE ", o.kind, " ADDITIONS_ARE_UNREAD
-        ", EXISTS (SELECT 1 FROM ticket_event v WHERE v.ticket = r.ticket AND v.kind IN('work', 'reply'))"
+        ", EXISTS (SELECT 1 FROM ticket_event v WHERE v.ticket = r.ticket AND v.kind IN('work', 'reply', 'merge'))"
         ", " REQUEST_IS_UNMERGED ", r.corrected_body <> ''"
         ", CASE WHEN " REQUEST_IS_AWAITED " THEN e.box END"
         ", " REQUEST_STATUS_COLUMNS

@@ -23,6 +23,9 @@ struct request_reader {
     enum lang lang;
     instant now;
     const struct hub_keys *keys; /* NULL: nothing is decrypted */
+    /* These open only the chosen parts of a place that is encrypted because of its typed words.
+     * Those parts are not personal, so that is no reading. It may be NULL. */
+    const struct hub_keys *place_keys;
     /* It receives each ticket of which something was decrypted, and the caller must record them
      * (core/staff/access.h). Once it is full, nothing more is decrypted. */
     struct access_shown *shown;
@@ -39,7 +42,11 @@ struct request_summary {
     const char *typed;      /* all free text that the reader may see */
     bool has_spoken_crisis; /* in the draft of a voice note that the reader may hear */
     const char *kind, *where, *grid;
-    const char *handler; /* a colleague's name, or an office outside */
+    const struct field *place; /* the question that `where` answers, or NULL */
+    bool is_place_typed; /* The answer is not personal, but at least its words are encrypted. */
+    const char *awaited; /* for whom an untaken request waits, as a sentence */
+    const char *hand_over_note; /* that a colleague left when she passed it to the reader */
+    const char *handler;        /* a colleague's name, or an office outside */
     struct request_status status;
     const char *party; /* the partner of its current job, or the system that has it */
     enum job_why back; /* why its job needs the responsible member now */
@@ -59,6 +66,7 @@ struct request_summary {
     int64_t events; /* how many its history has, which tells a repeated move from a new one */
     int rating;     /* 0: none */
     bool is_own, is_reopened, is_discreet;
+    bool is_finding;                       /* features/requests/finding.h */
     bool is_due_covered;                   /* It may really be due earlier (core/staff/twin.h). */
     bool has_new_words;                    /* The resident has added words that nobody has read. */
     bool has_new_photo;                    /* The resident has added one since the last event. */

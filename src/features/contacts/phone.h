@@ -1,0 +1,13 @@
+/* The question for the right phone number, as part of another form. */
+#ifndef FEATURES_CONTACTS_PHONE_H
+#define FEATURES_CONTACTS_PHONE_H
+
+#include <jansson.h>
+
+#include "core/pages/ledger.h"
+
+/* Asks for it, if the ticket has a number that the member may correct. Returns the op that changes
+ * the number, or NULL if she has typed none. */
+struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *ticket, json_t *person);
+
+#endif

@@ -1,0 +1,167 @@
+#include "service/staff_api/requests/own_work.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/request_sql.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/records/retired.h"
+#include "features/care/measure_sql.h"
+#include "lib/db/db.h"
+#include "lib/db/rehearsal.h"
+
+/* The ops of the member ?1 from the time ?2 until before ?3. They all come after the row ?4. */
+#define IS_HERS                                                                                    \
+    "o.n > ?4 AND o.judged_at >= ?2 AND o.judged_at < ?3 AND o.code = 'accepted'"                  \
+    " AND (o.helper = ?1 OR (o.body ->> 'by') = ?1)"
+#define COLUMNS                                                                                    \
+    "SELECT r.ticket, r.kind, coalesce(r.rating, 0), o.kind, o.judged_at, o.body ->> 'found' FROM op o"
+
+enum { AT_TICKET, AT_KIND, AT_RATING, AT_OP_KIND, AT_TIME, AT_FOUND };
+
+bool own_work_may_read(const struct member *reader, const struct member *worker)
+{
+    bool is_of_station = reader->station[0] == '\0' || str_equal(reader->station, worker->station);
+    return str_equal(reader->id, worker->id) ||
+           member_may(reader->role, RIGHT_ADMINISTER,
+                      &(struct right_matter){.is_of_station = is_of_station});
+}
+
+/* Whoever passes a request to a partner keeps it, so that is following it up. */
+static enum own_action find_action(struct query *row)
+{
+    switch (op_kind_parse(query_text(row, AT_OP_KIND))) {
+    case OP_FILE:
+    case OP_CARE_WISH:
+        return query_is_null(row, AT_FOUND) ? OWN_NOTED : OWN_FOUND;
+    case OP_TAKE:
+        return OWN_TAKEN;
+    case OP_TRANSFER:
+    case OP_HAND_OVER:
+        return OWN_PASSED;
+    case OP_REFUSE:
+        return OWN_REFUSED;
+    case OP_DONE:
+        return OWN_DONE;
+    default:
+        return OWN_FOLLOWED;
+    }
+}
+
+struct worked {
+    struct own_row row;
+    const char *kind;
+    bool is_unhappy;
+};
+
+static size_t list_worked(const struct request_reader *reader, struct query *row,
+                          struct worked **out)
+{
+    struct buf all = {0};
+    struct worked one = {.row.ticket = ""};
+    while (query_next(row)) {
+        if (!str_equal(one.row.ticket, query_text(row, AT_TICKET))) {
+            int64_t rating = query_int(row, AT_RATING);
+            one = (struct worked){.row.ticket =
+                                      arena_strdup(reader->arena, query_text(row, AT_TICKET)),
+                                  .kind = arena_strdup(reader->arena, query_text(row, AT_KIND)),
+                                  .is_unhappy = rating > 0 && rating <= BAD_RATING_MAX};
+            buf_append(&all, &one, sizeof one);
+        }
+        one.row.at = query_int(row, AT_TIME);
+        one.row.actions |= 1U << find_action(row);
+        if (all.data != NULL) {
+            memcpy(all.data + all.len - sizeof one, &one, sizeof one);
+        }
+    }
+    size_t n = all.len / sizeof one;
+    *out = arena_array(reader->arena, n + 1, sizeof one);
+    if (n > 0) {
+        memcpy(*out, all.data, all.len);
+    }
+    buf_fini(&all);
+    return n;
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+    const struct own_row *x = a, *y = b;
+    return x->at != y->at ? (x->at < y->at ? 1 : -1) : strcmp(x->ticket, y->ticket);
+}
+
+static bool may_open(const struct request_reader *reader, const char *ticket)
+{
+    struct right_matter rights;
+    return member_matter(reader->store, reader->member, ticket, &rights) &&
+           member_may(reader->member->role, RIGHT_OPEN_REQUEST, &rights);
+}
+
+static void add_up(const struct request_reader *reader, const struct worked *one,
+                   struct own_work *work)
+{
+    work->handled++;
+    for (int action = 0; action < OWN_ACTIONS; action++) {
+        work->counts[action] += one->row.actions >> action & 1U;
+    }
+    work->unhappy += one->is_unhappy && (one->row.actions >> OWN_DONE & 1U) != 0;
+    if (retired_is_discreet(reader->store, true, one->kind)) {
+        work->discreet++;
+    } else {
+        work->rows[work->n] = one->row;
+        work->rows[work->n++].is_readable = may_open(reader, one->row.ticket);
+    }
+}
+
+struct own_work own_work_read(const struct request_reader *reader, const char *worker, instant from,
+                              instant until)
+{
+    struct db *db = store_db(reader->store);
+    struct worked *all = NULL;
+    /* No index has the time, so this walks back from the latest op. */
+    int64_t before = db_int(db, 0, "SELECT n FROM op WHERE arrived_at < ?1 ORDER BY n DESC LIMIT 1",
+                            "i", from - DAY_S);
+    size_t n = list_worked(
+        reader,
+        db_query(
+            db,
+            COLUMNS
+            " CROSS JOIN request r ON r.ticket = o.ticket WHERE " IS_HERS
+            " AND o.kind NOT IN('open', 'reprint')"
+            " UNION ALL " COLUMNS
+            " CROSS JOIN request r ON r.op = o.n WHERE o.kind = 'care_wish' AND " IS_HERS
+            " UNION ALL " COLUMNS
+            " CROSS JOIN ticket_event e ON e.turn = o.turn CROSS JOIN request r ON r.ticket = e.ticket"
+            " WHERE o.kind = 'hand_over' AND " IS_HERS " ORDER BY 1, 5",
+            "siii", worker, from, until, before),
+        &all);
+    struct own_work work = {.rows = arena_array(reader->arena, n + 1, sizeof *work.rows)};
+    for (struct rehearsal r = db_rehearse(db, n); rehearsal_next(&r);) {
+        (void)may_open(reader, all[r.i].row.ticket);
+    }
+    for (size_t i = 0; i < n; i++) {
+        add_up(reader, &all[i], &work);
+    }
+    qsort(work.rows, work.n, sizeof *work.rows, compare_rows);
+    work.visits = db_int(
+        db, 0,
+        "SELECT count(*) FROM op o CROSS JOIN care_entry e ON e.id = lower(hex(o.id))"
+        " WHERE o.n > ?4 AND o.kind = 'care_enter' AND e.member = ?1 AND e.day >= ?2 AND e.day < ?3 AND e.undone = '' AND " CARE_IS_VISIT,
+        "siii", worker, (int64_t)day_of_instant(from), (int64_t)day_of_instant(until), before);
+    return work;
+}
+
+const char *own_work_say(unsigned actions, enum lang lang, struct arena *arena)
+{
+#define OWN_ACTION_WORD(name, word) word,
+    static const char *const words[] = {OWN_ACTION_LIST(OWN_ACTION_WORD)};
+    const char *names[OWN_ACTIONS];
+    size_t n = 0;
+    for (int action = 0; action < OWN_ACTIONS; action++) {
+        if ((actions >> action & 1U) != 0) {
+            names[n++] = text_word(lang, "my_month_did", words[action]);
+        }
+    }
+    return text_join(arena, lang, names, n);
+}

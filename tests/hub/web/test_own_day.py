@@ -1,0 +1,139 @@
+"""A community worker's own day on the staff web page, with the example content and no script."""
+
+import datetime
+import io
+import zipfile
+
+import ending
+import ledger_forms
+
+from hub.web.test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
+
+STAIRS = {"f.a.place.at": "estate/fangji", "f.a.place.building": "6", "f.a.place.words": "2单元楼道"}
+WHOLE = r"6 号楼\W*2单元楼道"
+
+
+def day_of(instant):
+    return (instant + 8 * 3600) // 86400
+
+
+def main_part(page):
+    return text(page).partition("<main")[2]
+
+
+class OwnDay(Station):
+    def setUp(self):
+        super().setUp()
+        self.open_station()
+        self.chen = self.hire("chen", "officer", "--grids", "g1")
+
+    def last_request(self):
+        row, = self.hub.rows("SELECT r.*, p.due_at AS promised FROM request r"
+                             " JOIN request_promise p ON p.op = r.op ORDER BY r.op DESC LIMIT 1")
+        return row
+
+    def move(self, client, ticket, move, page="", **values):
+        shown = client.get("/counter/matter/" + ticket + page)
+        form = next((one for one in shown.forms
+                     if move in one.fields.get("move", []) or ("move", move) in one.buttons), None)
+        self.assertIsNotNone(form, move)
+        hidden = {name: form.fields[name][0] for name in ("token", "turn", "ticket")
+                  if name in form.fields}
+        return client.submit(form, {**hidden, "move": move, **values})
+
+    def day_after(self, days):
+        return (self.stage.clocks.now() + datetime.timedelta(days=days)).date().isoformat()
+
+    def note_call(self, **values):
+        send(self.chen, self.chen.get("/counter/new"),
+             {"what": "井盖不见了", "f.a.how-urgent": "usual", **STAIRS, **CALLER, **values})
+        return self.last_request()["ticket"]
+
+    def test_a_noted_call(self):
+        ticket = self.note_call()
+        self.move(self.chen, ticket, "take")
+        for path in ("", "/requests", "/matter/" + ticket, "/my_month"):
+            self.assertRegex(main_part(self.chen.get("/counter" + path)), WHOLE, path)
+        self.assertIn("井盖不见了", main_part(self.find("王秀兰")))
+
+        self.move(self.chen, ticket, "follow_up")
+        contacted = self.last_request()
+        kinds = offered(self.chen.get("/counter/matter/%s/reclassify" % ticket), "result")
+        result = next(one for one in kinds if one.startswith("road usual"))
+        self.move(self.chen, ticket, "reclassify", "/reclassify", result=result)
+        row = self.last_request()
+        self.assertEqual((row["kind"], row["promised"]), ("road", contacted["promised"]))
+        self.assertLess(row["due_at"], contacted["due_at"])
+
+        self.move(self.chen, ticket, "done", "/done", why="1")
+        self.move(self.chen, ticket, "reopen", note="还是没盖上")
+        self.assertEqual(self.last_request()["closed_at"], None)
+
+    def find(self, words):
+        form = next(one for one in self.chen.get("/counter").forms if one.action.endswith("/search"))
+        return self.chen.submit(form, {**form.shown, "find": words})
+
+    def test_findings_and_the_month(self):
+        form = self.chen.get("/counter/new/found/fire-risk")
+        clutter = {**STAIRS, "f.a.what": "clutter"}
+        page = send(self.chen, form, {**clutter, "f.until": self.day_after(-1)})
+        self.assertEqual(("请选今天到" in text(page), self.count("request")), (True, 0))
+        send(self.chen, form, {**clutter, "f.until": self.day_after(3)})
+        row = self.last_request()
+        self.assertEqual((row["state"], row["owner"], row["promised"]), ("taken", "chen", 0))
+        self.assertEqual(day_of(row["due_at"]) - day_of(row["filed_at"]), 3)
+        self.move(self.chen, row["ticket"], "done", "/done", why="1")
+        self.assertEqual(self.last_request()["state"], "confirmed")
+
+        send(self.chen, self.chen.get("/counter/new/found/jot"),
+             {**STAIRS, "what": "燃气味很重", "f.a.how-urgent": "danger", "f.until": self.day_after(3)})
+        row = self.last_request()
+        self.assertEqual(row["due_at"] - row["filed_at"], 30 * 60)
+        self.assertEqual(self.hub.rows("SELECT ticket FROM alarm WHERE coalesce(taken_at, 0) = 0"),
+                         [{"ticket": row["ticket"]}])
+
+        book = zipfile.ZipFile(io.BytesIO(self.chen.get("/counter/my_month.xlsx").body))
+        cells = "".join(book.read(name).decode() for name in book.namelist())
+        self.assertIn("<t>纺机新村 6 号楼</t>", cells)  # A file has no typed words.
+        self.assertIn("自己发现", cells)
+        theirs = "/counter/my_month?who=chen"
+        self.assertIn("燃气味很重", text(self.hire("sun", "head").get(theirs)))
+        self.assertEqual(self.hire("ma", "officer", "--grids", "g1").get(theirs).status, 403)
+        self.hub.ctl("rebuild")
+
+    def test_handing_over(self):
+        ma = self.hire("ma", "officer", "--grids", "g2")
+        send(self.chen, self.chen.get("/counter/new/request/home-repair"),
+             {"f.a.what": "tap", **DOOR, **CALLER})
+        ticket = self.last_request()["ticket"]
+        self.move(self.chen, ticket, "take")
+        self.move(ma, ticket, "reply", text="明天来看")
+        self.assertEqual(self.last_request()["owner"], "chen")
+        page = self.chen.get("/counter/ledger/shift")
+        ledger_forms.fill(self.chen, page, "shift.save",
+                          {"f.to": "ma", "f.note_" + ticket.lower(): "还要回访"})
+        self.assertEqual(self.last_request()["owner"], "ma")
+        self.assertIn("还要回访", main_part(ma.get("/counter")))
+        month = main_part(self.chen.get("/counter/my_month"))
+        self.assertIn("转给别人", month)
+
+    def test_supplies_at_the_desk(self):
+        def give():
+            page = self.chen.get("/counter/shelf?group=glove")
+            return self.chen.fill(page, "phone", phone=PHONE, move="give")
+
+        given = give()
+        self.assertRegex(text(given), "(?s)发了一份防寒手套.*还剩 119")
+        self.assertEqual(("已经领过" in text(give()), self.count("hand_out")), (True, 1))
+        self.chen.fill(given, "op", move="take_back")
+        self.assertEqual(self.count("hand_out"), 0)
+        self.assertIn("发了一份防寒手套", text(give()))
+
+        self.chen.fill(self.chen.get("/counter/shelf?group=coat"), "group", move="name")
+        row, = self.hub.rows("SELECT body FROM content WHERE id = 'raincoats'")
+        self.assertIn('"scanned"', row["body"])
+        self.hub.ctl("rebuild")
+
+
+if __name__ == "__main__":
+    ending.main()
