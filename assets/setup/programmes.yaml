@@ -436,7 +436,7 @@ content:
       ends: "12:30"
       capacity: 40
       party_max: 4
-      opens_days: 7
+      opens_days: 14
       closes_minutes: 1140
       by_phone: true
       contact: {phone: optional, name: full}

@@ -98,7 +98,7 @@ services:
     whom: {zh: 60 岁以上, en: Ages 60 and over}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
-    not_done: {zh: 只剪不烫不染, en: "Cuts only, no perms or colouring"}
+    not_done: {zh: 只剪，不烫不染, en: "Cuts only, no perms or colour"}
     target: series
     ref: haircut-day
     ways:

@@ -483,6 +483,10 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
     if (survey.before == NULL) {
         return impact;
     }
+    char phones[META_VALUE_MAX];
+    impact->has_phones = (kinds & KIND(SERIES)) != 0 &&
+                         store_setting_get(store, "phones", phones, sizeof phones) &&
+                         str_equal(phones, "on");
     list_stations(&survey, impact);
     json_t *missed = list_missed(&survey, impact);
     impact->misses_stations = json_array_size(missed) > 0;
@@ -501,6 +505,11 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         if ((kinds & (KIND(SERIES) | KIND(CHANGE) | KIND(STATION) | KIND(DUTY))) != 0 &&
             studio->problems[survey.lang].errors == 0) {
             survey_note_presence(&survey);
+        }
+        if ((kinds & (KIND(SERIES) | KIND(ROOM) | KIND(STATION) | KIND(CALENDAR) | KIND(NOTICE))) !=
+                0 &&
+            studio->problems[survey.lang].errors == 0) {
+            survey_note_events(&survey);
         }
         if ((kinds & KIND(ESTATE)) != 0 && studio->problems[survey.lang].errors == 0) {
             note_buildings(&survey);

@@ -16,6 +16,7 @@ struct impact {
     const char **stations; /* the ids of the other stations that have an edited shared object */
     size_t stations_len;
     bool misses_stations; /* Some of the chosen stations cannot use all of the draft. */
+    bool has_phones;      /* The hub serves pages for phones. Known only if an event is edited. */
 };
 
 /* Whether the member has chosen to publish the draft to this other station too. */

@@ -10,6 +10,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/editable.h"
+#include "features/studio/event_defaults.h"
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"
 
@@ -94,7 +95,16 @@ static void put_keys(struct doing *doing, json_t *keys)
 {
     const char *id = doing->place.thing.id;
     json_t *object = id[0] != '\0' ? objects_get(doing->studio, CONTENT_SERIES, id) : json_object();
+    json_t *was = json_copy(object);
     json_object_update(object, keys);
+    bool was_booked = json_integer_value(json_object_get(was, "capacity")) > 0;
+    if (was_booked && json_integer_value(json_object_get(object, "capacity")) > 0) {
+        event_defaults_follow(was, object, studio_today(doing->studio));
+    } else {
+        event_defaults_begin(object);
+        event_defaults_complete(object, studio_today(doing->studio));
+    }
+    json_decref(was);
     struct object_result result = objects_put(
         doing->studio, &(struct object_change){.kind = CONTENT_SERIES, .id = id, .object = object},
         doing->lang, doing->arena);

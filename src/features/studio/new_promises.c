@@ -79,6 +79,62 @@ static const char *say_duty(const struct wording *wording, const json_t *duty)
     return join(wording, join(wording, line, place != NULL ? place : ""), json_word(duty, "phone"));
 }
 
+static const char *say_number(const struct wording *wording, enum msg words, json_int_t number)
+{
+    return text_fmt(wording->arena, wording->lang, words, text_number(wording->arena, number));
+}
+
+static json_int_t get_number(const json_t *object, const char *key)
+{
+    return json_integer_value(json_object_get(object, key));
+}
+
+/* say_times has a deadline on the day before. */
+static const char *say_deadline(const struct wording *wording, const json_t *event)
+{
+    int32_t before_s = (int32_t)get_number(event, "closes_minutes") * MINUTE_S;
+    int32_t starts_s = stated_read_times(event, wording->arena).starts_s;
+    int32_t days = (before_s - starts_s + DAY_S - 1) / DAY_S;
+    const char *time = rhythm_say_clock(wording->arena, days * DAY_S + starts_s - before_s);
+    return before_s == 0 || days == 1 ? NULL
+           : days == 0 ? text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SAME_DAY, time)
+                       : text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_DAYS_BEFORE,
+                                  text_number(wording->arena, days), time);
+}
+
+const char *new_promises_say_booking(const struct wording *wording, const struct edit *edit,
+                                     bool has_phones)
+{
+    enum { CLAUSES_MAX = 7, USUAL_OPENS_DAYS = 14 };
+    const json_t *event = edit->now;
+    if (thing_kind(&edit->thing) != CONTENT_SERIES || !edit_is_whole(edit) ||
+        get_number(event, "capacity") == 0) {
+        return NULL;
+    }
+    json_int_t party = get_number(event, "party_max"), waiting = get_number(event, "waiting_max"),
+               turn = get_number(event, "turn_minutes"), kept = get_number(event, "kiosk_places");
+    bool is_by_phone = has_phones && json_is_true(json_object_get(event, "by_phone"));
+    const char *clauses[CLAUSES_MAX] = {
+        say_number(wording, MSG_EVENT_RULES_PARTY, party > 0 ? party : 1),
+        turn > 0 ? say_number(wording, MSG_EVENT_RULES_TURN, turn) : NULL,
+        waiting > 0 ? say_number(wording, MSG_EVENT_RULES_WAITING, waiting)
+                    : text_get(wording->lang, MSG_EVENT_RULES_NO_WAITING),
+        say_number(wording, MSG_EVENT_RULES_OPENS,
+                   json_object_get(event, "opens_days") != NULL ? get_number(event, "opens_days")
+                                                                : USUAL_OPENS_DAYS),
+        say_deadline(wording, event),
+        text_get(wording->lang, is_by_phone ? MSG_EVENT_RULES_PHONES : MSG_EVENT_RULES_NO_PHONES),
+        is_by_phone && kept > 0 ? say_number(wording, MSG_EVENT_RULES_KEPT, kept) : NULL};
+    const char *sentence = clauses[0];
+    for (size_t i = 1; i < CLAUSES_MAX; i++) {
+        if (clauses[i] != NULL) {
+            sentence =
+                text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_AND, sentence, clauses[i]);
+        }
+    }
+    return text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SENTENCE, sentence);
+}
+
 const char *new_promises_append(const struct wording *wording, const struct station *station,
                                 const struct edit *edit, const char *line)
 {

@@ -176,8 +176,8 @@ static bool lacks_way(const struct mechanism *const *features, const json_t *aft
 {
     const char *list = offer_list_target(features, thing->kind);
     enum content_kind kind = thing_kind(thing);
-    /* Home screens list the coming activities, an activity's page offers the queue that is held
-     * during it, and the list of services has the forms too. */
+    /* A new activity brings the tile for all activities, an activity's page offers the queue that
+     * is held during it, and the list of services has the forms too. */
     bool is_listed = kind == CONTENT_SERIES || json_object_get(object, "during") != NULL ||
                      (kind == CONTENT_REQUEST && leads_to(after, object, "services"));
     return (list != NULL || kind == CONTENT_PAGE) && !is_listed && !leads_to(after, object, list);

@@ -157,7 +157,8 @@ static void follow_room(const struct studio *studio, const json_t *current, json
     const json_t *was = copy_object(studio->copy, "room", json_word(current, "room"));
     const json_t *now = copy_object(studio->copy, "room", json_word(activity, "room"));
     const json_t *where = json_object_get(activity, "where");
-    if (now != NULL && now != was &&
+    bool is_cleared = where == NULL && json_object_get(current, "where") != NULL;
+    if (now != NULL && (now != was || is_cleared) &&
         (where == NULL || json_equal(where, json_object_get(was, "name")))) {
         json_object_set_new(activity, "where", json_deep_copy(json_object_get(now, "name")));
     }
@@ -355,6 +356,7 @@ static void place_tiles(struct attempt *attempt)
 {
     const struct object_change *change = attempt->change;
     json_t *without = json_copy(attempt->after);
+    bool is_unreached = false;
     objects_update_tiles(attempt->studio, attempt->after, attempt->wording.arena);
     for (enum visitor visitor = 0; visitor < VISITOR_COUNT; visitor++) {
         if ((change->homes >> visitor & 1U) != 0) {
@@ -362,6 +364,12 @@ static void place_tiles(struct attempt *attempt)
                         objects_add_tile(attempt->studio, &attempt->wording, attempt->after,
                                          &attempt->thing, visitor, change->places[visitor]));
         }
+    }
+    if (change->kind == CONTENT_SERIES &&
+        copy_holder(attempt->studio->copy, &attempt->thing) == NULL &&
+        !objects_add_events_tiles(attempt->studio, attempt->after, &attempt->thing,
+                                  attempt->wording.arena)) {
+        is_unreached = true;
     }
     if (attempt->errors == 0 && !json_equal(without, attempt->after)) {
         attempt->n = 0; /* the checker repeats its warnings */
@@ -371,6 +379,10 @@ static void place_tiles(struct attempt *attempt)
         if ((change->homes >> visitor & 1U) != 0) {
             check_season(attempt, visitor);
         }
+    }
+    if (is_unreached) {
+        add_problem(attempt, CONTENT_WARNING, OBJECT_PATH_HOMES,
+                    text_get(attempt->wording.lang, MSG_OBJECTS_NO_WAY));
     }
     json_decref(without);
 }

@@ -216,6 +216,53 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
     return refusal;
 }
 
+/* A hidden tile counts too, because the manager has chosen to hide it. */
+static bool leads_to_events(const struct studio *studio, const json_t *menu,
+                            const struct thing *event)
+{
+    const json_t *tiles = json_object_get(menu, KEY_ORDER);
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        const json_t *tile = json_array_get(tiles, i);
+        const char *target = json_word(tile, "target");
+        if (str_equal(target, offer_list_target(studio->features, event->kind)) ||
+            (str_equal(target, event->kind) && str_equal(json_word(tile, "ref"), event->id))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool objects_add_events_tiles(const struct studio *studio, json_t *after, const struct thing *event,
+                              struct arena *arena)
+{
+    const json_t *whom = json_object_get(copy_holder(after, event), "audiences");
+    json_t *wanted = json_pack("{s:s}", "target", offer_list_target(studio->features, event->kind));
+    json_t *offer = offer_find(studio->features, after, wanted);
+    bool is_reached = false, is_crowded_out = false;
+    for (enum visitor visitor = 0; offer != NULL && visitor < VISITOR_COUNT; visitor++) {
+        const json_t *menu = copy_menu(after, audiences[visitor]);
+        if (menu == NULL || (whom != NULL && json_place(whom, audiences[visitor]) < 0)) {
+            continue;
+        }
+        if (leads_to_events(studio, menu, event)) {
+            is_reached = true;
+        } else if (tiles_are_full(studio, menu)) {
+            is_crowded_out = true;
+        } else {
+            struct thing tile = {"menu", arena_strdup(arena, json_word(menu, "id")), "", ""};
+            json_t *value = json_deep_copy(offer);
+            (void)tiles_fit(studio->features, value, arena);
+            tile.item = tiles_add(after, &tile, value, arena);
+            json_decref(value);
+            tiles_make_room(studio, after, &tile);
+            is_reached = true;
+        }
+    }
+    json_decref(offer);
+    json_decref(wanted);
+    return is_reached || !is_crowded_out;
+}
+
 static void update_menus(json_t *after, const char *kind, const json_t *was, const json_t *now)
 {
     static const char *const keys[] = {"name", "line", "icon"};

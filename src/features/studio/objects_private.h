@@ -68,6 +68,10 @@ struct object_menus objects_find_menus(const struct studio *studio);
 /* Returns 1 << enum visitor for each of the menus that has a tile for the object. */
 unsigned objects_find_homes(const struct studio *studio, const struct object_menus *menus,
                             const struct thing *thing);
+/* Adds the tile for all events to each usual home screen that the new event is for, and that has
+ * neither such a tile nor one for the event. Returns false if all of these homes are full. */
+bool objects_add_events_tiles(const struct studio *studio, json_t *after, const struct thing *event,
+                              struct arena *arena);
 /* Adds a tile for the object to the usual menu of these visitors, unless it has one. Returns why
  * that cannot be done, or NULL. */
 const char *objects_add_tile(const struct studio *studio, const struct wording *wording,

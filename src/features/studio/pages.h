@@ -125,6 +125,8 @@ void copies_put_seasons(struct maker *maker, struct studio_deed deed);
 json_t *copies_carry(const struct studio *studio, const struct thing *season);
 /* Offers dates for words such as 明天 in the draft's notices. */
 void notice_dates_put_offers(struct maker *maker);
+/* Offers to hold the room for each event that only names one as its place. */
+void event_rooms_put_offers(struct maker *maker);
 /* Shows what the review would warn of if a draft did the same as a take-back of this publication.
  * Returns whether there is any warning. */
 bool review_put_back_warnings(struct maker *maker, const struct publication *publication);

@@ -13,6 +13,7 @@
 #include "core/content/facts/team_choices.h"
 #include "features/studio/fold.h"
 #include "features/studio/impact.h"
+#include "features/studio/new_promises.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -628,6 +629,15 @@ static void put_own_version(struct maker *maker, const struct edit *edit)
     json_decref(after);
 }
 
+static void put_booking_rules(struct maker *maker, const struct edit *edit)
+{
+    const char *sentence =
+        new_promises_say_booking(&maker->wording, edit, maker->studio->impact->has_phones);
+    if (sentence != NULL) {
+        maker_put_note(maker, OUTLINE_INFO, sentence, NULL);
+    }
+}
+
 bool studio_make_review(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -640,6 +650,7 @@ bool studio_make_review(struct maker *maker)
     put_cautions(maker);
     plans_put_conflicts(maker);
     notice_dates_put_offers(maker);
+    event_rooms_put_offers(maker);
     copies_put_offers(maker);
     timetable_put_question(maker);
     put_left_behind(maker);
@@ -666,6 +677,7 @@ bool studio_make_review(struct maker *maker)
             }
             seasons_put_edits(maker, &edit);
             put_own_version(maker, &edit);
+            put_booking_rules(maker, &edit);
         }
     }
     if (json_array_size(studio->edits) > 0) {

@@ -32,5 +32,7 @@ static inline const char *join(const struct survey *survey, const char *list, co
 
 /* Notes the duties and sessions that would not count, and the duties that keep a former phone. */
 void survey_note_presence(struct survey *survey);
+/* Notes the events that need one room at once, and those that nobody could book at the station. */
+void survey_note_events(struct survey *survey);
 
 #endif

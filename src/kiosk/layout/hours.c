@@ -35,6 +35,14 @@ static const char *say_today(const struct canvas *canvas, const struct station *
     bool has_week = station_find_hours(station, now).week != NULL;
     const char *hours = hours_say_day(canvas, station, has_week ? PRESENCE_OPEN : PRESENCE_THERE,
                                       day_of_instant(now));
+    struct presence_span events =
+        hours == NULL && has_week
+            ? on_offer_find_events(canvas->app->setup.catalogue, station->id, day_of_instant(now))
+            : (struct presence_span){0};
+    if (events.from != 0) {
+        return TF(canvas, MSG_OPENING_EVENTS_TODAY,
+                  text_span(canvas->arena, events.from, events.until));
+    }
     if (hours == NULL) {
         return T(canvas, has_week ? MSG_OPENING_SHUT_TODAY : MSG_OPENING_NO_DESK_TODAY);
     }

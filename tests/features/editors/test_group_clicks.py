@@ -4,6 +4,7 @@ With YIZHAN_SHOTS=DIR the test leaves pictures there.
 """
 
 import os
+import urllib.parse
 
 import stations
 
@@ -55,6 +56,8 @@ class GroupClicks(PageTest):
         self.assertEqual(len(tree.ids("item.")), 3)
         for name in names:
             self.assertIn(name, tree.text())
+        found = own.client.get(f"/S/{own.id}/services?q=" + urllib.parse.quote("为老服务"))
+        self.assertIn(names[0], found.body.decode().partition("<main")[2])
 
         browser.switch_language()
         self.change_it(browser)

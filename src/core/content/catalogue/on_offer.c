@@ -2,6 +2,7 @@
 
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/i18n/opening_words.h"
 #include "core/i18n/text.h"
 
@@ -15,6 +16,25 @@ bool on_offer_has_events(const struct catalogue *catalogue, const char *station,
         }
     }
     return false;
+}
+
+struct presence_span on_offer_find_events(const struct catalogue *catalogue, const char *station,
+                                          day_number day)
+{
+    struct presence_span span = {0};
+    for (size_t i = 0; i < catalogue->series_len; i++) {
+        const struct series *series = &catalogue->series[i];
+        struct session_walk walk = timetable_walk(catalogue, series, day, day);
+        while (catalogue_is_for(series->station, station) && timetable_next(&walk)) {
+            const struct session_plan *plan = &walk.plan;
+            if (!plan->is_withdrawn) {
+                span.from =
+                    span.from == 0 || plan->starts_at < span.from ? plan->starts_at : span.from;
+                span.until = plan->ends_at > span.until ? plan->ends_at : span.until;
+            }
+        }
+    }
+    return span;
 }
 
 const char *on_offer_add_duties(const struct catalogue *catalogue, const struct station *station,

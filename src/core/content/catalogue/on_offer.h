@@ -2,10 +2,13 @@
 #ifndef CORE_CONTENT_CATALOGUE_ON_OFFER_H
 #define CORE_CONTENT_CATALOGUE_ON_OFFER_H
 
-#include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/presence.h"
 
 /* Whether the station has an event that has not ended. The catalogue may be NULL. */
 bool on_offer_has_events(const struct catalogue *catalogue, const char *station, instant now);
+/* Returns the time from the start of that day's first event to the end of its last, or zeros. */
+struct presence_span on_offer_find_events(const struct catalogue *catalogue, const char *station,
+                                          day_number day);
 /* Returns `hours`, followed by the weekly duties at the station on days that the usual week leaves
  * without staff. */
 const char *on_offer_add_duties(const struct catalogue *catalogue, const struct station *station,

@@ -2,6 +2,8 @@
 
 #include <assert.h>
 
+#include "base/str.h"
+#include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/part.h"
 #include "core/content/catalogue/services.h"
 
@@ -40,11 +42,39 @@ static const char *line_of(const struct search_list *items, struct text line, co
                        found != NULL ? search_text_of(items, found->name) : "");
 }
 
+static bool holds(const struct menu_item *tile, const struct search_item *item)
+{
+    for (size_t i = 0; i < tile->holds_len; i++) {
+        if (tile->holds[i].kind == item->kind && str_equal(tile->holds[i].id, item->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The name of a tile's group finds the things in it, as their own search words do. */
+static const char *add_groups(const struct search_list *items, const struct search_item *item)
+{
+    const char *title = item->title;
+    for (size_t i = 0; i < items->catalogue->menus_len; i++) {
+        const struct menu *menu = &items->catalogue->menus[i];
+        for (size_t k = 0; k < menu->items_len; k++) {
+            const struct menu_item *tile = &menu->items[k];
+            if (holds(tile, item) && !tile->is_hidden &&
+                catalogue_is_for(menu->station, items->station)) {
+                title = search_join(items, title, search_text_of(items, tile->name));
+            }
+        }
+    }
+    return title;
+}
+
 void search_add(struct search_list *items, const char *station, const struct search_item *item)
 {
     if (catalogue_is_for(station, items->station) && item->title[0] != '\0') {
         assert(items->n < items->room);
-        items->list[items->n++] = *item;
+        items->list[items->n] = *item;
+        items->list[items->n++].title = add_groups(items, item);
     }
 }
 

@@ -36,6 +36,33 @@ static void follow_details(const struct change *change, struct follower follower
     }
 }
 
+static const char *const event_details[] = {"line", "whom",  "where",   "cost",
+                                            "who",  "bring", "not_done"};
+
+static const char *get_chinese(const json_t *object, const char *key)
+{
+    return json_text(json_object_get(object, key), LANG_ZH);
+}
+
+/* The service of one event also follows a detail that is cleared, and its line and icon. */
+static void follow_event(const struct change *change, struct follower follower)
+{
+    for (size_t i = 0; i <= sizeof event_details / sizeof event_details[0]; i++) {
+        const char *key = i > 0 ? event_details[i - 1] : "icon";
+        json_t *value = json_object_get(change->now, key);
+        if (stated_is_same(change->was, change->now, key) ||
+            !stated_is_same(follower.was, follower.now, key) ||
+            !str_equal(get_chinese(change->was, key), get_chinese(follower.now, key))) {
+            continue;
+        }
+        if (value != NULL) {
+            json_object_set(follower.now, key, value);
+        } else {
+            json_object_del(follower.now, key);
+        }
+    }
+}
+
 static void follow_name(const struct change *change, struct follower follower)
 {
     const char *old = json_text(json_object_get(change->was, "name"), LANG_ZH),
@@ -170,6 +197,25 @@ bool follow_is_only_way(const json_t *content, const json_t *service, const char
            count_services(content, target) == 1;
 }
 
+bool follow_is_part_of_event(const json_t *content, const char *service)
+{
+    const json_t *object = copy_object(content, "service", service);
+    const struct thing target = {"series", json_word(object, "ref"), "", ""};
+    const json_t *event = copy_holder(content, &target);
+    char name[THING_NAME_SIZE];
+    if (event == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < sizeof event_details / sizeof event_details[0]; i++) {
+        const char *own = get_chinese(object, event_details[i]);
+        if (own[0] != '\0' && !str_equal(own, get_chinese(event, event_details[i]))) {
+            return false;
+        }
+    }
+    thing_name(&target, name);
+    return follow_is_only_way(content, object, name);
+}
+
 /* Returns the object as it follows the change, or NULL if the two are unrelated. */
 static json_t *follow_one(const struct change *change, const char *name, const json_t *object)
 {
@@ -189,6 +235,10 @@ static json_t *follow_one(const struct change *change, const char *name, const j
     }
     if (is_service || is_target) {
         follow_details(change, follower);
+    }
+    if (copy_is_of_kind(change->name, "series") &&
+        follow_is_only_way(change->before, object, change->name)) {
+        follow_event(change, follower);
     }
     if (follow_is_only_way(change->before, object, change->name) ||
         (is_target && follow_is_only_way(change->before, change->now, name))) {

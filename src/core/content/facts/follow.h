@@ -24,5 +24,8 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
 void follow_new_limits(const json_t *model, json_t *form, struct arena *arena);
 /* Whether the service opens only the object KIND/ID, and no other service does. */
 bool follow_is_only_way(const json_t *content, const json_t *service, const char *target);
+/* Whether the service is the only way to an event, and states no detail that the event lacks or
+ * words differently. The event's form then serves both. */
+bool follow_is_part_of_event(const json_t *content, const char *service);
 
 #endif

@@ -7,10 +7,14 @@
 
 static const struct key_form forms[] = {
     {"series",
-     "#what name line? | where capacity | whom? bring? cost? | category? icon? room? "
-     "#when repeat | starts ends when?",
-     "category=$first icon=calendar cost=@free capacity=20 repeat.every=week repeat.from=$today "
-     "repeat.skip_holidays=1",
+     "#what name name.en | line? | room where | whom bring | not_done | cost? category? icon? "
+     "#when repeat | starts ends when? | closes_minutes "
+     "#how_many capacity party_max | turn_minutes | collected",
+     "category=$first icon=calendar cost=@free capacity=20 party_max=4 waiting_max=5 by_phone=1 "
+     "repeat.every=week repeat.from=$today repeat.skip_holidays=1",
+     .rest = "#booking waiting_max answer_hours opens_days by_phone kiosk_places meals contact "
+             "#day repeat overnight check_in no_show_minutes "
+             "#shown line cost who when category icon audiences also_in found_by #rare",
      .locked = "confidential=1", .category = "activities", .has_tile = true},
     {"room",
      "#about name line | where whom cost | icon #when repeat | starts ends slot_minutes when? "
@@ -200,8 +204,8 @@ struct key_form key_form_of(const struct shape *shape)
     for (size_t i = 0; i < LEN(forms); i++) {
         form = str_equal(forms[i].shape, shape->word) ? forms[i] : form;
     }
-    const char **lists[] = {&form.front, &form.defaults, &form.automatic, &form.locked,
-                            &form.category};
+    const char **lists[] = {&form.front,  &form.defaults, &form.automatic,
+                            &form.locked, &form.category, &form.rest};
     for (size_t i = 0; i < LEN(lists); i++) {
         *lists[i] = *lists[i] != NULL ? *lists[i] : "";
     }

@@ -367,6 +367,8 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
         box.hint = sheet_fit_words(sheet, level, content_key_hint(&key, sheet->lang));
     }
+    const char *fresh = key_words(sheet->lang, "editor_fresh", level.shape->word, rule->key);
+    box.hint = fresh != NULL && sheet_is_fresh(sheet) ? fresh : box.hint;
     const char *day = text_get(sheet->lang, MSG_HOURS_WORKING_DAY);
     if (str_equal(rule->key, "promise") && !str_equal(sheet_fit_words(sheet, level, day), day)) {
         box.hint = text_get(sheet->lang, MSG_HOURS_PROMISE_FITTED);

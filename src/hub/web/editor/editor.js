@@ -21,6 +21,35 @@
     }
   }
 
+  /* Another room replaces the typed place, because the hub names the place after the room. */
+  function followRoom() {
+    for (const name of ["f.where", "f.where.en"]) {
+      if (form.elements[name]) form.elements[name].value = "";
+    }
+  }
+
+  /* Keeps an event's places and the people of one turn in step, as event.c would. */
+  function followTurns(name) {
+    const people = form.elements["f.turn_minutes.people"];
+    if (!people || !/^f\.(capacity|starts|ends|overnight|turn_minutes)/.test(name)) return;
+    const [starts, ends] = ["f.starts", "f.ends"].map(field => {
+      const parts = /^(\d\d?)[:：](\d\d)$/.exec(valueOf(field));
+      return parts ? 60 * parts[1] + Number(parts[2]) : NaN;
+    });
+    const length = ends - starts + (valueOf("f.overnight") ? 24 * 60 : 0);
+    const minutes = Number(valueOf("f.turn_minutes"));
+    const turns = length > 0 && minutes > 0 ? Math.max(1, Math.floor(length / minutes)) : NaN;
+    if (name === "f.capacity") {
+      const each = Number(valueOf(name)) / turns;
+      people.value = Number.isInteger(each) && each > 0 ? each : "";
+    } else if (minutes > 0) {
+      form.elements["f.turn_minutes.shown"].value = "";
+      if (turns * people.value > 0) form.elements["f.capacity"].value = turns * people.value;
+    } else if (name === "f.turn_minutes" && !valueOf(name)) {
+      form.elements["f.turn_minutes.shown"].value = people.value;
+    }
+  }
+
   function showIcon(picker) {
     const chosen = picker.querySelector(":checked");
     if (!chosen) return;
@@ -97,6 +126,11 @@
       const picker = event.target.closest(".icon-picker");
       if (picker) showIcon(picker);
       if (event.target.matches("[data-selects] > select")) addSelect(event.target);
+      if (event.target.name === "f.room") followRoom();
+      if (event.target.name === "f.confidential" && event.target.checked && form.elements["f.kiosk_places"]) {
+        form.elements["f.by_phone"].checked = false;
+      }
+      followTurns(event.target.name);
       showCells();
       forgetError(event.target);
     });

@@ -173,7 +173,7 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
     enum control control = sheet_control(rule);
     bool is_compound = control == CONTROL_OBJECT || control == CONTROL_ENTRIES;
     const char *instead = key_words(sheet->lang, "editor_instead", level.shape->word, rule->key);
-    if (!sheet_offers(sheet, level, rule)) {
+    if (!sheet_offers(sheet, level, rule) || sheet_lacks_rooms(sheet, rule)) {
         return;
     }
     begin_cell(sheet, html, level, rule,
@@ -185,7 +185,7 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
                false);
     if (is_compound) {
         put_compound(sheet, html, level, rule, in_front);
-    } else {
+    } else if (!sheet_put_event_control(sheet, html, level, rule)) {
         sheet_put_control(sheet, html, level, rule, in_front);
     }
     html_write(html, "</div>\n");
@@ -217,8 +217,12 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
         html_write(html, "%s%s", is_first ? MARKUP("<div class=\"key-row\">") : MARKUP(""),
                    word[0] == '|' ? MARKUP("</div><div class=\"key-row\">") : MARKUP(""));
         const struct rule *rule =
-            rule_find(level.shape, arena_strndup(sheet->arena, word, strcspn(word, "?")));
-        if (rule != NULL && is_listed(sheet, level, rule)) {
+            rule_find(level.shape, arena_strndup(sheet->arena, word, strcspn(word, "?.")));
+        if (rule != NULL && strchr(word, '.') != NULL) {
+            begin_cell(sheet, html, level, rule, "key-cell", false);
+            sheet_put_english(sheet, html, level, rule);
+            html_write(html, "</div>\n");
+        } else if (rule != NULL && is_listed(sheet, level, rule)) {
             put_key(sheet, html, level, rule, true);
         }
     }
@@ -232,14 +236,30 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
     html_write(html, "</div>");
 }
 
+static void put_folded_key(struct sheet *sheet, struct html *html, struct level level,
+                           const struct rule *rule)
+{
+    if (!is_front(sheet, level, rule)) {
+        put_key(sheet, html, level, rule, false);
+    } else if (rule->type == VALUE_OBJECT && sheet_offers(sheet, level, rule)) {
+        put_rest(sheet, html, sheet_inner(sheet, level, rule));
+    }
+}
+
 static void put_rest(struct sheet *sheet, struct html *html, struct level level)
 {
+    const char *grouped = key_form_of(level.shape).rest, *list = grouped;
+    for (const char *word; (word = key_list_next(&list, sheet->arena)) != NULL;) {
+        const struct rule *rule = rule_find(level.shape, word);
+        if (word[0] == '#') {
+            html_write(html, "<h2>%s</h2>", html_say_word(html, "editor_group", word + 1));
+        } else if (rule != NULL) {
+            put_folded_key(sheet, html, level, rule);
+        }
+    }
     for (size_t i = 0; i < level.shape->len; i++) {
-        const struct rule *rule = &level.shape->rules[i];
-        if (!is_front(sheet, level, rule)) {
-            put_key(sheet, html, level, rule, false);
-        } else if (rule->type == VALUE_OBJECT && sheet_offers(sheet, level, rule)) {
-            put_rest(sheet, html, sheet_inner(sheet, level, rule));
+        if (!key_list_has(grouped, level.shape->rules[i].key)) {
+            put_folded_key(sheet, html, level, &level.shape->rules[i]);
         }
     }
 }
@@ -248,7 +268,9 @@ static void put_english(struct sheet *sheet, struct html *html, struct level lev
 {
     for (size_t i = 0; i < level.shape->len; i++) {
         const struct rule *rule = &level.shape->rules[i];
-        if (!sheet_offers(sheet, level, rule)) {
+        if (!sheet_offers(sheet, level, rule) ||
+            key_list_has(key_form_of(level.shape).front,
+                         values_path(sheet->arena, rule->key, "en"))) {
             continue;
         }
         if (sheet_control(rule) == CONTROL_TEXT || sheet_control(rule) == CONTROL_TEXTS) {

@@ -106,6 +106,9 @@ static struct sheet *open_sheet(const struct editor_place *place, const char *se
         json_object_update(sheet->values, typed);
         json_decref(typed);
     }
+    if (sheet->kind == CONTENT_SERIES) {
+        sheet_settle_event(sheet);
+    }
     return sheet;
 }
 
@@ -171,7 +174,8 @@ static struct preview_subject try_sheet(const struct editor_place *place, struct
         const char *path = result.problems[i].path;
         const char *text = sheet_reword(sheet, path, result.problems[i].text);
         if (i < result.errors) {
-            sheet_add_problem(sheet, path, text);
+            const char *plain = sheet_say_plainly(sheet, path);
+            sheet_add_problem(sheet, path, plain != NULL ? plain : text);
         } else if (sheet->warnings_len < SHEET_WARNINGS_MAX) {
             sheet->warnings[sheet->warnings_len++] = (struct sheet_problem){path, text, false};
         }
@@ -201,7 +205,7 @@ static const char *name_warning(const struct sheet *sheet, size_t place)
 static void put_reach(const struct editor_place *place, struct sheet *sheet, struct html *html)
 {
     if (key_form_of(sheet->shape).has_tile && !is_for_staff(sheet)) {
-        /* Home screens list an activity even without a tile. */
+        /* A new event brings the tile for all events to each home screen that lacks it. */
         (sheet->kind == CONTENT_SERIES ? sheet_fold_homes : sheet_put_homes)(
             sheet, html, sheet->is_new ? 0 : place->entry.homes);
     }

@@ -2,11 +2,13 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/event_faults.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/session_plan.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/shared.h"
+#include "core/content/facts/follow.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
@@ -333,7 +335,9 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
     for (size_t i = 0; i < 2 * n; i++) {
         const struct object_entry *entry = &all[i < n ? i : i - n];
         if ((entry->state == OBJECT_PUBLISHED) == (i < n) ||
-            editor_find_replacement(place, entry->id) != NULL) {
+            editor_find_replacement(place, entry->id) != NULL ||
+            (place->kind == CONTENT_SERVICE &&
+             follow_is_part_of_event(objects_content(studio), entry->id))) {
             continue;
         }
         json_t *object = objects_get(studio, place->kind, entry->id);
@@ -357,6 +361,41 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
         html_write(html, "<ul class=\"rows\">\n%s</ul>%s", rows,
                    html_some(html, "<footer class=\"small\">%s</footer>",
                              has_foreign ? html_say(html, MSG_EDITOR_SHARED_NOT_YOURS) : NULL));
+    }
+}
+
+static void put_fault(struct html *html, const char *text, const char *address)
+{
+    const struct web_button correct = {html_say(html, MSG_EVENT_FAULT_CORRECT), .classes = "little",
+                                       .href = address};
+    struct markup content = html_format(html, "<span class=\"grow text\">%s</span>%s", text,
+                                        markup_button(html, correct));
+    html_notice_box(html, (struct web_notice){"warn to-publish", .content = content});
+}
+
+/* Holidays and new rooms can spoil a published event that nobody has edited. */
+static void put_event_faults(const struct editor_place *place, struct html *html)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const char *station = place->sitting->station;
+    for (size_t i = 0; i < catalogue->series_len; i++) {
+        const struct series *event = &catalogue->series[i];
+        const struct series *room =
+            event_faults_find_named_room(catalogue, station, event, html->now);
+        instant at = event_faults_find_shut_window(catalogue, station, event, html->now);
+        const char *name = text_in(event->name, html->lang);
+        if (room != NULL) {
+            put_fault(html,
+                      html_say(html, MSG_EVENT_FAULT_UNHELD, name, text_in(room->name, html->lang)),
+                      studio_link(html->arena, station, STUDIO_REVIEW));
+        }
+        if (at != 0) {
+            put_fault(
+                html,
+                html_say(html, MSG_EVENT_FAULT_SHUT, name, text_day(html->arena, html->lang, at)),
+                counter_add_query(html->arena, place_address(place, EDITOR_EDIT, event->id),
+                                  "focus=opens_days"));
+        }
     }
 }
 
@@ -386,6 +425,9 @@ enum counter_next editor_show_list(const struct editor_place *place)
     }
     html_write(&html, "%s</div>\n", make_add(place, &html, true));
     editor_put_unpublished(place, &html);
+    if (place->kind == CONTENT_SERIES) {
+        put_event_faults(place, &html);
+    }
     html_write(&html, "<div class=\"card content-list\">");
     put_rows(place, &html, words != NULL ? words : "");
     html_write(&html, "</div>\n");

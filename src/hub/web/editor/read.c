@@ -264,6 +264,9 @@ json_t *sheet_read(struct sheet *sheet)
 {
     json_t *object = read_level(sheet, sheet_top(sheet));
     sheet_read_implied(sheet, object);
+    if (sheet->kind == CONTENT_SERIES) {
+        sheet_read_event(sheet, object);
+    }
     return object;
 }
 

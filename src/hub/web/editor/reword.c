@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "hub/web/editor/sheet.h"
 
 static const char *const quotes[][2] = {{"\u201c", "\u201d"}, {"\"", "\""}};
@@ -66,6 +67,59 @@ static const char *offer_overnight(const struct sheet *sheet, const char *path, 
                ? text_fmt(sheet->arena, sheet->lang,
                           is_front ? MSG_EDITOR_OR_OVERNIGHT : MSG_EDITOR_OR_OVERNIGHT_FOLDED, text)
                : text;
+}
+
+/* Returns the shape that has the path's last key, or NULL. */
+static const struct shape *find_holder(const struct shape *shape, const char *path,
+                                       struct arena *arena)
+{
+    for (const char *dot; shape != NULL && (dot = strchr(path, '.')) != NULL;) {
+        shape = find_inner(rule_find(shape, arena_strndup(arena, path, (size_t)(dot - path))));
+        path = dot + strspn(dot, ".0123456789");
+    }
+    return shape;
+}
+
+static const char *say_excess(const struct sheet *sheet, const struct rule *rule, const char *text,
+                              enum lang of)
+{
+    int64_t excess = (int64_t)utf8_count(text) - rule_most(rule, of);
+    return excess <= 0 ? NULL
+                       : text_fmt(sheet->arena, sheet->lang,
+                                  of == LANG_ZH ? MSG_EDITOR_TOO_LONG : MSG_EDITOR_ENGLISH_TOO_LONG,
+                                  text_number(sheet->arena, excess),
+                                  text_number(sheet->arena, rule_most(rule, of)));
+}
+
+const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
+{
+    const struct shape *shape = find_holder(sheet->shape, path, sheet->arena);
+    const char *last = strrchr(path, '.');
+    const struct rule *rule =
+        shape != NULL ? rule_find(shape, last != NULL ? last + 1 : path) : NULL;
+    if (rule == NULL) {
+        return NULL;
+    }
+    enum control control = sheet_control(rule);
+    const char *label = sheet_label(sheet, (struct level){.shape = shape}, rule);
+    const char *typed = values_get(sheet->values, path);
+    const char *english = values_get(sheet->values, values_path(sheet->arena, path, "en"));
+    if (control == CONTROL_TEXT && typed[0] == '\0' && english[0] != '\0') {
+        return text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_NEEDS_CHINESE, label);
+    }
+    if (typed[0] == '\0' && rule->presence == REQUIRED &&
+        (control == CONTROL_TEXT || control == CONTROL_TYPED || control == CONTROL_CHOICE)) {
+        return text_fmt(
+            sheet->arena, sheet->lang,
+            control == CONTROL_CHOICE ? MSG_EDITOR_PLEASE_CHOOSE : MSG_EDITOR_PLEASE_FILL, label);
+    }
+    if (control != CONTROL_TEXT) {
+        return NULL;
+    }
+    /* Latin letters that stand alone are measured as English. */
+    bool is_latin = english[0] == '\0' && utf8_count(typed) == strlen(typed);
+    const char *excess = say_excess(sheet, rule, typed, is_latin ? LANG_EN : LANG_ZH);
+    return excess != NULL ? excess : say_excess(sheet, rule, english, LANG_EN);
 }
 
 const char *sheet_reword(const struct sheet *sheet, const char *path, const char *text)

@@ -134,7 +134,22 @@ void sheet_fill_implied_flag(const struct sheet *sheet, json_t *values, const ch
                              const struct shape *shape, const json_t *object);
 void sheet_read_implied_flag(struct level level, json_t *object);
 
+/* ---- event.c: the fields of an event that are not simply keys ---- */
+/* Whether the form began with no object, not even a model. */
+bool sheet_is_fresh(const struct sheet *sheet);
+/* Turns the deadline's day and time, and the people of a turn, into the values of their keys. */
+void sheet_settle_event(struct sheet *sheet);
+/* Adds what follows from an event's keys, and the problems of fields that could not be settled. */
+void sheet_read_event(struct sheet *sheet, json_t *event);
+/* Whether the key is an event's room, and there is none to choose. */
+bool sheet_lacks_rooms(const struct sheet *sheet, const struct rule *rule);
+/* Returns false, and writes nothing, if the key has an ordinary control. */
+bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct level level,
+                             const struct rule *rule);
+
 /* ---- reword.c ---- */
+/* Says plainly what is wrong with a field that is empty or too long. Else returns NULL. */
+const char *sheet_say_plainly(const struct sheet *sheet, const char *path);
 /* Returns the checker's message about this path, with labels in place of the keys it quotes. */
 const char *sheet_reword(const struct sheet *sheet, const char *path, const char *text);
 

@@ -17,11 +17,18 @@
 enum { THINGS_UPRIGHT = 6, THINGS_WIDE = 3, SESSIONS = 3 };
 enum { THINGS_LARGE_UPRIGHT = 5, THINGS_LARGE_WIDE = 3 };
 
-/* What is not over and for whoever stands there, each series once. */
+static bool is_for_visitor(const struct app *app, const struct session_info *info)
+{
+    return (info->series->visitors & 1u << app->visit.visitor) != 0;
+}
+
+/* What is not over, each series once. An event for other visitors is offered only on its day. */
 static bool is_offered(const struct app *app, const struct agenda *kept,
                        const struct session_info *info)
 {
-    if (info->ends_at <= app->setup.now || !(info->series->visitors & 1u << app->visit.visitor)) {
+    bool is_open_to_all =
+        info->day == day_of_instant(app->setup.now) && !info->series->is_confidential;
+    if (info->ends_at <= app->setup.now || !(is_for_visitor(app, info) || is_open_to_all)) {
         return false;
     }
     for (size_t i = 0; i < kept->n; i++) {
@@ -139,10 +146,11 @@ static size_t session_rows(const struct canvas *canvas, struct row *rows, size_t
     if (lists_card(canvas)) {
         return card_rows(canvas, rows, max);
     }
-    for (size_t i = 0; i < app->model.agenda.n && n < max; i++) {
-        const struct session_info *info = &app->model.agenda.items[i];
+    /* The first pass takes the events for this visitor, and the second the others. */
+    for (size_t i = 0, all = app->model.agenda.n; i < 2 * all && n < max; i++) {
+        const struct session_info *info = &app->model.agenda.items[i < all ? i : i - all];
         bool is_today = info->day == today;
-        if (is_today || !only_today) {
+        if ((is_today || !only_today) && is_for_visitor(app, info) == (i < all)) {
             rows[n++] = session_row(canvas, info);
         }
     }

@@ -42,6 +42,9 @@ static void check_unchanged(struct sheet *sheet, const char *id)
     json_decref(sheet->values);
     sheet->sent = filled_encode(fields, &scratch);
     sheet->values = values_parse(sheet->sent, &scratch);
+    if (sheet->kind == CONTENT_SERIES) {
+        sheet_settle_event(sheet);
+    }
     sheet_prune(sheet);
     json_t *object = sheet_read(sheet);
     char *was = json_dumps(sheet->seen, JSON_SORT_KEYS), *now = json_dumps(object, JSON_SORT_KEYS);
@@ -168,8 +171,8 @@ static void test_a_partner_gets_its_routes(void)
 static void test_errors_are_beside_their_fields(void)
 {
     go(&head, "/content/series/new");
-    send_form(&head,
-              "do=save|f.name=<b>\"课\"</b>|f.starts=三点多|f.ends=16:30|f.closes_minutes=-4");
+    send_form(&head, "do=save|f.name=<b>\"课\"</b>|f.starts=三点多|f.ends=16:30|f.closes_minutes=-4"
+                     "|f.waiting_max=-1");
     CHECK(says(&head, "id=\"error-starts\"") && strstr(head.html, "id=\"error-line\"") == NULL);
     CHECK(says(&head, "id=\"error-repeat.weekdays\"") &&
           says(&head, "id=\"error-closes_minutes\""));
@@ -182,7 +185,7 @@ static void test_errors_are_beside_their_fields(void)
     /* Pasted text is cleaned, and a double click makes one activity. */
     send_times(&head,
                "do=publish|" CLASS "|f.name=\ufeff手机\u200b课堂\u00a0\n|f.starts=15：00"
-               "|f.closes_minutes=|f.homes.rider=1",
+               "|f.closes_minutes=|f.waiting_max=|f.homes.rider=1",
                2);
     publish(&head);
     check_key("series", "手机课堂", "starts", "\"15:00\"");
@@ -461,7 +464,7 @@ static void test_later_changes_are_not_lost_silently(void)
 static void test_errors_do_not_speak_of_files(void)
 {
     static const char *const cases[][2] = {
-        {"series", CLASS "|f.check_in=|f.collected=1"},
+        {"series", CLASS "|f.check_in=|f.collected=1|f.contact.phone=none"},
         {"series", CLASS "|f.name=|f.name.en=Class|f.category=|f.repeat.every="},
         {"service", "f.name=甲|f.line=乙|f.target=series"},
         {"lendable", "f.name=甲|f.line=乙|f.hours=2|f.group=umb"},

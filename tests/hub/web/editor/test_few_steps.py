@@ -67,14 +67,14 @@ class FewStepsTest(PageTest):
         self.leave_by("main a[href*='/series/new']")
         self.fill(name="剪纸班", where="二楼", capacity="12", starts="9:30", ends="11:00")
         self.browser.click("[name='f.repeat.weekdays.tue']")
-        self.finish_task("add", 5, 500)
+        self.finish_task("add", 5, 600)
         made, = (one for one in self.list_content("series") if one["name"] == "剪纸班")
         self.assertEqual((made["capacity"], made["line"]["zh"]), (12, "欢迎大家来参加"))
 
         self.begin_task()
         self.leave_by("main a[href*='/edit/%s']" % made["id"])
         self.fill(starts="14:00", ends="15:30")
-        self.finish_task("move", 4, 600)
+        self.finish_task("move", 4, 700)
         self.assertRegex(own.start_kiosk().tap("home.all").text(), "(?s)剪纸班.*14:00|14:00.*剪纸班")
 
     def change_the_hours(self):
@@ -112,6 +112,14 @@ class FewStepsTest(PageTest):
         self.look("settings")
         self.browser.switch_language()
         self.open("/content/series/new")
+        self.fill(starts="9:00", ends="11:30", turn_minutes="30", **{"turn_minutes.people": "2"})
+        self.assertEqual(self.browser.value("editor['f.capacity'].value"), "10")
+        self.fill(capacity="15")
+        self.assertEqual(self.browser.value("editor['f.turn_minutes.people'].value"), "3")
+        self.look("turns")
+        self.browser.click("details:has([name='f.waiting_max']) summary")
+        self.browser.click("[name='f.kiosk_places']")
+        self.look("groups")
         self.browser.click("details:has([name='f.homes.resident']) summary")
         self.look("english")
 

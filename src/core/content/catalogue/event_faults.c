@@ -1,0 +1,83 @@
+#include "core/content/catalogue/event_faults.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/timetable.h"
+
+enum { YEAR_DAYS = 366 };
+
+static struct session_walk walk_year(const struct catalogue *catalogue, const struct series *series,
+                                     instant now)
+{
+    return timetable_walk(catalogue, series, day_of_instant(now), day_of_instant(now) + YEAR_DAYS);
+}
+
+instant event_faults_find_shut_window(const struct catalogue *catalogue, const char *station,
+                                      const struct series *series, instant now)
+{
+    const struct station *found = catalogue_find_station(catalogue, station);
+    if (found == NULL || series == NULL || series->bookable.capacity == 0 ||
+        !catalogue_is_for(series->station, station)) {
+        return 0;
+    }
+    for (struct session_walk walk = walk_year(catalogue, series, now); timetable_next(&walk);) {
+        instant opens_at = session_opens_at(&series->bookable, walk.plan.starts_at);
+        instant closes_at = session_closes_at(&series->bookable, walk.plan.starts_at);
+        if (!walk.plan.is_withdrawn && closes_at > now &&
+            (closes_at <= opens_at ||
+             !presence_holds_between(catalogue, found, PRESENCE_OPEN, opens_at, closes_at))) {
+            return walk.plan.starts_at;
+        }
+    }
+    return 0;
+}
+
+static bool needs_room_of(const struct catalogue *catalogue, const struct series *other,
+                          const struct session_plan *plan)
+{
+    /* Only a change can put a session into another room than its event's. */
+    if (!str_equal(other->room, plan->room) && catalogue->changes_len == 0) {
+        return false;
+    }
+    struct session_walk walk = timetable_walk(catalogue, other, day_of_instant(plan->starts_at) - 1,
+                                              day_of_instant(plan->ends_at));
+    while (timetable_next(&walk)) {
+        if (!walk.plan.is_withdrawn && str_equal(walk.plan.room, plan->room) &&
+            walk.plan.starts_at < plan->ends_at && plan->starts_at < walk.plan.ends_at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct room_clash event_faults_find_clash(const struct catalogue *catalogue,
+                                          const struct series *series, instant now)
+{
+    for (struct session_walk walk = walk_year(catalogue, series, now); timetable_next(&walk);) {
+        bool holds_room =
+            walk.plan.room[0] != '\0' && !walk.plan.is_withdrawn && walk.plan.ends_at > now;
+        for (size_t i = 0; holds_room && i < catalogue->series_len; i++) {
+            const struct series *other = &catalogue->series[i];
+            if (!str_equal(other->id, series->id) && needs_room_of(catalogue, other, &walk.plan)) {
+                return (struct room_clash){walk.plan.starts_at, other, walk.plan.room};
+            }
+        }
+    }
+    return (struct room_clash){0};
+}
+
+const struct series *event_faults_find_named_room(const struct catalogue *catalogue,
+                                                  const char *station, const struct series *series,
+                                                  instant now)
+{
+    bool may_hold = series->room[0] == '\0' && str_equal(series->station, station);
+    for (size_t i = 0; may_hold && i < catalogue->rooms_len; i++) {
+        const struct series *room = &catalogue->rooms[i];
+        if (catalogue_is_for(room->station, station) &&
+            str_equal(text_in(room->name, LANG_ZH), text_in(series->facts.where, LANG_ZH))) {
+            return ended_is_object(catalogue, CONTENT_SERIES, series->id, now) ? NULL : room;
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,81 @@
+/* What the review says of events that clash or cannot be booked
+ * (core/content/catalogue/event_faults.h). */
+#include "core/content/catalogue/event_faults.h"
+
+#include "base/str.h"
+#include "features/studio/survey.h"
+
+/* With a NULL id, any object of the kind counts. */
+static bool is_edited(const struct studio *studio, enum content_kind kind, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct thing thing = edit_at(studio->edits, i).thing;
+        if (thing_kind(&thing) == kind && (id == NULL || str_equal(thing.id, id))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_clash(struct survey *survey, const struct series *event)
+{
+    struct room_clash clash = event_faults_find_clash(survey->after, event, survey->studio->now);
+    const struct series *room =
+        clash.at != 0 ? catalogue_find_bookable(survey->after, clash.room) : NULL;
+    if (room != NULL) {
+        add_note(survey,
+                 SAY(survey, MSG_EVENT_FAULT_CLASH, text_in(event->name, survey->lang),
+                     text_in(clash.other->name, survey->lang),
+                     text_day(survey->arena, survey->lang, clash.at),
+                     text_in(room->name, survey->lang)),
+                 text_get(survey->lang, MSG_EVENT_FAULT_CLASH_LINE));
+    }
+}
+
+static void note_shut_window(struct survey *survey, const struct series *one, bool is_own)
+{
+    const struct studio *studio = survey->studio;
+    instant at = event_faults_find_shut_window(survey->after, studio->station, one, studio->now);
+    if (at != 0 &&
+        (is_own || at != event_faults_find_shut_window(
+                             survey->before, studio->station,
+                             catalogue_find_bookable(survey->before, one->id), studio->now))) {
+        add_note(survey,
+                 SAY(survey, MSG_EVENT_FAULT_SHUT, text_in(one->name, survey->lang),
+                     text_day(survey->arena, survey->lang, at)),
+                 text_get(survey->lang, MSG_EVENT_FAULT_SHUT_LINE));
+    }
+}
+
+static bool edits_closure(const struct survey *survey)
+{
+    for (size_t i = 0; i < survey->after->notices_len; i++) {
+        const struct notice *notice = &survey->after->notices[i];
+        if (notice->closure != NULL && is_edited(survey->studio, CONTENT_NOTICE, notice->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void survey_note_events(struct survey *survey)
+{
+    const struct studio *studio = survey->studio;
+    bool moves_hours = is_edited(studio, CONTENT_STATION, NULL) ||
+                       is_edited(studio, CONTENT_CALENDAR, NULL) || edits_closure(survey);
+    for (size_t i = 0; i < survey->after->series_len; i++) {
+        const struct series *event = &survey->after->series[i];
+        bool is_own = is_edited(studio, CONTENT_SERIES, event->id);
+        if (is_own) {
+            note_clash(survey, event);
+        }
+        if (is_own || moves_hours) {
+            note_shut_window(survey, event, is_own);
+        }
+    }
+    for (size_t i = 0; i < survey->after->rooms_len; i++) {
+        if (is_edited(studio, CONTENT_ROOM, survey->after->rooms[i].id)) {
+            note_shut_window(survey, &survey->after->rooms[i], true);
+        }
+    }
+}

@@ -1,0 +1,331 @@
+/* An event's form asks for the deadline as a day and a time, for the people of one turn, and for a
+ * room or another place. These fields become the event's keys before anything else reads them. */
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "features/studio/event_defaults.h"
+#include "hub/html/moment_field.h"
+#include "hub/web/editor/sheet.h"
+#include "hub/web/shell/html.h"
+
+#define CLOSES "closes_minutes"
+#define CLOSES_DAY CLOSES ".day" /* the number of days before the session; empty: no deadline */
+#define CLOSES_TIME CLOSES ".time"
+#define TURN "turn_minutes"
+#define TURN_PEOPLE TURN ".people"
+#define TURN_SHOWN TURN ".shown" /* the people that the page showed */
+
+enum { DAY_MINUTES = DAY_S / MINUTE_S, DAYS_OFFERED = 7, DAYS_MOST = 366, PEOPLE_MOST = 500 };
+
+bool sheet_is_fresh(const struct sheet *sheet)
+{
+    return json_object_size(sheet->seen) == 0;
+}
+
+static const char *get(const struct sheet *sheet, const char *path)
+{
+    return values_get(sheet->values, path);
+}
+
+static bool read_minute(const struct sheet *sheet, const char *path, int32_t *minute)
+{
+    int32_t second = 0;
+    bool is_time = get(sheet, path)[0] != '\0' &&
+                   moment_read_time(get(sheet, path), sheet->lang, sheet->arena, &second) == NULL;
+    *minute = second / MINUTE_S;
+    return is_time;
+}
+
+/* Reads a number as its key's field would, so that full-width digits count. 0: there is none. */
+static int32_t read_number(const struct sheet *sheet, const char *path, int32_t most)
+{
+    const struct rule rule = {.key = path, .type = VALUE_INT, .max = most};
+    const char *problem = NULL;
+    json_t *value = get(sheet, path)[0] == '\0'
+                        ? NULL
+                        : content_key_read(&rule, get(sheet, path), sheet->today, sheet->lang,
+                                           sheet->arena, &problem);
+    int32_t number = (int32_t)json_integer_value(value);
+    json_decref(value);
+    return number;
+}
+
+/* ---- the deadline ---- */
+
+/* Returns the minutes before the start, or -1. *problem stays NULL if the start is to blame. */
+static int32_t compute_deadline(const struct sheet *sheet, const char **problem)
+{
+    int32_t starts = 0, closes = 0;
+    int64_t days = 0;
+    if (!str_to_int(get(sheet, CLOSES_DAY), 0, DAYS_MOST, &days) ||
+        !read_minute(sheet, CLOSES_TIME, &closes)) {
+        *problem = text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_TIME);
+        return -1;
+    }
+    if (!read_minute(sheet, "starts", &starts)) {
+        return -1;
+    }
+    int32_t minutes = (int32_t)days * DAY_MINUTES + starts - closes;
+    *problem = minutes < 0 ? text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_LATE) : NULL;
+    return minutes < 0 ? -1 : minutes;
+}
+
+/* A script may still send the key's own field, which then counts instead. */
+static void settle_deadline(struct sheet *sheet)
+{
+    const json_t *seen = json_object_get(sheet->seen, CLOSES);
+    const char *was = sheet_spell(sheet, rule_find(sheet->shape, CLOSES), seen), *problem = NULL;
+    bool has_own = get(sheet, CLOSES)[0] != '\0';
+    if (get(sheet, CLOSES_DAY)[0] != '\0' && (!has_own || str_equal(get(sheet, CLOSES), was))) {
+        int32_t minutes = compute_deadline(sheet, &problem);
+        values_set(sheet->values, CLOSES, minutes < 0 ? "" : text_number(sheet->arena, minutes));
+        if (minutes < 0) {
+            return;
+        }
+    } else if (!has_own && str_equal(was, "0")) {
+        values_set(sheet->values, CLOSES, was);
+    }
+    values_set(sheet->values, CLOSES_DAY, "");
+    values_set(sheet->values, CLOSES_TIME, "");
+}
+
+static bool has_problem(const struct sheet *sheet, const char *path)
+{
+    for (size_t i = 0; i < sheet->problems_len; i++) {
+        if (values_is_within(sheet->problems[i].path, path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct attributes describe(struct sheet *sheet, struct html *html, const char *key)
+{
+    return html_attributes(
+        html, "%a%a",
+        has_problem(sheet, key)
+            ? html_attributes(html, " aria-invalid=\"true\" aria-describedby=\"error-%s\"", key)
+            : ATTRIBUTES(""),
+        sheet_take_focus(sheet, key));
+}
+
+static void put_days(struct sheet *sheet, struct html *html, const char *chosen)
+{
+    const struct web_field field = {html_say(html, MSG_EVENT_FORM_DEADLINE),
+                                    .name = VALUES_PREFIX CLOSES_DAY};
+    int64_t own = 0;
+    (void)str_to_int(chosen, 0, DAYS_MOST, &own);
+    html_select_begin(html, &field);
+    html_option(html, "", html_say(html, MSG_EVENT_FORM_NO_DEADLINE), false);
+    for (int64_t days = 0; days <= DAYS_OFFERED || days <= own; days++) {
+        const char *number = text_number(sheet->arena, days);
+        if (days <= DAYS_OFFERED || days == own) {
+            html_option(html, number,
+                        days == 0   ? html_say(html, MSG_EVENT_FORM_SAME_DAY)
+                        : days == 1 ? html_say(html, MSG_EVENT_FORM_DAY_BEFORE)
+                                    : html_say(html, MSG_EVENT_FORM_DAYS_BEFORE, number),
+                        str_equal(number, chosen));
+        }
+    }
+    html_select_end(html, &field);
+}
+
+/* Minutes that cannot be shown as a day and a time keep the key's own field. */
+static bool put_deadline(struct sheet *sheet, struct html *html)
+{
+    const char *day = get(sheet, CLOSES_DAY), *time = get(sheet, CLOSES_TIME);
+    int32_t minutes = read_number(sheet, CLOSES, DAYS_MOST * DAY_MINUTES), starts = 0;
+    if (get(sheet, CLOSES)[0] != '\0' && !str_equal(get(sheet, CLOSES), "0")) {
+        if (minutes == 0 || !read_minute(sheet, "starts", &starts)) {
+            return false;
+        }
+        int32_t days = (minutes - starts + DAY_MINUTES - 1) / DAY_MINUTES;
+        day = text_number(sheet->arena, days);
+        time = moment_write_time((days * DAY_MINUTES + starts - minutes) * MINUTE_S, sheet->arena);
+    }
+    html_write(html, "<div class=\"key-pair\"><div>");
+    put_days(sheet, html, day);
+    html_write(
+        html, "</div><div data-on=\"" VALUES_PREFIX CLOSES_DAY "\" data-words=\"-\" data-unless%a>",
+        html_flag(day[0] == '\0', "hidden"));
+    html_input(html, (struct web_field){html_say(html, MSG_EVENT_FORM_DEADLINE_AT),
+                                        VALUES_PREFIX CLOSES_TIME, time,
+                                        .more = html_attributes(html, "%a%a",
+                                                                html_moment(html, MOMENT_TIME),
+                                                                describe(sheet, html, CLOSES))});
+    html_write(html, "</div></div>");
+    sheet_put_problems(sheet, html, CLOSES, true);
+    return true;
+}
+
+/* ---- turns ---- */
+
+/* Returns how many turns a session has, or 0. editor.js counts in the same way. */
+static int32_t count_turns(const struct sheet *sheet)
+{
+    int32_t starts = 0, ends = 0, minutes = read_number(sheet, TURN, DAY_MINUTES);
+    if (minutes == 0 || !read_minute(sheet, "starts", &starts) ||
+        !read_minute(sheet, "ends", &ends)) {
+        return 0;
+    }
+    int32_t length = ends - starts + (get(sheet, "overnight")[0] != '\0' ? DAY_MINUTES : 0);
+    return length <= 0 ? 0 : length < minutes ? 1 : length / minutes;
+}
+
+/* A newly typed number of people decides the capacity. */
+static void settle_turns(struct sheet *sheet)
+{
+    if (get(sheet, TURN_PEOPLE)[0] != '\0' &&
+        !str_equal(get(sheet, TURN_PEOPLE), get(sheet, TURN_SHOWN))) {
+        int32_t places = count_turns(sheet) * read_number(sheet, TURN_PEOPLE, PEOPLE_MOST);
+        if (places == 0) {
+            return;
+        }
+        values_set(sheet->values, "capacity", text_number(sheet->arena, places));
+    }
+    values_set(sheet->values, TURN_PEOPLE, "");
+    values_set(sheet->values, TURN_SHOWN, "");
+}
+
+static void put_turns(struct sheet *sheet, struct html *html)
+{
+    int32_t turns = count_turns(sheet), places = read_number(sheet, "capacity", INT32_MAX);
+    const char *people = get(sheet, TURN_PEOPLE), *shown = "";
+    if (people[0] == '\0' && turns > 0 && places > 0 && places % turns == 0) {
+        people = shown = text_number(sheet->arena, places / turns);
+    }
+    html_hidden(html, VALUES_PREFIX TURN_SHOWN, shown);
+    html_write(html, "<div class=\"key-pair\"><div>");
+    html_input(html, (struct web_field){html_say(html, MSG_EVENT_FORM_TURN), VALUES_PREFIX TURN,
+                                        get(sheet, TURN),
+                                        .beside = html_some(html, " <small>%s</small>",
+                                                            html_say(html, MSG_EDITOR_OPTIONAL)),
+                                        .more = describe(sheet, html, TURN)});
+    html_write(html,
+               "</div><div data-on=\"" VALUES_PREFIX TURN "\" data-words=\"-\" data-unless%a>",
+               html_flag(get(sheet, TURN)[0] == '\0', "hidden"));
+    html_input(html, (struct web_field){html_say(html, MSG_EVENT_FORM_TURN_PEOPLE),
+                                        VALUES_PREFIX TURN_PEOPLE, .value = people});
+    html_write(html, "</div></div>");
+    sheet_put_problems(sheet, html, TURN, true);
+}
+
+/* ---- the place ---- */
+
+static struct choices list_rooms(const struct sheet *sheet)
+{
+    return sheet_choices(sheet, sheet_top(sheet), rule_find(sheet->shape, "room"));
+}
+
+bool sheet_lacks_rooms(const struct sheet *sheet, const struct rule *rule)
+{
+    return sheet->kind == CONTENT_SERIES && str_equal(rule->key, "room") &&
+           get(sheet, "room")[0] == '\0' && list_rooms(sheet).n == 0;
+}
+
+static void put_rooms(struct sheet *sheet, struct html *html)
+{
+    const struct web_field field = {html_say(html, MSG_KEY_ANY_WHERE), VALUES_PREFIX "room",
+                                    .more = describe(sheet, html, "room")};
+    const char *chosen = get(sheet, "room");
+    struct choices rooms = list_rooms(sheet);
+    bool is_found = chosen[0] == '\0';
+    html_select_begin(html, &field);
+    for (size_t i = 0; i < rooms.n; i++) {
+        is_found = is_found || str_equal(rooms.all[i].value, chosen);
+        html_option(html, rooms.all[i].value, rooms.all[i].label,
+                    str_equal(rooms.all[i].value, chosen));
+    }
+    if (!is_found) {
+        html_option(html, chosen, html_say(html, MSG_EDITOR_GONE), true);
+    }
+    html_option(html, "", html_say(html, MSG_EVENT_FORM_ELSEWHERE), chosen[0] == '\0');
+    html_select_end(html, &field);
+    sheet_put_problems(sheet, html, "room", true);
+}
+
+/* The field is hidden while a room is chosen, unless it says more than the room's name. */
+static void put_other_place(struct sheet *sheet, struct html *html)
+{
+    const char *room = get(sheet, "room"), *where = get(sheet, "where");
+    json_t *object = room[0] != '\0' ? objects_get(sheet->studio, CONTENT_ROOM, room) : NULL;
+    bool is_own =
+        where[0] != '\0' && !str_equal(where, json_text(json_object_get(object, "name"), LANG_ZH));
+    json_decref(object);
+    html_write(html, "<div data-on=\"" VALUES_PREFIX "room\" data-words=\"- %s\"%a>",
+               is_own ? room : "", html_flag(room[0] != '\0' && !is_own, "hidden"));
+    html_input(html,
+               (struct web_field){html_say(html, MSG_EVENT_FORM_OTHER_PLACE), VALUES_PREFIX "where",
+                                  where, .more = describe(sheet, html, "where")});
+    html_write(html, "</div>");
+    sheet_put_problems(sheet, html, "where", true);
+}
+
+/* ---- all of them ---- */
+
+bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct level level,
+                             const struct rule *rule)
+{
+    if (sheet->kind != CONTENT_SERIES || level.path[0] != '\0') {
+        return false;
+    }
+    if (str_equal(rule->key, TURN)) {
+        put_turns(sheet, html);
+    } else if (str_equal(rule->key, "room")) {
+        put_rooms(sheet, html);
+    } else if (str_equal(rule->key, "where") && list_rooms(sheet).n > 0) {
+        put_other_place(sheet, html);
+    } else {
+        return str_equal(rule->key, CLOSES) && put_deadline(sheet, html);
+    }
+    return true;
+}
+
+void sheet_settle_event(struct sheet *sheet)
+{
+    settle_deadline(sheet);
+    settle_turns(sheet);
+}
+
+static bool is_newly_set(const struct sheet *sheet, const json_t *event, const char *flag)
+{
+    return json_is_true(json_object_get(event, flag)) &&
+           !json_is_true(json_object_get(sheet->seen, flag));
+}
+
+/* Staff must be able to ring whoever collects a child. */
+static void require_phone(json_t *event)
+{
+    if (json_object_get(event, "contact") == NULL) {
+        json_object_set_new(event, "contact", json_pack("{s:s}", "name", "full"));
+    }
+    json_t *contact = json_object_get(event, "contact");
+    if (json_object_get(contact, "phone") == NULL) {
+        json_object_set_new(contact, "phone", json_string("required"));
+    }
+}
+
+void sheet_read_event(struct sheet *sheet, json_t *event)
+{
+    const char *problem = NULL;
+    bool is_booked = !str_equal(get(sheet, "capacity"), "0");
+    if (is_booked && get(sheet, CLOSES_DAY)[0] != '\0' && compute_deadline(sheet, &problem) < 0 &&
+        problem != NULL) {
+        sheet_add_problem(sheet, CLOSES, problem);
+    }
+    if (is_booked && get(sheet, TURN)[0] != '\0' && get(sheet, TURN_PEOPLE)[0] != '\0' &&
+        read_number(sheet, TURN_PEOPLE, PEOPLE_MOST) == 0) {
+        sheet_add_problem(sheet, TURN, text_get(sheet->lang, MSG_EVENT_FORM_TURN_PEOPLE_WRONG));
+    }
+    if (is_newly_set(sheet, event, "collected")) {
+        require_phone(event);
+    }
+    if (!is_booked || is_newly_set(sheet, event, "confidential")) {
+        json_object_del(event, "by_phone");
+        json_object_del(event, "kiosk_places");
+    }
+    if (sheet_is_fresh(sheet)) {
+        event_defaults_complete(event, sheet->today);
+    } else {
+        event_defaults_follow(sheet->seen, event, sheet->today);
+    }
+}
