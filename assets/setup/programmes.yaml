@@ -438,6 +438,7 @@ content:
       party_max: 4
       opens_days: 14
       closes_minutes: 1140
+      meals: true
       by_phone: true
       contact: {phone: optional, name: full}
     - {id: [calligraphy, haircut-day, haircut-nails, clay-time, clean-home, holiday-care, new-year-prints], who: {zh: 志愿者, en: Volunteers}}

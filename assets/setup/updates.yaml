@@ -45,4 +45,6 @@ reasons:
   - {edition: 7, of: [requests/come-by, requests/look-after, requests/legal], why: {zh: 有几项服务名字太像。新名字直接说办什么事。, en: Some services sounded alike. The new names say what each one does.}}
   - {edition: 7, of: [requests/rider-voice], why: {zh: 说工钱的事不再问路段，还写上了人社和工会的热线。, en: "A complaint about pay no longer asks for a street, and the form gives the labour and union help lines."}}
   - {edition: 7, of: [pages/residence], why: {zh: 外国人不办居住证。新版写明了他们要到派出所登记。, en: The permit is for Chinese citizens. The page now tells foreign nationals to register with the police.}}
+  - {edition: 8, of: [limits], why: {zh: 一个号码只能同时约 3 场，平常用就不够。新版是 10 场。, en: Three open bookings for one phone number were too few for ordinary life. The new limit is ten.}}
+  - {edition: 8, of: [series/canteen], why: {zh: 订了几顿饭，就约不了理发；不留电话的人一多，也订不上。新版里订餐不再受这两条限制。, en: "A few lunches used up a resident's bookings, and a queue of diners without a phone was refused. Meals no longer run into these limits."}}
   - {edition: 7, of: [pages/find-doctor, pages/lost-and-found, pages/leak-at-home, pages/sorting-waste, pages/foreign-nationals, pages/help-lines], why: {zh: 居民常问这件事。有了这一页，一搜就知道该找谁。, en: Residents often ask about this. The page tells them who can help.}}

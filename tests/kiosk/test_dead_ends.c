@@ -35,7 +35,7 @@ static void test_a_booking_moves_to_an_alternative(struct world *world)
                           "{\"contact\":{\"phone\":\"required\"}}");
     scan(world, booked.qr);
     touch(world, "ticket.date");
-    CHECK(has(world, "rebook.others") && !has(world, "date.haircut-day.2026-12-10"));
+    CHECK(shows(world, "几点") && !has(world, "date.haircut-day.2026-12-10"));
 }
 
 static void test_later_weeks(struct world *world)

@@ -194,7 +194,7 @@ static void test_an_added_child_is_named(struct world *world)
     touch(world, "field.name");
     type(world, "TIAN");
     touch(world, "name.done contact.next submit");
-    CHECK(shows(world, "记下了") && shows(world, "已写 1 个"));
+    CHECK(shows(world, "记下了") && !shows(world, "补写孩子的名字"));
     touch(world, "nav.back");
     CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
     touch(world, "ticket.party party.1");

@@ -41,6 +41,15 @@ bool booking_may_leave(enum booking_state state, bool is_collected, instant star
     return !is_collected && state == BOOKING_CHECKED_IN && now < starts_at;
 }
 
+instant booking_find_deadline(const struct booking_facts *facts)
+{
+    if (facts->is_there) {
+        return facts->ends_at;
+    }
+    return facts->by_staff && facts->closes_at < facts->starts_at ? facts->starts_at
+                                                                  : facts->closes_at;
+}
+
 /* What does not depend on room; code ACCEPTED means that nothing speaks against it so far. */
 static struct verdict judge_standing(const struct booking_facts *facts, int32_t seats,
                                      instant judged_at)
@@ -64,7 +73,7 @@ static struct verdict judge_standing(const struct booking_facts *facts, int32_t 
         return answer(VERDICT_PROVISIONAL, REASON_NO_CLOCK, judged_at);
     }
     instant opens_at = facts->is_there ? booking_check_in_opens(facts->starts_at) : facts->opens_at;
-    instant closes_at = facts->is_there ? facts->ends_at : facts->closes_at;
+    instant closes_at = booking_find_deadline(facts);
     if (judged_at < opens_at) {
         return refuse_until(REASON_NOT_OPEN, opens_at, judged_at);
     }
@@ -75,7 +84,7 @@ static struct verdict judge_standing(const struct booking_facts *facts, int32_t 
     if (facts->has_contact && facts->contact_in_session >= most) {
         return refuse_with_limit(REASON_ALREADY_BOOKED, most, judged_at);
     }
-    if (facts->has_contact && facts->contact_in_session == 0 &&
+    if (!facts->by_staff && facts->has_contact && facts->contact_in_session == 0 &&
         is_over(facts->contact_open, facts->limits.open_per_contact)) {
         return refuse_with_limit(REASON_TOO_MANY_BOOKINGS, facts->limits.open_per_contact,
                                  judged_at);

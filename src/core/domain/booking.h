@@ -19,6 +19,7 @@ struct booking_extras {
     int32_t guests;                /* … how many come; 0: not asked */
     char purpose[CONTENT_ID_SIZE]; /* … and what for */
     bool is_sharer;                /* somebody else has booked it with this phone number */
+    instant turn_at;               /* the time that the visitor has chosen (turn.h), or 0 */
     struct further_date {
         day_number day;             /* of the session's id */
         instant starts_at, ends_at; /* as the visitor read it */
@@ -26,10 +27,10 @@ struct booking_extras {
     int32_t dates_n; /* each gets a ticket of its own, on the first one's slip */
 };
 
-/* Numbers from content (limits.yaml); 0: no limit. */
+/* Numbers from content (limits.yaml); 0: no limit. Neither binds staff. */
 struct booking_limits {
-    int32_t open_per_contact; /* 3 */
-    int32_t per_kiosk_10_min; /* 6 of those that leave no contact and staff did not help with */
+    int32_t open_per_contact; /* slips; all that order meals of one event count as one */
+    int32_t per_kiosk_10_min; /* bookings without a contact, except for meals */
 };
 
 struct booking_facts {
@@ -52,7 +53,7 @@ struct booking_facts {
     bool is_sharer;       /* somebody else than who has booked this session with that contact */
     int32_t kiosk_recent; /* bookings without a contact at this kiosk in the ten minutes
                              before judged_at: with one, six in a row are a queue */
-    bool by_staff;
+    bool by_staff;        /* Staff may book until the start, whatever the deadline is. */
     /* Staff let in who stands there without a booking: possible as long as who has one may check
      * in, and nobody is put on a waiting list. */
     bool is_there;
@@ -65,10 +66,11 @@ struct booking_facts {
 /* code, reason, rank, limit, left and until are set; `next` is for the caller to fill on FULL.
  * The first of these that applies answers: unknown or withdrawn session, party size (under one seat
  * is BAD_BODY), too many slots, no clock (provisional), not open, closed, already booked, too many
- * of this contact, too many here (not for staff, nor with a contact), and then the pool: not this
- * node's      PROVISIONAL AWAITING_HUB this kiosk's         ACCEPTED while it lasts, else
- * PROVISIONAL NO_ALLOTMENT the hub's, as owner  ACCEPTED if the party fits and nobody waits, else
- * WAITING if the list has room, else FULL; `left` of FULL: what a smaller party could still get. */
+ * of this contact, too many here (neither for staff, the latter not with a contact), and then the
+ * pool: not this node's      PROVISIONAL AWAITING_HUB this kiosk's         ACCEPTED while it lasts,
+ * else PROVISIONAL NO_ALLOTMENT the hub's, as owner  ACCEPTED if the party fits and nobody waits,
+ * else WAITING if the list has room, else FULL; `left` of FULL: what a smaller party could still
+ * get. */
 struct verdict booking_judge(const struct booking_facts *facts, int32_t seats, instant judged_at);
 
 /* Fills in what follows from content alone: that the session exists, its times and limits. */
@@ -81,6 +83,9 @@ void booking_facts_of_session(const struct bookable *bookable, instant starts_at
  * up into a reserved one. */
 void booking_facts_of_phone(const struct bookable *bookable, int32_t phone_seats,
                             struct booking_facts *facts);
+
+/* The moment from which this visitor or member of staff can no longer book. */
+instant booking_find_deadline(const struct booking_facts *facts);
 
 /* The booking is for the slot that follows, too: all or none, so nobody waits for them. */
 void booking_facts_add_slot(struct booking_facts *facts, const struct booking_facts *next);

@@ -275,7 +275,8 @@
     X(CONTACT, "contact")                                                                          \
     X(CARD_ADD, "card_add")                                                                        \
     X(CARD_STOP, "card_stop")                                                                      \
-    X(ADD_WORDS, "add_words")
+    X(ADD_WORDS, "add_words")                                                                      \
+    X(RENAME, "rename")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

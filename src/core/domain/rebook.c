@@ -33,6 +33,8 @@ struct verdict rebook_judge(const struct rebook_facts *facts, int32_t seats, ins
     if (stays && seats >= 1 && seats <= facts->held_seats) {
         return answer(VERDICT_ACCEPTED, REASON_NONE, judged_at);
     }
+    to.limits = (struct booking_limits){0}; /* A change adds no booking. */
+    to.is_closed_to_phones = false;
     if (stays) {
         give_back(facts, &to);
     }

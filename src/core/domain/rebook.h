@@ -21,7 +21,8 @@ struct rebook_facts {
 };
 
 /* What may be cancelled may be changed. Fewer people are always possible; all else by the rules of
- * booking, with the places that are held already counted as free. Who waits for a place may go on
+ * booking, with the places that are held already counted as free. A phone may change any booking,
+ * within the phones' share of the places. Who waits for a place may go on
  * waiting with more people if the list has room, and leaves it only for a place. FULL: `left` is
  * what a smaller party could have. */
 struct verdict rebook_judge(const struct rebook_facts *facts, int32_t seats, instant judged_at);

@@ -33,6 +33,7 @@ struct bookable {
     int32_t no_show_minutes; /* a place is free again this long after the start; 0: never */
     bool is_by_phone;        /* Residents may book it on their own phones. */
     int32_t kiosk_places;    /* Phones together get at most the capacity less these places. */
+    bool has_meals;          /* People order daily, so the limits of booking.h count it less. */
 };
 
 struct session_ref {

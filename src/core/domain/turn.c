@@ -38,6 +38,12 @@ static bool fits(const struct turns *turns, int32_t turn, int32_t seats)
     return seats <= 0;
 }
 
+bool turns_have_room(const struct turns *turns, int32_t seats, int32_t after_s)
+{
+    return turns->n > 0 && after_s >= 0 && after_s % turns->turn_s == 0 &&
+           fits(turns, after_s / turns->turn_s, seats > 0 ? seats : 1);
+}
+
 static int32_t first_from(const struct turns *turns, int32_t earliest_s)
 {
     return turn_of(turns, earliest_s + turns->turn_s - 1);

@@ -26,6 +26,8 @@ void turns_take(struct turns *turns, int32_t after_s, int32_t seats);
  * TURN_NONE, because any time would run into another party's. */
 int32_t turns_choose(const struct turns *turns, int32_t seats, int32_t wanted_s,
                      int32_t earliest_s);
+/* Whether a turn begins exactly so long after the start, and the party fits from there on. */
+bool turns_have_room(const struct turns *turns, int32_t seats, int32_t after_s);
 /* The turn from `earliest_s` on that has the fewest people. Hubs up to release 9652cf89 gave it to
  * a party that did not fit, so a rebuild needs it to replay their verdicts. */
 int32_t turns_find_emptiest(const struct turns *turns, int32_t earliest_s);

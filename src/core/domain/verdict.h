@@ -87,7 +87,8 @@ enum verdict_code {
     X(FIRE_ALARM_OPEN, "fire_alarm_open") /* the content must go on saying that it is a fire */    \
     X(MOVE_WAITING, "move_waiting")       /* the care file is waiting for another station */       \
     X(MOVE_SETTLED, "move_settled")       /* that transfer is not waiting any more */              \
-    X(MOVE_GONE, "move_gone")             /* another station has accepted the resident */
+    X(MOVE_GONE, "move_gone")             /* another station has accepted the resident */          \
+    X(TURN_GONE, "turn_gone")             /* another party has the wanted turn */
 
 enum reason {
 #define REASON_ENUM(name, word) REASON_##name,

@@ -159,6 +159,8 @@ enum status store_setting_set(struct store *store, const char *key, const char *
 bool store_hub_takes(struct store *store, const char *what);
 /* … `lead`, `slots` and `sharer` of a booking. */
 #define BOOK_MORE "book.more"
+/* … `turn_at` of a booking and of its change, and the question "turns". */
+#define BOOK_TURN "book.turn"
 /* … `slip`, `came` and `which` of a check-in. */
 #define CHECK_IN_MORE "check_in.more"
 struct buf;

@@ -22,32 +22,34 @@ static const unsigned char *contact_of(const struct application *a)
     return a->envelope != NULL && a->envelope->has_contact ? a->envelope->contact : NULL;
 }
 
-static bool is_by_phone(const struct application *a)
-{
-    return is_hub(a->store) && str_equal(row_text(a->body.json, "via"), "phone");
-}
-
 /* No more than the rule needs to know. A kiosk forgets a contact when the hub has it; what it
  * cannot tell any more does not count there, the hub still can. Phones are counted for
  * each session, because they would otherwise share one limit across all stations. */
-static int32_t recent_of_kiosk(struct application *a, const struct booking_facts *facts)
+static int32_t recent_of_kiosk(struct application *a, const struct bookable *bookable,
+                               const struct booking_facts *facts)
 {
-    if (facts->by_staff || facts->has_contact || facts->limits.per_kiosk_10_min <= 0) {
+    /* Diners queue at a kiosk, but one phone could order every meal. */
+    bool is_exempt = bookable->has_meals && !facts_is_by_phone(a);
+    if (is_exempt || facts->by_staff || facts->has_contact || facts->limits.per_kiosk_10_min <= 0) {
         return 0;
     }
-    return (int32_t)db_int(
+    struct buf meals = {0};
+    facts_list_meals(a->store, &meals);
+    int32_t recent = (int32_t)db_int(
         a->store->db, 0,
         "SELECT count(*) FROM (SELECT 1 FROM booking b JOIN op o ON o.n = b.op"
         " LEFT JOIN envelope e ON e.op = b.op WHERE b.kiosk = ?1"
         " AND b.created_at > ?2 AND b.created_at <= ?3 AND b.state <> 'refused'"
         " AND b.ticket <> ?6 AND o.body ->> 'lead' IS NULL"
-        " AND (?7 = '' OR b.session = ?7)"
+        " AND (b.session = ?7 OR (?7 = '' AND instr(?8, ' ' || b.programme || ' ') = 0))"
         " AND b.helper = '' AND (e.op IS NULL OR"
         "  (e.contact IS NULL AND e.box IS NOT NULL AND (?4 <> 0 OR o.acked = 0)))"
         " LIMIT ?5) AS recent",
-        "siiiiss", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
+        "siiiisss", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
         (int64_t)facts->limits.per_kiosk_10_min, a->body.lead,
-        is_by_phone(a) ? a->body.session : "");
+        facts_is_by_phone(a) ? a->body.session : "", meals.data);
+    buf_fini(&meals);
+    return recent;
 }
 
 /* By the rule itself: what is offered to somebody must be there when they take it. */
@@ -57,8 +59,8 @@ static bool has_room(struct application *a, const struct bookable *bookable, con
     if (!booking_gather(a, id, contact_of(a), &facts)) {
         return false;
     }
-    if (is_by_phone(a)) {
-        by_phone_gather(a->store, bookable, id, &facts);
+    if (facts_is_by_phone(a)) {
+        by_phone_gather(a->store, bookable, id, "", &facts);
     }
     return booking_judge(&facts, a->body.seats, a->judged_at).code == VERDICT_ACCEPTED;
 }
@@ -81,19 +83,6 @@ static void find_next(struct application *a, const struct session_plan *full)
     }
 }
 
-/* Somebody of the staff in force stands beside the visitor; the kiosk has seen the badge. */
-static bool is_helped(struct application *a)
-{
-    const struct staff *helper =
-        a->body.helper[0] != '\0'
-            ? catalogue_find_staff(store_catalogue_locked(a->store), a->body.helper)
-            : NULL;
-    struct member member;
-    return helper != NULL ? !helper->is_retired
-                          : a->body.helper[0] != '\0' &&
-                                member_find(a->store, a->body.helper, &member) && member.is_active;
-}
-
 /* Who came without a booking is let in by the same op that gives them a place. */
 static bool is_let_in(const struct application *a)
 {
@@ -104,7 +93,8 @@ static bool is_only_counted(struct application *a)
 {
     struct session_plan plan;
     return attendance_is_in_op(a) && is_let_in(a) && is_hub(a->store) && a->body.seats == 1 &&
-           a->body.slots <= 1 && is_helped(a) && session_lookup(a->store, a->body.session, &plan) &&
+           a->body.slots <= 1 && facts_is_by_staff(a) &&
+           session_lookup(a->store, a->body.session, &plan) &&
            attendance_needs_no_place(&plan, a->judged_at);
 }
 
@@ -116,7 +106,7 @@ static void book_judge(struct application *a)
     }
     slots_aim(a);
     struct booking_facts facts = {.has_clock = a->has_clock,
-                                  .by_staff = a->context->by_staff || is_helped(a),
+                                  .by_staff = facts_is_by_staff(a),
                                   .is_there = is_let_in(a),
                                   .is_sharer = facts_is_sharer(a),
                                   .limits = store_catalogue_locked(a->store)->limits};
@@ -140,14 +130,14 @@ static void book_judge(struct application *a)
         a->has_session = facts_gather_pool(a, a->body.session, &session, pool, &facts);
         facts_gather_contact(a, contact_of(a), a->body.session,
                              &facts); /* before what it decides about */
-        facts.kiosk_recent = recent_of_kiosk(a, &facts);
+        facts.kiosk_recent = recent_of_kiosk(a, &session.series->bookable, &facts);
         slots_gather(a, &session, &facts);
         if (facts.is_there && is_hub(a->store)) {
             turn_at = extent_fit_walk_in(a->store, a->body.session, &session.series->bookable,
                                          a->body.seats, a->judged_at, &facts);
         }
-        if (is_by_phone(a)) {
-            by_phone_gather(a->store, &session.series->bookable, a->body.session, &facts);
+        if (facts_is_by_phone(a)) {
+            by_phone_gather(a->store, &session.series->bookable, a->body.session, "", &facts);
         }
     }
     a->verdict = booking_judge(&facts, a->body.seats, a->judged_at);
@@ -354,7 +344,8 @@ static bool put_booking(struct store *store, const struct hub_keys *keys, const 
         " is_offered, answer_by, CASE WHEN " BOOKING_HAS_PLACE " THEN turn_s ELSE -1 END,"
         " guests, purpose, came, came_which,"
         " (SELECT CAST(o.data ->> 'turn_at' AS INTEGER) FROM op o WHERE o.n = b.op AND EXISTS"
-        "  (SELECT 1 FROM ticket_event e WHERE e.ticket = ?1 AND e.kind IN('moved', 'rebook')))"
+        "  (SELECT 1 FROM ticket_event e WHERE e.ticket = ?1 AND e.kind IN('moved', 'rebook'))),"
+        " EXISTS (SELECT 1 FROM envelope e WHERE e.op = b.op AND e.contact IS NOT NULL)"
         " FROM booking b WHERE ticket = ?1",
         "s", ticket);
     if (!query_next(query)) {
@@ -385,6 +376,9 @@ static bool put_booking(struct store *store, const struct hub_keys *keys, const 
     if (query_int(query, 13) != 0) {
         put_int(out, "came", query_int(query, 13));
         put_int(out, "which", query_int(query, 14));
+    }
+    if (query_int(query, 16) != 0 && is_hub(store)) {
+        put_int(out, "has_phone", 1);
     }
     const struct series *series =
         catalogue_find_series(store_catalogue_locked(store), query_text(query, 0));

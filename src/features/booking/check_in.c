@@ -29,13 +29,14 @@ static const struct series *find_series(struct store *store, const char *session
                                            : NULL;
 }
 
-/* Whether the kiosk would have checked this booking in, had it known the booking. */
+/* Whether the scan says that the holder has come. Children are signed in by a mere scan only where
+ * the slip tells parents so. */
 static bool is_expected_there(struct application *a, const struct booking_row *row)
 {
     struct arena arena = {0};
     char station[KIOSK_ID_SIZE];
     const struct series *series = find_series(a->store, row->session, &arena);
-    bool is_expected = series != NULL && series->bookable.has_check_in &&
+    bool is_expected = series != NULL && (series->bookable.has_check_in || !series->is_collected) &&
                        station_of_op(a, station) && catalogue_is_for(series->station, station);
     arena_fini(&arena);
     return is_expected;

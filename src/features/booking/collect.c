@@ -10,6 +10,13 @@
 
 #define LEAD "(SELECT lead FROM ticket WHERE number = ?1 LIMIT 1)"
 
+/* The column `is_child` of the table `named` is 0 for an adult, 1 for a child, and 2 for a child
+ * whose name was replaced. */
+#define COUNTS "is_child < 2"
+
+/* A phone's booking and the collector that its form names are stored in one transaction. */
+enum { WITH_BOOKING_S = 10 };
+
 /* ---- naming ---- */
 
 static bool is_who(const char *who)
@@ -50,26 +57,59 @@ static bool is_by_holder(struct application *a)
                   "sb", a->body.ticket, a->envelope->contact, (size_t)HASH_SIZE) != 0;
 }
 
-/* It never waits for its ticket: the phone number could not be compared later. */
+/* The op never waits for its ticket: the phone number could not be compared later. */
+enum reason collect_check_holder(struct application *a)
+{
+    return last_end(a) <= a->judged_at ? REASON_NOT_ALLOWED_NOW
+           : !is_by_holder(a)          ? REASON_OTHER_PHONE
+                                       : REASON_NONE;
+}
+
+/* A forwarded screenshot and a known phone number must not be enough to collect a child. */
+static bool is_too_late_by_phone(struct application *a, const char *who)
+{
+    return facts_is_by_phone(a) && !str_equal(who, NAMED_CHILD) &&
+           db_int(a->store->db, 0,
+                  "SELECT max(b.created_at) FROM booking b WHERE b.op IN " SLIP_OPS_SQL, "s",
+                  a->body.ticket) < a->judged_at - WITH_BOOKING_S;
+}
+
 static void entrust_judge(struct application *a)
 {
     const char *who = row_text(a->body.json, "who");
-    int64_t named = db_int(a->store->db, 0, "SELECT count(*) FROM named WHERE lead = " LEAD, "s",
-                           a->body.ticket);
+    int64_t named =
+        db_int(a->store->db, 0, "SELECT count(*) FROM named WHERE " COUNTS " AND lead = " LEAD, "s",
+               a->body.ticket);
+    enum reason objection = is_hub(a->store) ? collect_check_holder(a) : REASON_NONE;
     if (!is_who(who)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
     } else if (!is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
-    } else if (last_end(a) <= a->judged_at) {
-        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
-    } else if (!is_by_holder(a)) {
-        verdict_set(a, VERDICT_REFUSED, REASON_OTHER_PHONE);
+    } else if (is_too_late_by_phone(a, who)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    } else if (objection != REASON_NONE) {
+        verdict_set(a, VERDICT_REFUSED, objection);
     } else if (named >= NAMED_MAX && !str_equal(who, NAMED_NOBODY)) {
         verdict_set(a, VERDICT_REFUSED, REASON_TOO_MANY_NAMES);
         a->verdict.limit = NAMED_MAX;
     } else {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     }
+}
+
+/* The next names will get the bits of those that go (party.h). */
+static void forget_who_came(struct application *a)
+{
+    db_run(a->store->db,
+           "UPDATE booking SET came_which = 0 WHERE came_which >= ?2 AND op IN " SLIP_OPS_SQL, "si",
+           a->body.ticket, INT64_C(1) << PARTY_BOOKED_MAX);
+}
+
+void collect_replace_children(struct application *a)
+{
+    forget_who_came(a);
+    db_run(a->store->db, "UPDATE named SET is_child = 2 WHERE is_child = 1 AND lead = " LEAD, "s",
+           a->body.ticket);
 }
 
 static void entrust_effect(struct application *a)
@@ -79,10 +119,7 @@ static void entrust_effect(struct application *a)
         return;
     }
     if (str_equal(who, NAMED_NOBODY)) {
-        /* The next names will get the bits of these. */
-        db_run(a->store->db,
-               "UPDATE booking SET came_which = 0 WHERE came_which >= ?2 AND op IN " SLIP_OPS_SQL,
-               "si", a->body.ticket, INT64_C(1) << PARTY_BOOKED_MAX);
+        forget_who_came(a);
         db_run(a->store->db, "DELETE FROM named WHERE lead = " LEAD, "s", a->body.ticket);
         return;
     }
@@ -102,15 +139,16 @@ void collect_follow_dates(struct application *a, const char *ticket)
         "si", ticket, a->judged_at);
 }
 
-size_t collect_named(struct store *store, const char *ticket, struct arena *arena,
-                     struct named_row out[NAMED_MAX])
+static size_t list_named(struct store *store, const char *ticket, bool are_replaced,
+                         struct arena *arena, struct named_row out[NAMED_MAX])
 {
     size_t n = 0, len = 0;
     struct query *query =
         db_query(store->db,
                  "SELECT o.id, m.is_child, e.box FROM named m JOIN op o ON o.n = m.op"
-                 " LEFT JOIN envelope e ON e.op = m.op WHERE m.lead = " LEAD " ORDER BY m.op",
-                 "s", ticket);
+                 " LEFT JOIN envelope e ON e.op = m.op WHERE m.lead = " LEAD
+                 " AND m.is_child / 2 = ?2 ORDER BY m.op",
+                 "si", ticket, (int64_t)are_replaced);
     for (; n < NAMED_MAX && query_next(query); n++) {
         const void *bytes = query_blob(query, 0, &len);
         out[n] = (struct named_row){.is_child = query_int(query, 1) != 0};
@@ -124,15 +162,37 @@ size_t collect_named(struct store *store, const char *ticket, struct arena *aren
     return n;
 }
 
+size_t collect_named(struct store *store, const char *ticket, struct arena *arena,
+                     struct named_row out[NAMED_MAX])
+{
+    return list_named(store, ticket, false, arena, out);
+}
+
+size_t collect_list_replaced(struct store *store, const char *ticket, struct arena *arena,
+                             struct named_row out[NAMED_MAX])
+{
+    return list_named(store, ticket, true, arena, out);
+}
+
+/* The booking has a name for each place that it was made for, until the holder gives them anew. */
 void collect_put_named(struct store *store, const char *ticket, struct buf *out)
 {
     struct query *query = db_query(
         store->db,
-        "SELECT sum(CAST(is_child = 0 AS INTEGER)), sum(is_child) FROM named WHERE lead = " LEAD,
+        "SELECT sum(CAST(is_child = 0 AS INTEGER)), sum(CAST(is_child = 1 AS INTEGER)),"
+        " (SELECT b.seats - coalesce((SELECT CAST(r.body ->> 'names' AS INTEGER) FROM typed_text x"
+        "   JOIN op r ON r.n = x.op WHERE x.record IN " SLIP_OPS_SQL " AND r.kind = 'rename'"
+        "   AND r.code = 'accepted' AND r.body ->> 'who' = 'children' ORDER BY r.n DESC LIMIT 1),"
+        "  CAST(o.body ->> 'seats' AS INTEGER))"
+        "  FROM booking b JOIN op o ON o.n = b.op WHERE b.ticket = ?1)"
+        " FROM named WHERE lead = " LEAD,
         "s", ticket);
     if (query_next(query)) {
         put_int(out, "adults", query_int(query, 0));
         put_int(out, "children", query_int(query, 1));
+        if (query_int(query, 2) > query_int(query, 1)) {
+            put_int(out, "unnamed", query_int(query, 2) - query_int(query, 1));
+        }
         query_end(query);
     }
 }

@@ -27,6 +27,14 @@ struct named_row {
 /* Hub: who is named on this ticket's slip, in order; returns how many. */
 size_t collect_named(struct store *store, const char *ticket, struct arena *arena,
                      struct named_row out[NAMED_MAX]);
+/* Hub: the same for the children whose names the holder has corrected since. */
+size_t collect_list_replaced(struct store *store, const char *ticket, struct arena *arena,
+                             struct named_row out[NAMED_MAX]);
+struct application;
+/* Hub: why the op may not name anybody on its ticket's slip, or REASON_NONE. */
+enum reason collect_check_holder(struct application *application);
+/* Hub: the op gives all children's names anew, so those that were added before no longer count. */
+void collect_replace_children(struct application *application);
 /* Hub: the contact key of the booking's phone number. False: it has none. */
 bool collect_find_contact(struct store *store, const char *ticket, unsigned char out[HASH_SIZE]);
 /* Whether they were signed out, if only at this terminal. */

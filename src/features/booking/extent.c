@@ -262,6 +262,20 @@ instant extent_fit_walk_in(struct store *store, const char *session,
     return fits_only_now ? facts->starts_at + (instant)current * turns.turn_s : 0;
 }
 
+/* Returns the turn that the visitor chose when she booked, or else the next free one after it. */
+static int32_t find_chosen(const struct application *a, const struct session_plan *plan,
+                           const struct turns *turns, int32_t seats)
+{
+    instant chosen_at = row_int(a->body.json, "turn_at");
+    if (chosen_at < plan->starts_at || chosen_at >= plan->ends_at) {
+        return TURN_NONE;
+    }
+    instant from = chosen_at > a->judged_at ? chosen_at : a->judged_at;
+    return from < plan->ends_at
+               ? turns_choose(turns, seats, TURN_NONE, (int32_t)(from - plan->starts_at))
+               : TURN_NONE;
+}
+
 /* A party that does not fit has no turn, and the verdict records that. Promotions record no turns,
  * so a rebuild tells by this mark whether the hub of that day followed the same rule. */
 static int32_t turn_find(struct application *a, const char *ticket, const struct booking_row *row,
@@ -272,7 +286,10 @@ static int32_t turn_find(struct application *a, const char *ticket, const struct
     int32_t earliest_s = late_s > 0 && late_s < DAY_S ? (int32_t)late_s : 0;
     turns_begin(&turns, &plan->series->bookable, (int32_t)(plan->ends_at - plan->starts_at));
     read_turns(a->store, ticket, row->session, &turns);
-    int32_t turn_s = turns_choose(&turns, row->seats, row->turn_s, earliest_s);
+    bool is_new = a->kind == OP_BOOK && str_equal(ticket, a->body.ticket);
+    int32_t turn_s =
+        turns_choose(&turns, row->seats,
+                     is_new ? find_chosen(a, plan, &turns, row->seats) : row->turn_s, earliest_s);
     if (turn_s != TURN_NONE) {
         return turn_s;
     }

@@ -37,30 +37,67 @@ bool booking_read(struct application *a, const char *ticket, struct booking_row 
     return true;
 }
 
+bool facts_is_by_staff(struct application *a)
+{
+    if (a->context != NULL && a->context->by_staff) {
+        return true;
+    }
+    if (a->body.helper[0] == '\0') {
+        return false;
+    }
+    const struct staff *helper =
+        catalogue_find_staff(store_catalogue_locked(a->store), a->body.helper);
+    struct member member;
+    return helper != NULL ? !helper->is_retired
+                          : member_find(a->store, a->body.helper, &member) && member.is_active;
+}
+
+bool facts_is_by_phone(const struct application *a)
+{
+    return is_hub(a->store) && str_equal(row_text(a->body.json, "via"), "phone");
+}
+
+void facts_list_meals(struct store *store, struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    buf_puts(out, " ");
+    for (size_t i = 0; i < catalogue->series_len; i++) {
+        if (catalogue->series[i].bookable.has_meals) {
+            buf_printf(out, "%s ", catalogue->series[i].id);
+        }
+    }
+}
+
+/* The op's own slip is not counted, nor are other meals of the event that it orders from. */
 void facts_gather_contact(struct application *a, const unsigned char *contact, const char *session,
                           struct booking_facts *facts)
 {
-    if (contact == NULL) {
+    struct buf meals = {0};
+    struct session_ref ref;
+    if (contact == NULL || !session_id_parse(session, &ref)) {
         return;
     }
+    facts_list_meals(a->store, &meals);
     struct query *query =
         db_query(a->store->db,
                  "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5"
-                 " AND t.lead IS DISTINCT FROM"
-                 "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
+                 " AND t.lead IS DISTINCT FROM (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1)"
+                 " THEN CASE WHEN instr(?7, ' ' || b.programme || ' ') = 0 THEN t.lead"
+                 "  WHEN b.programme <> ?8 THEN b.programme END END),"
                  " count(CASE WHEN b.session = ?2 AND (b.is_sharer = 0 OR ?6 <> 0) THEN 1 END)"
                  " FROM envelope e"
                  " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
                  " WHERE e.contact = ?1 AND b.ends_at > ?3"
                  " AND " BOOKING_IS_OPEN " AND b.ticket <> ?4",
-                 "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket,
-                 a->body.lead, (int64_t)facts->is_sharer);
+                 "bsississ", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket,
+                 a->body.lead, (int64_t)facts->is_sharer, meals.data, ref.bookable);
     facts->has_contact = true;
     if (query_next(query)) {
         facts->contact_open = (int32_t)query_int(query, 0);
         facts->contact_in_session = (int32_t)query_int(query, 1);
         query_end(query);
     }
+    buf_fini(&meals);
 }
 
 bool facts_gather_pool(struct application *a, const char *id, const struct session_plan *session,

@@ -39,6 +39,12 @@ bool facts_gather_pool(struct application *application, const char *id,
  * says so (`slip`), or that ticket is over or was refused. Puts that date's into the op's body
  * (hub). */
 void facts_aim_at_date(struct application *application);
+/* Whether staff make the op, or stand beside the visitor. */
+bool facts_is_by_staff(struct application *application);
+/* Hub: whether the op comes from a resident's phone. */
+bool facts_is_by_phone(const struct application *application);
+/* Appends the ids of the events that serve meals, each between spaces. */
+void facts_list_meals(struct store *store, struct buf *out);
 /* As the op says, or the booking that it is about. */
 bool facts_is_sharer(struct application *application);
 /* booking_gather with the contact of who holds the op's ticket (rebook.c). */
@@ -104,7 +110,8 @@ void extent_take(struct application *application, const char *ticket,
 void extent_give_up(struct application *application, const char *ticket,
                     const struct booking_row *row);
 
-/* collect.c: appends how many are named on its slip, as members of a ticket. */
+/* collect.c: appends how many are named on its slip and how many children are not, as members of a
+ * ticket. */
 void collect_put_named(struct store *store, const char *ticket, struct buf *out);
 /* A date on its slip is another one now: the names are kept until after the last. */
 void collect_follow_dates(struct application *application, const char *ticket);

@@ -1,7 +1,8 @@
 /* 改时间, 改人数: a booking keeps its ticket and has another date of its series or of an
- * alternative, or another number of people. What is given back and what is taken instead is one
- * transaction on the hub's pool, also where the place was promised from a kiosk's. A room's booking
- * can also get other hours: the op then has `ends_at`, which only the staff web page sends. */
+ * alternative, another turn (`turn_at`), or another number of people. What is given back and what
+ * is taken instead is one transaction on the hub's pool, also where the place was promised from a
+ * kiosk's. A room's booking can also get other hours: the op then has `ends_at`, which only the
+ * staff web page sends. */
 #include "core/domain/rebook.h"
 
 #include <stdio.h>
@@ -12,7 +13,9 @@
 #include "core/domain/booking_sql.h"
 #include "core/i18n/text.h"
 #include "features/booking/advice.h"
+#include "features/booking/by_phone.h"
 #include "features/booking/collect.h"
+#include "features/booking/free_turns.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
 
@@ -69,7 +72,12 @@ static struct verdict decide(struct application *a, const struct booking_row *ro
         slots_gather_instead(a, row, until, &facts.to);
     }
     facts.to.owns_pool = is_hub(a->store);
-    facts.to.limits = store_catalogue_locked(a->store)->limits;
+    facts.to.by_staff = facts_is_by_staff(a);
+    struct session_plan plan;
+    if (facts_is_by_phone(a) && session_lookup(a->store, a->body.session, &plan)) {
+        by_phone_gather(a->store, &plan.series->bookable, a->body.session, a->body.ticket,
+                        &facts.to);
+    }
     /* Only the hub knows which slots a booking holds by now. */
     if (until != 0 ? until <= a->judged_at || a->body.seats != row->seats
                    : row->has_slots && is_hub(a->store)) {
@@ -96,6 +104,33 @@ bool advice_may_have_hours(struct store *store, const char *ticket, const char *
     return decide(&asked, &row, until).code == VERDICT_ACCEPTED;
 }
 
+/* Hub: she keeps all that she has unless she gets the very turn that she has chosen. */
+static void decide_turn(struct application *a, const struct booking_row *row, instant chosen_at)
+{
+    struct session_plan plan;
+    struct taken_turns taken;
+    bool stays = str_equal(row->session, a->body.session);
+    if (!session_lookup(a->store, a->body.session, &plan) ||
+        (stays && row->facts.state != BOOKING_BOOKED)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+        return;
+    }
+    struct turn_seeker seeker = {
+        .bookable = &plan.series->bookable,
+        .starts_at = plan.starts_at,
+        .ends_at = plan.ends_at,
+        .seats = a->body.seats,
+        .own_at = stays && row->turn_s != TURN_NONE ? plan.starts_at + row->turn_s : 0,
+        .own_seats = row->seats,
+        .now = a->context->arrived_at};
+    taken_turns_read(a->store, a->body.session, &taken);
+    if (free_turns_include(&taken, &seeker, chosen_at)) {
+        a->verdict.turn_at = chosen_at;
+    } else {
+        verdict_set(a, VERDICT_REFUSED, REASON_TURN_GONE);
+    }
+}
+
 static void judge(struct application *a)
 {
     struct booking_row row;
@@ -104,18 +139,22 @@ static void judge(struct application *a)
         return;
     }
     booking_settle(a, decide(a, &row, row_int(a->body.json, "ends_at")));
+    if (a->verdict.code == VERDICT_ACCEPTED && row_int(a->body.json, "turn_at") != 0) {
+        decide_turn(a, &row, row_int(a->body.json, "turn_at"));
+    }
     if (a->verdict.code == VERDICT_ACCEPTED) {
         str_copy(a->verdict.pool, sizeof a->verdict.pool, "hub"); /* see last_word.c */
     }
 }
 
-/* What became of it for its holder: the time it had, or, if that stayed, for how many it was. */
+/* What became of it for its holder: the time it had, or, if that stayed, for how many it was.
+ * Another turn alone has no note. */
 static void tell(struct application *a, const struct booking_row *was, bool is_moved)
 {
-    char note[MINUTE_TEXT_SIZE];
+    char note[MINUTE_TEXT_SIZE] = "";
     if (is_moved) {
         minute_write(was->facts.starts_at, note);
-    } else {
+    } else if (was->seats != a->body.seats || row_int(a->body.json, "turn_at") == 0) {
         (void)snprintf(note, sizeof note, "%d", (int)was->seats);
     }
     ticket_event_add(a, a->body.ticket, EVENT, note);
@@ -240,7 +279,9 @@ static void change_to(struct application *a, const struct booking_row *was,
     bool is_moved = is_moved_by(a, was, until);
     bool is_resized = !is_moved && until != 0 && until != was->facts.ends_at;
     bool is_called_off = change_has_called_off(a, ticket);
-    if (!is_moved && !is_resized && was->seats == a->body.seats) {
+    instant turn_at = row_int(a->body.json, "turn_at");
+    bool keeps_turn = turn_at == 0 || turn_at == was->facts.starts_at + was->turn_s;
+    if (!is_moved && !is_resized && was->seats == a->body.seats && keeps_turn) {
         return;
     }
     enum booking_state state = state_after(was, is_moved, is_taken_away(a, was));

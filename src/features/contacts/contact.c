@@ -16,7 +16,9 @@
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
 #include "core/store/records/counted_changes.h"
+#include "features/booking/collect.h"
 #include "features/contacts/amendment.h"
+#include "features/contacts/rename.h"
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
 #include "features/riders/card_fill.h"
@@ -35,6 +37,11 @@ bool contact_needs_name(const struct contact_policy *policy, bool is_through_ano
 {
     return policy->name == NAME_FULL ||
            (policy->name == NAME_SURNAME && (is_through_another || policy->phone == PHONE_NONE));
+}
+
+bool contact_is_taken(const struct series *series)
+{
+    return series->contact.phone != PHONE_NONE || series->contact.name != NAME_NONE;
 }
 
 bool contact_is_required(struct store *store, const char *session)
@@ -146,6 +153,14 @@ static void apply(struct application *a)
     }
 }
 
+static void apply_names(struct application *a)
+{
+    apply(a);
+    if (is_hub(a->store) && str_equal(row_text(a->body.json, "who"), RENAME_CHILDREN)) {
+        collect_replace_children(a);
+    }
+}
+
 /* ---- writing it into the tickets ---- */
 
 /* The names of collectors and earlier corrections are found by the ticket's contact key too. The
@@ -158,7 +173,7 @@ static void replace_key(struct store *store, int64_t record, int64_t correction,
            "  JOIN envelope e ON e.contact = own.contact JOIN op o ON o.n = e.op"
            "  JOIN ticket t ON t.number = o.ticket WHERE own.op = ?1"
            "  AND t.lead = (SELECT lead FROM ticket WHERE op = ?1)"
-           "  AND o.kind IN('entrust', 'contact')"
+           "  AND o.kind IN('entrust', 'contact', 'rename')"
            "  AND o.judged_at <= (SELECT judged_at FROM op WHERE n = ?2))",
            "iii", record, correction, keyed);
 }
@@ -351,6 +366,29 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
     return keyed;
 }
 
+static bool is_still_arriving(struct store *store)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope'", "") != 0;
+}
+
+/* The holder corrects only this slip, and never her card. It returns as `amend` does. */
+static bool amend_names(struct store *store, const struct hub_keys *keys, int64_t record,
+                        int64_t correction, const json_t *body)
+{
+    json_t *person = envelope_open(store, keys, record, NULL);
+    json_t *given = envelope_open(store, keys, correction, NULL);
+    bool is_whole = json_is_object(person) && given != NULL;
+    if (is_whole) {
+        rename_merge(store, keys, body, given, person);
+        store_person(store, record, correction, person);
+        search_block_drop_texts(store, record);
+        erasure_plan_to_empty_log(store);
+    }
+    json_decref(person);
+    json_decref(given);
+    return is_whole || !is_still_arriving(store);
+}
+
 /* Returns false if the ticket's envelope has not arrived whole yet. */
 static bool amend(struct store *store, const struct hub_keys *keys, int64_t record,
                   int64_t correction, const json_t *body)
@@ -388,8 +426,7 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         search_block_drop_texts(store, record);
         erasure_plan_to_empty_log(store);
     }
-    bool is_arriving = person == NULL && len >= 0 &&
-                       db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope'", "") != 0;
+    bool is_arriving = person == NULL && len >= 0 && is_still_arriving(store);
     json_decref(person);
     json_decref(changes);
     if (card[0] != '\0' && card_find_op(store, card) == 0) {
@@ -405,13 +442,16 @@ static bool amend_slip(struct store *store, const struct hub_keys *keys, const c
     bool is_done = true;
     struct query *query = db_query(
         store->db,
-        "SELECT t.op, o.n, o.body FROM ticket t, typed_text x, op o WHERE t.op IN " SLIP_OPS_SQL
-        " AND x.record IN " SLIP_OPS_SQL " AND o.n = x.op AND o.kind = 'contact'"
+        "SELECT t.op, o.n, o.body, o.kind FROM ticket t, typed_text x, op o WHERE t.op IN " SLIP_OPS_SQL
+        " AND x.record IN " SLIP_OPS_SQL " AND o.n = x.op AND o.kind IN('contact', 'rename')"
         " AND o.code = 'accepted' AND o.judged_at >= ?2 ORDER BY o.judged_at, o.n, t.op",
         "si", ticket, since);
     while (query_next(query)) {
         json_t *body = json_loads(query_text(query, 2), 0, NULL);
-        is_done = amend(store, keys, query_int(query, 0), query_int(query, 1), body) && is_done;
+        bool is_by_holder = str_equal(query_text(query, 3), op_kind_word(OP_RENAME));
+        is_done = (is_by_holder ? amend_names : amend)(store, keys, query_int(query, 0),
+                                                       query_int(query, 1), body) &&
+                  is_done;
         json_decref(body);
     }
     return is_done;
@@ -423,10 +463,11 @@ void contact_catch_up(struct store *store, const struct hub_keys *keys)
     if (due == 0) {
         return;
     }
-    struct query *query = db_query(store->db,
-                                   "SELECT n, ticket, judged_at FROM op WHERE n >= ?1"
-                                   " AND kind = 'contact' AND code = 'accepted' ORDER BY n",
-                                   "i", due);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT n, ticket, judged_at FROM op WHERE n >= ?1"
+                 " AND kind IN('contact', 'rename') AND code = 'accepted' ORDER BY n",
+                 "i", due);
     while (query_next(query)) {
         if (!amend_slip(store, keys, query_text(query, 1), query_int(query, 2)) && still_due == 0) {
             still_due = query_int(query, 0);
@@ -464,8 +505,11 @@ static bool is_closed(struct store *store, const char *ticket, instant before)
                   "si", ticket, before) != 0;
 }
 
-static const struct op_row ops[] = {{OP_CONTACT, BY_STAFF, "ticket by", decide, apply}, {0}};
-static const struct typed_row typed[] = {{.kind = OP_CONTACT, .members = ""}, {0}};
+static const struct op_row ops[] = {{OP_CONTACT, BY_STAFF, "ticket by", decide, apply},
+                                    {OP_RENAME, BY_KIOSK, "ticket who", rename_decide, apply_names},
+                                    {0}};
+static const struct typed_row typed[] = {
+    {.kind = OP_CONTACT, .members = ""}, {.kind = OP_RENAME, .members = ""}, {0}};
 static const struct replica_row rows[] = {
     {"corrected", PHASE_LAST, NULL, note_correction, NULL, is_closed, forget_corrections},
     {"amended", PHASE_LAST, amendment_put_row, amendment_merge_row, NULL, is_closed, NULL},

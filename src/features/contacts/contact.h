@@ -21,6 +21,8 @@ bool contact_needs_name(const struct contact_policy *policy, bool is_through_ano
 /* Whether the ticket is a walk-in's that still lacks details which its event requires. A kiosk
  * knows only of its own walk-ins. */
 bool contact_is_missing(struct store *store, const char *ticket);
+/* Whether the event takes a name or a phone number at all. */
+bool contact_is_taken(const struct series *series);
 /* Whether a walk-in's booking of this session will lack them. */
 bool contact_is_required(struct store *store, const char *session);
 /* Whether the member may read the booking, request or loan, and so correct it. */

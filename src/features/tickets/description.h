@@ -16,6 +16,8 @@ enum ticket_audience {
     READER_STAFF,  /* more facts, which staff.h puts among staff's own lines */
 };
 
+enum way_in { WAY_KIOSK, WAY_PHONE, WAY_DESK };
+
 struct ticket_reading {
     struct ticket_view view;
     const struct catalogue *catalogue;
@@ -29,6 +31,13 @@ struct ticket_reading {
 
     enum ticket_audience audience;
     bool may_move;
+    /* Only ticket_offers reads these. */
+    enum way_in way;
+    bool is_by_staff; /* Staff act for the holder, as they always do at the desk. */
+    bool has_room;    /* A holder who was marked as absent, or who waits, may still get a place. */
+    const struct slip_date *dates; /* of the slip, as far as they are known */
+    size_t dates_n;
+
     /* It is read on paper or a phone, which others may see later. The description then never says
      * "today", and has no confidential reply. */
     bool is_kept;
@@ -101,6 +110,27 @@ struct ticket_move {
     bool is_main;  /* Of adding words: staff have replied, and she has not answered. */
 };
 struct ticket_move ticket_describe_move(const struct ticket_reading *reading, enum op_kind kind);
+
+/* All that can be done with a booking. */
+enum holder_move {
+    HOLDER_CANCEL,
+    HOLDER_ACCEPT, /* a place from the waiting list */
+    HOLDER_CHANGE_DATE,
+    HOLDER_CHANGE_TURN,
+    HOLDER_CHANGE_HOURS, /* of a room, or their length */
+    HOLDER_CHANGE_PARTY,
+    HOLDER_RENAME, /* the name of the person who booked */
+    HOLDER_RENAME_CHILDREN,
+    HOLDER_NAME_CHILD, /* for a place that has no name yet */
+    HOLDER_NAME_COLLECTORS,
+    HOLDER_ARRIVE,
+    HOLDER_MOVE_COUNT,
+};
+/* Whether the reading's way in offers the move now. Kiosk, phone and desk all ask this. It needs no
+ * arena, and does not know whether places are free or whether a kiosk can reach its hub. */
+bool ticket_offers(const struct ticket_reading *reading, enum holder_move move);
+/* How many children's names the holder gives: one for each place on the slip's largest date. */
+int32_t ticket_count_children(const struct ticket_reading *reading);
 /* The terms to which the holder agrees before she adds words to a request without a consent. */
 struct consent_words ticket_word_consent(const struct ticket_reading *reading);
 /* Whether the reader may learn which programme the ticket is for. */

@@ -1,30 +1,269 @@
 /* The moves that a ticket's holder is offered, and their words. */
 #include "base/str.h"
+#include "core/content/catalogue/alternatives.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
+#include "core/domain/turn.h"
 #include "features/requests/additions.h"
 #include "features/tickets/description.h"
+
+/* ---- bookings ---- */
+
+static enum booking_status status_of(const struct ticket_reading *reading)
+{
+    return booking_status_of(reading->view.state);
+}
+
+static struct booking_move_facts facts_of(const struct ticket_reading *reading, bool has_room)
+{
+    const struct ticket_view *view = &reading->view;
+    struct booking_move_facts facts =
+        booking_guest_facts(view->state, has_room, view->starts_at, view->ends_at);
+    facts.is_offered = view->is_offered;
+    facts.answer_by = view->answer_by;
+    return facts;
+}
+
+static bool is_for_children(const struct ticket_reading *reading)
+{
+    return reading->series != NULL && reading->series->is_collected;
+}
+
+static bool may_cancel(const struct ticket_reading *reading)
+{
+    struct booking_move_facts facts = facts_of(reading, false);
+    return booking_may_leave(facts.state, is_for_children(reading), facts.starts_at,
+                             reading->now) ||
+           booking_judge_cancel(&facts, reading->now).code == VERDICT_ACCEPTED;
+}
+
+static bool may_accept(const struct ticket_reading *reading)
+{
+    struct booking_move_facts facts = facts_of(reading, false);
+    return booking_judge_accept(&facts, reading->now).code == VERDICT_ACCEPTED;
+}
+
+static bool may_arrive(const struct ticket_reading *reading)
+{
+    struct booking_move_facts facts = facts_of(reading, reading->has_room);
+    return booking_judge_check_in(&facts, reading->now).code == VERDICT_ACCEPTED;
+}
+
+/* Returns the booking's programme as on its date, or NULL if the booking cannot be changed. */
+static const struct series *find_changeable(const struct ticket_reading *reading)
+{
+    const struct ticket_view *view = &reading->view;
+    const struct series *series = reading->catalogue != NULL
+                                      ? catalogue_find_bookable(reading->catalogue, view->programme)
+                                      : NULL;
+    struct booking_move_facts facts = facts_of(reading, false);
+    facts.state = status_of(reading) == BOOKING_STATUS_CALLED_OFF ? BOOKING_BOOKED : facts.state;
+    return series != NULL && booking_judge_cancel(&facts, reading->now).code == VERDICT_ACCEPTED
+               ? timetable_series_of(reading->catalogue, series, view->session)
+               : NULL;
+}
+
+/* The same for a change that keeps the length. Rooms are not booked on phones. */
+static const struct series *find_movable(const struct ticket_reading *reading)
+{
+    const struct series *series = find_changeable(reading);
+    bool is_fixed = series != NULL && series->is_room &&
+                    (reading->way == WAY_PHONE ||
+                     reading->view.ends_at - reading->view.starts_at > series->bookable.slot_s);
+    return is_fixed ? NULL : series;
+}
+
+static bool takes_bookings(const struct ticket_reading *reading, const struct bookable *bookable,
+                           instant starts_at)
+{
+    struct booking_facts facts = {.by_staff = reading->is_by_staff};
+    booking_facts_of_session(bookable, starts_at, starts_at, &facts);
+    return facts.opens_at <= reading->now && reading->now < booking_find_deadline(&facts);
+}
+
+static bool is_on_slip(const struct ticket_reading *reading, instant starts_at)
+{
+    for (size_t i = 0; i < reading->dates_n; i++) {
+        const struct slip_date *date = &reading->dates[i];
+        if (date->starts_at == starts_at && !str_equal(date->ticket, reading->view.ticket) &&
+            booking_is_current(booking_status_of(date->state))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_other_date(const struct ticket_reading *reading, const struct series *series)
+{
+    day_number today = day_of_instant(reading->now);
+    struct session_walk walk =
+        timetable_walk(reading->catalogue, series, today, today + series->bookable.opens_days);
+    while (timetable_next(&walk)) {
+        const struct session_plan *plan = &walk.plan;
+        char id[CONTENT_ID_SIZE];
+        session_id_make(series->id, walk.ref.day, walk.ref.start_s, id);
+        if (!plan->is_withdrawn && plan->series->bookable.capacity > 0 &&
+            !str_equal(id, reading->view.session) && !is_on_slip(reading, plan->starts_at) &&
+            takes_bookings(reading, &plan->series->bookable, plan->starts_at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool may_change_date(const struct ticket_reading *reading)
+{
+    const struct catalogue *catalogue = reading->catalogue;
+    const char *own = reading->view.programme;
+    if (find_movable(reading) == NULL) {
+        return false;
+    }
+    bool has_date = has_other_date(reading, catalogue_find_bookable(catalogue, own));
+    for (size_t i = 0; !has_date && i < catalogue->series_len; i++) {
+        has_date = alternatives_allow_move(catalogue, own, catalogue->series[i].id) &&
+                   has_other_date(reading, &catalogue->series[i]);
+    }
+    return has_date;
+}
+
+static bool may_change_turn(const struct ticket_reading *reading)
+{
+    const struct ticket_view *view = &reading->view;
+    const struct series *series = find_movable(reading);
+    struct turns turns;
+    if (series == NULL || !booking_has_place(status_of(reading))) {
+        return false;
+    }
+    turns_begin(&turns, &series->bookable, (int32_t)(view->ends_at - view->starts_at));
+    for (int32_t turn = 0; turn < turns.n; turn++) {
+        instant at = view->starts_at + (instant)turn * turns.turn_s;
+        if (at >= reading->now && at != view->turn_at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool may_change_hours(const struct ticket_reading *reading)
+{
+    const struct series *series = find_changeable(reading);
+    return series != NULL && series->is_room;
+}
+
+/* Fewer people are always possible, and more of them until the deadline. */
+static bool may_change_party(const struct ticket_reading *reading)
+{
+    const struct series *series = find_movable(reading);
+    if (series == NULL || status_of(reading) == BOOKING_STATUS_CALLED_OFF) {
+        return false;
+    }
+    return reading->view.seats > 1 ||
+           (series->bookable.party_max > 1 && series->bookable.capacity > 1 &&
+            takes_bookings(reading, &series->bookable, reading->view.starts_at));
+}
+
+/* Names count for all dates of the slip. */
+static bool is_ahead(const struct ticket_reading *reading)
+{
+    bool is = reading->view.ends_at > reading->now && booking_is_current(status_of(reading));
+    for (size_t i = 0; i < reading->dates_n; i++) {
+        const struct slip_date *date = &reading->dates[i];
+        is |= date->ends_at > reading->now && booking_is_current(booking_status_of(date->state));
+    }
+    return is;
+}
+
+int32_t ticket_count_children(const struct ticket_reading *reading)
+{
+    int32_t most = reading->view.seats;
+    for (size_t i = 0; i < reading->dates_n; i++) {
+        const struct slip_date *date = &reading->dates[i];
+        if (date->seats > most && booking_is_current(booking_status_of(date->state))) {
+            most = date->seats;
+        }
+    }
+    return most;
+}
+
+/* The holder proves herself with the booking's phone number. Staff correct a record at any time. */
+static bool may_correct(const struct ticket_reading *reading)
+{
+    return reading->way == WAY_DESK || (reading->view.has_phone && is_ahead(reading));
+}
+
+/* The person who booked for children collects them, and a phone replaces no collector. */
+static bool may_rename(const struct ticket_reading *reading)
+{
+    return reading->series != NULL && reading->series->contact.name != NAME_NONE &&
+           may_correct(reading) && !(reading->way == WAY_PHONE && is_for_children(reading));
+}
+
+static bool may_rename_children(const struct ticket_reading *reading)
+{
+    return is_for_children(reading) && may_correct(reading);
+}
+
+static bool may_name_child(const struct ticket_reading *reading)
+{
+    return may_rename_children(reading) && reading->view.unnamed > 0;
+}
+
+static bool may_name_collectors(const struct ticket_reading *reading)
+{
+    return is_for_children(reading) && is_ahead(reading);
+}
+
+enum { KIOSK = 1 << WAY_KIOSK, PHONE = 1 << WAY_PHONE, DESK = 1 << WAY_DESK };
+
+static const struct {
+    unsigned ways;
+    bool (*is_possible)(const struct ticket_reading *reading);
+} booking_moves[HOLDER_MOVE_COUNT] = {
+    [HOLDER_CANCEL] = {KIOSK | PHONE | DESK, may_cancel},
+    /* Staff note the holder's answer on their list of people to tell. */
+    [HOLDER_ACCEPT] = {KIOSK | PHONE, may_accept},
+    [HOLDER_CHANGE_DATE] = {KIOSK | PHONE | DESK, may_change_date},
+    [HOLDER_CHANGE_TURN] = {KIOSK | PHONE | DESK, may_change_turn},
+    /* Only the hub knows which slots a booking holds. */
+    [HOLDER_CHANGE_HOURS] = {DESK, may_change_hours},
+    [HOLDER_CHANGE_PARTY] = {KIOSK | PHONE | DESK, may_change_party},
+    [HOLDER_RENAME] = {KIOSK | PHONE | DESK, may_rename},
+    [HOLDER_RENAME_CHILDREN] = {KIOSK | PHONE | DESK, may_rename_children},
+    /* The desk asks for the name when it enlarges the party. */
+    [HOLDER_NAME_CHILD] = {KIOSK | PHONE, may_name_child},
+    /* It takes a visit in person, because a link can be forwarded and a caller can be anybody. */
+    [HOLDER_NAME_COLLECTORS] = {KIOSK, may_name_collectors},
+    /* A phone does not show that its holder has come. */
+    [HOLDER_ARRIVE] = {KIOSK | DESK, may_arrive},
+};
+
+bool ticket_offers(const struct ticket_reading *reading, enum holder_move move)
+{
+    return !reading->view.is_request && reading->may_move && !reading->is_pending &&
+           (booking_moves[move].ways & 1U << reading->way) != 0 &&
+           booking_moves[move].is_possible(reading);
+}
 
 static struct ticket_move describe_for_booking(const struct ticket_reading *reading,
                                                enum op_kind kind)
 {
-    const struct ticket_view *view = &reading->view;
-    struct booking_move_facts facts =
-        booking_guest_facts(view->state, false, view->starts_at, view->ends_at);
-    facts.is_offered = view->is_offered;
-    facts.answer_by = view->answer_by;
-    bool may_accept = booking_judge_accept(&facts, reading->now).code == VERDICT_ACCEPTED;
-    if (kind == OP_ACCEPT) {
-        return (struct ticket_move){may_accept, MSG_OFFER_YES, .done = MSG_OFFER_ACCEPTED};
-    }
-    bool is_collected = reading->series != NULL && reading->series->is_collected;
-    bool may_cancel = booking_may_leave(facts.state, is_collected, facts.starts_at, reading->now) ||
-                      booking_judge_cancel(&facts, reading->now).code == VERDICT_ACCEPTED;
     enum msg label = reading->has_dates ? MSG_DATES_LEAVE_THIS : MSG_TICKET_CANCEL;
-    return (struct ticket_move){may_cancel, may_accept ? MSG_OFFER_NO : label,
-                                reading->has_dates ? MSG_DATES_SURE_ONE : MSG_TICKET_SURE,
-                                reading->has_dates ? MSG_DATES_DO_LEAVE : MSG_TICKET_YES_CANCEL,
-                                .done = MSG_TICKET_CANCELLED};
+    switch (kind) {
+    case OP_ACCEPT:
+        return (struct ticket_move){ticket_offers(reading, HOLDER_ACCEPT), MSG_OFFER_YES,
+                                    .done = MSG_OFFER_ACCEPTED};
+    case OP_CANCEL:
+        return (struct ticket_move){ticket_offers(reading, HOLDER_CANCEL),
+                                    may_accept(reading) ? MSG_OFFER_NO : label,
+                                    reading->has_dates ? MSG_DATES_SURE_ONE : MSG_TICKET_SURE,
+                                    reading->has_dates ? MSG_DATES_DO_LEAVE : MSG_TICKET_YES_CANCEL,
+                                    .done = MSG_TICKET_CANCELLED};
+    default:
+        return (struct ticket_move){.done = MSG_COUNT};
+    }
 }
+
+/* ---- requests ---- */
 
 static struct ticket_move describe_for_request(const struct ticket_view *view, enum op_kind kind)
 {
@@ -90,13 +329,11 @@ struct consent_words ticket_word_consent(const struct ticket_reading *reading)
 
 struct ticket_move ticket_describe_move(const struct ticket_reading *reading, enum op_kind kind)
 {
-    struct ticket_move move = {.done = MSG_COUNT};
-    if (reading->view.is_request) {
-        move = kind == OP_ADD_WORDS ? describe_addition(reading)
-                                    : describe_for_request(&reading->view, kind);
-    } else if (kind == OP_CANCEL || kind == OP_ACCEPT) {
-        move = describe_for_booking(reading, kind);
+    if (!reading->view.is_request) {
+        return describe_for_booking(reading, kind);
     }
+    struct ticket_move move = kind == OP_ADD_WORDS ? describe_addition(reading)
+                                                   : describe_for_request(&reading->view, kind);
     /* While a move awaits the hub's answer, nobody knows which one may follow it. */
     move.is_offered &= reading->may_move && !reading->is_pending;
     return move;

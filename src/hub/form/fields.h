@@ -15,6 +15,8 @@ struct intake {
     struct phone_in call;
     struct html html;
     bool has_focus;       /* a field has been given the focus */
+    bool has_booked;      /* The hub has just said that this phone number has booked the session. */
+    bool is_waiting;      /* The form's one session has only a waiting list. */
     bool is_place_folded; /* The caller asks for the entrance, after the fold. */
 };
 
@@ -59,7 +61,20 @@ const char *intake_say_time(const struct html *html, instant from, instant until
  * session names its place and cost if they differ from those of `usual`. */
 void intake_put_sessions(struct intake *intake, const struct series *usual);
 /* Asks how many come, for how long and why, if the session is known already. */
-void intake_put_party(struct intake *intake);
+void intake_put_party(struct intake *intake, const char *session);
+/* Asks whether another person comes on the same phone number, once `has_booked` is set. */
+void intake_put_sharer(struct intake *intake);
+
+/* ---- turns.c ---- */
+
+/* Asks for the time within a session that has turns. `shown_if` is NULL if the form has no other
+ * session, and the earliest time is then chosen. */
+void intake_put_turns(struct intake *intake, const char *session, const char *shown_if);
+
+/* ---- dates.c ---- */
+
+/* Offers further dates of the event as ticks. `first` is the session that is booked, or NULL. */
+void intake_put_dates(struct intake *intake, const char *first);
 
 /* ---- questions.c ---- */
 

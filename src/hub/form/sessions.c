@@ -1,6 +1,8 @@
 /* The questions of a booking: which session, and for how many. */
 #include "base/str.h"
+#include "features/booking/free_turns.h"
 #include "hub/form/fields.h"
+#include "lib/db/rehearsal.h"
 #include "service/staff_api/session_offers.h"
 
 /* More sessions than this are offered in a list instead of as buttons. */
@@ -177,6 +179,15 @@ static void put_party(struct intake *intake, const struct choices *choices)
     if (series->is_collected) {
         put_children(intake, choices->party_max);
     }
+    if (series->is_collected && series->contact.phone != PHONE_NONE) {
+        intake_put_input(intake,
+                         (struct intake_field){
+                             .name = PHONE_IN_COLLECTOR,
+                             .label = html_say(html, MSG_NAMED_COLLECTOR),
+                             .hint = html_say(html, MSG_NAMED_COLLECTOR_HINT),
+                             .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
+                             .is_optional = true});
+    }
     html_write(html, "</div>");
     if (series->purposes_len > 0) {
         intake_begin_group(intake,
@@ -190,11 +201,46 @@ static void put_party(struct intake *intake, const struct choices *choices)
     }
 }
 
-void intake_put_party(struct intake *intake)
+/* The error belongs to no one session's times. */
+static void put_turn_error(struct intake *intake)
+{
+    html_write(&intake->html, "%s",
+               html_some(&intake->html, "<p class=\"error\">%s</p>",
+                         phone_in_find_error(&intake->call, PHONE_IN_TURN)));
+}
+
+void intake_put_party(struct intake *intake, const char *session)
 {
     struct choices choices = {0};
     add_choices(&choices, intake->call.series);
+    intake_put_dates(intake, session);
     put_party(intake, &choices);
+    if (!intake->is_waiting) {
+        intake_put_turns(intake, session, NULL);
+    }
+    put_turn_error(intake);
+}
+
+void intake_put_sharer(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct series *series = intake->call.series;
+    if (!intake->has_booked && intake_value(intake, PHONE_IN_SHARER)[0] == '\0') {
+        return;
+    }
+    html_write(html, "<div class=\"choices\">");
+    intake_put_choice(intake, PHONE_IN_SHARER, NULL, html_say(html, MSG_LIMIT_SHARER),
+                      html_say(html, MSG_LIMIT_SHARER_LINE));
+    html_write(html, "</div>");
+    /* A further child has a name of its own, and the same parent. */
+    if (series->contact.name != NAME_NONE && !series->is_collected) {
+        intake_put_input(intake, (struct intake_field){
+                                     .name = PHONE_IN_SHARER_NAME,
+                                     .label = html_say(html, MSG_LIMIT_SHARER_NAME),
+                                     .more = html_attributes(html, " required maxlength=\"%d\"",
+                                                             PHONE_IN_NAME_MOST),
+                                     .shown_if = PHONE_IN_SHARER "=1"});
+    }
 }
 
 /* Once an hour of a room is chosen, only the hours of its day are offered. Returns their number. */
@@ -229,5 +275,19 @@ void intake_put_sessions(struct intake *intake, const struct series *usual)
         html_write(html, "<p><a href=\"" COUNTER_ROOT "/rooms%s\">%s</a></p>", ENCODED(html->query),
                    html_say(html, MSG_ROOM_HOURS_OTHERS));
     }
+    intake_put_dates(intake, NULL);
     put_party(intake, &choices);
+    for (struct rehearsal r =
+             db_rehearse(store_db(html->store), usual->bookable.turn_s > 0 ? n : 0);
+         rehearsal_next(&r);) {
+        struct taken_turns taken;
+        taken_turns_read(html->store, all[r.i].id, &taken);
+    }
+    for (size_t i = 0; i < n && !usual->is_room; i++) {
+        if (all[i].offer.verdict.code == VERDICT_ACCEPTED) {
+            intake_put_turns(intake, all[i].id,
+                             arena_printf(html->arena, PHONE_IN_SESSION "=%s", all[i].id));
+        }
+    }
+    put_turn_error(intake);
 }

@@ -118,8 +118,8 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
 const char *counter_add_query(struct arena *arena, const char *link, const char *query);
 
 /* desk_pages.c: the pages of the front desk. */
-turn_handler counter_show_guests, counter_show_slip, counter_show_tell, counter_show_receipts,
-    counter_show_hand_over;
+turn_handler counter_show_guests, counter_show_scan, counter_show_slip, counter_show_tell,
+    counter_show_receipts, counter_show_hand_over;
 /* show.c: a ledger's page or file. */
 turn_handler counter_show_ledger;
 /* import_page.c: the page that imports a table, and its forms. */

@@ -123,6 +123,11 @@ enum intent_link app_intent_link(const struct app *app)
     }
 }
 
+bool app_is_helped(const struct app *app)
+{
+    return clerk_is_in(&app->visit.staff.clerk) || app->visit.helper[0] != '\0';
+}
+
 struct agenda_source app_agenda_source(const struct app *app)
 {
     return (struct agenda_source){
@@ -130,6 +135,7 @@ struct agenda_source app_agenda_source(const struct app *app)
         .station = app->setup.station,
         .store = app->setup.store,
         .is_cut_off = intent_draws_on_own_pool(app_intent_link(app)),
+        .is_by_staff = app_is_helped(app),
         .now = app->setup.now,
     };
 }

@@ -13,3 +13,9 @@ bool app_can_book_more(const struct app *app)
 {
     return app->setup.store && store_hub_takes(app->setup.store, BOOK_MORE);
 }
+
+bool app_can_choose_turn(const struct app *app)
+{
+    return app->link.state != LINK_OFFLINE && app->setup.store != NULL &&
+           store_hub_takes(app->setup.store, BOOK_TURN);
+}

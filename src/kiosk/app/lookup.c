@@ -353,6 +353,17 @@ void lookup_elsewhere(struct app *app, const char *session, struct effects *effe
     }
 }
 
+void lookup_turns(struct app *app, const struct session_info *session, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    lookup->turns.is_known &= str_equal(lookup->turns.session, session->id);
+    lookup->turns.pool_left = session->facts.pool_left;
+    str_copy(lookup->turns.session, sizeof lookup->turns.session, session->id);
+    (void)snprintf(lookup->question, sizeof lookup->question,
+                   "{\"ask\":\"turns\",\"session\":\"%s\"}", session->id);
+    send_question(app, LOOKUP_BY_TURNS, effects);
+}
+
 void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects)
 {
     enum screen_phase phase = app_screen(app)->phase;
@@ -618,6 +629,8 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         if (app_location(app)->screen == SCREEN_TICKET_NUMBER) {
             finish_short(app, json_string_value(json_object_get(answer, "number")), effects);
         }
+    } else if (lookup->by == LOOKUP_BY_TURNS) {
+        lookup->turns.is_known = taken_turns_parse(answer, &lookup->turns.taken);
     } else if (lookup->by != LOOKUP_BY_TICKET) {
         lookup_take_advice(lookup, answer);
     } else if (json_is_object(answer)) {

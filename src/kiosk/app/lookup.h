@@ -13,6 +13,7 @@
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
+#include "features/booking/free_turns.h"
 #include "features/booking/party.h"
 #include "service/intent/intent.h"
 #include "service/sync/own_question.h"
@@ -110,6 +111,14 @@ struct lookup_advice {
     char phone[24];
 };
 
+/* The hub's answer about the turns of one session. */
+struct lookup_turns {
+    char session[CONTENT_ID_SIZE];
+    int32_t pool_left; /* when the hub was asked */
+    bool is_known;
+    struct taken_turns taken;
+};
+
 /* The bookings of a phone number that a code has confirmed (own_lookup.h). */
 struct own_lookup {
     struct own_secret typed;
@@ -145,7 +154,8 @@ struct lookup {
         LOOKUP_BY_PHONE,
         LOOKUP_BY_LIMIT,
         LOOKUP_BY_SESSION,
-        LOOKUP_BY_SHORT
+        LOOKUP_BY_SHORT,
+        LOOKUP_BY_TURNS
     } by;
     char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 80];
     char number[TICKET_SIZE]; /* as typed so far */
@@ -164,6 +174,7 @@ struct lookup {
     int64_t record_at_ms;
     bool is_recorded; /* The scan is left to the hub to settle. */
     struct lookup_advice advice;
+    struct lookup_turns turns;
     struct lookup_found found[LOOKUP_FOUND_MAX];
     int found_n, found_more;
     struct own_lookup own;

@@ -119,6 +119,8 @@ void app_load(struct app *app);
 
 /* How an intent sent now would go. */
 enum intent_link app_intent_link(const struct app *app);
+/* Whether staff act for the visitor or stand beside her. */
+bool app_is_helped(const struct app *app);
 struct agenda_source app_agenda_source(const struct app *app);
 
 /* Carries out what a touched area means. */
@@ -154,6 +156,8 @@ void app_drop_page_slip(struct app *app, struct effects *effects);
 bool app_can_send(const struct app *app, enum op_kind kind);
 /* … several dates or hours in one booking, and two people on one phone. */
 bool app_can_book_more(const struct app *app);
+/* Whether the hub can be asked now which turns are free, and takes a visitor's choice. */
+bool app_can_choose_turn(const struct app *app);
 
 /* ---- look-ups (lookup.c) ---- */
 void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects);
@@ -164,6 +168,8 @@ void lookup_date(struct app *app, const char *number, struct effects *effects);
  * there is room. */
 void lookup_limit(struct app *app, const char *session, const char *phone, struct effects *effects);
 void lookup_elsewhere(struct app *app, const char *session, struct effects *effects);
+/* Asks for lookup.turns. */
+void lookup_turns(struct app *app, const struct session_info *session, struct effects *effects);
 /* What a phone number was asked for, once its contact key is made: the question to the hub, or,
  * where this is its own hub, the answer. Append. */
 void lookup_put_question(const struct app *app, const unsigned char contact[HASH_SIZE],

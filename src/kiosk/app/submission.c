@@ -261,8 +261,8 @@ static void take_rebooked(struct app *app, struct effects *effects)
     struct submission *submission = &app->visit.submission;
     struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     struct session_plan plan;
-    if (submission->intent.kind == OP_ENTRUST && submission->answer.status == OK &&
-        submission->answer.verdict.code == VERDICT_ACCEPTED) {
+    if ((submission->intent.kind == OP_ENTRUST || submission->intent.kind == OP_RENAME) &&
+        submission->answer.status == OK && submission->answer.verdict.code == VERDICT_ACCEPTED) {
         submission->first_added = 0; /* The visitor has seen to the names. */
     }
     if (submission->intent.kind != OP_REBOOK || submission->answer.status != OK ||

@@ -9,6 +9,14 @@
 #include "features/booking/party.h"
 #include "features/requests/words.h"
 
+static void put_turn(instant turn_at, struct buf *out)
+{
+    if (turn_at != 0) {
+        body_put_name(out, "turn_at");
+        buf_printf(out, "%" PRId64, turn_at);
+    }
+}
+
 static void put_book(const struct intent *intent, const char *pool, struct buf *out)
 {
     body_add_text(out, "session", intent->book.session);
@@ -38,6 +46,7 @@ static void put_book(const struct intent *intent, const char *pool, struct buf *
     if (extras->is_sharer) {
         body_add_int(out, "sharer", 1);
     }
+    put_turn(extras->turn_at, out);
 }
 
 _Static_assert(INTENT_JSON_MAX + INTENT_SHOWN_MAX + 1000 <= OP_BODY_MAX,
@@ -84,6 +93,10 @@ static void put_move(const struct intent *intent, struct buf *out)
     if (intent->kind == OP_REBOOK) {
         body_add_text(out, "session", intent->move.session);
         body_add_int(out, "seats", intent->move.seats);
+        put_turn(intent->move.turn_at, out);
+    }
+    if (intent->move.names > 0) {
+        body_add_int(out, "names", intent->move.names);
     }
 }
 

@@ -1,7 +1,9 @@
 /* The children's names in a draft (draft.h). */
 #include <string.h>
 
+#include "base/str.h"
 #include "features/booking/party.h"
+#include "features/contacts/rename.h"
 #include "service/intent/draft.h"
 
 struct trimmed {
@@ -17,6 +19,25 @@ static struct trimmed trim(const char *name)
         out.len--;
     }
     return out;
+}
+
+void draft_begin_renaming(struct draft *draft, const char *who, const char *programme,
+                          int32_t children)
+{
+    draft_begin(draft, DRAFT_NAMING, who);
+    str_copy(draft->renamed_in, sizeof draft->renamed_in, programme);
+    draft->seats = children;
+    draft->contact.is_shared = true; /* This makes a surname required. */
+}
+
+bool draft_is_renaming(const struct draft *draft)
+{
+    return draft->kind == DRAFT_NAMING && draft->renamed_in[0] != '\0';
+}
+
+bool draft_renames_several(const struct draft *draft)
+{
+    return draft_is_renaming(draft) && str_equal(draft->ref, RENAME_CHILDREN) && draft->seats > 1;
 }
 
 size_t draft_count_children(const struct draft *draft)

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/crypto/keys.h"
+#include "features/contacts/rename.h"
 #include "features/requests/additions.h"
 
 /* Begins a member of the object that is being written. */
@@ -177,15 +178,19 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
     bool has_phone = contact->choice == PHONE_CHOICE_GIVEN || draft->card.is_used;
     bool has_fields = kind && has_sealed(draft, kind);
     char children[DRAFT_CHILDREN_SIZE] = "";
-    if (draft_is_for_children(draft, catalogue)) {
+    const char *name = contact->name;
+    if (draft_is_for_children(draft, catalogue) || draft_renames_several(draft)) {
         draft_join_children(draft, children);
+    } else if (draft_is_renaming(draft) && str_equal(draft->ref, RENAME_CHILDREN)) {
+        str_copy(children, sizeof children, name);
+        name = "";
     }
     if (!has_phone && contact->name[0] == '\0' && !has_fields && children[0] == '\0' &&
         contact->way != NOTIFY_NEIGHBOUR) {
         return;
     }
     buf_puts(out, "{\"name\":");
-    buf_put_json(out, contact->name);
+    buf_put_json(out, name);
     if (contact->address >= 0 && (size_t)contact->address < catalogue->addresses_len) {
         buf_puts(out, ",\"address\":");
         buf_put_json(out, catalogue->addresses[contact->address].zh);
@@ -318,7 +323,9 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
     if (kind) {
         fits = fill_request(draft, kind, catalogue, today, out);
     } else if (draft->kind == DRAFT_NAMING) {
-        out->kind = OP_ENTRUST;
+        out->kind = draft_is_renaming(draft) ? OP_RENAME : OP_ENTRUST;
+        out->move.names =
+            str_equal(draft->ref, RENAME_CHILDREN) ? (int32_t)draft_count_children(draft) : 0;
         fits = str_copy(out->move.who, sizeof out->move.who, draft->ref);
     } else {
         out->kind = OP_BOOK;

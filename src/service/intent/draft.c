@@ -6,6 +6,7 @@
 #include "base/wipe.h"
 #include "features/booking/collect.h"
 #include "features/contacts/contact.h"
+#include "features/contacts/rename.h"
 #include "features/lending/content.h"
 #include "features/riders/rules.h"
 #include "service/intent/field_limits.h"
@@ -429,7 +430,15 @@ const struct contact_policy *draft_asks(const struct draft *draft,
     if (draft->kind == DRAFT_NAMING) {
         static const struct contact_policy named = {PHONE_REQUIRED, NAME_FULL, NAMED_KEPT_DAYS};
         static const struct contact_policy nobody = {PHONE_REQUIRED, NAME_NONE, 1};
-        return str_equal(draft->ref, NAMED_NOBODY) ? &nobody : &named;
+        static const struct contact_policy surname = {PHONE_REQUIRED, NAME_SURNAME,
+                                                      NAMED_KEPT_DAYS};
+        const struct series *series = catalogue_find_bookable(catalogue, draft->renamed_in);
+        if (str_equal(draft->ref, RENAME_HOLDER) && series != NULL &&
+            series->contact.name == NAME_SURNAME) {
+            return &surname;
+        }
+        return str_equal(draft->ref, NAMED_NOBODY) || draft_renames_several(draft) ? &nobody
+                                                                                   : &named;
     }
     if (draft->kind == DRAFT_LOAN) {
         const struct lendable *lendable = catalogue_find_lendable(catalogue, draft->ref);
@@ -453,7 +462,7 @@ struct consent_facts draft_describe_consent(const struct draft *draft,
         draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
     const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
                                       ? catalogue_find_bookable(catalogue, ref.bookable)
-                                      : NULL;
+                                      : catalogue_find_bookable(catalogue, draft->renamed_in);
     if (kind != NULL) {
         return consent_describe_request(catalogue, outsiders, kind);
     }

@@ -141,10 +141,13 @@ struct draft {
     struct booking_extras extras;
     /* One name for each place, where children are signed in and out. */
     char children[DRAFT_CHILDREN_MAX][DRAFT_NAME_SIZE];
-    bool is_holders;  /* a sharer's booking is for the holder of the card in use */
-    bool was_open;    /* the visitor has read that there is room for them */
-    bool has_shrunk;  /* places or hours that they had chosen are gone */
-    uint64_t advised; /* phone number and session that the hub was asked about, hashed */
+    bool is_holders;      /* a sharer's booking is for the holder of the card in use */
+    bool has_chosen_turn; /* Otherwise extras.turn_at follows the earliest free one. */
+    bool was_open;        /* the visitor has read that there is room for them */
+    bool has_shrunk;      /* places or hours that they had chosen are gone */
+    uint64_t advised;     /* phone number and session that the hub was asked about, hashed */
+    /* ---- NAMING, where it corrects a name: the booking's programme ---- */
+    char renamed_in[CONTENT_ID_SIZE];
     /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
     struct draft_answer addition; /* free words beside the answers, or for a filed request */
@@ -159,6 +162,13 @@ struct draft {
 
 void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref);
 void draft_begin_request(struct draft *draft, const struct request_kind *kind);
+/* Begins the correction of the holder's name or of so many children's (features/contacts/rename.h).
+ * The name of a single child is typed like the holder's, into `contact`. */
+void draft_begin_renaming(struct draft *draft, const char *who, const char *programme,
+                          int32_t children);
+bool draft_is_renaming(const struct draft *draft);
+/* Whether it asks for several children's names, each on a page of its own. */
+bool draft_renames_several(const struct draft *draft);
 void draft_wipe(struct draft *draft);
 /* Tells forms apart that ask something else, or in another order. */
 uint64_t draft_questions(const struct request_kind *kind);

@@ -55,6 +55,7 @@ const char *intent_ticket(const struct intent *intent)
     case OP_RATE:
     case OP_ACCEPT:
     case OP_ENTRUST:
+    case OP_RENAME:
     case OP_ADD_WORDS:
         return intent->move.ticket;
     case OP_TAKE:
@@ -269,6 +270,22 @@ static enum token_proof prove(struct op_maker *maker, const struct intent *inten
 
 /* ---- further dates ---- */
 
+void intent_aim_at_date(const struct intent *intent, int32_t date, const char *lead,
+                        struct intent *copy)
+{
+    const struct further_date *further = &intent->book.extras.dates[date];
+    char session[CONTENT_ID_SIZE] = ""; /* gcc 12 mistakes the size of the union's member */
+    struct session_ref ref;
+    if (session_id_parse(intent->book.session, &ref)) {
+        session_id_make(ref.bookable, further->day, ref.start_s, session);
+    }
+    str_copy(copy->book.session, sizeof copy->book.session, session);
+    copy->book.starts_at = further->starts_at;
+    copy->book.ends_at = further->ends_at;
+    str_copy(copy->book.where, sizeof copy->book.where, intent->book.further_where[date]);
+    str_copy(copy->book.lead, sizeof copy->book.lead, lead);
+}
+
 static enum status submit_other(struct op_maker *maker, const struct intent *one,
                                 const struct envelope *envelope, struct apply_context context,
                                 struct intent_answer *answer)
@@ -313,13 +330,7 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
     answer->dates_n = is_booking ? n + 1 : 0;
     for (int32_t i = 0; i < n && status == OK; i++) {
         if (is_booking) {
-            char session[CONTENT_ID_SIZE]; /* gcc 12 mistakes the size of the union's member */
-            session_id_make(ref.bookable, intent->book.extras.dates[i].day, ref.start_s, session);
-            str_copy(one->book.session, sizeof one->book.session, session);
-            one->book.starts_at = intent->book.extras.dates[i].starts_at;
-            one->book.ends_at = intent->book.extras.dates[i].ends_at;
-            str_copy(one->book.where, sizeof one->book.where, intent->book.further_where[i]);
-            str_copy(one->book.lead, sizeof one->book.lead, answer->ticket);
+            intent_aim_at_date(intent, i, answer->ticket, one);
         } else {
             str_copy(one->move.ticket, sizeof one->move.ticket, intent->move.others[i]);
             one->move.token[0] = '\0';
@@ -361,7 +372,7 @@ static enum status submit_with_copy(struct op_maker *maker, const struct intent 
         keys_wipe(personal.data, personal.len);
         buf_fini(&personal);
     }
-    if (intent->kind == OP_CONTACT && maker->hub_keys != NULL) {
+    if ((intent->kind == OP_CONTACT || intent->kind == OP_RENAME) && maker->hub_keys != NULL) {
         contact_catch_up(maker->store, maker->hub_keys);
     }
     if (status != OK) {

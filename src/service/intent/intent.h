@@ -55,6 +55,7 @@ struct intent_person {
     char json[INTENT_JSON_MAX]; /* an object; "" when there is nothing */
     char phone[PHONE_SIZE];     /* digits; "": none, so no contact key */
     char card[CARD_ID_SIZE];    /* stands for that key where there is no phone; "": none */
+    char collector[64];         /* BOOK at the hub: who else may collect the children, or "" */
     /* A spoken note, Ogg with Opus; becomes the object's member "note", in base64. Not owned. */
     const void *note; /* NULL: none */
     size_t note_len;
@@ -105,15 +106,17 @@ struct intent {
             char posting[2 * OP_ID_SIZE + 1];            /* that it answers, or "" */
             struct consent_answers readers;
         } file;
-        struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE, ENTRUST: who
-                    holds the slip */
+        struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE, ENTRUST,
+                    RENAME: who holds the slip */
             char ticket[TICKET_SIZE];
             char token[TOKEN_TEXT_SIZE];   /* "": only the number is known */
             int32_t rating;                /* 0: none */
             char session[CONTENT_ID_SIZE]; /* REBOOK: the date they want, maybe the same … */
             int32_t seats;                 /* … and for how many */
+            instant turn_at;               /* … and the turn that they want, or 0 */
             char why[64];                  /* REOPEN: a sentence of the catalogue, or "" */
-            char who[8];                   /* ENTRUST: features/booking/collect.h */
+            char who[12];                  /* features/booking/collect.h, contacts/rename.h */
+            int32_t names;                 /* RENAME: how many children it names */
             char others[BOOKING_DATES_MAX - 1][TICKET_SIZE]; /* CANCEL: further dates, by number */
             int32_t others_n;
             /* CANCEL, CHECK_IN: no more is known than the slip, which may have many dates */
@@ -168,6 +171,10 @@ struct intent {
 
 /* The ticket that it is about; "" when it is about none or makes one. */
 const char *intent_ticket(const struct intent *intent);
+
+/* Makes a copy of a booking the intent for one of its further dates, on the slip of `lead`. */
+void intent_aim_at_date(const struct intent *intent, int32_t date, const char *lead,
+                        struct intent *copy);
 
 struct intent_answer {
     int64_t id;

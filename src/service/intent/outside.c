@@ -1,12 +1,34 @@
 #include "service/intent/outside.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
+#include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "core/store/ops/submit.h"
 #include "core/store/records/query.h"
+#include "features/booking/collect.h"
 #include "service/intent/body.h"
+
+/* A form that is loaded again suggests another turn, and is still the same booking. */
+static void put_form(const struct intent *intent, struct buf *text)
+{
+    if (intent->kind != OP_BOOK || intent->is_whole) {
+        intent_put_body(intent, "", "hub", text);
+        return;
+    }
+    struct intent *copy = memcpy(xalloc(sizeof *copy), intent, sizeof *copy);
+    copy->book.extras.turn_at = 0;
+    intent_put_body(copy, "", "hub", text);
+    for (int32_t i = 0; i < intent->book.extras.dates_n; i++) {
+        buf_printf(text, " %d", (int)intent->book.extras.dates[i].day);
+    }
+    buf_puts(text, intent->person.collector);
+    xfree_wiped(copy, sizeof *copy);
+}
 
 void outside_make_ids(const struct outside_source *source, const struct intent *intent,
                       struct jot *out)
@@ -15,7 +37,7 @@ void outside_make_ids(const struct outside_source *source, const struct intent *
     buf_printf(&text, "yizhan outside 1 %s %s ", op_kind_word(intent->kind), source->seed);
     if (!source->is_seed_alone) {
         buf_printf(&text, "%s %s ", intent->person.json, intent_ticket(intent));
-        intent_put_body(intent, "", "hub", &text);
+        put_form(intent, &text);
     }
     stead_make_ids(source->store, source->env, intent->kind, text.data, &out->op,
                    op_makes_ticket(intent->kind) ? out->ticket : NULL);
@@ -46,8 +68,8 @@ static enum status seal(const struct outside_source *source, const struct intent
     return status;
 }
 
-enum status outside_make(const struct outside_source *source, const struct intent *intent,
-                         struct outside_op *out)
+static enum status make_body(const struct outside_source *source, const struct intent *intent,
+                             struct outside_op *out)
 {
     struct jot *jot = &out->jot;
     char kiosk[KIOSK_ID_SIZE];
@@ -61,16 +83,78 @@ enum status outside_make(const struct outside_source *source, const struct inten
         }
         add_member(&jot->body, "kiosk", kiosk);
     }
+    if (intent->kind == OP_BOOK && !intent->is_whole) {
+        out->starts_at = intent->book.starts_at;
+        out->turn_at = intent->book.extras.turn_at;
+    }
     if (intent->kind == OP_BOOK && source->via != NULL) {
         add_member(&jot->body, "station", source->station);
     }
     if (source->via != NULL) {
         add_member(&jot->body, "via", source->via);
     }
-    return intent->person.json[0] != '\0' ? seal(source, &intent->person, jot) : OK;
+    return OK;
 }
 
-void outside_submit(struct store *store, const struct env *env, struct outside_op *op)
+/* Deriving a contact key is slow, so a further op takes that of the first. */
+static enum status add_further(const struct outside_source *source, struct intent *intent,
+                               struct outside_op *first)
+{
+    struct outside_op *op = &first->further[first->further_n++];
+    struct envelope *envelope = &op->jot.envelope;
+    enum status status = make_body(source, intent, op);
+    if (status == OK && intent->person.json[0] != '\0') {
+        intent->person.phone[0] = '\0';
+        status = seal(source, &intent->person, &op->jot);
+        envelope->has_contact = first->jot.envelope.has_contact;
+        memcpy(envelope->contact, first->jot.envelope.contact, sizeof envelope->contact);
+    }
+    return status;
+}
+
+static void name_collector(const struct intent *booking, const char *ticket, struct intent *out)
+{
+    json_t *person = json_pack("{ss}", "name", booking->person.collector);
+    *out = (struct intent){
+        .kind = OP_ENTRUST, .move.who = NAMED_ADULT, .person.erase_days = NAMED_KEPT_DAYS};
+    str_copy(out->move.ticket, sizeof out->move.ticket, ticket);
+    str_copy(out->helper, sizeof out->helper, booking->helper);
+    (void)json_dumpb(person, out->person.json, sizeof out->person.json - 1, JSON_COMPACT);
+    json_decref(person);
+}
+
+static enum status make_further(const struct outside_source *source, const struct intent *intent,
+                                struct outside_op *first)
+{
+    enum status status = OK;
+    int32_t dates = intent->book.extras.dates_n;
+    struct intent *one = memcpy(xalloc(sizeof *one), intent, sizeof *one);
+    first->further = xalloc((size_t)(dates + 1) * sizeof *first->further);
+    for (int32_t i = 0; i < dates && status == OK; i++) {
+        intent_aim_at_date(intent, i, first->jot.ticket, one);
+        status = add_further(source, one, first);
+    }
+    if (status == OK && intent->person.collector[0] != '\0') {
+        name_collector(intent, first->jot.ticket, one);
+        status = add_further(source, one, first);
+    }
+    xfree_wiped(one, sizeof *one);
+    return status;
+}
+
+enum status outside_make(const struct outside_source *source, const struct intent *intent,
+                         struct outside_op *out)
+{
+    enum status status = make_body(source, intent, out);
+    if (status == OK && intent->person.json[0] != '\0') {
+        status = seal(source, &intent->person, &out->jot);
+    }
+    bool has_further = intent->kind == OP_BOOK && !intent->is_whole &&
+                       (intent->book.extras.dates_n > 0 || intent->person.collector[0] != '\0');
+    return status == OK && has_further ? make_further(source, intent, out) : status;
+}
+
+static void submit_one(struct store *store, const struct env *env, struct outside_op *op)
 {
     struct jot *jot = &op->jot;
     op->status = jot->box != NULL ? OK
@@ -96,7 +180,55 @@ void outside_submit(struct store *store, const struct env *env, struct outside_o
     buf_fini(&other);
 }
 
+static bool has_place(const struct outside_op *op)
+{
+    return op->status == OK &&
+           (op->verdict.code == VERDICT_ACCEPTED || op->verdict.code == VERDICT_WAITING);
+}
+
+void outside_submit(struct store *store, const struct env *env, struct outside_op *op)
+{
+    submit_one(store, env, op);
+    op->has_failed = !has_place(op);
+    for (size_t i = 0; i < op->further_n && op->status == OK; i++) {
+        struct outside_op *one = &op->further[i];
+        if (one->kind != OP_BOOK && !has_place(op)) {
+            continue;
+        }
+        submit_one(store, env, one);
+        one->has_failed = !has_place(one);
+        if (one->status != OK && one->status != ERR_CONFLICT) {
+            op->status = one->status;
+        } else if (one->kind == OP_BOOK && one->status == OK &&
+                   one->verdict.code < op->verdict.code) {
+            op->verdict = one->verdict;
+        }
+    }
+}
+
+void outside_put_losses(const struct outside_op *op, struct buf *query)
+{
+    const char *separator = "&missed=";
+    buf_puts(query, "");
+    if (!op->is_repeat && op->turn_at != 0 && op->verdict.turn_at != op->turn_at) {
+        buf_printf(query, "&wanted=%lld", (long long)op->turn_at);
+    }
+    for (size_t i = 0; i <= op->further_n; i++) {
+        const struct outside_op *one = i == 0 ? op : &op->further[i - 1];
+        if (one->kind == OP_BOOK && one->has_failed) {
+            buf_printf(query, "%s%lld", separator, (long long)one->starts_at);
+            separator = ".";
+        }
+    }
+}
+
 void outside_fini(struct outside_op *op)
 {
+    for (size_t i = 0; i < op->further_n; i++) {
+        jot_fini(&op->further[i].jot);
+    }
+    free(op->further);
+    op->further = NULL;
+    op->further_n = 0;
     jot_fini(&op->jot);
 }

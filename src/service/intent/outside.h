@@ -34,7 +34,13 @@ struct outside_op {
     bool is_authorised;     /* The caller has checked the rights, so no rule asks for an account. */
     enum status status;     /* of outside_submit; ERR_CONFLICT: use another seed */
     bool is_repeat;         /* The op was there already. */
-    struct verdict verdict; /* if the status is OK */
+    struct verdict verdict; /* if the status is OK; of several dates, the best */
+    /* A booking's further dates and its collector, which are stored in the same transaction. */
+    struct outside_op *further;
+    size_t further_n;
+    instant starts_at; /* of a booking's session */
+    instant turn_at;   /* that the visitor has chosen, or 0 */
+    bool has_failed;   /* This op itself was refused or not stored, whatever the others got. */
 };
 
 /* Writes the body and seals the personal data. It takes tens of milliseconds with a phone number.
@@ -47,6 +53,9 @@ void outside_make_ids(const struct outside_source *source, const struct intent *
 /* Applies the op with a visitor's rights unless it is authorised, and sets its status and verdict.
  */
 void outside_submit(struct store *store, const struct env *env, struct outside_op *op);
+/* Appends a query for the page that follows a booking, which says what the visitor did not get:
+ * "&wanted=TURN" and "&missed=START.START…". */
+void outside_put_losses(const struct outside_op *op, struct buf *query);
 void outside_fini(struct outside_op *op);
 
 #endif

@@ -1,6 +1,7 @@
 #include "service/public/attempt.h"
 
 #include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "core/domain/request.h"
 #include "service/public/ticket.h"
 
@@ -19,11 +20,27 @@ static bool is_as_asked(const struct public_ticket *ticket, const struct intent 
            (intent->file.posting[0] != '\0' && request_is_completed(view->status.state));
 }
 
+/* The first of several dates may have been refused. */
+static bool has_open_date(struct store *store, const char *ticket, instant now)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    size_t n = query_dates(store, ticket, dates);
+    bool has_one = false;
+    for (size_t i = 0; i < n; i++) {
+        has_one |= dates[i].ends_at > now && booking_is_current(booking_status_of(dates[i].state));
+    }
+    return has_one;
+}
+
 static bool still_holds(struct store *store, const struct jot *ids, const struct intent *intent,
                         instant now, struct arena *arena)
 {
     struct verdict verdict;
     bool is_final = false;
+    if (intent->kind == OP_BOOK && intent->book.extras.dates_n > 0) {
+        return query_op_verdict(store, &ids->op, &verdict, &is_final) &&
+               has_open_date(store, ids->ticket, now);
+    }
     if (!query_op_verdict(store, &ids->op, &verdict, &is_final) ||
         (verdict.code != VERDICT_ACCEPTED && verdict.code != VERDICT_WAITING)) {
         return false;

@@ -72,6 +72,7 @@ static void gather_places(const struct agenda_source *source, const struct sessi
 {
     facts->has_clock = true;
     facts->owns_pool = true;
+    facts->by_staff = source->is_by_staff;
     facts->is_drawn_on_hub = !source->is_cut_off;
     facts->pool_left = facts->is_drawn_on_hub ? info->capacity : 0;
     if (source->store && info->capacity > 0) {
@@ -81,7 +82,7 @@ static void gather_places(const struct agenda_source *source, const struct sessi
         facts->waiting_parties = counts.waiting_parties;
         facts->waiting_seats = counts.waiting_seats;
         if (source->is_by_phone && info->series->bookable.is_by_phone) {
-            by_phone_gather(source->store, &info->series->bookable, info->id, facts);
+            by_phone_gather(source->store, &info->series->bookable, info->id, "", facts);
         }
     }
 }

@@ -62,6 +62,7 @@ struct agenda_source {
     instant now;
     /* Sessions that can be booked by phone are shown without the places reserved for the kiosk. */
     bool is_by_phone;
+    bool is_by_staff; /* Staff may book after the deadline. */
 };
 
 /* Sessions on the days [from, from + days), and what still runs today; category "" and series ""

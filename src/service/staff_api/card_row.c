@@ -38,19 +38,24 @@ static const char *say_time(const struct ticket_reading *reading,
                : line->value;
 }
 
-/* Somebody who was marked as absent may try too, because the place may still be free. */
-static struct verdict try_check_in(const struct ticket_reading *reading)
+/* Whether the holder is expected to check in later today. */
+static bool is_early(const struct ticket_reading *reading)
 {
     const struct ticket_view *view = &reading->view;
     const struct series *series =
         timetable_series_of(reading->catalogue, reading->series, view->session);
-    if (series == NULL || !series->bookable.has_check_in) {
-        return (struct verdict){.code = VERDICT_REFUSED};
-    }
-    struct booking_move_facts facts =
-        booking_guest_facts(view->state, booking_status_of(view->state) == BOOKING_STATUS_MISSED,
-                            view->starts_at, view->ends_at);
-    return booking_judge_check_in(&facts, reading->now);
+    return series != NULL && series->bookable.has_check_in && !view->is_request &&
+           booking_status_of(view->state) == BOOKING_STATUS_BOOKED &&
+           reading->now < booking_check_in_opens(view->starts_at) &&
+           day_of_instant(booking_check_in_opens(view->starts_at)) == day_of_instant(reading->now);
+}
+
+/* Somebody who was marked as absent may try too, because the place may still be free. */
+static bool may_arrive(struct ticket_reading reading)
+{
+    reading.may_move = true;
+    reading.has_room = booking_status_of(reading.view.state) == BOOKING_STATUS_MISSED;
+    return reading.series != NULL && ticket_offers(&reading, HOLDER_ARRIVE);
 }
 
 /* The mark follows the buttons that the slip would lead to. */
@@ -73,7 +78,6 @@ static const char *say_note(const struct ticket_reading *reading,
                             const struct ticket_description *told, enum card_need need)
 {
     const struct ticket_line *notice = find_line(told, LINE_NOTICE);
-    struct verdict check_in = try_check_in(reading);
     if (need != CARD_NEEDS_NOTHING) {
         return text_get(reading->lang,
                         need == CARD_NEEDS_READING ? MSG_CARD_REPLY_HOW : MSG_CARD_CONFIRM_HOW);
@@ -81,10 +85,10 @@ static const char *say_note(const struct ticket_reading *reading,
     if (notice != NULL && notice->tone == TICKET_WARNING) {
         return notice->label;
     }
-    if (check_in.reason == REASON_NOT_OPEN &&
-        day_of_instant(check_in.until) == day_of_instant(reading->now)) {
-        return text_fmt(reading->arena, reading->lang, MSG_ARRIVE_EARLY,
-                        text_clock(reading->arena, check_in.until));
+    if (is_early(reading)) {
+        return text_fmt(
+            reading->arena, reading->lang, MSG_ARRIVE_EARLY,
+            text_clock(reading->arena, booking_check_in_opens(reading->view.starts_at)));
     }
     return told->remark != NULL ? told->remark : "";
 }
@@ -98,7 +102,7 @@ static json_t *describe(const struct ticket_reading *zh, enum card_need need)
                      in_zh->state, "en", in_en->state, "time", "zh", say_time(zh, in_zh), "en",
                      say_time(&en, in_en), "note", "zh", say_note(zh, in_zh, need), "en",
                      say_note(&en, in_en, need), "check_in",
-                     try_check_in(zh).code == VERDICT_ACCEPTED ? zh->view.ticket : NULL);
+                     may_arrive(*zh) ? zh->view.ticket : NULL);
 }
 
 static void read_programme(struct store *store, struct ticket_reading *reading)

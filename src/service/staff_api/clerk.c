@@ -297,6 +297,8 @@ static void take_guest(const json_t *row, struct clerk_guest *to)
     to->is_out = row_int(row, "is_out") != 0;
     to->may_have_scanned = row_int(row, "may_have_scanned") != 0;
     to->lacks_contact = row_int(row, "lacks_contact") != 0;
+    to->may_add_contact = row_int(row, "may_add_contact") != 0;
+    TAKE(to->former, row_text(row, "former"));
     party_take(row, &to->party);
     TAKE(to->purpose_zh, row_text(row, "purpose_zh"));
     TAKE(to->purpose_en, row_text(row, "purpose_en"));

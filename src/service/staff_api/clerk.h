@@ -77,6 +77,8 @@ struct clerk_guest {
     char purpose_zh[32], purpose_en[32];
     bool is_collected, is_out; /* features/booking/collect.h: that applies, and has happened */
     char children[192];        /* their names, as far as they were given and fit */
+    char former[96];           /* the names that the holder has replaced */
+    bool may_add_contact;      /* She came without leaving a name or a number. */
     struct party party;
 };
 /* Who may collect them. */

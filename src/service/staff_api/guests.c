@@ -23,6 +23,7 @@
 #include "features/booking/party.h"
 #include "features/booking/slip_dates.h"
 #include "features/contacts/contact.h"
+#include "features/contacts/rename.h"
 #include "features/record_search/numbers.h"
 #include "lib/db/rehearsal.h"
 #include "service/staff_api/token.h"
@@ -190,6 +191,10 @@ static void put_extras(const struct desk *desk, const struct guest *guest, struc
     put_int(out, "guests", row->guests);
     put_text(out, "purpose_zh", text_in(purpose, LANG_ZH));
     put_text(out, "purpose_en", text_in(purpose, LANG_EN));
+    if (series != NULL && guest->is_known && row->box == NULL && contact_is_taken(series) &&
+        booking_status_of(row->state) == BOOKING_STATUS_CHECKED_IN) {
+        put_int(out, "may_add_contact", 1);
+    }
     if (series != NULL && series->is_collected) {
         put_int(out, "is_collected", 1);
         put_int(out, "is_out", collect_is_over(desk->store, row->ticket));
@@ -199,6 +204,7 @@ static void put_extras(const struct desk *desk, const struct guest *guest, struc
         keys_wipe(&party, sizeof party);
         if (guest->is_known) {
             put_named(desk, guest, out);
+            put_text(out, "former", row_text(guest->person, RENAME_FORMER));
         }
     }
 }

@@ -7,7 +7,9 @@
 #include "core/domain/rebook.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
+#include "core/store/records/retired.h"
 #include "features/booking/advice.h"
+#include "features/booking/by_phone.h"
 #include "features/booking/guest.h"
 #include "service/staff_api/guests.h"
 
@@ -23,28 +25,17 @@ static struct booking_move_facts facts_of(const struct held *held)
     return booking_guest_facts(state, false, held->starts_at, held->ends_at);
 }
 
-bool held_has_dates(const struct held *held, const struct catalogue *catalogue, instant now)
+struct held held_from(const struct catalogue *catalogue, const struct ticket_view *view)
 {
-    struct booking_move_facts facts = facts_of(held);
-    const struct series *series =
-        catalogue != NULL ? catalogue_find_bookable(catalogue, held->programme) : NULL;
-    bool has_slots = series != NULL && series->is_room &&
-                     held->ends_at - held->starts_at >
-                         timetable_series_of(catalogue, series, held->session)->bookable.slot_s;
-    return series != NULL && !has_slots &&
-           booking_judge_cancel(&facts, now).code == VERDICT_ACCEPTED;
-}
-
-bool held_has_parties(const struct held *held, const struct catalogue *catalogue, instant now)
-{
-    if (!held_has_dates(held, catalogue, now) || is_called_off(held)) {
-        return false;
-    }
-    const struct bookable *bookable =
-        &timetable_series_of(catalogue, catalogue_find_bookable(catalogue, held->programme),
-                             held->session)
-             ->bookable;
-    return bookable->party_max > 1 && bookable->capacity > 1;
+    return (struct held){.catalogue = catalogue,
+                         .programme = view->programme,
+                         .session = view->session,
+                         .state = view->state,
+                         .starts_at = view->starts_at,
+                         .ends_at = view->ends_at,
+                         .turn_at = view->turn_at,
+                         .seats = view->seats,
+                         .has_clock = true};
 }
 
 struct agenda held_load_dates(const struct held *held, const struct agenda_source *source,
@@ -97,69 +88,157 @@ int32_t held_party_most(const struct held *held, const struct series *series)
     return most > held->seats ? most : held->seats;
 }
 
-/* ---- the question ---- */
+size_t held_list_turns(const struct held *held, const struct taken_turns *taken, instant now,
+                       instant out[TURNS_MAX])
+{
+    const struct series *series = timetable_series_of(held->catalogue, NULL, held->session);
+    if (series == NULL) {
+        return 0;
+    }
+    const struct turn_seeker seeker = {&series->bookable,
+                                       held->starts_at,
+                                       held->ends_at,
+                                       held->seats,
+                                       held->turn_at,
+                                       held->seats,
+                                       now};
+    size_t n = 0, all = free_turns_list(taken, &seeker, out);
+    for (size_t i = 0; i < all; i++) {
+        if (out[i] != held->turn_at) {
+            out[n++] = out[i];
+        }
+    }
+    return n;
+}
 
 bool held_has_later_dates(const struct agenda *agenda)
 {
     return agenda->n >= HELD_DATES_MAX && agenda->items[agenda->n - 1].mark != SESSION_NOT_YET;
 }
 
-static bool has_date(const struct slip_date *dates, size_t n, instant starts_at)
+/* ---- on web pages ---- */
+
+static bool is_on_slip(const struct ticket_reading *reading, instant starts_at)
 {
-    bool has = false;
-    for (size_t i = 0; i < n; i++) {
-        has |= dates[i].starts_at == starts_at &&
-               booking_is_current(booking_status_of(dates[i].state));
+    bool is = false;
+    for (size_t i = 0; i < reading->dates_n; i++) {
+        is |= reading->dates[i].starts_at == starts_at &&
+              !str_equal(reading->dates[i].ticket, reading->view.ticket) &&
+              booking_is_current(booking_status_of(reading->dates[i].state));
     }
-    return has;
+    return is;
+}
+
+/* A phone gets no place that is kept for the kiosk. */
+static void limit_to_way(struct store *store, const struct ticket_reading *reading,
+                         struct session_info *info)
+{
+    if (reading->way == WAY_PHONE) {
+        by_phone_gather(store, &info->series->bookable, info->id, reading->view.ticket,
+                        &info->facts);
+    }
 }
 
 /* The other dates of the same slip are left out, because nobody can book a session twice. */
-static void put_dates(const char *ticket, const struct held *held,
-                      const struct agenda_source *source, struct buf *out)
+static void list_dates(const struct ticket_reading *reading, const struct agenda_source *source,
+                       struct held_choices *out)
 {
-    struct arena arena = {0};
-    struct slip_date own[BOOKING_DATES_MAX];
-    size_t own_n = query_dates(source->store, ticket, own);
-    struct agenda agenda = held_load_dates(held, source, &arena);
-    const char *separator = "";
+    const struct held held = held_from(reading->catalogue, &reading->view);
+    struct agenda agenda = held_load_dates(&held, source, reading->arena);
+    out->has_later_dates = held_has_later_dates(&agenda);
     for (size_t i = 0; i < agenda.n; i++) {
-        const struct session_info *info = &agenda.items[i];
-        bool is_free = held_judge(held, info, held->seats, source->now).code == VERDICT_ACCEPTED;
-        if (!held_lists(held, info, is_free) || has_date(own, own_n, info->starts_at)) {
-            continue;
+        struct session_info *info = &agenda.items[i];
+        if (session_is_bookable(info)) {
+            limit_to_way(source->store, reading, info);
         }
-        buf_puts(out, separator);
-        separator = ",";
-        buf_puts(out, "{\"session\":");
+        bool is_free = held_judge(&held, info, held.seats, source->now).code == VERDICT_ACCEPTED;
+        if (held_lists(&held, info, is_free) && !is_on_slip(reading, info->starts_at)) {
+            out->dates[out->dates_n++] = (struct held_date){info, is_free};
+        }
+    }
+}
+
+static void list_parties(const struct ticket_reading *reading, const struct agenda_source *source,
+                         struct held_choices *out)
+{
+    const struct held held = held_from(reading->catalogue, &reading->view);
+    struct session_info info;
+    if (!agenda_find(source, held.session, &info)) {
+        return;
+    }
+    limit_to_way(source->store, reading, &info);
+    out->parties_n = held_party_most(&held, info.series);
+    out->parties = arena_array(reading->arena, (size_t)out->parties_n, sizeof *out->parties);
+    for (int32_t i = 0; i < out->parties_n; i++) {
+        out->parties[i] = held_judge(&held, &info, i + 1, source->now).reason;
+    }
+}
+
+static struct agenda_source source_of(struct store *store, const struct ticket_reading *reading)
+{
+    return (struct agenda_source){.catalogue = reading->catalogue,
+                                  .station =
+                                      reading->series != NULL ? reading->series->station : "",
+                                  .store = store,
+                                  .now = reading->now,
+                                  .is_by_staff = reading->is_by_staff};
+}
+
+struct held_choices held_list_choices(struct store *store, const struct ticket_reading *reading)
+{
+    const struct agenda_source source = source_of(store, reading);
+    struct held_choices choices = {.offers_time = false};
+    if (ticket_offers(reading, HOLDER_CHANGE_TURN)) {
+        const struct held held = held_from(reading->catalogue, &reading->view);
+        struct taken_turns taken;
+        taken_turns_read(store, held.session, &taken);
+        choices.turns = arena_array(reading->arena, TURNS_MAX, sizeof *choices.turns);
+        choices.turns_n = held_list_turns(&held, &taken, reading->now, choices.turns);
+        choices.offers_time = true;
+    }
+    if (ticket_offers(reading, HOLDER_CHANGE_DATE)) {
+        list_dates(reading, &source, &choices);
+        choices.offers_time = true;
+    }
+    if (ticket_offers(reading, HOLDER_CHANGE_PARTY)) {
+        list_parties(reading, &source, &choices);
+    }
+    return choices;
+}
+
+/* ---- the question ---- */
+
+static void put_dates(const char *programme, const struct held_choices *choices, struct buf *out)
+{
+    for (size_t i = 0; i < choices->dates_n; i++) {
+        const struct session_info *info = choices->dates[i].info;
+        buf_puts(out, i > 0 ? ",{\"session\":" : "{\"session\":");
         buf_put_json(out, info->id);
         put_int(out, "starts_at", info->starts_at);
         put_int(out, "ends_at", info->ends_at);
-        if (!str_equal(info->series->id, held->programme)) {
+        if (!str_equal(info->series->id, programme)) {
             put_text(out, "zh", text_in(info->series->shown, LANG_ZH));
             put_text(out, "en", text_in(info->series->shown, LANG_EN));
         }
-        put_int(out, "is_free", is_free);
+        put_int(out, "is_free", choices->dates[i].is_free);
         put_int(out, "is_withdrawn", info->mark == SESSION_WITHDRAWN);
-        put_int(out, "has_later", held_has_later_dates(&agenda));
+        put_int(out, "has_later", choices->has_later_dates);
         buf_putc(out, '}');
     }
-    arena_fini(&arena);
 }
 
-static void put_parties(const struct held *held, const struct agenda_source *source,
-                        struct buf *out)
+static void put_turns_and_parties(const struct held_choices *choices, struct buf *out)
 {
-    struct session_info info;
-    if (!agenda_find(source, held->session, &info)) {
-        return;
+    buf_puts(out, ",\"turns\":[");
+    for (size_t i = 0; i < choices->turns_n; i++) {
+        buf_printf(out, "%s%lld", i > 0 ? "," : "", (long long)choices->turns[i]);
     }
-    int32_t most = held_party_most(held, info.series);
-    for (int32_t seats = 1; seats <= most; seats++) {
-        struct verdict verdict = held_judge(held, &info, seats, source->now);
-        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d,\"reason\":%d}", seats > 1 ? "," : "",
-                   (int)seats, verdict.code == VERDICT_ACCEPTED, (int)verdict.reason);
+    buf_puts(out, "],\"parties\":[");
+    for (int32_t i = 0; i < choices->parties_n; i++) {
+        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d,\"reason\":%d}", i > 0 ? "," : "",
+                   (int)i + 1, choices->parties[i] == REASON_NONE, (int)choices->parties[i]);
     }
+    buf_putc(out, ']');
 }
 
 static struct agenda load_slots(const struct agenda_source *source, const struct ticket_view *view,
@@ -214,47 +293,51 @@ static void put_ends(const struct ticket_view *view, const struct agenda_source 
     arena_fini(&arena);
 }
 
-static void put_held(const struct desk *desk, const struct ticket_view *view, struct buf *out)
+static void put_held(const struct desk *desk, const struct ticket_view *view, struct arena *arena,
+                     struct buf *out)
 {
-    const struct agenda_source source = {.catalogue = store_catalogue(desk->store),
-                                         .station = desk->member.station,
-                                         .store = desk->store,
-                                         .now = desk->now};
-    const struct held held = {.catalogue = source.catalogue,
-                              .programme = view->programme,
-                              .session = view->session,
-                              .state = view->state,
-                              .starts_at = view->starts_at,
-                              .ends_at = view->ends_at,
-                              .seats = view->seats,
-                              .has_clock = true};
+    struct slip_date dates[BOOKING_DATES_MAX];
+    const struct ticket_reading reading = {
+        .view = *view,
+        .catalogue = store_catalogue(desk->store),
+        .series = retired_find_bookable(desk->store, view->programme, arena),
+        .may_move = true,
+        .way = WAY_DESK,
+        .is_by_staff = true,
+        .dates = dates,
+        .dates_n = query_dates(desk->store, view->ticket, dates),
+        .now = desk->now,
+        .arena = arena};
+    const struct agenda_source source = source_of(desk->store, &reading);
+    const struct held_choices choices = held_list_choices(desk->store, &reading);
+    enum booking_status status = booking_status_of(view->state);
+    bool is_room = ticket_offers(&reading, HOLDER_CHANGE_HOURS);
+    bool has_hours = is_room && !choices.offers_time;
     buf_puts(out, "{\"session\":");
-    buf_put_json(out, held.session);
-    put_int(out, "seats", held.seats);
-    struct booking_move_facts facts = facts_of(&held);
-    bool has_dates = held_has_dates(&held, source.catalogue, desk->now);
-    bool is_room = catalogue_find_room(source.catalogue, held.programme) != NULL &&
-                   booking_judge_cancel(&facts, desk->now).code == VERDICT_ACCEPTED;
-    put_int(out, "is_changeable", has_dates || is_room);
-    put_int(out, "has_hours", is_room && !has_dates);
-    put_int(out, "is_called_off", is_called_off(&held));
-    put_int(out, "starts_at", held.starts_at);
+    buf_put_json(out, view->session);
+    put_int(out, "seats", view->seats);
+    put_int(out, "is_changeable", choices.offers_time || is_room);
+    put_int(out, "has_hours", has_hours);
+    put_int(out, "is_called_off", status == BOOKING_STATUS_CALLED_OFF);
+    put_int(out, "may_cancel", ticket_offers(&reading, HOLDER_CANCEL));
+    put_int(out, "may_rename",
+            ticket_offers(&reading, HOLDER_RENAME) ||
+                ticket_offers(&reading, HOLDER_RENAME_CHILDREN));
+    put_int(out, "starts_at", view->starts_at);
     buf_puts(out, ",\"ends\":[");
-    if (is_room || (facts.state == BOOKING_CHECKED_IN &&
-                    catalogue_find_room(source.catalogue, held.programme) != NULL)) {
+    if (is_room || (status == BOOKING_STATUS_CHECKED_IN &&
+                    catalogue_find_room(source.catalogue, view->programme) != NULL)) {
         put_ends(view, &source, out);
     }
     buf_puts(out, "],\"dates\":[");
-    if (has_dates) {
-        put_dates(view->ticket, &held, &source, out);
-    } else if (is_room) {
+    if (has_hours) {
         put_shifts(view, &source, out);
+    } else {
+        put_dates(view->programme, &choices, out);
     }
-    buf_puts(out, "],\"parties\":[");
-    if (held_has_parties(&held, source.catalogue, desk->now)) {
-        put_parties(&held, &source, out);
-    }
-    buf_puts(out, "]}");
+    buf_putc(out, ']');
+    put_turns_and_parties(&choices, out);
+    buf_putc(out, '}');
 }
 
 void held_put(const struct desk *desk, const char *ticket, struct buf *out)
@@ -269,7 +352,7 @@ void held_put(const struct desk *desk, const char *ticket, struct buf *out)
                ticket_view_parse(json.data, &arena, &view) == OK;
     buf_puts(out, "{\"held\":");
     if (may) {
-        put_held(desk, &view, out);
+        put_held(desk, &view, &arena, out);
     } else {
         buf_puts(out, "null");
     }

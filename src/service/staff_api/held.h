@@ -1,6 +1,6 @@
 /* A booking whose holder wants another date of its series, or comes with more or fewer people
- * (改时间, 改人数): what they can have, by the rule that will judge the op. Asked by the ticket's
- * page of a terminal and by the counter's. */
+ * (改时间, 改人数): what they can have, by the rule that will judge the op. The table of moves
+ * (ticket_offers) says whether a change is offered at all. */
 #ifndef SERVICE_STAFF_API_HELD_H
 #define SERVICE_STAFF_API_HELD_H
 
@@ -10,6 +10,8 @@
 #include "base/buf.h"
 #include "core/domain/verdict.h"
 #include "core/i18n/text.h"
+#include "features/booking/free_turns.h"
+#include "features/tickets/description.h"
 #include "service/staff_api/agenda.h"
 #include "service/staff_api/desk.h"
 
@@ -20,14 +22,12 @@ struct held {
     const struct catalogue *catalogue;
     const char *programme, *session;
     const char *state; /* as struct ticket_view has it */
-    instant starts_at, ends_at;
+    instant starts_at, ends_at, turn_at;
     int32_t seats;
     bool has_clock;
 };
 
-/* Whether its time, or the number of people, can be changed at all now. */
-bool held_has_dates(const struct held *held, const struct catalogue *catalogue, instant now);
-bool held_has_parties(const struct held *held, const struct catalogue *catalogue, instant now);
+struct held held_from(const struct catalogue *catalogue, const struct ticket_view *view);
 /* The next HELD_DATES_MAX dates of its programme and of the alternatives to it. */
 struct agenda held_load_dates(const struct held *held, const struct agenda_source *source,
                               struct arena *arena);
@@ -43,9 +43,30 @@ bool held_lists(const struct held *held, const struct session_info *info, bool i
 /* As many as may be asked for: those who come now may be more than content allows today. */
 int32_t held_party_most(const struct held *held, const struct series *series);
 
+/* Lists the other turns of its session that the party can have, and returns their number. */
+size_t held_list_turns(const struct held *held, const struct taken_turns *taken, instant now,
+                       instant out[TURNS_MAX]);
+
+/* All that the holder can choose from on a web page. A list is empty if its move is not offered. */
+struct held_choices {
+    bool offers_time; /* another turn or date, even if none is free */
+    instant *turns;
+    size_t turns_n;
+    struct held_date {
+        const struct session_info *info;
+        bool is_free;
+    } dates[HELD_DATES_MAX];
+    size_t dates_n;
+    bool has_later_dates;
+    enum reason *parties; /* why a party of 1, 2 … is refused, or REASON_NONE */
+    int32_t parties_n;
+};
+/* Hub: the result lies in the reading's arena. */
+struct held_choices held_list_choices(struct store *store, const struct ticket_reading *reading);
+
 /* The question “held” of service/staff_api/desk.h, for who may give the ticket's slip to its
  * holder:
- * {"held":{session seats is_changeable is_called_off
+ * {"held":{session seats is_changeable is_called_off may_cancel may_rename turns:[TURN_AT…]
  *          dates:[{session starts_at ends_at is_free is_withdrawn}…]
  *          parties:[{seats is_free reason}…] ends:[ENDS_AT…] has_hours} or null}
  * A date of an alternative programme also has that programme's name, as `zh` and `en`.

@@ -12,6 +12,7 @@
 #include "core/store/internal.h"
 #include "features/booking/collect.h"
 #include "features/booking/session_off.h"
+#include "features/contacts/rename.h"
 #include "lib/db/rehearsal.h"
 
 bool participants_may_read(const struct member *member, const struct series *series)
@@ -145,6 +146,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         .name = titled_name_say(arena, row_text(person, "name"), row_text(person, "address")),
         .phone = arena_strdup(arena, row_text(person, "phone")),
         .children = arena_strdup(arena, row_text(person, "children")),
+        .former = arena_strdup(arena, row_text(person, RENAME_FORMER)),
         .notify = arena_strdup(arena, row_text(person, "notify")),
         .status = booking_status_at(query_text(query, AT_STATE), false, query_int(query, AT_ENDS),
                                     desk->now),

@@ -35,6 +35,7 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
 struct participant {
     const char *ticket;
     const char *name, *phone, *children, *notify; /* "": not given, or erased */
+    const char *former;                           /* children's names that the holder replaced */
     enum booking_status status;
     struct text purpose;
     struct party party; /* empty unless they are checked in */

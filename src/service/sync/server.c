@@ -13,6 +13,7 @@
 #include "core/store/vault.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/advice.h"
+#include "features/booking/free_turns.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
 #include "features/updates/offers.h"
@@ -294,6 +295,9 @@ static void handle_ask(struct handling *h)
     } else if (str_equal(ask, "card")) {
         rider_put_reports(h->server->store, h->server->keys, wire_text(h->body, "card"),
                           row_int(h->body, "page"), server_now(h), &out);
+        server_answer(h, 200, &out);
+    } else if (str_equal(ask, "turns")) {
+        taken_turns_put(h->server->store, wire_text(h->body, "session"), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "elsewhere")) {
         advice_put_elsewhere(h->server->store, wire_text(h->body, "session"), server_now(h), &out);

@@ -52,6 +52,8 @@ static void compose(struct phone_in *call, struct draft *draft, struct intent *i
         phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_TOO_MUCH));
     } else if (call->kind != NULL && call->member != NULL) {
         raise_urgency(call, draft, intent);
+    } else if (call->kind == NULL && call->series->is_collected) {
+        phone_in_read_collector(call, &intent->person);
     }
     call->tells_of_danger = call->kind != NULL && sighting_tells_of_danger(draft, call->kind);
     if (call->member != NULL) {
@@ -78,6 +80,8 @@ static enum status make_op(struct phone_in *call, const struct outside_source *s
     }
     enum status status = outside_make(source, intent, &op);
     *out = op.jot;
+    op.jot = (struct jot){.box = NULL};
+    outside_fini(&op);
     return status;
 }
 

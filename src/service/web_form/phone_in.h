@@ -25,6 +25,10 @@
 #define PHONE_IN_PURPOSE "f.purpose"
 #define PHONE_IN_CHILDREN "f.children" /* the first child; see phone_in_name_child */
 #define PHONE_IN_SHARER "f.sharer"
+#define PHONE_IN_SHARER_NAME "f.sharer_name" /* takes the place of PHONE_IN_NAME */
+#define PHONE_IN_TURN "f.turn"               /* the chosen time, in seconds since 1970 */
+#define PHONE_IN_DATES "f.date"              /* further dates; see phone_in_name_date */
+#define PHONE_IN_COLLECTOR "f.collector"
 /* The name of an error that belongs to no value. */
 #define PHONE_IN_WHOLE "form"
 
@@ -71,6 +75,8 @@ bool phone_in_may_book(const struct phone_in *call, const struct series *series)
 const char *phone_in_name(const struct phone_in *call, const struct field *field, const char *part);
 /* The name of the field for one child, counted from 0. */
 const char *phone_in_name_child(const struct phone_in *call, size_t child);
+/* The name of the tick for a further date, by the day in its session's id. */
+const char *phone_in_name_date(const struct phone_in *call, day_number day);
 /* The outside readers about whom the form asks, and the name of the answer for one of them. */
 struct outside_readers phone_in_list_readers(const struct phone_in *call);
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader);

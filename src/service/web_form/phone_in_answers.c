@@ -7,6 +7,8 @@
 #include "core/content/catalogue/building.h"
 #include "service/intent/addition.h"
 #include "service/intent/field_limits.h"
+#include "service/intent/intent.h"
+#include "service/staff_api/course.h"
 
 /* ---- single values ---- */
 
@@ -422,16 +424,65 @@ static void read_children(struct phone_in *call, struct draft *draft)
     }
 }
 
+/* Reads the ticked dates other than `first`. Returns the booking's first session, which is the
+ * earliest ticked one if none was chosen. A moved session keeps the day in its id. */
+static const char *read_dates(struct phone_in *call, const char *first,
+                              struct booking_extras *extras)
+{
+    enum { MOVED_DAYS_MAX = 60 };
+    day_number today = day_of_instant(call->now);
+    day_number last = today + call->series->bookable.opens_days + MOVED_DAYS_MAX;
+    for (day_number day = today - MOVED_DAYS_MAX; day <= last; day++) {
+        char id[CONTENT_ID_SIZE];
+        struct session_plan plan;
+        session_id_make(call->series->id, day, -1, id);
+        if (!is_given(call, phone_in_name_date(call, day)) || str_equal(id, first)) {
+            continue;
+        }
+        if (!catalogue_find_session(store_catalogue(call->store), id, &plan) ||
+            !course_suits(plan.series) || extras->dates_n == BOOKING_DATES_MAX - 1) {
+            complain(call, PHONE_IN_DATES, MSG_INTAKE_GONE);
+        } else if (first[0] == '\0') {
+            first = arena_strdup(call->arena, id);
+        } else {
+            extras->dates[extras->dates_n++] =
+                (struct further_date){day, plan.starts_at, plan.ends_at};
+        }
+    }
+    return first;
+}
+
+static void read_turn(struct phone_in *call, const struct session_plan *plan, instant *out)
+{
+    if (is_given(call, PHONE_IN_TURN) &&
+        !str_to_int(get_tidy(call, PHONE_IN_TURN), plan->starts_at, plan->ends_at - 1, out)) {
+        complain(call, PHONE_IN_TURN, MSG_INTAKE_GONE);
+    }
+}
+
+void phone_in_read_collector(struct phone_in *call, struct intent_person *person)
+{
+    read_text(call, PHONE_IN_COLLECTOR, PHONE_IN_NAME_MOST, person->collector,
+              sizeof person->collector);
+    if (person->collector[0] != '\0' && person->phone[0] == '\0') {
+        complain(call, PHONE_IN_PHONE, MSG_INTAKE_NEEDS_PHONE);
+    }
+}
+
 void phone_in_read_booking(struct phone_in *call, struct draft *draft)
 {
     const struct series *series = call->series;
-    const char *session = call->get(call, PHONE_IN_SESSION);
+    struct booking_extras dates = {0};
+    const char *session = read_dates(call, call->get(call, PHONE_IN_SESSION), &dates);
     struct session_plan plan;
     bool is_known = catalogue_find_session(store_catalogue(call->store), session, &plan) &&
                     str_equal(plan.series->id, series->id);
     call->series = series = is_known ? plan.series : series;
     draft_begin(draft, DRAFT_BOOKING, is_known ? session : "");
-    if (!is_known) {
+    draft->extras = dates;
+    if (is_known) {
+        read_turn(call, &plan, &draft->extras.turn_at);
+    } else {
         complain(call, PHONE_IN_SESSION, session[0] != '\0' ? MSG_INTAKE_GONE : MSG_FORM_REQUIRED);
     }
     read_seats(call, &draft->seats);
@@ -484,10 +535,13 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
         return;
     }
     read_phone(call, policy->phone, contact);
+    bool is_other = contact->is_shared && is_given(call, PHONE_IN_SHARER_NAME);
     if (phone_in_takes_name(call)) {
-        read_text(call, PHONE_IN_NAME, PHONE_IN_NAME_MOST, contact->name, sizeof contact->name);
+        read_text(call, is_other ? PHONE_IN_SHARER_NAME : PHONE_IN_NAME, PHONE_IN_NAME_MOST,
+                  contact->name, sizeof contact->name);
     }
-    for (size_t i = 0; policy->name == NAME_SURNAME && i < catalogue->addresses_len; i++) {
+    for (size_t i = 0; policy->name == NAME_SURNAME && !is_other && i < catalogue->addresses_len;
+         i++) {
         if (str_equal(catalogue->addresses[i].zh, call->get(call, PHONE_IN_ADDRESS))) {
             draft_set_address(draft, catalogue, (int)i);
         }

@@ -7,6 +7,9 @@
 
 void phone_in_read_request(struct phone_in *call, struct draft *draft);
 void phone_in_read_booking(struct phone_in *call, struct draft *draft);
+/* Reads who else may collect the children, once the person's phone number is set. */
+struct intent_person;
+void phone_in_read_collector(struct phone_in *call, struct intent_person *person);
 void phone_in_read_contact(struct phone_in *call, struct draft *draft);
 
 #endif

@@ -48,6 +48,11 @@ const char *phone_in_name_child(const struct phone_in *call, size_t child)
                       : arena_printf(call->arena, PHONE_IN_CHILDREN ".%zu", child + 1);
 }
 
+const char *phone_in_name_date(const struct phone_in *call, day_number day)
+{
+    return arena_printf(call->arena, PHONE_IN_DATES ".%d", (int)day);
+}
+
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader)
 {
     return arena_printf(call->arena, "f.reader.%s", reader->id);

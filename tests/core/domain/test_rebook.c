@@ -79,7 +79,7 @@ static void test_date(void)
     EXPECT(facts, 2, NOW, REFUSED, ALREADY_BOOKED);
     facts.to.contact_in_session = 0;
     facts.to.contact_open = 3;
-    EXPECT(facts, 2, NOW, REFUSED, TOO_MANY_BOOKINGS);
+    EXPECT(facts, 2, NOW, ACCEPTED, NONE); /* A change adds no booking. */
     facts = plain_facts(false);
     facts.is_same_series = false;
     EXPECT(facts, 2, NOW, REFUSED, UNKNOWN_SESSION);

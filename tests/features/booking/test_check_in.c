@@ -216,7 +216,7 @@ static void test_scans_that_do_not_count(void)
     do_at(&scene, 1, OP_CHECK_IN, scene.scans, SCAN ",\"token\":\"AAAA\"");
     world_settle(&scene.world);
     for (int i = 0; i < 4; i++) {
-        CHECK_STATE(&scene, tickets[i], i == 3 ? "checked_in" : "booked");
+        CHECK_STATE(&scene, tickets[i], i == 1 || i == 3 ? "checked_in" : "booked");
     }
     CHECK_STATE(&scene, scene.comes, "cancelled");
     CHECK_STATE(&scene, scene.scans, "booked");

@@ -293,7 +293,7 @@ static void test_a_larger_party_after_closing(struct stage *s)
                                    .station = "demo",
                                    .store = s->store,
                                    .now = at(3, 10) + MINUTE_S};
-    struct held held = {source.catalogue, "yoga", YOGA, "booked", at(3, 10), at(3, 11), 1, true};
+    struct held held = {source.catalogue, "yoga", YOGA, "booked", at(3, 10), at(3, 11), 0, 1, true};
     CHECK(agenda_find(&source, YOGA, &info));
     CHECK_INT(held_say_refusal(held_judge(&held, &info, 2, source.now).reason), MSG_SESSION_CLOSED);
 }

@@ -417,6 +417,8 @@ static void answer(struct world *world, const struct effect *effect)
     struct buf advice = {0};
     if (lookup->by == LOOKUP_BY_SESSION) {
         advice_put_elsewhere(world->app.setup.store, lookup->advice.session, world->now, &advice);
+    } else if (lookup->by == LOOKUP_BY_TURNS) {
+        taken_turns_put(world->app.setup.store, lookup->turns.session, &advice);
     } else if (lookup->by == LOOKUP_BY_LIMIT &&
                intent_contact(&world->maker, effect->text, contact) == OK) {
         lookup_put_answer(&world->app, contact, &advice);

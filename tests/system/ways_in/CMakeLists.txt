@@ -10,7 +10,14 @@ yizhan_test(test_additions SOURCES test_additions.c ../../hub/web/browser.c
 yizhan_test(test_kiosk_additions SOURCES test_kiosk_additions.c LINKS screens_world)
 yizhan_long_tests(test_additions)
 
-yizhan_test(test_attendance SOURCES test_attendance.c web.c ../../hub/web/browser.c
+yizhan_test(test_attendance SOURCES test_attendance.c kiosk.c web.c ../../hub/web/browser.c
   LINKS screens_world store_fixture public_phone)
 target_compile_definitions(test_attendance PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/content")
 yizhan_long_tests(test_attendance)
+
+foreach(test test_holder_moves test_booking_choices)
+  yizhan_test(${test} SOURCES ${test}.c holder.c kiosk.c web.c ../../hub/web/browser.c
+    LINKS screens_world store_fixture public_phone)
+  target_compile_definitions(${test} PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/content")
+  yizhan_long_tests(${test})
+endforeach()

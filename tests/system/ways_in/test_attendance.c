@@ -9,19 +9,14 @@
 #include "features/stats/indicators/measure.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/screen.h"
-#include "kiosk/screens/dump.h"
-#include "kiosk/screens/world.h"
 #include "support/check.h"
+#include "system/ways_in/kiosk.h"
 #include "system/ways_in/web.h"
 
-enum { PAGES_MAX = 4, WEEK_DAYS = 7 };
+enum { WEEK_DAYS = 7 };
 
-static struct world world;
-static struct arena arena;
 static bool is_web_open;
 
-#define TEXT(...) arena_printf(&arena, __VA_ARGS__)
-#define HAS(page, words) (strstr(page, words) != NULL)
 #define CHECK_IN "value=\"check_in\""
 
 struct held_slip {
@@ -29,56 +24,6 @@ struct held_slip {
 };
 
 /* ---- the kiosk ---- */
-
-static const char *read_screen(void)
-{
-    struct buf text = {0};
-    dump_page(NULL, app_frame(&world.app), &text);
-    const char *copy = arena_strdup(&arena, text.data);
-    buf_fini(&text);
-    return copy;
-}
-
-/* Taps these ids, on whichever page they are, and types what begins with a digit. */
-static void go(const char *way)
-{
-    for (size_t len = 0; *way != '\0'; way += len + (way[len] == ' ')) {
-        len = strcspn(way, " ");
-        const char *id = TEXT("#%.*s", (int)len, way);
-        world_wait(&world, 1000);
-        if (*way >= '0' && *way <= '9') {
-            world_type(&world, id + 1, 120);
-            continue;
-        }
-        for (int turned = 0; !world_tap(&world, id); turned++) {
-            if (turned == PAGES_MAX || !world_tap(&world, "#nav.next")) {
-                check_fail("there is no %s in\n%s", id, read_screen());
-                return;
-            }
-            world_wait(&world, 1000);
-        }
-    }
-    world_wait(&world, 1000);
-}
-
-/* Begins a visit, and scans `code` unless it is NULL. */
-static void come(const char *code)
-{
-    app_wipe(&world.app, SCREEN_HOME, &(struct effects){0});
-    world_wait(&world, 1000);
-    if (code != NULL) {
-        world_type(&world, code, 3);
-        world_event(&world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
-        world_wait(&world, 1000);
-    }
-}
-
-static const char *name_session(const char *programme, int day)
-{
-    char id[CONTENT_ID_SIZE];
-    session_id_make(programme, day_of_instant(WORLD_NOW) + day, -1, id);
-    return arena_strdup(&arena, id);
-}
 
 /* She makes a card, and books every Tuesday with it. */
 static struct held_slip book_weekly(const char *phone)
@@ -240,7 +185,10 @@ static void test_a_class_without_a_check_in(const struct held_slip *slip)
     world_publish_changed(&world, WAYS_CONTENT, "series", "talk",
                           "{\"no_show_minutes\":0,\"opens_days\":30}");
     come(slip->qr);
-    CHECK(HAS(read_screen(), "不用签到") && HAS(read_screen(), "#ticket.done"));
+    CHECK(HAS(read_screen(), "#ticket.done"));
+    CHECK_INT(count_present("talk", WEEK_DAYS), 0);
+    go("ticket.arrive");
+    expect_and_undo(slip, WEEK_DAYS, "her word at the kiosk");
 }
 
 static int64_t read_figure(enum measure measure)

@@ -259,7 +259,7 @@ static void walk_in_at_desk(const struct ticket_trial *trial)
     expect(trial, (strstr(web_send(trial->session, "seats=1"), "以后再补") != NULL) == is_asked,
            "the greeter is asked wrongly");
     link = TEXT("/ledger/contact/%s", find_last_ticket());
-    expect(trial, (strstr(web_get("/guests"), link) != NULL) == is_asked, "the reminder is wrong");
+    expect(trial, strstr(web_get("/guests"), link) != NULL, "no details can be added");
     if (is_asked) {
         (void)web_get(link);
         use_form(trial);

@@ -1,5 +1,6 @@
 #include "system/ways_in/web.h"
 
+#include "base/str.h"
 #include "features/contacts/contact.h"
 #include "hub/web/browser.h"
 #include "support/check.h"
@@ -26,6 +27,15 @@ const char *web_get(const char *path)
 {
     look(&browser, path);
     return browser.html;
+}
+
+const char *web_visit(const char *path)
+{
+    look(&browser, path);
+    if (str_starts(browser.location, "/counter")) {
+        follow(&browser);
+    }
+    return browser.location[0] != '\0' ? browser.location : browser.html;
 }
 
 const char *web_send(const char *mark, const char *fields)

@@ -11,6 +11,9 @@ void web_open(struct store *store, const struct env *env, const struct hub_keys 
 void web_close(void);
 /* Each returns the page, which lasts until the next call. */
 const char *web_get(const char *path);
+/* The same, but it follows a redirect within the staff pages. Of any other it returns the address.
+ */
+const char *web_visit(const char *path);
 /* Sends the form whose markup contains `mark`, and follows a redirect. */
 const char *web_send(const char *mark, const char *fields);
 

@@ -68,6 +68,7 @@ static struct bookable read_bookable(struct reader *reader, const json_t *row)
         .closes_minutes = read_int(reader, row, "closes_minutes", 0, 0, MINUTES_MAX),
         .answer_hours = read_int(reader, row, "answer_hours", 0, 0, ANSWER_HOURS_MAX),
         .no_show_minutes = read_int(reader, row, "no_show_minutes", 0, 0, MINUTES_MAX),
+        .has_meals = read_bool(reader, row, "meals"),
         .is_by_phone = read_bool(reader, row, "by_phone"),
         .kiosk_places = read_int(reader, row, "kiosk_places", 0, 0, SEATS_MAX),
     };

@@ -44,6 +44,7 @@ static const struct later_key keys[] = {
     {"menu", "items.holds"},
     {"season", "items.holds"},
     /* Release bcb53ca8 ends here. */
+    {"series", "meals"},
 };
 
 size_t later_keys_count(void)

@@ -103,7 +103,7 @@ static const struct key_form forms[] = {
     {"report", .front = "name line | columns | rows | signs", .defaults = "columns=+ rows=+",
      .explains = true},
     {"limits", .front = "open_per_contact per_kiosk_10_min",
-     .defaults = "open_per_contact=3 per_kiosk_10_min=40", .explains = true},
+     .defaults = "open_per_contact=10 per_kiosk_10_min=40", .explains = true},
     {"names", .front = "surnames | addresses", .explains = true},
     {"readings", .front = "words", .defaults = "words=+", .explains = true},
     {"text", .front = "id | text", .explains = true},
@@ -140,7 +140,7 @@ static const struct key_condition conditions[] = {
     {"repeat", "from until skip_holidays", "every", "date", .is_unless = true},
     {"series room",
      "party_max waiting_max opens_days closes_minutes no_show_minutes answer_hours check_in "
-     "collected turn_minutes by_phone",
+     "collected meals turn_minutes by_phone",
      "capacity", "0", .is_unless = true},
     {"series", "kiosk_places", "by_phone", .words = "1"},
     {"series room request", "shown", "confidential", .words = "1"},

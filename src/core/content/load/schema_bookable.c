@@ -40,6 +40,7 @@ static const struct rule series_rules[] = {BOOKABLE,
                                            REF("answers", OPTIONAL, KIND(REQUEST)),
                                            REF("room", OPTIONAL, KIND(ROOM)),
                                            FLAG("collected"),
+                                           FLAG("meals"),
                                            FLAG("by_phone"),
                                            INT("kiosk_places", OPTIONAL, 0, SEATS),
                                            INT("turn_minutes", OPTIONAL, TURN_LEAST_MINUTES, 240)};

@@ -29,6 +29,7 @@ static void put_ops(const struct store *store, struct buf *out)
     buf_puts(out, " " TYPED_TAKEN);
     buf_puts(out, " " VAULT_BODY_WORD);
     buf_puts(out, " " CHECK_IN_MORE);
+    buf_puts(out, " " BOOK_TURN);
 }
 
 static enum status tell(struct store *store, const char *key, const char *words)

@@ -26,5 +26,8 @@ void former_time_find(struct ticket_view *view, instant first_turn_at, struct ar
         minute_write(view->was_at, note);
         first->note = note;
     }
+    if (first == NULL && view->turn_at != 0) {
+        view->was_at = first_turn_at; /* She has another turn in the same session. */
+    }
     view->was_at = view->was_at == own_at ? 0 : view->was_at; /* moved back */
 }

@@ -152,6 +152,8 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
                                .guests = (int32_t)member_int(object, "guests"),
                                .adults = (int32_t)member_int(object, "adults"),
                                .children = (int32_t)member_int(object, "children"),
+                               .unnamed = (int32_t)member_int(object, "unnamed"),
+                               .has_phone = member_int(object, "has_phone") != 0,
                                .status = request_status_parse(object),
                                .is_offered = member_int(object, "is_offered") != 0,
                                .answer_by = member_int(object, "answer_by"),
@@ -317,7 +319,7 @@ void query_pending_move(struct store *store, const char *ticket, char kind[OP_KI
         store->db,
         "SELECT kind FROM op WHERE ticket = ?1 AND acked = 0 AND code = 'provisional'"
         " AND kind NOT IN('open', 'tell', 'delay', 'agree', 'follow_up', 'entrust', 'collect',"
-        " 'add_words')"
+        " 'add_words', 'rename')"
         " AND (kind <> 'check_in' OR body ->> 'slip' IS NULL)" /* It may come to nothing. */
         " AND n NOT IN (SELECT op FROM ticket) ORDER BY n DESC LIMIT 1",
         "s", ticket);

@@ -83,6 +83,8 @@ struct ticket_view {
     int32_t guests;                /* of a room; 0: not asked */
     char purpose[CONTENT_ID_SIZE]; /* … its id, or "" */
     int32_t adults, children;      /* named (features/booking/collect.h); only the hub knows */
+    int32_t unnamed;               /* Places for children that have no name yet. */
+    bool has_phone;                /* It has a phone number. Only the hub knows these two. */
     /* They moved up from there and have yet to say whether they come, by then; 0: nobody has told
      * them. */
     bool is_offered;

@@ -137,6 +137,8 @@ bool phone_form_compose(struct phone_form *form, struct intent *out)
 static struct intake *borrow_page(struct phone_form *form)
 {
     form->intake.html = *form->html;
+    form->intake.has_booked = form->has_booked;
+    form->intake.is_waiting = form->is_waiting;
     return &form->intake;
 }
 
@@ -213,7 +215,7 @@ void phone_form_put_questions(struct phone_form *form)
     } else if (form->session == NULL) {
         intake_put_sessions(intake, form->series);
     } else {
-        intake_put_party(intake);
+        intake_put_party(intake, form->session);
     }
     return_page(form);
 }
@@ -310,6 +312,9 @@ void phone_form_put_contact(struct phone_form *form)
     }
     if (is_folded) {
         end_contact_fold(intake);
+    }
+    if (form->series != NULL) {
+        intake_put_sharer(intake);
     }
     if (can_be_personal(form, policy)) {
         put_consent(intake);

@@ -38,7 +38,7 @@ const char *public_posted_text(const struct public_posted *form, const char *nam
 
 /* Headers of a request; NULL if they were not sent. */
 struct public_origin {
-    const char *fetch_site, *origin, *host, *content_type, *agent;
+    const char *fetch_site, *origin, *host, *content_type, *agent, *cookies;
 };
 /* False if the browser says that another site's page sent the request. */
 bool public_origin_is_own(const struct public_origin *headers, const char *public_url);

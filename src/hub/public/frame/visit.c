@@ -86,7 +86,8 @@ static struct public_origin read_origin(struct http_request *request)
                                   .origin = http_header(request, "Origin"),
                                   .host = http_header(request, "Host"),
                                   .content_type = http_header(request, "Content-Type"),
-                                  .agent = http_header(request, "User-Agent")};
+                                  .agent = http_header(request, "User-Agent"),
+                                  .cookies = http_header(request, "Cookie")};
 }
 
 enum route_next public_arrive(const struct route *route, struct route_call *call,

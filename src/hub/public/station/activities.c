@@ -302,7 +302,8 @@ static void put_state(struct station_visit *page, const struct session_info *inf
 static enum route_next show_session(struct station_visit *page, const struct session_info *info)
 {
     const struct series *series = info->series;
-    struct phone_form form = {.series = series, .session = info->id};
+    struct phone_form form = {
+        .series = series, .session = info->id, .is_waiting = info->mark == SESSION_WAITING};
     enum route_next next = ROUTE_ANSWERS;
     page->starts_at = info->starts_at;
     page->ends_at = info->ends_at;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "hub/form/losses.h"
 #include "hub/form/pasted.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
@@ -106,7 +107,7 @@ static const char *explain(const struct station_visit *page)
 {
     const struct html *html = &page->visit.html;
     const struct verdict *verdict = &page->op.verdict;
-    const char *text = text_word(html->lang, "reason", reason_word(verdict->reason));
+    const char *text = losses_say_refusal(html, verdict->reason, verdict->limit);
     if (page->op.status != OK || text == NULL) {
         return SAY(page, MSG_STATION_PAGE_TRY_AGAIN);
     }
@@ -134,8 +135,11 @@ void entry_put_refusal(struct station_visit *page)
     bool holds = page->op.verdict.reason == REASON_ALREADY_BOOKED;
     enum msg failure =
         page->op.kind == OP_BOOK ? MSG_STATION_PAGE_NOT_BOOKED : MSG_STATION_PAGE_NOT_CLAIMED;
+    const char *other =
+        holds && page->op.verdict.limit == 1 ? SAY(page, MSG_LIMIT_SHARER_HOW) : NULL;
     struct markup words =
-        html_format(html, "<span><b>%s</b> %s</span>", holds ? explain(page) : SAY(page, failure),
+        html_format(html, "<span><b>%s</b> %s%s</span>", holds ? explain(page) : SAY(page, failure),
+                    html_some(html, "%s ", other),
                     holds ? SAY(page, MSG_STATION_PAGE_BOOKING_HOLDS) : explain(page));
     html_notice_box(html, (struct web_notice){holds ? "warn" : "bad", words, .is_outcome = true});
     if (holds && station_has_mine(page)) {
@@ -148,6 +152,8 @@ void entry_put_refusal(struct station_visit *page)
 void entry_put(struct station_visit *page, struct phone_form *form, const char *button)
 {
     struct html *html = &page->visit.html;
+    form->has_booked = was_refused(page) && page->op.verdict.reason == REASON_ALREADY_BOOKED &&
+                       page->op.verdict.limit == 1;
     html_write(html, "<div class=\"card\">");
     public_put_entry_form(&page->visit, "ask body", false);
     if (page->starts_at != 0) {

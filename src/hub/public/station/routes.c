@@ -90,7 +90,11 @@ static void finish(struct public_visit *visit)
         const char *path = public_ticket_path(visit, op->jot.ticket,
                                               op->kind == OP_BOOK ? TICKET_BOOKING : TICKET_REQUEST,
                                               op->verdict.code);
-        (void)public_redirect(visit, arena_printf(visit->html.arena, "%s?new=1", path));
+        struct buf losses = {0};
+        outside_put_losses(op, &losses);
+        (void)public_redirect(visit,
+                              arena_printf(visit->html.arena, "%s?new=1%s", path, losses.data));
+        buf_fini(&losses);
     } else {
         page->is_shown_again = true;
         (void)show(visit);

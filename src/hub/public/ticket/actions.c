@@ -8,24 +8,6 @@ static bool offers(const struct ticket_work *work, enum op_kind kind)
     return ticket_describe_move(&work->reading, kind).is_offered;
 }
 
-/* The form names its date, so that a page that was left open cannot cancel the following one. */
-static void begin_form(struct ticket_work *work, const char *move, const char *classes,
-                       bool has_photos)
-{
-    public_put_form(&work->visit,
-                    ticket_path(work, ticket_date_query(work, work->ticket.view.ticket)), classes,
-                    has_photos);
-    html_hidden(&work->visit.html, "move", move);
-}
-
-static void begin_fold(struct html *html, const char *move, const char *icon, enum msg label,
-                       bool is_open)
-{
-    html_write(html,
-               "<details class=\"ask\" id=\"%s\"%a><summary class=\"btn full\">%s%s</summary>",
-               move, html_flag(is_open, "open"), markup_icon(html, icon), html_say(html, label));
-}
-
 struct question {
     const char *move, *icon;
     enum msg label;
@@ -36,8 +18,8 @@ struct question {
 static void put_question(struct ticket_work *work, const struct question *question)
 {
     struct html *html = &work->visit.html;
-    begin_fold(html, question->move, question->icon, question->label, false);
-    begin_form(work, question->move, "card stack", false);
+    ticket_begin_ask(html, question->move, question->icon, question->label, false);
+    ticket_begin_form(work, question->move, "card stack", false);
     html_write(html, "<p><b>%s</b></p>%s", question->text,
                html_some(html, "<p>%s</p>", question->hint));
     html_submit(html, html_say(html, question->answer), "full danger");
@@ -80,8 +62,8 @@ static void put_move_button(struct html *html, enum op_kind kind, const char *cl
 static void put_reopening(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    begin_fold(html, op_kind_word(OP_REOPEN), "redo", MSG_TICKET_REOPEN,
-               work->error != NULL && work->kind == OP_REOPEN);
+    ticket_begin_ask(html, op_kind_word(OP_REOPEN), "redo", MSG_TICKET_REOPEN,
+                     work->error != NULL && work->kind == OP_REOPEN);
     html_write(html, "<div class=\"card stack\"><fieldset><legend>%s</legend>",
                html_say(html, MSG_REOPEN_ASK));
     for (int i = 0; i < TICKET_REOPEN_REASONS; i++) {
@@ -127,9 +109,9 @@ static void put_photo_form(struct ticket_work *work)
         work->ticket.view.status.is_following) {
         return;
     }
-    begin_fold(html, op_kind_word(OP_VISITOR_PHOTO), "camera", MSG_PHONES_ADD_PHOTOS,
-               work->visit.is_post && work->kind == OP_VISITOR_PHOTO);
-    begin_form(work, op_kind_word(OP_VISITOR_PHOTO), "card stack", true);
+    ticket_begin_ask(html, op_kind_word(OP_VISITOR_PHOTO), "camera", MSG_PHONES_ADD_PHOTOS,
+                     work->visit.is_post && work->kind == OP_VISITOR_PHOTO);
+    ticket_begin_form(work, op_kind_word(OP_VISITOR_PHOTO), "card stack", true);
     public_put_photo_field(&work->visit, MSG_PHOTOS_TITLE, room, NULL);
     html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PHONES_PHOTOS_HINT));
     html_submit(html, html_say(html, MSG_PHONES_SEND_PHOTOS), "full primary");
@@ -150,13 +132,13 @@ static void put_photo_removal(struct ticket_work *work)
             continue;
         }
         if (count++ == 0) {
-            begin_fold(html, move, "trash", MSG_PHOTO_REMOVE_OPEN, false);
+            ticket_begin_ask(html, move, "trash", MSG_PHOTO_REMOVE_OPEN, false);
             html_write(html, "<div class=\"card stack removal\"><p>%s</p>",
                        html_say(html, MSG_PHOTO_REMOVE_HINT));
         }
         const char *link = public_link(
             &work->visit, ticket_path(work, arena_printf(html->arena, "?photo=%s", photos[i].id)));
-        begin_form(work, move, "removable", false);
+        ticket_begin_form(work, move, "removable", false);
         html_hidden(html, "photo_id", photos[i].id);
         html_write(html, "<img loading=\"lazy\" src=\"%s\" alt=\"%s\">", link,
                    html_say(html, MSG_PHOTOS_NUMBER, count));
@@ -175,6 +157,26 @@ bool ticket_may_cancel_date(const struct ticket_work *work, const struct slip_da
     return ticket_describe_move(&reading, OP_CANCEL).is_offered;
 }
 
+static void put_cancel_some(struct ticket_work *work)
+{
+    struct html *html = &work->visit.html;
+    ticket_begin_ask(html, TICKET_CANCEL_SOME, "calendar", MSG_COURSE_DROP,
+                     work->is_for_some && work->error != NULL);
+    ticket_begin_form(work, TICKET_CANCEL_SOME, "card stack", false);
+    html_write(html, "<fieldset><legend>%s</legend>", html_say(html, MSG_COURSE_DROP_WHICH));
+    for (size_t i = 0; i < work->ticket.dates_n; i++) {
+        const struct slip_date *date = &work->ticket.dates[i];
+        if (ticket_may_cancel_date(work, date)) {
+            html_write(
+                html, "<label class=\"check\"><input type=\"checkbox\" name=\"drop.%s\">%s</label>",
+                date->ticket, ticket_moment(html, date->starts_at));
+        }
+    }
+    html_write(html, "</fieldset>");
+    html_submit(html, html_say(html, MSG_DATES_DO_LEAVE), "full danger");
+    html_write(html, "</details>\n");
+}
+
 static void put_cancel_all(struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
@@ -183,6 +185,7 @@ static void put_cancel_all(struct ticket_work *work)
         left += ticket_may_cancel_date(work, &work->ticket.dates[i]);
     }
     if (left > 1) {
+        put_cancel_some(work);
         const char *text =
             text_fmt(html->arena, html->lang, MSG_DATES_SURE, text_number(html->arena, left));
         put_question(work, &(struct question){TICKET_CANCEL_ALL, "close", MSG_DATES_ALL, text,
@@ -209,9 +212,11 @@ void ticket_put_actions(struct ticket_work *work)
         put_verdict_form(work);
     }
     if (offers(work, OP_ACCEPT)) {
-        begin_form(work, op_kind_word(OP_ACCEPT), "accept", false);
+        ticket_begin_form(work, op_kind_word(OP_ACCEPT), "accept", false);
         html_submit(html, html_say(html, MSG_OFFER_YES), "full primary large");
     }
+    ticket_put_changes(work);
+    ticket_put_names(work);
     ticket_put_words(work);
     put_photo_form(work);
     put_photo_removal(work);

@@ -1,9 +1,10 @@
 /* Puts a ticket's page together. */
 #include "base/str.h"
-#include "base/url.h"
 #include "core/store/records/retired.h"
+#include "features/booking/by_phone.h"
 #include "features/requests/photos.h"
 #include "features/requests/seen_reply.h"
+#include "hub/form/losses.h"
 #include "hub/public/confirm/confirm.h"
 #include "hub/public/files.h"
 #include "hub/public/form/crisis.h"
@@ -12,17 +13,6 @@
 #include "service/public/calendar_file.h"
 #include "service/public/station_pages.h"
 #include "service/staff_api/token.h"
-
-const char *ticket_path(const struct ticket_work *work, const char *query)
-{
-    return arena_printf(work->visit.html.arena, "/T/%s.%s%s", work->ticket.number,
-                        url_encode(work->visit.html.arena, work->ticket.token, ""), query);
-}
-
-const char *ticket_date_query(const struct ticket_work *work, const char *date)
-{
-    return work->ticket.dates_n > 1 ? arena_printf(work->visit.html.arena, "?date=%s&", date) : "?";
-}
 
 const char *ticket_moment(const struct html *html, instant at)
 {
@@ -46,6 +36,23 @@ static bool is_new(const struct ticket_work *work)
            now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
 }
 
+/* Returns the words for a change that leaves no event on this date, or MSG_COUNT. */
+static enum msg find_change(const struct ticket_work *work, const char *did)
+{
+    const struct html *html = &work->visit.html;
+    struct phone_change *changes = NULL;
+    enum msg words = str_equal(did, op_kind_word(OP_REBOOK))    ? MSG_REBOOK_DONE
+                     : str_equal(did, op_kind_word(OP_RENAME))  ? MSG_RENAME_DONE
+                     : str_equal(did, op_kind_word(OP_ENTRUST)) ? MSG_NAMED_DONE
+                     : str_equal(did, TICKET_CANCEL_SOME)       ? MSG_COURSE_DROPPED
+                                                                : MSG_COUNT;
+    size_t n = words != MSG_COUNT
+                   ? by_phone_list_changes(html->store, work->ticket.number, html->arena, &changes)
+                   : 0;
+    int kind = words == MSG_COURSE_DROPPED ? OP_CANCEL : op_kind_parse(did);
+    return n > 0 && (int)changes[n - 1].kind == kind ? words : MSG_COUNT;
+}
+
 /* Anybody can write `did` into an address, so the ticket must bear it out. */
 static const char *find_news(const struct ticket_work *work)
 {
@@ -58,6 +65,7 @@ static const char *find_news(const struct ticket_work *work)
     enum msg done = kind >= 0 && kind == op_kind_parse(did)
                         ? ticket_describe_move(&work->reading, (enum op_kind)kind).done
                         : MSG_COUNT;
+    done = done != MSG_COUNT ? done : find_change(work, did);
     if (done != MSG_COUNT) {
         return text_get(html->lang, done);
     }
@@ -94,6 +102,9 @@ static void put_news(struct ticket_work *work)
         html_outcome(html, "", find_news(work));
         if (is_new(work)) {
             confirm_put_skipped(&work->visit);
+            work->has_lost_turn =
+                losses_put(html, &work->ticket.view, route_query(work->visit.call, "wanted"),
+                           route_query(work->visit.call, "missed"), MSG_TURN_GONE);
         }
     }
 }

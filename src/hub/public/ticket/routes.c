@@ -8,6 +8,7 @@
 #include "core/staff/stead.h"
 #include "features/requests/photos.h"
 #include "features/requests/seen_reply.h"
+#include "hub/form/staff_phone.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/ticket/calendar.h"
 #include "hub/public/ticket/parts.h"
@@ -28,6 +29,9 @@ static struct ticket_work *find_ticket(struct public_visit *visit)
     reading->station = visit->station = work->ticket.station;
     reading->audience = has_code ? READER_SLIP : READER_NUMBER;
     reading->may_move = has_code && visit->is_on;
+    reading->way = WAY_PHONE;
+    reading->dates = work->ticket.dates;
+    reading->dates_n = work->ticket.dates_n;
     reading->has_dates = work->ticket.dates_n > 1;
     reading->is_unheard = work->ticket.phone_to_call != NULL;
     work->has_photos = reading->view.is_request && ticket_shows_programme(reading);
@@ -160,6 +164,20 @@ static bool add_rating_before_reopening(struct ticket_work *work)
     return add_op(work, intent, work->about);
 }
 
+static bool is_naming(enum op_kind kind)
+{
+    return kind == OP_RENAME || kind == OP_ENTRUST;
+}
+
+/* A day that was dropped a moment ago is sent again, so that a repeated form finds its ops. */
+static bool is_dropped(const struct ticket_work *work, const struct slip_date *date)
+{
+    struct arena *arena = work->visit.html.arena;
+    const char *tick = arena_printf(arena, "drop.%s", date->ticket);
+    return work->is_for_some ? public_posted_text(&work->visit.form, tick, arena)[0] != '\0'
+                             : ticket_may_cancel_date(work, date);
+}
+
 /* The ticket's state is left to the rules in the writer. A form that is sent again must get there
  * too, to wait for the journal. */
 static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
@@ -169,14 +187,22 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     struct intent *intent = arena_array(visit->html.arena, 1, sizeof *intent);
     intent->kind = work->kind;
     if ((is_verdict(work->kind) && !take_verdict(work, intent)) ||
-        (work->kind == OP_ADD_WORDS && !ticket_take_words(work, intent))) {
+        (work->kind == OP_ADD_WORDS && !ticket_take_words(work, intent)) ||
+        (is_naming(work->kind) && !ticket_take_names(work, intent))) {
         return ticket_write_page(work, BAD_FORM);
+    }
+    if (work->kind == OP_REBOOK && !ticket_take_change(work, intent)) {
+        return public_notice(visit, NOTICE_BAD_FORM);
     }
     bool is_made =
         is_for_all || (add_rating_before_reopening(work) && add_op(work, intent, work->about));
     for (size_t i = 0; is_for_all && is_made && i < ticket->dates_n; i++) {
-        is_made = !ticket_may_cancel_date(work, &ticket->dates[i]) ||
-                  add_op(work, intent, ticket->dates[i].ticket);
+        is_made =
+            !is_dropped(work, &ticket->dates[i]) || add_op(work, intent, ticket->dates[i].ticket);
+    }
+    keys_wipe(intent, sizeof *intent);
+    if (work->is_for_some && work->ops_n == 0) {
+        return send_back(work, BAD_FORM, MSG_COURSE_DROP_NONE);
     }
     return is_made ? ROUTE_CHANGES : public_notice(visit, NOTICE_NOT_STORED);
 }
@@ -186,7 +212,8 @@ static enum route_next prepare_move(struct ticket_work *work)
     struct public_visit *visit = &work->visit;
     const struct public_ticket *ticket = &work->ticket;
     const char *move = public_posted_text(&visit->form, "move", visit->html.arena);
-    bool is_for_all = str_equal(move, TICKET_CANCEL_ALL);
+    work->is_for_some = str_equal(move, TICKET_CANCEL_SOME);
+    bool is_for_all = work->is_for_some || str_equal(move, TICKET_CANCEL_ALL);
     int kind = is_for_all ? OP_CANCEL : op_kind_parse(move);
     if (ticket->access != ACCESS_CODE) {
         return public_notice_with(visit, FORBIDDEN, MSG_PHONES_NOT_SENT, MSG_PHONES_NUMBER_ONLY);
@@ -194,8 +221,9 @@ static enum route_next prepare_move(struct ticket_work *work)
     work->is_receipt = str_equal(move, "seen") && ticket->view.is_request &&
                        ticket_shows_programme(&work->reading);
     bool is_known =
-        kind == OP_VISITOR_PHOTO || kind == OP_PHOTO_REMOVE
-            ? work->has_photos
+        kind == OP_VISITOR_PHOTO || kind == OP_PHOTO_REMOVE ? work->has_photos
+        : kind == OP_REBOOK || kind == OP_RENAME || kind == OP_ENTRUST
+            ? !ticket->view.is_request
             : kind >= 0 &&
                   ticket_describe_move(&work->reading, (enum op_kind)kind).done != MSG_COUNT;
     if ((!is_known && !work->is_receipt) ||
@@ -217,6 +245,13 @@ static enum route_next prepare_move(struct ticket_work *work)
 }
 
 /* ---- the steps ---- */
+
+/* The address on a slip has no query, and an English slip's leads to one with the language. */
+static bool is_scan(const struct route_call *call)
+{
+    return call->query == NULL ||
+           (call->query->next == NULL && str_equal(call->query->name, "lang"));
+}
 
 static enum route_next read_ticket(struct public_visit *visit)
 {
@@ -246,6 +281,13 @@ static enum route_next read_ticket(struct public_visit *visit)
         public_count_guess(visit);
         return ticket_write_unknown(visit);
     }
+    /* Staff scan a slip to check its holder in. Their page knows whether they are signed in. */
+    if (!visit->is_post && access == ACCESS_CODE && !work->ticket.view.is_request &&
+        is_scan(visit->call) && staff_phone_is_marked(visit->origin.cookies)) {
+        return public_redirect(visit,
+                               arena_printf(visit->html.arena, COUNTER_ROOT STAFF_PHONE_SCAN "%s",
+                                            ticket_path(work, "") + strlen("/T/")));
+    }
     return visit->is_post               ? prepare_move(work)
            : photo[0] != '\0'           ? send_photo(work, photo)
            : ticket_send_calendar(work) ? ROUTE_ANSWERS
@@ -269,8 +311,11 @@ static void change_ticket(struct public_visit *visit, struct store *store)
 static bool is_as_wanted(const struct ticket_work *work)
 {
     const struct ticket_view *view = &work->ticket.view;
-    return !is_verdict(work->kind) && work->words == NULL && work->ops_n == 1 &&
-           view->events_len > 0 &&
+    if (work->kind == OP_REBOOK) {
+        return ticket_is_as_changed(work);
+    }
+    return !is_verdict(work->kind) && !work->is_for_some && work->words == NULL &&
+           work->ops_n == 1 && view->events_len > 0 &&
            str_equal(view->events[view->events_len - 1].kind, op_kind_word(work->kind));
 }
 
@@ -278,8 +323,12 @@ static bool is_as_wanted(const struct ticket_work *work)
  * changed since, and neither the earlier success nor the earlier refusal is true any more. */
 static bool is_outdated(const struct ticket_work *work)
 {
-    return work->words == NULL && work->ops_n > 0 && work->ops[work->ops_n - 1].is_repeat &&
-           ticket_describe_move(&work->reading, work->kind).is_offered;
+    if (work->words != NULL || work->ops_n == 0 || !work->ops[work->ops_n - 1].is_repeat ||
+        work->is_for_some) {
+        return false;
+    }
+    return work->kind == OP_REBOOK ? !ticket_is_as_changed(work)
+                                   : ticket_describe_move(&work->reading, work->kind).is_offered;
 }
 
 static const char *find_refusal(const struct ticket_work *work)
@@ -298,9 +347,12 @@ static const char *find_refusal(const struct ticket_work *work)
         }
         if (verdict->code != VERDICT_ACCEPTED && !is_as_wanted(work)) {
             const char *why = text_word(html->lang, "reason", reason_word(verdict->reason));
-            return verdict->reason != REASON_NOT_ALLOWED_NOW && why != NULL
-                       ? why
-                       : text_get(html->lang, MSG_PHONES_CHANGED_SINCE);
+            if (verdict->reason == REASON_NOT_ALLOWED_NOW || why == NULL) {
+                return text_get(html->lang, MSG_PHONES_CHANGED_SINCE);
+            }
+            return work->kind == OP_REBOOK
+                       ? arena_printf(html->arena, "%s %s", why, html_say(html, MSG_REBOOK_STANDS))
+                       : why;
         }
     }
     return NULL;
@@ -329,10 +381,11 @@ static void finish_ticket(struct public_visit *visit)
         (void)ticket_write_page(work, REFUSED);
         return;
     }
-    (void)public_redirect(visit,
-                          ticket_path(work, arena_printf(visit->html.arena, "%sdid=%s",
-                                                         ticket_date_query(work, work->about),
-                                                         op_kind_word(work->kind))));
+    (void)public_redirect(
+        visit,
+        ticket_path(
+            work, arena_printf(visit->html.arena, "%sdid=%s", ticket_date_query(work, work->about),
+                               work->is_for_some ? TICKET_CANCEL_SOME : op_kind_word(work->kind))));
 }
 
 static void end_ticket(struct public_visit *visit)

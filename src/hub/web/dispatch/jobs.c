@@ -112,7 +112,8 @@ void counter_change(struct counter_job *job, struct store *store)
     enum verdict_code code = job->verdict.code;
     bool is_accepted = job->kind == OP_OPEN ? job->heard.len > 0
                                             : code == VERDICT_ACCEPTED || code == VERDICT_WAITING;
-    if (job->addition != NULL && job->status == OK && job->later.status == 0 && is_accepted) {
+    if (job->addition != NULL && job->addition->store != NULL && job->status == OK &&
+        job->later.status == 0 && is_accepted) {
         job->addition->store(job, store);
     }
     drafts_store(store, &job->kept, job->uses_kept && job->status == OK && is_accepted);

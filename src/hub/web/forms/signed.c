@@ -281,18 +281,19 @@ bool signed_rebook(struct turn *turn)
     char session[CONTENT_ID_SIZE], form_turn[24];
     int64_t seats = take_number(turn, "seats", INT32_MAX);
     int64_t ends_at = take_number(turn, "ends_at", INT64_MAX);
+    int64_t turn_at = take_number(turn, "turn_at", INT64_MAX);
     json_t *answer = counter_ask_desk(turn, "held", job->ticket, "");
     const json_t *held = json_object_get(answer, "held");
     bool may = json_is_object(held) &&
                form_take(turn->request->form, "session", session, sizeof session) &&
-               (session[0] != '\0' || seats > 0);
+               (session[0] != '\0' || seats > 0 || turn_at > 0);
     if (may) {
         form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
         job->kind = OP_REBOOK;
         stead_make_ids(turn->store, turn->counter->env, job->kind,
                        arena_printf(turn->arena, "yizhan counter rebook 1 %s %s %s %s %d %lld",
                                     turn->cookie, form_turn, job->ticket, session, (int)seats,
-                                    (long long)ends_at),
+                                    (long long)(ends_at > 0 ? ends_at : turn_at)),
                        &job->op, NULL);
         may = added_children_take(turn, seats);
     }
@@ -302,6 +303,9 @@ bool signed_rebook(struct turn *turn)
         put_int(&job->said, "seats", seats > 0 ? seats : row_int(held, "seats"));
         if (ends_at > 0) {
             put_int(&job->said, "ends_at", ends_at);
+        }
+        if (turn_at > 0) {
+            put_int(&job->said, "turn_at", turn_at);
         }
         add_member(&job->said, "helper", turn->member.id);
         buf_putc(&job->said, '}');

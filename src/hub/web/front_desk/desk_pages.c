@@ -1,9 +1,13 @@
 /* The pages of the front desk: each asks the staff API, and hands the answers to its page_*.c. */
 #include <jansson.h>
+#include <string.h>
 
 #include "base/str.h"
+#include "base/url.h"
 #include "core/domain/number.h"
+#include "core/staff/member.h"
 #include "core/store/body.h"
+#include "features/booking/slip_dates.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 
@@ -51,6 +55,32 @@ enum counter_next counter_show_slip(struct turn *turn)
     json_decref(slip);
     json_decref(held);
     return frame_end(turn, &html);
+}
+
+/* A staff phone has scanned a slip (hub/form/staff_phone.h).
+ * Anybody else, and staff who may not check this holder in, go back to the resident's page. */
+enum counter_next counter_show_scan(struct turn *turn)
+{
+    char ticket[TICKET_SIZE];
+    struct right_matter matter;
+    if (turn->found == SESSION_IN &&
+        number_parse(arena_strndup(turn->arena, turn->rest, strcspn(turn->rest, ".")), ticket) &&
+        member_matter(turn->store, &turn->member,
+                      slip_dates_find_meant(turn->store, ticket,
+                                            turn->counter->env->wall(turn->counter->env->ctx),
+                                            turn->arena),
+                      &matter) &&
+        member_may(turn->member.role, RIGHT_CHECK_IN, &matter)) {
+        (void)str_copy(turn->session->guest, sizeof turn->session->guest, ticket);
+        return turn_go(turn, "/guests/found");
+    }
+    const char *lang = turn_query(turn, "lang");
+    turn->answer->cookie = NULL;
+    counter_redirect(turn->answer,
+                     arena_printf(turn->arena, "/T/%s?own=1%s",
+                                  url_encode(turn->arena, turn->rest, "."),
+                                  lang != NULL && str_equal(lang, "en") ? "&lang=en" : ""));
+    return COUNTER_ANSWERS;
 }
 
 enum counter_next counter_show_hand_over(struct turn *turn)

@@ -39,6 +39,12 @@ void page_queues(struct html *html, const char *station, bool is_on_today);
 void page_calls(struct html *html, const struct json_t *calls, const char *chosen);
 /* Of a booking in the list of who comes: who they are, and whether they can be let in now. */
 const char *guest_say_name(struct html *html, const struct json_t *guest);
+/* The children's names with a mark between them, or "". */
+const char *guest_name_children(struct html *html, const struct json_t *guest);
+/* Says which children's names the holder has replaced, or returns NULL. */
+const char *guest_say_former(struct html *html, const struct json_t *guest);
+/* A card with the changes that the holder has made on her phone, if there are any. */
+void page_put_phone_changes(struct html *html, const char *ticket);
 /* `may_correct` adds the buttons that take back a child who was said to be there. */
 void guest_put_end(struct html *html, const struct json_t *guest, bool may_correct);
 /* A slip anew, with its code. */

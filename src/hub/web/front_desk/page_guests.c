@@ -3,12 +3,14 @@
 
 #include <jansson.h>
 
+#include "base/str.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
 #include "features/booking/party.h"
 #include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
+#include "features/tickets/description.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
@@ -116,9 +118,18 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
                             row_int(guest, "ends_at"));
     struct verdict verdict = booking_judge_check_in(&facts, html->now);
     bool has_children = row_int(guest, "is_collected") != 0 && facts.state == BOOKING_CHECKED_IN;
-    if (row_int(guest, "lacks_contact") != 0) {
+    struct ticket_reading reading = {
+        .view = {.starts_at = facts.starts_at, .ends_at = facts.ends_at},
+        .may_move = true,
+        .way = WAY_DESK,
+        .has_room = row_int(guest, "has_room") != 0,
+        .now = html->now};
+    str_copy(reading.view.state, sizeof reading.view.state, state);
+    bool lacks_contact = row_int(guest, "lacks_contact") != 0;
+    if (lacks_contact || row_int(guest, "may_add_contact") != 0) {
         html_button(html, (struct web_button){
-                              html_say(html, MSG_DETAILS_ADD), .classes = "primary little",
+                              html_say(html, MSG_DETAILS_ADD),
+                              .classes = lacks_contact ? "primary little" : "little",
                               .href = html_address(
                                   html->arena, COUNTER_ROOT COUNTER_LEDGER "/" CONTACT_PATH "%s",
                                   row_text(guest, "ticket"))});
@@ -141,7 +152,7 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
     } else if (status != BOOKING_STATUS_BOOKED && !has_children) {
         booking_tag_put(html, status);
     }
-    if (verdict.code != VERDICT_REFUSED) {
+    if (ticket_offers(&reading, HOLDER_ARRIVE)) {
         if (put_answers(html, guest, false) == 0) {
             put_check_in(html, guest, 0, html_say(html, MSG_COUNTER_MARK_ARRIVED));
         }
@@ -154,8 +165,7 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
     }
 }
 
-/* The children's names with a mark between them, or "". */
-static const char *name_children(struct html *html, const json_t *guest)
+const char *guest_name_children(struct html *html, const json_t *guest)
 {
     const json_t *named = json_object_get(guest, "named");
     const char **names = arena_array(html->arena, json_array_size(named) + 1, sizeof *names);
@@ -173,7 +183,7 @@ const char *guest_say_name(struct html *html, const json_t *guest)
 {
     char shown[NUMBER_SHOWN_SIZE];
     const char *name = row_text(guest, "name"), *end = row_text(guest, "phone_end");
-    name = name[0] != '\0' ? name : name_children(html, guest);
+    name = name[0] != '\0' ? name : guest_name_children(html, guest);
     if (row_int(guest, "is_known") == 0 || (name[0] == '\0' && end[0] == '\0')) {
         number_show(row_text(guest, "ticket"), shown);
         return html_say(html, MSG_STAFF_SLIP_NUMBER, shown);
@@ -184,18 +194,26 @@ const char *guest_say_name(struct html *html, const json_t *guest)
                                          html_say(html, MSG_STAFF_PHONE_END, end));
 }
 
+const char *guest_say_former(struct html *html, const json_t *guest)
+{
+    const char *former = row_text(guest, "former");
+    return former[0] != '\0' ? html_say(html, MSG_RENAME_FORMER, former) : NULL;
+}
+
 static void put_guest(struct html *html, const json_t *guest)
 {
     instant at = row_int(guest, row_int(guest, "turn_at") != 0 ? "turn_at" : "starts_at");
     int64_t party = row_int(guest, row_int(guest, "guests") > 0 ? "guests" : "seats");
     const char *purpose = row_text(guest, html->lang == LANG_EN ? "purpose_en" : "purpose_zh");
-    const char *children = row_text(guest, "name")[0] != '\0' ? name_children(html, guest) : "";
+    const char *children =
+        row_text(guest, "name")[0] != '\0' ? guest_name_children(html, guest) : "";
     html_write(html,
                "<li><span class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a>"
-               "<small>%s %s · %s%s%s</small></span>",
+               "<small>%s %s · %s%s%s%s</small></span>",
                row_text(guest, "ticket"), guest_say_name(html, guest), markup_time(html, at),
                matter_title(guest, html->lang), html_say(html, MSG_SESSION_PARTY_COUNT, party),
-               html_some(html, " · %s", purpose), html_some(html, " · %s", children));
+               html_some(html, " · %s", purpose), html_some(html, " · %s", children),
+               html_some(html, " · %s", guest_say_former(html, guest)));
     guest_put_end(html, guest, false);
     html_write(html, "</li>\n");
 }

@@ -44,10 +44,28 @@ static void put_date(struct html *html, const char *ticket, const json_t *date, 
     html_write(html, "</li>\n");
 }
 
+/* Returns how many there are. */
+static size_t put_turns(struct html *html, const char *ticket, const json_t *turns)
+{
+    if (json_array_size(turns) == 0) {
+        return 0;
+    }
+    html_write(html, "<p><b>%s</b></p><div class=\"line\">", html_say(html, MSG_TURN_CHANGE));
+    for (size_t i = 0; i < json_array_size(turns); i++) {
+        instant at = json_integer_value(json_array_get(turns, i));
+        begin_change(html, ticket, "turn_at", text_number(html->arena, at));
+        html_submit(html, text_clock(html->arena, at), "little");
+    }
+    html_write(html, "</div>\n");
+    return json_array_size(turns);
+}
+
 static void put_dates(struct html *html, const char *ticket, const json_t *held)
 {
     const json_t *dates = json_object_get(held, "dates");
-    size_t free_n = 0, mark = html_mark(html);
+    size_t mark = html_mark(html);
+    size_t free_n = put_turns(html, ticket, json_object_get(held, "turns"));
+    struct markup turns = html_cut(html, mark);
     for (size_t i = 0; i < json_array_size(dates); i++) {
         free_n += row_int(json_array_get(dates, i), "is_free") != 0;
         put_date(html, ticket, json_array_get(dates, i), row_int(held, "has_hours") != 0);
@@ -58,11 +76,11 @@ static void put_dates(struct html *html, const char *ticket, const json_t *held)
     const char *later = row_int(json_array_get(dates, 0), "has_later") != 0
                             ? html_say(html, MSG_LIST_DATES_MORE, HELD_DATES_MAX)
                             : NULL;
-    html_write(html, "<details class=\"rebook\"><summary>%s</summary>\n%s%s%s</details>\n",
-               html_say(html, MSG_REBOOK_DATE),
-               html_some(html, "<p>%s</p>\n", has_hint ? hint : NULL),
-               html_some(html, "<ul>\n%s</ul>", rows),
-               html_some(html, "<p class=\"small\">%s</p>", later));
+    html_write(
+        html, "<details class=\"rebook\" id=\"change\"><summary>%s</summary>\n%s%s%s%s</details>\n",
+        html_say(html, MSG_REBOOK_DATE), html_some(html, "<p>%s</p>\n", has_hint ? hint : NULL),
+        turns, html_some(html, "<ul>\n%s</ul>", rows),
+        html_some(html, "<p class=\"small\">%s</p>", later));
 }
 
 static void put_ends(struct html *html, const char *ticket, const json_t *held)

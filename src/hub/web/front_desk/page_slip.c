@@ -101,6 +101,22 @@ static void put_answers(struct html *html, const char *ticket)
     buf_fini(&json);
 }
 
+static void put_other_days(struct html *html, const char *ticket)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    const char *days[BOOKING_DATES_MAX];
+    size_t n = 0, all = query_dates(html->store, ticket, dates);
+    for (size_t i = 0; i < all; i++) {
+        if (dates[i].ends_at > html->now && booking_has_place(booking_status_of(dates[i].state))) {
+            days[n++] = text_date(html->arena, html->lang, dates[i].starts_at);
+        }
+    }
+    if (n > 1) {
+        page_put_fact(html, html_say(html, MSG_DATES_ACCEPTED, n),
+                      html_format(html, "%s", text_join(html->arena, html->lang, days, n)));
+    }
+}
+
 /* What comes out of the printer, and nothing else of the page does. */
 static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
 {
@@ -126,6 +142,7 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
     struct markup facts = html_cut(html, mark);
     html_write(html, "%s<dl>", html_some(html, "<p class=\"standing\">%s</p>", warning));
     put_lines(html, &found.view);
+    put_other_days(html, ticket);
     page_put_fact(html, html_say(html, MSG_PAGE_NUMBER), html_format(html, "%s", shown));
     bool is_request = row_int(guest, "is_request") != 0;
     enum msg use = is_request ? MSG_SLIP_FOOTER : MSG_SLIP_FOOTER_BOOKING;
@@ -140,16 +157,13 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
 
 /* ---- what else can be done for them ---- */
 
-static bool may_cancel(const struct html *html, const json_t *guest)
+static bool may_cancel(const struct html *html, const json_t *guest, const json_t *held)
 {
-    const char *state = row_text(guest, "state");
     if (row_int(guest, "is_request") != 0) {
         struct request_status status = read_status(html, guest);
         return request_offers(&status, OP_WITHDRAW, MOVER_VISITOR);
     }
-    struct booking_move_facts facts =
-        booking_guest_facts(state, false, row_int(guest, "starts_at"), row_int(guest, "ends_at"));
-    return booking_judge_cancel(&facts, html->now).code != VERDICT_REFUSED;
+    return row_int(held, "may_cancel") != 0;
 }
 
 static void put_cancel(struct html *html, const json_t *guest)
@@ -185,6 +199,26 @@ static const char *say_cancelled(struct html *html, const struct desk_date *date
                           when);
 }
 
+static void put_drop(struct html *html, const struct desk_date *date)
+{
+    struct ticket_reading reading = {
+        .view = {.starts_at = date->starts_at, .ends_at = date->ends_at},
+        .may_move = true,
+        .way = WAY_DESK,
+        .now = html->now};
+    str_copy(reading.view.state, sizeof reading.view.state, booking_status_word(date->status));
+    if (!booking_is_open(date->status) || !ticket_offers(&reading, HOLDER_CANCEL)) {
+        return;
+    }
+    html_write(html, "<details class=\"drop\"><summary class=\"btn little\">%s</summary>",
+               html_say(html, MSG_DATES_LEAVE));
+    html_form(html, "/cancel", "");
+    html_hidden(html, "ticket", date->ticket);
+    html_hidden(html, "turn", text_number(html->arena, html->now));
+    html_submit(html, html_say(html, MSG_DATES_DO_LEAVE), "little danger");
+    html_write(html, "</details>");
+}
+
 /* A single date is left out where the page shows its slip. */
 static void put_dates(struct html *html, const json_t *guest, bool has_slip)
 {
@@ -211,6 +245,9 @@ static void put_dates(struct html *html, const json_t *guest, bool has_slip)
                                      date->ticket, when),
                    html_some(html, "<small>%s</small>", why));
         booking_tag_put(html, date->status);
+        if (n > 1 && row_int(guest, "is_withheld") == 0) {
+            put_drop(html, date);
+        }
         html_write(html, "</li>\n");
     }
     html_write(html, "</ul>");
@@ -221,14 +258,22 @@ static void put_side(struct html *html, const struct member *member, const json_
                      const json_t *held)
 {
     html_card_begin(html, (struct web_card){.title = guest_say_name(html, guest)});
-    html_write(html, "<div class=\"body line\">");
+    const char *children =
+        row_text(guest, "name")[0] != '\0' ? guest_name_children(html, guest) : "";
+    struct markup names = html_format(
+        html, "%s%s", children,
+        html_some(html, " <span class=\"tag yellow\">%s</span>", guest_say_former(html, guest)));
+    html_write(html, "%s<div class=\"body line\">",
+               html_some(html, "<p class=\"body\">%s</p>", names));
     if (row_int(guest, "is_request") != 0) {
         html_write(html, "<a href=\"" COUNTER_ROOT "/matter/%s#matter\">%s</a>",
                    row_text(guest, "ticket"), html_say(html, MSG_COUNTER_SLIP_MATTER));
     } else {
         guest_put_end(html, guest, true);
     }
-    if (row_text(guest, "phone_end")[0] != '\0') {
+    bool is_linked = row_int(guest, "lacks_contact") != 0 || row_int(guest, "may_add_contact") != 0;
+    if (row_text(guest, "phone_end")[0] != '\0' ||
+        (!is_linked && row_int(guest, "is_known") != 0 && row_int(held, "may_rename") != 0)) {
         html_write(html, "%s", markup_correct_phone(html, row_text(guest, "ticket")));
     }
     if (admin_may(member, member->station)) {
@@ -237,10 +282,13 @@ static void put_side(struct html *html, const struct member *member, const json_
     }
     html_write(html, "</div>\n");
     page_rebook(html, held, guest);
-    if (row_int(guest, "is_withheld") == 0 && may_cancel(html, guest)) {
+    if (row_int(guest, "is_withheld") == 0 && may_cancel(html, guest, held)) {
         put_cancel(html, guest);
     }
     html_card_end(html);
+    if (json_is_object(held)) {
+        page_put_phone_changes(html, row_text(guest, "ticket"));
+    }
 }
 
 /* Nobody needs a slip of what does not take place for them. */

@@ -238,9 +238,6 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         counter_redirect(answer,
                          arena_printf(arena, COUNTER_ROOT "%s&refused=%s", job->onward,
                                       has_verdict ? reason_word(job->verdict.reason) : "failed"));
-    } else if (job->kind == OP_BOOK) {
-        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/new/booked/%s%s",
-                                              job->jot.ticket, job->then_query));
     } else {
         counter_go_to(arena, answer, job->jot.ticket, "");
         if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
@@ -268,7 +265,7 @@ bool intake_send(struct intake *intake)
         return false;
     }
     job->steps = &steps;
-    job->kind = intake->call.kind != NULL ? OP_FILE : OP_BOOK;
+    job->kind = OP_FILE;
     if (intake->call.is_finding) { /* Its photos are signed ops that name this one. */
         job->op = job->jot.op;
         job->erase_days = intake->call.kind->contact.erase_days;

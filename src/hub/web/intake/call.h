@@ -30,8 +30,13 @@ bool intake_begin(struct turn *turn, struct intake *out);
 void intake_find_values(struct intake *intake, const char *path);
 /* Finds what was entered into the form at `path`, which is no longer offered. False: nothing. */
 bool intake_find_stranded(struct intake *intake, const char *path);
-/* Hands the form's op to the writer. False: the form has errors, and must be shown again. */
+/* Hands a request's op to the writer. False: the form has errors, and must be shown again. */
 bool intake_send(struct intake *intake);
+
+/* ---- send_booking.c ---- */
+
+/* The same for a booking, which has an op for each of its dates. */
+bool intake_send_booking(struct intake *intake);
 
 /* ---- layout.c ---- */
 

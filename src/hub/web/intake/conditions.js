@@ -12,11 +12,24 @@ function showAskedParts(form) {
     part.hidden = holds === Boolean(not);
     for (const field of part.querySelectorAll("input, select")) field.disabled = Boolean(field.closest("[hidden]"));
   }
+  /* A group with data-first always has a choice: the first that is shown, unless another is chosen. */
+  for (const group of form.querySelectorAll("[data-first]")) {
+    const first = group.querySelector("input:enabled");
+    if (first && !group.querySelector("input:enabled:checked")) first.checked = true;
+  }
 }
 
 function followConditions(form) {
   form.classList.add("scripted");
   showAskedParts(form);
+  /* A button with data-tick ticks exactly the boxes that it names. */
+  for (const button of form.querySelectorAll("[data-tick]")) {
+    button.hidden = false;
+    button.addEventListener("click", () => {
+      for (const box of button.closest("details").querySelectorAll("[type=checkbox]:enabled")) box.checked = button.dataset.tick.includes(box.name + " ");
+      form.dispatchEvent(new Event("input", {bubbles: true}));
+    });
+  }
   /* It comes before the draft is saved, so that the draft has the fields that are shown. */
   form.addEventListener("input", () => showAskedParts(form));
 }

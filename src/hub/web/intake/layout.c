@@ -1,5 +1,6 @@
 /* What surrounds the questions on every page of the telephone intake. */
 #include "base/str.h"
+#include "hub/form/losses.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
 
@@ -41,10 +42,11 @@ void intake_put_row(struct intake *intake, const char *icon, const char *path, c
 /* The hub's refusal comes back in the address, and belongs to the field that can mend it. */
 static void take_refusal(struct intake *intake)
 {
-    static const char *const names[][2] = {
-        {"full", PHONE_IN_SESSION},         {"closed", PHONE_IN_SESSION},
-        {"not_open", PHONE_IN_SESSION},     {"unknown_session", PHONE_IN_SESSION},
-        {"already_booked", PHONE_IN_PHONE}, {"too_many_bookings", PHONE_IN_PHONE}};
+    static const char *const names[][2] = {{"full", PHONE_IN_SESSION},
+                                           {"closed", PHONE_IN_SESSION},
+                                           {"not_open", PHONE_IN_SESSION},
+                                           {"unknown_session", PHONE_IN_SESSION},
+                                           {"already_booked", PHONE_IN_PHONE}};
     struct phone_in *call = &intake->call;
     const char *word = turn_query(intake->staff->turn, "refused"), *name = PHONE_IN_WHOLE;
     if (word == NULL) {
@@ -54,7 +56,13 @@ static void take_refusal(struct intake *intake)
         name = str_equal(word, names[i][0]) ? names[i][1] : name;
     }
     const char *text = text_word(call->lang, "intake_refused", word);
-    text = text != NULL ? text : text_word(call->lang, "reason", word);
+    const char *most = turn_query(intake->staff->turn, "limit");
+    int64_t limit = 0;
+    if (text == NULL && reason_parse(word) >= 0) {
+        (void)str_to_int(most != NULL ? most : "", 0, INT16_MAX, &limit);
+        text = losses_say_refusal(&intake->html, (enum reason)reason_parse(word), limit);
+    }
+    intake->has_booked = reason_parse(word) == REASON_ALREADY_BOOKED && limit <= 1;
     phone_in_complain(call, name,
                       text != NULL ? text : text_get(call->lang, MSG_COUNTER_NOT_STORED));
 }
@@ -102,20 +110,6 @@ static void put_phone(struct intake *intake, const struct contact_policy *policy
     intake_end_select(intake, PHONE_IN_NOTIFY);
 }
 
-/* It is offered once the hub has said that the number has booked this session. */
-static void put_sharer(struct intake *intake)
-{
-    const char *word = turn_query(intake->staff->turn, "refused");
-    if (intake_value(intake, PHONE_IN_SHARER)[0] != '\0' ||
-        (word != NULL && str_equal(word, reason_word(REASON_ALREADY_BOOKED)))) {
-        html_write(&intake->html, "<div class=\"choices\">");
-        intake_put_choice(intake, PHONE_IN_SHARER, NULL,
-                          text_get(intake->call.lang, MSG_LIMIT_SHARER),
-                          text_get(intake->call.lang, MSG_LIMIT_SHARER_LINE));
-        html_write(&intake->html, "</div>");
-    }
-}
-
 void intake_end_form(struct intake *intake, const struct contact_policy *policy, const char *button)
 {
     struct html *html = &intake->html;
@@ -128,7 +122,7 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
     }
     html_write(html, "</div>");
     if (intake->call.series != NULL) {
-        put_sharer(intake);
+        intake_put_sharer(intake);
     }
     intake_put_readers(intake);
     html_write(html, "</div><footer>%s<p class=\"small grow text\">%s %s</p></footer></form>\n",

@@ -3,6 +3,8 @@
 #include "core/i18n/booking_words.h"
 #include "core/staff/member.h"
 #include "core/store/records/query.h"
+#include "features/booking/slip_dates.h"
+#include "hub/form/losses.h"
 #include "hub/form/told.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
@@ -85,7 +87,7 @@ enum counter_next intake_answer_booking(struct turn *turn)
     }
     intake.call.series = series;
     intake_find_values(&intake, path);
-    if (turn->request->form != NULL && intake_send(&intake)) {
+    if (turn->request->form != NULL && intake_send_booking(&intake)) {
         return COUNTER_CHANGES;
     }
     intake_begin_page(&intake, true);
@@ -114,6 +116,27 @@ static bool find_booking(struct turn *turn, struct ticket_view *out)
     return is_found;
 }
 
+/* Returns whether the slip has several dates. */
+static bool put_dates(struct html *html, const struct ticket_view *view)
+{
+    struct desk_date dates[BOOKING_DATES_MAX];
+    size_t n = slip_dates_list(html->store, view->ticket, html->now, html->arena, dates);
+    if (n <= 1) {
+        html_fact(html, html_say(html, MSG_INTAKE_WHEN),
+                  intake_say_time(html, view->starts_at, view->ends_at));
+        return false;
+    }
+    size_t mark = html_mark(html);
+    for (const struct desk_date *date = dates; date < dates + n; date++) {
+        const char *status =
+            booking_has_place(date->status) ? NULL : booking_say_to_staff(html->lang, date->status);
+        html_write(html, "%s%s<br>", intake_say_time(html, date->starts_at, date->ends_at),
+                   html_some(html, " · <b>%s</b>", status));
+    }
+    html_fact_markup(html, html_say(html, MSG_DATES_COUNT, n), html_cut(html, mark));
+    return true;
+}
+
 enum counter_next intake_show_booked(struct turn *turn)
 {
     struct intake intake;
@@ -131,13 +154,15 @@ enum counter_next intake_show_booked(struct turn *turn)
     enum booking_status status =
         booking_status_at(view.state, view.is_offered, view.ends_at, html->now);
     html_card_begin(html, (struct web_card){.classes = "booked"});
-    html_write(html, "<div class=\"body stack\"><h2 class=\"%s\">%s</h2><dl class=\"facts\">",
+    html_write(html, "<div class=\"body stack\"><h2 class=\"%s\">%s</h2>",
                booking_has_place(status) ? "notice good" : "notice warn",
                booking_say_to_staff(html->lang, status));
+    bool has_lost_turn = losses_put(html, &view, turn_query(turn, "wanted"),
+                                    turn_query(turn, "missed"), MSG_TURN_GONE_STAFF);
+    html_write(html, "<dl class=\"facts\">");
     html_fact(html, html_say(html, MSG_INTAKE_WHAT),
               series != NULL ? text_in(series->shown, turn->lang) : NULL);
-    html_fact(html, html_say(html, MSG_INTAKE_WHEN),
-              intake_say_time(html, view.starts_at, view.ends_at));
+    bool has_dates = put_dates(html, &view);
     html_fact(html, html_say(html, MSG_INTAKE_TURN),
               view.turn_at != 0 ? text_clock(turn->arena, view.turn_at) : NULL);
     html_fact(html, html_say(html, MSG_INTAKE_RANK),
@@ -151,9 +176,16 @@ enum counter_next intake_show_booked(struct turn *turn)
     html_fact(html, html_say(html, MSG_READ_OUT_CODE), short_code_show(html->arena, view.ticket));
     html_write(html, "</dl><p class=\"small\">%s</p></div><footer>",
                html_say(html, view.rank > 0 ? MSG_INTAKE_READ_OUT_WAITING : MSG_INTAKE_READ_OUT));
-    html_button(html,
-                (struct web_button){html_say(html, MSG_INTAKE_BOOK_ANOTHER), .classes = "primary",
-                                    .href = intake_link(&intake, "/new/book")});
+    html_button(html, (struct web_button){
+                          html_say(html, MSG_INTAKE_BOOK_ANOTHER), .classes = "primary",
+                          .href = intake_link(
+                              &intake, arena_printf(html->arena, "/new/book/%s", view.programme))});
+    if (has_lost_turn || has_dates) {
+        html_button(html, (struct web_button){
+                              html_say(html, has_dates ? MSG_COURSE_DROP : MSG_REBOOK_DATE),
+                              .href = html_address(html->arena, COUNTER_ROOT "/slip/%s#%s",
+                                                   view.ticket, has_dates ? "dates" : "change")});
+    }
     html_button(html, (struct web_button){
                           html_say(html, MSG_INTAKE_SLIP),
                           .href = html_address(html->arena, COUNTER_ROOT "/slip/%s", view.ticket)});

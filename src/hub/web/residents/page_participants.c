@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "features/booking/attendance.h"
+#include "features/contacts/contact.h"
 #include "features/stats/manual_entry/session_total.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "hub/web/frame.h"
@@ -177,12 +178,21 @@ static void put_participant(struct html *html, const struct listed_session *sess
     char number[NUMBER_SHOWN_SIZE];
     const char *name = one->name[0] != '\0' ? one->name : one->children;
     struct markup who = html_format(
-        html, "<b>%s</b>%s%s",
+        html, "<b>%s</b>%s%s%s",
         name[0] != '\0'
             ? name
             : html_say(html, one->is_walk_in ? MSG_ATTENDANCE_WALK_IN : MSG_PARTICIPANTS_NO_NAME),
         html_some(html, " <small>%s</small>", name != one->children ? one->children : NULL),
+        html_some(html, " <small>%s</small>",
+                  one->former[0] != '\0' ? html_say(html, MSG_RENAME_FORMER, one->former) : NULL),
         html_some(html, " <small>%s</small>", one->purpose));
+    if (one->is_walk_in && name[0] == '\0' && one->phone[0] == '\0' &&
+        contact_is_taken(session->plan.series)) {
+        who = html_format(html,
+                          "%s <a class=\"on-screen\" href=\"" COUNTER_ROOT COUNTER_LEDGER
+                          "/" CONTACT_PATH "%s\">%s</a>",
+                          who, one->ticket, html_say(html, MSG_DETAILS_ADD));
+    }
     const char *when = one->turn_at != 0 ? text_clock(html->arena, one->turn_at)
                        : session->plan.series->is_room
                            ? text_span(html->arena, session->plan.starts_at, one->ends_at)
@@ -285,7 +295,8 @@ enum counter_next residents_show_participants(struct turn *turn)
     }
     if (series->bookable.capacity > 0 && !plan->is_withdrawn &&
         html.now >= session_opens_at(&series->bookable, plan->starts_at) &&
-        html.now < session_closes_at(&series->bookable, plan->starts_at)) {
+        (html.now < plan->starts_at ||
+         html.now < session_closes_at(&series->bookable, plan->starts_at))) {
         residents_put_button(
             &html, "",
             counter_add_query(turn->arena,

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "hub/form/form.h"
+#include "hub/form/staff_phone.h"
 #include "hub/form/upload.h"
 #include "hub/route/passed_link.h"
 #include "hub/web/administration/administration.h"
@@ -115,6 +116,7 @@ static const struct route {
     {"/guests", counter_show_guests, counter_search, NAV_ARRIVALS, 0},
     {"/guests/found", counter_show_guests, NULL, NAV_ARRIVALS, 0},
     {"/there", NULL, counter_take_there, NAV_ARRIVALS, 0},
+    {STAFF_PHONE_SCAN "*", counter_show_scan, NULL, NAV_ARRIVALS, ROUTE_PUBLIC},
     {"/slip/*", counter_show_slip, NULL, NAV_ARRIVALS, 0},
     {"/cancel", NULL, counter_take_cancel, NAV_ARRIVALS, 0},
     {"/rebook", NULL, counter_take_rebook, NAV_ARRIVALS, 0},
@@ -224,6 +226,7 @@ const char *routes_find_path(size_t i)
 static const struct route warden_routes[] = {
     {"", warden_show_home, NULL, NAV_NONE, 0},
     {"/", warden_show_home, NULL, NAV_NONE, 0},
+    {STAFF_PHONE_SCAN "*", counter_show_scan, NULL, NAV_NONE, 0},
     {WARDEN_VISIT, NULL, warden_take_visit, NAV_NONE, ROUTE_NO_DRAFT},
     {WARDEN_REPORT, warden_show_report, warden_take_report, NAV_NONE, ROUTE_NO_DRAFT},
     {PAUSED_RETRY, NULL, paused_take_retry, NAV_NONE, ROUTE_NO_DRAFT},

@@ -41,15 +41,12 @@ static bool has_state(const struct lookup_ticket *ticket, enum booking_status st
     return booking_status_of(ticket->state) == status;
 }
 
-/* Who was marked as absent may still have the place: the hub knows. */
+/* A number that allows no move still checks in, since that tells nothing and takes nothing away. */
 static bool is_in_time(const struct app *app)
 {
-    const struct lookup_ticket *ticket = ticket_of(app);
-    struct booking_move_facts facts =
-        booking_guest_facts(ticket->state, has_state(ticket, BOOKING_STATUS_MISSED),
-                            ticket->view.starts_at, ticket->view.ends_at);
-    return ticket->kind == TICKET_BOOKING && !ticket->is_pending && !app->setup.has_lost_time &&
-           booking_judge_check_in(&facts, app->setup.now).code == VERDICT_ACCEPTED;
+    struct ticket_reading reading = holder_read(app);
+    reading.may_move = true;
+    return !app->setup.has_lost_time && ticket_offers(&reading, HOLDER_ARRIVE);
 }
 
 static bool is_open_now(const struct app *app, instant starts_at, instant ends_at)
@@ -87,13 +84,19 @@ static bool has_check_in_here(const struct app *app)
     return false;
 }
 
+static bool may_record(const struct app *app)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    return !lookup->is_recorded && lookup->ticket.kind == TICKET_BOOKING && lookup_has_code(app) &&
+           may_send(app) && who_came_is_understood(app);
+}
+
 /* Every scan is recorded, because the kiosk cannot tell which one is in time. */
 static void record_scan(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
     struct intent intent = {.kind = OP_CHECK_IN, .move.is_of_slip = true};
-    if (lookup->is_recorded || lookup->ticket.kind != TICKET_BOOKING || !lookup_has_code(app) ||
-        !may_send(app) || !who_came_is_understood(app) || !has_check_in_here(app)) {
+    if (!may_record(app)) {
         return;
     }
     lookup->is_recorded = true;
@@ -111,7 +114,8 @@ static void follow_unknown(struct app *app, struct effects *effects)
     }
     bool is_unsure = lookup->state == LOOKUP_PROVEN_ONLY ||
                      (lookup->state == LOOKUP_UNVERIFIED && app->link.state == LINK_OFFLINE);
-    if (is_unsure && (!lookup->is_asking || app->setup.at_ms >= lookup->record_at_ms)) {
+    if (is_unsure && (!lookup->is_asking || app->setup.at_ms >= lookup->record_at_ms) &&
+        has_check_in_here(app)) {
         record_scan(app, effects);
     }
     lookup->shown = lookup->is_asking ? lookup->shown : SHOWN_NOT_NOW;
@@ -192,7 +196,9 @@ void arrive_follow(struct app *app, struct effects *effects)
 
 bool arrive_ticket_act(struct app *app, const struct action *action, struct effects *effects)
 {
-    if (action->kind == ACT_ARRIVED) {
+    if (action->kind == ACT_ARRIVED && app->visit.lookup.state != LOOKUP_FOUND) {
+        record_scan(app, effects);
+    } else if (action->kind == ACT_ARRIVED) {
         check_in(app, action->arg, effects);
     }
     return action->kind == ACT_ARRIVED || named_ticket_act(app, action);
@@ -238,12 +244,32 @@ static bool is_early(const struct app *app, const struct series *series)
            app->setup.now < booking_check_in_opens(ticket->view.starts_at);
 }
 
-static bool needs_no_check_in(const struct app *app, const struct series *series)
+/* Where a scan does not check in by itself, she may have scanned only to look or to change. */
+static bool may_say_so(const struct app *app, const struct series *series)
 {
-    const struct lookup_ticket *ticket = ticket_of(app);
-    return series != NULL && !series->bookable.has_check_in &&
-           !clerk_is_in(&app->visit.staff.clerk) && has_state(ticket, BOOKING_STATUS_BOOKED) &&
-           !ticket->view.is_offered && app->visit.lookup.sure == SURE_NO && is_in_time(app);
+    const struct lookup *lookup = &app->visit.lookup;
+    if (lookup->sure != SURE_NO || !may_send(app)) {
+        return false;
+    }
+    if (lookup->state == LOOKUP_PROVEN_ONLY) {
+        return app->link.state == LINK_OFFLINE && !lookup->ticket.is_pending && may_record(app);
+    }
+    return lookup->state == LOOKUP_FOUND && series != NULL && !series->bookable.has_check_in &&
+           !lookup->ticket.view.is_offered && is_in_time(app);
+}
+
+static void put_button(const struct canvas *canvas, struct column *column)
+{
+    bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
+    struct button button = {.tap = {.id = "ticket.arrive",
+                                    .action = {.kind = ACT_ARRIVED},
+                                    .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                                    .is_submit = true},
+                            .label = T(canvas, MSG_ARRIVE_SAY),
+                            .icon = "check",
+                            .kind = BUTTON_FILLED};
+    column_space(column);
+    column_put(column, widget_button, &button);
 }
 
 bool arrive_put(const struct canvas *canvas, struct column *column)
@@ -275,9 +301,8 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
                                                text_join(canvas->arena, canvas->lang, parts, n),
                                                next_words(canvas, series)});
         put_party(canvas, column, was_sent);
-    } else if (needs_no_check_in(app, series)) {
-        column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, MSG_ARRIVE_NO_NEED),
-                                               next_words(canvas, series)});
+    } else if (may_say_so(app, series)) {
+        put_button(canvas, column);
     } else if (is_early(app, series)) {
         column_banner(
             column, &(struct banner){TONE_BLUE, "clock",

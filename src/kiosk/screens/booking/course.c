@@ -12,42 +12,15 @@ enum { WEEK = 7, WORD_BITS = 64 };
 
 /* ---- which dates ---- */
 
-/* A date that is full or falls out is among them, so that nobody takes it to be booked. */
-static bool is_among(const struct session_info *info, const struct session_info *first)
-{
-    bool is_ahead =
-        session_is_bookable(info) || info->mark == SESSION_FULL || info->mark == SESSION_WITHDRAWN;
-    return is_ahead && (first == NULL || (info->starts_at >= first->starts_at &&
-                                          (info->day - first->day) % WEEK == 0));
-}
-
-/* Of first's weekday from it on; NULL: of all. Returns how many. */
 static size_t dates_of(const struct app *app, const struct session_info *first,
                        const struct session_info *out[BOOKING_DATES_MAX])
 {
-    size_t n = 0;
-    for (size_t i = 0; i < app->model.agenda.n && n < BOOKING_DATES_MAX; i++) {
-        const struct session_info *info = &app->model.agenda.items[i];
-        if (is_among(info, first) && info->facts.opens_at <= app->setup.now) {
-            out[n++] = info;
-        }
-    }
-    return n;
+    return course_list_dates(&app->model.agenda, first, app->setup.now, out);
 }
 
-/* 0: it is not offered. Who is given a turn comes for one matter. */
 static size_t count_of(const struct app *app, const struct session_info *first)
 {
-    const struct session_info *dates[BOOKING_DATES_MAX];
-    size_t n = dates_of(app, first, dates), bookable = 0;
-    for (size_t i = 0; i < n; i++) {
-        bookable += session_is_bookable(dates[i]);
-    }
-    bool is_weekly = n > 1 && dates[1]->day - dates[0]->day <= 3 * WEEK;
-    return bookable > 1 && is_weekly && !dates[0]->series->is_room &&
-                   dates[0]->series->bookable.turn_s == 0
-               ? bookable
-               : 0;
+    return course_count(&app->model.agenda, first, app->setup.now);
 }
 
 static const char *every_words(const struct canvas *canvas, const struct session_info *first)

@@ -1,6 +1,9 @@
 /* What one phone number may book, said when it has been typed and not after the last page. */
 #include "base/hash.h"
+#include "base/str.h"
+#include "base/wipe.h"
 #include "core/content/catalogue/phone_lookup.h"
+#include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
@@ -31,7 +34,10 @@ void limit_follow(struct app *app, struct effects *effects)
         lookup_limit(app, draft->ref, draft->contact.phone, effects);
     } else if (lookup->advice.is_news) {
         lookup->advice.is_news = false;
-        app_go(app, SCREEN_LIMIT, "");
+        /* Staff may book beyond the cap. */
+        if (lookup->advice.reason != REASON_TOO_MANY_BOOKINGS || !app_is_helped(app)) {
+            app_go(app, SCREEN_LIMIT, "");
+        }
     }
 }
 
@@ -74,12 +80,31 @@ void limit_put_ways(const struct canvas *canvas, struct column *column, enum rea
     column_rows(column, rows, n);
 }
 
+/* A name that is on the card, or was given earlier in this visit, is the first person's. */
+static void ask_other_name(struct app *app)
+{
+    struct draft *draft = &app->visit.draft;
+    if (draft->is_holders || draft_is_for_children(draft, app->setup.catalogue) ||
+        draft_asks(draft, app->setup.catalogue)->name == NAME_NONE) {
+        return;
+    }
+    if (str_equal(draft->contact.name, app->visit.memo.contact.name)) {
+        wipe_memory(draft->contact.name, sizeof draft->contact.name);
+        draft_set_address(draft, app->setup.catalogue, -1);
+    }
+    if (draft->contact.name[0] == '\0' && app_location(app)->screen != SCREEN_NAME) {
+        app_go(app, SCREEN_NAME, "");
+    }
+}
+
 bool limit_act(struct app *app, const struct action *action)
 {
     if (action->kind == ACT_SHARE) {
         app->visit.draft.extras.is_sharer = app->visit.draft.contact.is_shared = true;
         app->visit.draft.is_holders = action->arg == FOR_HOLDER;
         app_back(app);
+        card_fill_draft(app);
+        ask_other_name(app);
     }
     return action->kind == ACT_SHARE;
 }

@@ -1,8 +1,10 @@
 /* 谁来接: who has booked for children names them, and who else may collect them
- * (features/booking/collect.h). A name stands here only while it is being written: afterwards the
+ * (features/booking/collect.h). Any holder corrects a name here
+ * (features/contacts/rename.h). A name stands here only while it is being written: afterwards the
  * page says how many there are. */
 #include "base/str.h"
 #include "core/domain/booking_status.h"
+#include "features/contacts/rename.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "service/intent/compose.h"
@@ -23,14 +25,35 @@ static const char *adults_words(const struct canvas *canvas)
 
 static bool may_name(const struct app *app)
 {
-    const struct lookup_ticket *ticket = ticket_of(app);
+    return holder_may(app, HOLDER_NAME_COLLECTORS);
+}
+
+static bool is_for_children(const struct app *app)
+{
     const struct series *series =
-        catalogue_find_series(app->setup.catalogue, ticket->view.programme);
-    bool is_ahead =
-        ticket->view.ends_at > app->setup.now &&
-        (app->visit.lookup.dates_n > 1 || booking_has_place(booking_status_of(ticket->state)));
-    return ticket->kind == TICKET_BOOKING && series != NULL && series->is_collected && is_ahead &&
-           app_can_send(app, OP_ENTRUST);
+        catalogue_find_series(app->setup.catalogue, ticket_of(app)->view.programme);
+    return series != NULL && series->is_collected;
+}
+
+/* The names count for all dates of the slip, so there is one for each child of the largest. */
+static int32_t count_children(const struct app *app)
+{
+    const struct ticket_reading reading = holder_read(app);
+    return ticket_count_children(&reading);
+}
+
+/* `is_again`: the names were typed a moment ago, with the wrong phone number. */
+static void ask(struct app *app, const char *who, bool is_again)
+{
+    struct draft *draft = &app->visit.draft;
+    if (is_again) {
+        /* The draft has them. */
+    } else if (str_equal(who, RENAME_HOLDER) || str_equal(who, RENAME_CHILDREN)) {
+        draft_begin_renaming(draft, who, ticket_of(app)->view.programme, count_children(app));
+    } else {
+        draft_begin(draft, DRAFT_NAMING, who);
+    }
+    app_go(app, draft_renames_several(draft) && !is_again ? SCREEN_CHILDREN : SCREEN_CONTACT, who);
 }
 
 void named_put_row(const struct canvas *canvas, struct column *column)
@@ -64,12 +87,12 @@ void named_put_added(const struct canvas *canvas, struct column *column)
 
 bool named_ticket_act(struct app *app, const struct action *action)
 {
-    if (action->kind != ACT_CHOOSE || action->ref == NULL || !str_equal(action->ref, NAMED_CHILD)) {
+    if (action->kind != ACT_CHOOSE || action->ref == NULL ||
+        (!str_equal(action->ref, NAMED_CHILD) && !str_equal(action->ref, RENAME_HOLDER))) {
         return false;
     }
     app_go(app, SCREEN_NAMED, "");
-    draft_begin(&app->visit.draft, DRAFT_NAMING, NAMED_CHILD);
-    app_go(app, SCREEN_CONTACT, NAMED_CHILD);
+    ask(app, action->ref, false);
     return true;
 }
 
@@ -84,15 +107,16 @@ static void put_outcome(const struct canvas *canvas, struct column *column)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     const struct verdict *verdict = &submission->answer.verdict;
-    if (submission->intent.kind != OP_ENTRUST || submission->state != SUBMISSION_ANSWERED ||
-        app_location(canvas->app)->arg == 0) {
+    if ((submission->intent.kind != OP_ENTRUST && submission->intent.kind != OP_RENAME) ||
+        submission->state != SUBMISSION_ANSWERED || app_location(canvas->app)->arg == 0) {
         return;
     }
     bool is_done = submission->answer.status == OK && verdict->code == VERDICT_ACCEPTED;
-    const char *words = is_done ? T(canvas, MSG_NAMED_DONE)
-                        : submission->answer.status != OK
-                            ? T(canvas, MSG_RESULT_FAILED)
-                            : text_word(canvas->lang, "reason", reason_word(verdict->reason));
+    const char *words =
+        is_done ? T(canvas, submission->intent.kind == OP_RENAME ? MSG_RENAME_DONE : MSG_NAMED_DONE)
+        : submission->answer.status != OK
+            ? T(canvas, MSG_RESULT_FAILED)
+            : text_word(canvas->lang, "reason", reason_word(verdict->reason));
     column_banner(column, &(struct banner){is_done ? TONE_GOOD : TONE_YELLOW,
                                            is_done ? "check" : "info", words, NULL});
 }
@@ -110,15 +134,39 @@ static struct row way(const struct canvas *canvas, const char *who, const char *
 
 static void put_ways(const struct canvas *canvas, struct column *column)
 {
-    const struct lookup_ticket *ticket = ticket_of(canvas->app);
-    const struct row rows[] = {
-        way(canvas, NAMED_ADULT, "users", MSG_NAMED_ADD_ADULT, T(canvas, MSG_NAMED_ADULT_LINE)),
-        way(canvas, NAMED_CHILD, "child", MSG_NAMED_ADD_CHILD,
-            ticket->view.children > 0
-                ? TF(canvas, MSG_NAMED_CHILDREN, TN(canvas, ticket->view.children))
-                : T(canvas, MSG_NAMED_CHILD_LINE)),
-        way(canvas, NAMED_NOBODY, "trash", MSG_NAMED_CLEAR, NULL)};
-    column_rows(column, rows, ticket->view.adults + ticket->view.children > 0 ? 3 : 2);
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    struct row rows[5];
+    size_t n = 0;
+    bool may_add = holder_may(app, HOLDER_NAME_CHILD);
+    if (may_name(app)) {
+        rows[n++] =
+            way(canvas, NAMED_ADULT, "users", MSG_NAMED_ADD_ADULT, T(canvas, MSG_NAMED_ADULT_LINE));
+    }
+    if (may_add) {
+        rows[n++] =
+            way(canvas, NAMED_CHILD, "child", MSG_NAMED_ADD_CHILD, T(canvas, MSG_NAMED_CHILD_LINE));
+    }
+    if (holder_may(app, HOLDER_RENAME_CHILDREN)) {
+        rows[n] = way(canvas, RENAME_CHILDREN, "pencil", MSG_RENAME_CHILDREN,
+                      T(canvas, count_children(app) > 1 ? MSG_RENAME_ALL : MSG_NAMED_CHILD_LINE));
+        /* Scripts for earlier releases write a child's name by this id. */
+        rows[n].tap.id = may_add ? rows[n].tap.id : "named." NAMED_CHILD;
+        n++;
+    }
+    if (holder_may(app, HOLDER_RENAME)) {
+        rows[n++] = way(canvas, RENAME_HOLDER, "user",
+                        is_for_children(app) ? MSG_RENAME_PARENT : MSG_RENAME_HOLDER, NULL);
+    }
+    if (may_name(app) && ticket->view.adults + ticket->view.children > 0) {
+        rows[n++] = way(canvas, NAMED_NOBODY, "trash", MSG_NAMED_CLEAR, NULL);
+    }
+    column_rows(column, rows, n);
+}
+
+static const char *title_of(const struct canvas *canvas)
+{
+    return T(canvas, is_for_children(canvas->app) ? MSG_NAMED_TITLE : MSG_RENAME_HOLDER);
 }
 
 static void body(const struct canvas *canvas, struct column *column)
@@ -126,16 +174,21 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const char *who = app->visit.draft.ref;
     /* Who may collect so far would contradict the change that is shown below it. */
-    column_title(column, T(canvas, MSG_NAMED_TITLE), is_ready(app) ? NULL : adults_words(canvas));
+    column_title(column, title_of(canvas),
+                 is_ready(app) || !is_for_children(app) ? NULL : adults_words(canvas));
     if (is_ready(app)) {
+        const struct draft *draft = &app->visit.draft;
         bool is_clearing = str_equal(who, NAMED_NOBODY);
         column_figure(column,
                       &(struct readout){
                           .icon = is_clearing ? "trash" : "user",
                           .label = T(canvas, is_clearing                   ? MSG_NAMED_CLEAR
+                                             : draft_is_renaming(draft)    ? MSG_RENAME_TO
                                              : str_equal(who, NAMED_CHILD) ? MSG_NAMED_IS_CHILD
                                                                            : MSG_NAMED_IS_ADULT),
-                          .value = is_clearing ? T(canvas, MSG_NAMED_HOLDER) : name_words(canvas),
+                          .value = is_clearing                    ? T(canvas, MSG_NAMED_HOLDER)
+                                   : draft_renames_several(draft) ? children_words(canvas)
+                                                                  : name_words(canvas),
                           .type = TYPE_TITLE,
                           .secrecy = SECRECY_VALUE});
         return;
@@ -157,7 +210,7 @@ static void view(const struct app *app, struct canvas *canvas)
         .label = T(canvas, MSG_NAMED_SEND),
         .icon = "check",
         .kind = BUTTON_FILLED};
-    chrome_column_submit(canvas, rest, "list.named", T(canvas, MSG_NAMED_TITLE), body, &send,
+    chrome_column_submit(canvas, rest, "list.named", title_of(canvas), body, &send,
                          is_ready(app) ? 1 : 0);
 }
 
@@ -165,7 +218,12 @@ static void send(struct app *app, struct effects *effects)
 {
     struct intent intent;
     if (intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent)) {
-        str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
+        const struct lookup *lookup = &app->visit.lookup;
+        bool needs_code = intent.kind == OP_RENAME;
+        str_copy(intent.move.ticket, sizeof intent.move.ticket,
+                 needs_code ? lookup->slip : lookup->ticket.number);
+        str_copy(intent.move.token, sizeof intent.move.token,
+                 needs_code ? lookup->slip_token : lookup->ticket.token);
         app_send(app, &intent, effects);
     }
     keys_wipe(&intent, sizeof intent);
@@ -185,10 +243,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
                         str_equal(app->visit.draft.ref, action->ref) &&
                         app->visit.submission.answer.verdict.reason == REASON_OTHER_PHONE;
         app_location_mutable(app)->arg = 0;
-        if (!is_again) {
-            draft_begin(&app->visit.draft, DRAFT_NAMING, action->ref);
-        }
-        app_go(app, SCREEN_CONTACT, action->ref);
+        ask(app, action->ref, is_again);
     } else if (action->kind == ACT_SUBMIT && is_ready(app)) {
         send(app, effects);
     } else if (action->kind == ACT_BACK && app->visit.draft.kind == DRAFT_NAMING) {

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
+#include "features/contacts/rename.h"
 #include "kiosk/layout/more.h"
 #include "service/staff_api/held.h"
 
@@ -26,14 +27,10 @@ static bool asks_party(const struct app *app)
 static struct held held_of(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    return (struct held){.catalogue = app->setup.catalogue,
-                         .programme = ticket->view.programme,
-                         .session = ticket->view.session,
-                         .state = ticket->state,
-                         .starts_at = ticket->view.starts_at,
-                         .ends_at = ticket->view.ends_at,
-                         .seats = ticket->view.seats,
-                         .has_clock = !app->setup.has_lost_time};
+    struct held held = held_from(app->setup.catalogue, &ticket->view);
+    held.state = ticket->state;
+    held.has_clock = !app->setup.has_lost_time;
+    return held;
 }
 
 static const char *say_refusal(const struct canvas *canvas, const struct session_info *info,
@@ -69,59 +66,87 @@ const char *rebook_words(const struct canvas *canvas)
 
 /* ---- the ways here, on the ticket's page ---- */
 
-static bool may_change(const struct app *app)
+struct button_line {
+    const struct button *buttons;
+    int n;
+};
+
+static int put_line(const struct ui *ui, struct box box, const struct button_line *line)
 {
-    const struct lookup_ticket *ticket = ticket_of(app);
-    return app->visit.lookup.state == LOOKUP_FOUND && ticket->kind == TICKET_BOOKING &&
-           ticket->is_changeable && !ticket->is_pending && app->link.state != LINK_OFFLINE &&
-           !app->link.is_refused && app->visit.submission.state != SUBMISSION_SENT;
+    int height = 0;
+    for (int i = 0; i < line->n; i++) {
+        height = widget_button(ui, box_column(box, i, line->n, ui->style->key_gap_px),
+                               &line->buttons[i]);
+    }
+    return height;
 }
 
-static int put_both(const struct ui *ui, struct box box, const struct button *ways)
-{
-    int gap = ui->style->key_gap_px;
-    (void)widget_button(ui, box_column(box, 0, 2, gap), &ways[0]);
-    return widget_button(ui, box_column(box, 1, 2, gap), &ways[1]);
-}
-
-void rebook_put_ways(const struct canvas *canvas, struct column *column)
+static size_t list_ways(const struct canvas *canvas, struct button out[3])
 {
     const struct app *app = canvas->app;
-    const struct held held = held_of(app);
-    struct button ways[2];
-    int n = 0;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    const struct series *series =
+        catalogue_find_series(app->setup.catalogue, ticket->view.programme);
+    size_t n = 0;
     /* The page of an activity that was called off has this way in its bottom bar. */
-    bool is_in_bar = booking_status_of(held.state) == BOOKING_STATUS_CALLED_OFF &&
-                     catalogue_find_series(app->setup.catalogue, held.programme) != NULL;
-    if (is_in_bar || !may_change(app) ||
-        !held_has_dates(&held, app->setup.catalogue, app->setup.now)) {
-        return;
+    bool is_in_bar =
+        booking_status_of(ticket->state) == BOOKING_STATUS_CALLED_OFF && series != NULL;
+    if (!is_in_bar &&
+        (holder_may(app, HOLDER_CHANGE_TURN) || holder_may(app, HOLDER_CHANGE_DATE))) {
+        out[n++] = (struct button){
+            .tap = {.id = "ticket.date", .action = {ACT_GO, SCREEN_REBOOK, ASKS_DATE}},
+            .label = T(canvas, MSG_REBOOK_DATE),
+            .icon = "calendar",
+            .size = BUTTON_INLINE};
     }
-    ways[n++] =
-        (struct button){.tap = {.id = "ticket.date", .action = {ACT_GO, SCREEN_REBOOK, ASKS_DATE}},
-                        .label = T(canvas, MSG_REBOOK_DATE),
-                        .icon = "calendar",
-                        .size = BUTTON_INLINE};
-    if (held_has_parties(&held, app->setup.catalogue, app->setup.now)) {
-        ways[n++] = (struct button){
+    if (holder_may(app, HOLDER_CHANGE_PARTY)) {
+        out[n++] = (struct button){
             .tap = {.id = "ticket.party", .action = {ACT_GO, SCREEN_REBOOK, ASKS_PARTY}},
             .label = T(canvas, MSG_REBOOK_PARTY),
             .icon = "users",
             .size = BUTTON_INLINE};
     }
-    /* Beside each other where their words have room. */
-    int half_px = (column->box.w - app->style.key_gap_px) / 2;
-    column_space(column);
-    if (n == 2 && widget_button_width(&column->ui, &ways[0]) <= half_px &&
-        widget_button_width(&column->ui, &ways[1]) <= half_px) {
-        column_put(column, put_both, ways);
-        return;
+    /* Children's bookings have a page for names, and staff have the contact details. */
+    if ((series == NULL || !series->is_collected) && !clerk_is_in(&app->visit.staff.clerk) &&
+        holder_may(app, HOLDER_RENAME)) {
+        out[n++] = (struct button){
+            .tap = {.id = "ticket.rename", .action = {ACT_CHOOSE, 0, RENAME_HOLDER}},
+            .label = T(canvas, MSG_RENAME_HOLDER),
+            .icon = "pencil",
+            .size = BUTTON_INLINE};
     }
-    for (int i = 0; i < n; i++) {
-        if (i > 0) {
-            column_gap(column, app->style.key_gap_px);
+    return n;
+}
+
+/* Returns how many of the buttons have room for their words in one line. */
+static size_t count_fitting(const struct column *column, const struct button *ways, size_t n)
+{
+    for (; n > 1; n--) {
+        int room_px = box_column(column->box, 0, (int)n, column->ui.style->key_gap_px).w;
+        size_t i = 0;
+        while (i < n && widget_button_width(&column->ui, &ways[i]) <= room_px) {
+            i++;
         }
-        column_put(column, widget_button, &ways[i]);
+        if (i == n) {
+            break;
+        }
+    }
+    return n;
+}
+
+void rebook_put_ways(const struct canvas *canvas, struct column *column)
+{
+    struct button ways[3];
+    size_t n = canvas->app->visit.submission.state != SUBMISSION_SENT ? list_ways(canvas, ways) : 0;
+    for (size_t i = 0; i < n;) {
+        struct button_line line = {ways + i, (int)count_fitting(column, ways + i, n - i)};
+        if (i == 0) {
+            column_space(column);
+        } else {
+            column_gap(column, canvas->app->style.key_gap_px);
+        }
+        column_put(column, put_line, &line);
+        i += (size_t)line.n;
     }
 }
 
@@ -227,6 +252,32 @@ static void put_dates(const struct canvas *canvas, struct column *column)
     }
 }
 
+static void put_times(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct held held = held_of(app);
+    struct taken_turns room;
+    instant times[TURNS_MAX];
+    bool has_turns = holder_may(app, HOLDER_CHANGE_TURN);
+    const struct taken_turns *taken = has_turns ? turns_find_taken(app, &room) : NULL;
+    size_t n = taken != NULL ? held_list_turns(&held, taken, app->setup.now, times) : 0;
+    if (has_turns && taken == NULL && app->visit.lookup.is_asking) {
+        return; /* The times come in a moment, and would move the dates under a finger. */
+    }
+    if (n > 0) {
+        turns_put_keys(canvas, column, T(canvas, MSG_TURN_CHANGE), times, n, 0);
+    } else if (taken != NULL) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_TURN_NONE), NULL});
+    }
+    if (taken == NULL || holder_may(app, HOLDER_CHANGE_DATE)) {
+        if (n > 0) {
+            column_section(column, T(canvas, MSG_TURN_OTHER_DAYS), NULL);
+        }
+        put_dates(canvas, column);
+    }
+}
+
 static void put_parties(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -261,7 +312,9 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     column_title(column,
-                 T(canvas, asks_party(app) ? MSG_REBOOK_WHICH_PARTY : MSG_REBOOK_WHICH_DATE),
+                 T(canvas, asks_party(app)                       ? MSG_REBOOK_WHICH_PARTY
+                           : holder_may(app, HOLDER_CHANGE_TURN) ? MSG_REBOOK_WHICH_TIME
+                                                                 : MSG_REBOOK_WHICH_DATE),
                  TF(canvas,
                     booking_status_of(ticket_of(canvas->app)->state) == BOOKING_STATUS_CALLED_OFF
                         ? MSG_TICKET_WAS_AT
@@ -277,7 +330,7 @@ static void body(const struct canvas *canvas, struct column *column)
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REBOOK_OFFLINE),
                                        T(canvas, MSG_REBOOK_STANDS)});
     } else if (!asks_party(app)) {
-        put_dates(canvas, column);
+        put_times(canvas, column);
     } else if (app->model.has_session) {
         put_parties(canvas, column);
     }
@@ -295,16 +348,28 @@ static void view(const struct app *app, struct canvas *canvas)
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    struct intent intent = {.kind = OP_REBOOK, .move.seats = (int32_t)action->arg};
+    struct intent intent = {.kind = OP_REBOOK};
     if (action->kind != ACT_CHOOSE || app->visit.submission.state == SUBMISSION_SENT) {
         return false;
     }
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket->number);
     str_copy(intent.move.token, sizeof intent.move.token, ticket->token);
-    str_copy(intent.move.session, sizeof intent.move.session, action->ref);
+    bool is_turn = str_equal(action->ref, TURN_REF);
+    str_copy(intent.move.session, sizeof intent.move.session,
+             is_turn ? ticket->view.session : action->ref);
+    intent.move.seats = is_turn ? ticket->view.seats : (int32_t)action->arg;
+    intent.move.turn_at = is_turn ? action->arg : 0;
     app_back(app);
     app_send(app, &intent, effects);
     return true;
 }
 
-const struct screen screen_rebook = {.name = "rebook", .load = load, .view = view, .act = act};
+static void follow(struct app *app, struct effects *effects)
+{
+    if (!asks_party(app) && holder_may(app, HOLDER_CHANGE_TURN)) {
+        turns_follow(app, effects);
+    }
+}
+
+const struct screen screen_rebook = {
+    .name = "rebook", .load = load, .view = view, .act = act, .follow = follow};

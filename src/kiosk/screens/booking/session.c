@@ -57,7 +57,10 @@ static void follow(struct app *app, struct effects *effects)
     if (app->model.has_session && !info->series->is_room && has_no_place(info) &&
         !str_equal(app->visit.lookup.advice.session, info->id)) {
         lookup_elsewhere(app, info->id, effects);
+    } else if (app->model.has_session && info->mark == SESSION_OPEN) {
+        turns_follow(app, effects);
     }
+    app->visit.draft.has_shrunk |= !turns_settle(app);
 }
 
 static const char *eyebrow(const struct canvas *canvas, const struct session_info *info)
@@ -192,7 +195,7 @@ static void column_seats(const struct canvas *canvas, struct column *column)
         column_banner(column, &(struct banner){TONE_YELLOW, "users", session_words(canvas, info),
                                                TF(canvas, MSG_SESSION_RANK,
                                                   TN(canvas, info->facts.waiting_parties + 1))});
-    } else if (!session_is_whole(info)) {
+    } else if (!turns_put(canvas, column) && !session_is_whole(info)) {
         column_places(canvas, column);
     }
     if (info->series->is_room) {
@@ -352,10 +355,13 @@ static void view(const struct app *app, struct canvas *canvas)
             &(struct banner){TONE_YELLOW, "info", T(canvas, MSG_REASON_UNKNOWN_SESSION), NULL});
         return;
     }
+    instant turn_at = app->visit.draft.extras.turn_at;
     struct button book = {
         .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}},
         .label = book_label(canvas, info),
-        .line = info->mark == SESSION_NOTED ? T(canvas, MSG_SESSION_NOTED) : NULL,
+        .line = info->mark == SESSION_NOTED ? T(canvas, MSG_SESSION_NOTED)
+                : turn_at != 0 ? TF(canvas, MSG_TURN_YOURS, text_clock(canvas->arena, turn_at))
+                               : NULL,
         .icon = "check",
         .kind = BUTTON_FILLED,
     };
@@ -388,6 +394,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         if (app->model.has_session && app->visit.draft.seats < app->model.session.party_most) {
             app->visit.draft.seats++;
         }
+        (void)turns_settle(app); /* Nobody has taken her time: the larger party does not fit. */
         return true;
     case ACT_NEXT: /* they have read what is so by now */
         app->visit.draft.was_open = app->model.session.mark == SESSION_OPEN;
@@ -395,7 +402,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         flow_next(app, FLOW_FORM);
         return true;
     default:
-        return hours_act(app, action) || queue_act(app, action, effects);
+        return turns_act(app, action) || hours_act(app, action) || queue_act(app, action, effects);
     }
 }
 

@@ -3,7 +3,9 @@
 #define KIOSK_SCREENS_BOOKING_SESSIONS_H
 
 #include "features/teams/recap.h"
+#include "features/tickets/description.h"
 #include "kiosk/layout/chrome.h"
+#include "service/staff_api/course.h"
 
 /* ---- hours.c: a room, on its session's page. Needs the day's slots in model.agenda. ---- */
 /* Keeps the draft within what is free. */
@@ -13,8 +15,23 @@ void hours_put(const struct canvas *canvas, struct column *column);
 const char *hours_missing(const struct canvas *canvas);
 bool hours_act(struct app *app, const struct action *action);
 
+/* ---- turns.c: the times within model.session ---- */
+/* Asks the hub which are taken, when the page opens and when others have booked. */
+void turns_follow(struct app *app, struct effects *effects);
+/* Returns which are taken, or NULL if no choice can be offered. It may use `room`. */
+const struct taken_turns *turns_find_taken(const struct app *app, struct taken_turns *room);
+/* Keeps the draft's turn among those that are free for its party. False: the one that the visitor
+ * has chosen is not. */
+bool turns_settle(struct app *app);
+/* Writes keys with the ids `turn.HHMM`, whose action is ACT_CHOOSE with the time and TURN_REF. */
+#define TURN_REF "turn"
+void turns_put_keys(const struct canvas *canvas, struct column *column, const char *title,
+                    const instant *times, size_t n, instant chosen);
+/* The question on the session's page. False: there is none. */
+bool turns_put(const struct canvas *canvas, struct column *column);
+bool turns_act(struct app *app, const struct action *action);
+
 /* ---- course.c: ways to several dates at once, of the series in model.agenda ---- */
-enum { COURSE_LOADED = 2 * BOOKING_DATES_MAX }; /* so many of its next sessions are needed there */
 /* From its own page; from that of the session `first`. */
 void course_put_chips(const struct canvas *canvas, struct column *column);
 void course_put_row(const struct canvas *canvas, struct column *column,
@@ -35,6 +52,10 @@ void need_load(struct app *app, const struct service *need);
 void need_put(const struct canvas *canvas, struct column *column, const struct service *need);
 
 /* ---- a booking's ticket ---- */
+/* The booking that is looked at, for the table of moves (holder.c). */
+struct ticket_reading holder_read(const struct app *app);
+/* Whether the table offers the move, and this kiosk can send it now. */
+bool holder_may(const struct app *app, enum holder_move move);
 /* When and how many: “明天 9:00，2 位” (rebook.c). */
 const char *rebook_words(const struct canvas *canvas);
 /* The ways to change it, as far as there are any now. */

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "features/contacts/rename.h"
 #include "kiosk/app/card.h"
 
 /* How to reach the visitor: a surname and a form of address, a phone number or none. The main
@@ -90,12 +91,13 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
     }
     struct input name = {
         .tap = {.id = "field.name", .action = {ACT_GO, SCREEN_NAME, ""}},
-        .name = T(canvas, !is_naming ? own_name
-                          : is_child ? MSG_NAMED_NAME_CHILD
-                                     : MSG_NAMED_NAME),
+        .name = T(canvas, !is_naming                                     ? own_name
+                          : draft_is_renaming(&canvas->app->visit.draft) ? MSG_RENAME_RIGHT
+                          : is_child                                     ? MSG_NAMED_NAME_CHILD
+                                                                         : MSG_NAMED_NAME),
         .text = name_words(canvas),
         .hint = T(canvas, canvas->app->visit.draft.contact.card_name != 0 ? MSG_CARD_ON_CARD
-                          : is_naming                                     ? MSG_NAMED_NAME_HINT
+                          : is_naming && policy->name == NAME_FULL        ? MSG_NAMED_NAME_HINT
                           : lacks_name(canvas->app)                       ? MSG_CONTACT_NAME_EMPTY
                                                                           : MSG_FORM_OPTIONAL),
         .focus = asks_name(canvas->app) ? FIELD_CURSOR : FIELD_REST,
@@ -248,9 +250,11 @@ static enum msg title_of(const struct app *app)
     }
     if (app->visit.draft.kind == DRAFT_NAMING) {
         const char *who = app->visit.draft.ref;
-        return str_equal(who, NAMED_ADULT)   ? MSG_NAMED_ADD_ADULT
-               : str_equal(who, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
-                                             : MSG_NAMED_CLEAR;
+        return str_equal(who, NAMED_ADULT)       ? MSG_NAMED_ADD_ADULT
+               : str_equal(who, NAMED_CHILD)     ? MSG_NAMED_ADD_CHILD
+               : str_equal(who, RENAME_CHILDREN) ? MSG_RENAME_CHILDREN
+               : str_equal(who, RENAME_HOLDER)   ? MSG_RENAME_HOLDER
+                                                 : MSG_NAMED_CLEAR;
     }
     if (draft_is_for_children(&app->visit.draft, app->setup.catalogue)) {
         return MSG_CHILDREN_WHO_COLLECTS;

@@ -163,7 +163,12 @@ void flow_next(struct app *app, enum flow_step from)
         card_offer_draft(app);
         return;
     }
+    if (app->visit.draft.kind == DRAFT_NAMING && from == FLOW_CHILDREN) {
+        app_go(app, SCREEN_CONTACT, app->visit.draft.ref);
+        return;
+    }
     if (app->visit.draft.kind == DRAFT_LOAN || app->visit.draft.kind == DRAFT_NAMING) {
+        app_forget(app, SCREEN_CHILDREN);
         app_back(app); /* the page before says what there is to check */
         return;
     }

@@ -130,6 +130,13 @@ static void put_address_chips(const struct canvas *canvas, struct column *column
 static enum msg title_of(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
+    if (draft_is_renaming(draft)) {
+        return MSG_RENAME_RIGHT;
+    }
+    if (draft->extras.is_sharer && !draft->is_holders &&
+        !draft_is_for_children(draft, app->setup.catalogue)) {
+        return MSG_LIMIT_SHARER_NAME;
+    }
     if (draft->kind == DRAFT_NAMING) {
         return str_equal(draft->ref, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD : MSG_NAMED_ADD_ADULT;
     }
@@ -152,7 +159,7 @@ static void body_name(const struct canvas *canvas, struct column *column)
     }
     if (is_written(app)) {
         put_written(canvas, column);
-        if (!is_naming && !(is_full && collects)) {
+        if (!is_full || (!is_naming && !collects)) {
             put_address_chips(canvas, column);
         }
         return;

@@ -246,6 +246,14 @@ static const struct session_info *find_first_date(const struct app *app)
     return &app->model.session;
 }
 
+/* The time that she has chosen, or 0 if the kiosk can no longer expect that she gets it. */
+static instant find_turn(const struct app *app)
+{
+    return mark_of(app) == SESSION_OPEN && app->link.state != LINK_OFFLINE
+               ? app->visit.draft.extras.turn_at
+               : 0;
+}
+
 static void add_booking(const struct canvas *canvas, struct lines *lines)
 {
     const struct app *app = canvas->app;
@@ -254,7 +262,9 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     }
     const struct session_info *info = find_first_date(app);
     const struct booking_extras *extras = &app->visit.draft.extras;
-    const char *span = text_span(canvas->arena, info->starts_at, info->ends_at);
+    const char *span = find_turn(app) != 0
+                           ? text_clock(canvas->arena, find_turn(app))
+                           : text_span(canvas->arena, info->starts_at, info->ends_at);
     const char *day = text_day(canvas->arena, canvas->lang, info->starts_at);
     const char *use =
         ticket_say_use(canvas->arena, canvas->lang, info->series, extras->guests, extras->purpose);
@@ -409,7 +419,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
         const char *arrival = series && mark_of(app) == SESSION_OPEN
                                   ? ticket_say_arrival(canvas->arena, canvas->lang, series, 0)
                                   : NULL;
-        if (series && series->bookable.turn_s > 0) {
+        if (series && series->bookable.turn_s > 0 && find_turn(app) == 0) {
             lines[n++] = T(canvas, MSG_SESSION_TURN);
         }
         lines[n++] = arrival ? arrival : T(canvas, next);

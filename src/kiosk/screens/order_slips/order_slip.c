@@ -137,11 +137,13 @@ static void begin_rebook(const struct canvas *canvas, const struct intent *inten
         return;
     }
     order->is_bare = plan.series->is_confidential;
-    out->when =
-        (struct slip_field){T(canvas, MSG_SLIP_STARTS), moment_words(canvas, plan.starts_at)};
-    if (str_equal(was->number, intent->move.ticket) && was->view.starts_at != plan.starts_at) {
-        out->asked[n++] = (struct slip_field){T(canvas, MSG_TICKET_WAS),
-                                              moment_words(canvas, was->view.starts_at)};
+    bool is_turn = intent->move.turn_at != 0;
+    instant at = is_turn ? intent->move.turn_at : plan.starts_at;
+    instant was_at = is_turn && was->view.turn_at != 0 ? was->view.turn_at : was->view.starts_at;
+    out->when = (struct slip_field){T(canvas, MSG_SLIP_STARTS), moment_words(canvas, at)};
+    if (str_equal(was->number, intent->move.ticket) && was_at != at) {
+        out->asked[n++] =
+            (struct slip_field){T(canvas, MSG_TICKET_WAS), moment_words(canvas, was_at)};
     }
     if (plan.series->bookable.capacity > 1) {
         out->asked[n] =

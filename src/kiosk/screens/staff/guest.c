@@ -114,10 +114,15 @@ const char *work_say_children(const struct canvas *canvas, const struct clerk_gu
     const char *came = booking_status_of(guest->state) == BOOKING_STATUS_CHECKED_IN
                            ? party_describe(&guest->party, canvas->lang, canvas->arena)
                            : NULL;
+    const char *words = came != NULL ? came : names;
     if (names != NULL && came != NULL && party_is_unconfirmed(&guest->party)) {
-        return arena_printf(canvas->arena, "%s · %s", names, came);
+        words = arena_printf(canvas->arena, "%s · %s", names, came);
     }
-    return came != NULL ? came : names;
+    if (guest->former[0] == '\0') {
+        return words;
+    }
+    const char *former = TF(canvas, MSG_RENAME_FORMER, guest->former);
+    return words != NULL ? arena_printf(canvas->arena, "%s · %s", words, former) : former;
 }
 
 static struct row print_row(const struct canvas *canvas)
@@ -148,7 +153,7 @@ static bool lacks_contact(const struct app *app, const struct clerk_guest *guest
 {
     const char *ticket = app->visit.lookup.ticket.number;
     return guest->is_known && str_equal(guest->ticket, ticket)
-               ? guest->lacks_contact
+               ? guest->lacks_contact || guest->may_add_contact
                : contact_is_missing(app->setup.store, ticket);
 }
 

@@ -18,6 +18,8 @@ void refusal_put(const struct canvas *canvas, struct column *column)
                   text_moment(canvas->arena, canvas->lang, verdict->until, app->setup.now));
     } else if (verdict->limit > 0 && verdict->reason != REASON_ALREADY_BOOKED) {
         more = TF(canvas, MSG_REASON_LIMIT, TN(canvas, verdict->limit));
+    } else if (verdict->limit > 1) {
+        reason = TF(canvas, MSG_LIMIT_SHARED_ENOUGH, TN(canvas, verdict->limit));
     } else if (verdict->reason == REASON_ALREADY_BOOKED && reports_has_booked(app)) {
         reason = T(canvas, MSG_LIMIT_CARD_BOOKED);
     }

@@ -86,6 +86,26 @@ static void put_moved(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* Somebody else took the time that she had chosen, a moment before her. */
+static void put_other_turn(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    instant chosen = submission->intent.book.extras.turn_at;
+    if (chosen == 0 || submission->turn_at == 0 || submission->turn_at == chosen ||
+        submission->starts_at != submission->intent.book.starts_at) {
+        return;
+    }
+    struct button change = {
+        .tap = {.id = "result.change", .action = {ACT_LOOK_UP, RESULT_TO_CHANGE, NULL}},
+        .label = T(canvas, MSG_REBOOK_DATE),
+        .size = BUTTON_INLINE};
+    struct row row = {.icon = "alert",
+                      .title = TF(canvas, MSG_TURN_GONE, text_clock(canvas->arena, chosen),
+                                  text_clock(canvas->arena, submission->turn_at)),
+                      .button = app_can_choose_turn(canvas->app) ? &change : NULL};
+    column_rows(column, &row, 1);
+}
+
 static void put_when(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -111,6 +131,7 @@ static void put_when(const struct canvas *canvas, struct column *column)
         instant turn_at = app->visit.submission.turn_at;
         at = turn_at != 0 ? turn_at : app->visit.submission.starts_at;
         put_moved(canvas, column);
+        put_other_turn(canvas, column);
     }
     if (at == 0) {
         return;

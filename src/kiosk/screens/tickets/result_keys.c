@@ -48,5 +48,8 @@ bool result_keys_act(struct app *app, const struct action *action, struct effect
     lookup_number(app, answer->ticket, answer->token, effects);
     app_forget(app, SCREEN_RESULT); /* it would not be so any more after what is done there */
     app_go(app, SCREEN_TICKET, answer->ticket);
+    if (action->arg == RESULT_TO_CHANGE) {
+        app_go(app, SCREEN_REBOOK, "");
+    }
     return true;
 }

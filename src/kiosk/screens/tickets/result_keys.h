@@ -9,5 +9,7 @@
 void result_put_keys(const struct canvas *canvas, struct column *column);
 /* False: not its action. */
 bool result_keys_act(struct app *app, const struct action *action, struct effects *effects);
+/* The `arg` of an ACT_LOOK_UP that goes on from the ticket to its other times. */
+enum { RESULT_TO_CHANGE = 1 };
 
 #endif

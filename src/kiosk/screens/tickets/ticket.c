@@ -40,7 +40,7 @@ static bool has_moved(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
     return submission->state == SUBMISSION_ANSWERED && submission->intent.kind != OP_ENTRUST &&
-           !arrive_is_recorded(app) &&
+           submission->intent.kind != OP_RENAME && !arrive_is_recorded(app) &&
            str_equal(intent_ticket(&submission->intent), ticket_of(app)->number);
 }
 

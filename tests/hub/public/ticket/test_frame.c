@@ -68,8 +68,8 @@ static void test_origins(void)
         {NULL, "https://hub.exampl", false},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct public_origin headers = {cases[i].fetch_site, cases[i].origin, "127.0.0.1:8080",
-                                        NULL, NULL};
+        struct public_origin headers = {
+            cases[i].fetch_site, cases[i].origin, "127.0.0.1:8080", NULL, NULL, NULL};
         CHECK_INT(public_origin_is_own(&headers, "HTTPS://HUB.EXAMPLE/STATIONS"), cases[i].is_own);
     }
 }

@@ -105,6 +105,7 @@ static const struct {
     MEMBER("sensor_event.below", sensor_event, below),
     MEMBER("sensor_event.fire", sensor_event, is_fire),
     MEMBER("series.answer_hours", series, bookable.answer_hours),
+    MEMBER("series.meals", series, bookable.has_meals),
     MEMBER("series.by_phone", series, bookable.is_by_phone),
     MEMBER("series.check_in", series, bookable.has_check_in),
     MEMBER("series.closes_minutes", series, bookable.closes_minutes),

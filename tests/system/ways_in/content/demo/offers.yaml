@@ -54,6 +54,64 @@ series:
     contact: {phone: required, name: full}
     confidential: true
     shown: 面谈
+  - id: barber
+    category: learn
+    icon: users
+    name: 理发
+    line: 欢迎参加
+    where: 一楼
+    cost: 免费
+    whom: 所有人
+    when: 每天
+    who: 值班员
+    repeat: {every: day}
+    starts: 17:00
+    ends: 19:00
+    opens_days: 14
+    by_phone: true
+    contact: {phone: required, name: full}
+    capacity: 4
+    party_max: 2
+    waiting_max: 4
+    answer_hours: 2
+    turn_minutes: 30
+  - id: care
+    category: learn
+    icon: users
+    name: 托管
+    line: 欢迎参加
+    where: 一楼
+    cost: 免费
+    whom: 所有人
+    when: 每天
+    who: 值班员
+    repeat: {every: day}
+    starts: 17:00
+    ends: 19:00
+    opens_days: 14
+    by_phone: true
+    contact: {phone: required, name: full}
+    capacity: 4
+    party_max: 2
+    collected: true
+  - id: lunch
+    category: learn
+    icon: users
+    name: 午餐
+    line: 欢迎参加
+    where: 一楼
+    cost: 免费
+    whom: 所有人
+    when: 每天
+    who: 值班员
+    repeat: {every: day}
+    starts: 17:00
+    ends: 19:00
+    opens_days: 14
+    by_phone: true
+    contact: {phone: optional, name: surname}
+    capacity: 30
+    meals: true
 rooms:
   - id: room
     icon: room

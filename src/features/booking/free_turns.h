@@ -1,0 +1,41 @@
+/* The times that a visitor can choose within a session (core/domain/turn.h). Only the hub knows
+ * which turns are taken, so a kiosk asks it. */
+#ifndef FEATURES_BOOKING_FREE_TURNS_H
+#define FEATURES_BOOKING_FREE_TURNS_H
+
+#include "core/domain/turn.h"
+#include "core/store/store.h"
+
+struct buf;
+struct json_t;
+
+/* How many people begin at each time. It names nobody. */
+struct taken_turns {
+    struct turn_start {
+        int32_t after_s, seats;
+    } all[TURNS_MAX];
+    size_t n;
+};
+
+/* Hub: reads them from the session's bookings. */
+void taken_turns_read(struct store *store, const char *session, struct taken_turns *out);
+/* Hub: appends the answer to a kiosk's question "turns": {"turns": [[AFTER_S, SEATS], …]}. */
+void taken_turns_put(struct store *store, const char *session, struct buf *out);
+/* Reads that answer. False: it is none. */
+bool taken_turns_parse(const struct json_t *answer, struct taken_turns *out);
+
+struct turn_seeker {
+    const struct bookable *bookable;
+    instant starts_at, ends_at; /* of the session */
+    int32_t seats;
+    instant own_at; /* the turn that the party has in this session and would give up, or 0 */
+    int32_t own_seats;
+    instant now;
+};
+/* Lists the starts that have not passed and at which the party fits, and returns their number. */
+size_t free_turns_list(const struct taken_turns *taken, const struct turn_seeker *seeker,
+                       instant out[TURNS_MAX]);
+bool free_turns_include(const struct taken_turns *taken, const struct turn_seeker *seeker,
+                        instant at);
+
+#endif

@@ -1,0 +1,27 @@
+/* The holder of a booking corrects a name. She proves herself with the slip's code and the
+ * booking's phone number, and is never shown what is stored.
+ *
+ *   rename  ticket who   With RENAME_HOLDER the envelope has her own "name". With RENAME_CHILDREN
+ *                        it has all "children", and `names` in the body says how many they are.
+ *
+ * The hub writes the names into the slip's envelopes as it does for staff (contact.h). Children's
+ * names that are gone are kept as RENAME_FORMER, so that staff notice another child. */
+#ifndef FEATURES_CONTACTS_RENAME_H
+#define FEATURES_CONTACTS_RENAME_H
+
+#include "core/store/store.h"
+
+#define RENAME_HOLDER "holder"
+#define RENAME_CHILDREN "children"
+#define RENAME_FORMER "former_children"
+
+struct application;
+struct hub_keys;
+struct json_t;
+
+void rename_decide(struct application *application);
+/* Writes the names of the op's envelope, `given`, into the opened envelope of a booking. */
+void rename_merge(struct store *store, const struct hub_keys *keys, const struct json_t *body,
+                  const struct json_t *given, struct json_t *person);
+
+#endif

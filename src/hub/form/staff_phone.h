@@ -1,0 +1,22 @@
+/* A slip's code leads to the resident's page, which the cookie of a staff login does not reach. So
+ * the staff pages leave a mark on a phone, and the ticket's page sends a scan from such a phone to
+ * them. The mark is no secret and gives no right. */
+#ifndef HUB_FORM_STAFF_PHONE_H
+#define HUB_FORM_STAFF_PHONE_H
+
+#include <stdbool.h>
+#include <string.h>
+
+#include "core/pages/web_root.h"
+
+#define STAFF_PHONE_MARK "yizhan_staff_phone=1"
+/* Behind COUNTER_ROOT. NUMBER.TOKEN follows. */
+#define STAFF_PHONE_SCAN "/scan/"
+
+/* `cookies` is the header Cookie, or NULL. */
+static inline bool staff_phone_is_marked(const char *cookies)
+{
+    return cookies != NULL && strstr(cookies, STAFF_PHONE_MARK) != NULL;
+}
+
+#endif

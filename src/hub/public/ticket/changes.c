@@ -1,0 +1,134 @@
+/* 改时间 and 改人数 on a phone. Each button says one thing, and all else stays as it is by then. */
+#include "base/str.h"
+#include "hub/public/ticket/parts.h"
+#include "service/staff_api/held.h"
+
+static const char *get_posted(const struct ticket_work *work, const char *name)
+{
+    return public_posted_text(&work->visit.form, name, work->visit.html.arena);
+}
+
+bool ticket_take_change(struct ticket_work *work, struct intent *intent)
+{
+    const struct ticket_view *view = &work->ticket.view;
+    const char *session = get_posted(work, "session"), *seats = get_posted(work, "seats");
+    const char *turn = get_posted(work, "turn");
+    int64_t count = view->seats;
+    if (work->reading.series == NULL || work->reading.series->is_room ||
+        (session[0] != '\0') + (seats[0] != '\0') + (turn[0] != '\0') != 1 ||
+        (seats[0] != '\0' && !str_to_int(seats, 1, INT16_MAX, &count)) ||
+        (turn[0] != '\0' && !str_to_int(turn, 1, INT64_MAX, &work->wanted.turn_at)) ||
+        !str_copy(work->wanted.session, sizeof work->wanted.session,
+                  session[0] != '\0' ? session : view->session)) {
+        return false;
+    }
+    str_copy(intent->move.session, sizeof intent->move.session, work->wanted.session);
+    intent->move.seats = work->wanted.seats = (int32_t)count;
+    intent->move.turn_at = work->wanted.turn_at;
+    return true;
+}
+
+bool ticket_is_as_changed(const struct ticket_work *work)
+{
+    const struct ticket_view *view = &work->ticket.view;
+    return str_equal(view->session, work->wanted.session) && view->seats == work->wanted.seats &&
+           (work->wanted.turn_at == 0 || view->turn_at == work->wanted.turn_at) &&
+           public_ticket_is_open(&work->ticket, work->visit.html.now);
+}
+
+static struct markup make_button(struct html *html, const char *label, const char *name,
+                                 const char *value, const char *about)
+{
+    return markup_button(
+        html,
+        (struct web_button){label, .classes = "little", .name = name, .value = value,
+                            .after = html_some(html, "<span class=\"unseen\"> %s</span>", about)});
+}
+
+static struct markup make_tag(struct html *html, enum msg words)
+{
+    return html_format(html, "<small>%s</small>", html_say(html, words));
+}
+
+static void put_turns(struct html *html, const struct held_choices *choices)
+{
+    html_write(html, "<p><b>%s</b></p><div class=\"times\">",
+               html_say(html, choices->turns_n > 0 ? MSG_TURN_CHANGE : MSG_TURN_NONE));
+    for (size_t i = 0; i < choices->turns_n; i++) {
+        html_write(html, "%s",
+                   make_button(html, text_clock(html->arena, choices->turns[i]), "turn",
+                               text_number(html->arena, choices->turns[i]), NULL));
+    }
+    html_write(html, "</div>");
+}
+
+static void put_dates(struct ticket_work *work, const struct held_choices *choices)
+{
+    struct html *html = &work->visit.html;
+    html_write(
+        html, "<p><b>%s</b></p><ul class=\"rows\">",
+        html_say(html, choices->turns != NULL ? MSG_TURN_OTHER_DAYS : MSG_REBOOK_WHICH_DATE));
+    for (const struct held_date *date = choices->dates; date < choices->dates + choices->dates_n;
+         date++) {
+        const struct session_info *info = date->info;
+        const char *day = text_day(html->arena, html->lang, info->starts_at);
+        bool is_other = !str_equal(info->series->id, work->ticket.view.programme);
+        html_write(
+            html, "<li><span class=\"grow\">%s<small>%s%s</small></span>%s</li>", day,
+            text_span(html->arena, info->starts_at, info->ends_at),
+            html_some(html, " · %s", is_other ? text_in(info->series->shown, html->lang) : NULL),
+            date->is_free
+                ? make_button(html, html_say(html, MSG_REBOOK_TO_DATE), "session", info->id, day)
+                : make_tag(html, info->mark == SESSION_WITHDRAWN ? MSG_SESSION_WITHDRAWN
+                                                                 : MSG_REBOOK_NO_ROOM));
+    }
+    html_write(html, "</ul>");
+}
+
+static void put_parties(struct ticket_work *work, const struct held_choices *choices)
+{
+    struct html *html = &work->visit.html;
+    html_write(html, "<ul class=\"rows\">");
+    for (int32_t seats = 1; seats <= choices->parties_n; seats++) {
+        const char *number = text_number(html->arena, seats);
+        enum reason reason = choices->parties[seats - 1];
+        html_write(html, "<li><span class=\"grow\">%s</span>%s</li>",
+                   html_say(html, MSG_SESSION_PARTY_COUNT, number),
+                   seats == work->ticket.view.seats ? make_tag(html, MSG_REBOOK_AS_NOW)
+                   : reason != REASON_NONE
+                       ? make_tag(html, held_say_refusal(reason))
+                       : make_button(html, html_say(html, MSG_REBOOK_TO_PARTY, number), "seats",
+                                     number, NULL));
+    }
+    html_write(html, "</ul>");
+}
+
+void ticket_put_changes(struct ticket_work *work)
+{
+    struct html *html = &work->visit.html;
+    const struct held_choices choices = held_list_choices(html->store, &work->reading);
+    const char *only = work->ticket.dates_n > 1 ? html_say(html, MSG_DATES_ONLY_THIS) : NULL;
+    bool was_refused = work->error != NULL && work->kind == OP_REBOOK;
+    bool was_party = was_refused && get_posted(work, "seats")[0] != '\0';
+    if (choices.offers_time) {
+        ticket_begin_ask(html, "change_time", "calendar", MSG_REBOOK_DATE,
+                         work->has_lost_turn || (was_refused && !was_party));
+        ticket_begin_form(work, op_kind_word(OP_REBOOK), "card stack change", false);
+        if (choices.turns != NULL) {
+            put_turns(html, &choices);
+        }
+        if (choices.dates_n > 0) {
+            put_dates(work, &choices);
+        }
+        html_write(html, "<p class=\"small\">%s</p>%s</form></details>\n",
+                   html_say(html, MSG_REBOOK_GIVES),
+                   html_some(html, "<p class=\"small\">%s</p>", only));
+    }
+    if (choices.parties_n > 0) {
+        ticket_begin_ask(html, "change_party", "users", MSG_REBOOK_PARTY, was_party);
+        ticket_begin_form(work, op_kind_word(OP_REBOOK), "card stack change", false);
+        put_parties(work, &choices);
+        html_write(html, "%s</form></details>\n",
+                   html_some(html, "<p class=\"small\">%s</p>", only));
+    }
+}

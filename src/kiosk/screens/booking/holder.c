@@ -1,0 +1,58 @@
+/* Asks the table of moves about the booking that is looked at. */
+#include "kiosk/screens/booking/sessions.h"
+
+#include "base/str.h"
+#include "core/domain/booking_status.h"
+
+struct ticket_reading holder_read(const struct app *app)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    const struct lookup_ticket *ticket = &lookup->ticket;
+    struct ticket_reading reading = {
+        .view = ticket->view,
+        .catalogue = app->setup.catalogue,
+        .series = catalogue_find_bookable(app->setup.catalogue, ticket->view.programme),
+        .is_pending = ticket->is_pending,
+        .may_move = lookup->state == LOOKUP_FOUND && !ticket->needs_code,
+        .way = WAY_KIOSK,
+        .is_by_staff = app_is_helped(app),
+        /* Only the hub knows whether an absentee's place is still free. */
+        .has_room = booking_status_of(ticket->state) == BOOKING_STATUS_MISSED,
+        .dates = lookup->dates,
+        .dates_n = (size_t)lookup->dates_n,
+        .now = app->setup.now};
+    reading.view.is_request = ticket->kind == TICKET_REQUEST;
+    str_copy(reading.view.state, sizeof reading.view.state, ticket->state);
+    return reading;
+}
+
+static bool can_send(const struct app *app, enum holder_move move)
+{
+    bool is_online = app->link.state != LINK_OFFLINE && !app->link.is_refused;
+    switch (move) {
+    case HOLDER_CHANGE_TURN:
+        return is_online && app_can_choose_turn(app);
+    case HOLDER_CHANGE_DATE:
+    case HOLDER_CHANGE_PARTY:
+        return is_online && app->visit.lookup.ticket.is_changeable;
+    case HOLDER_RENAME:
+    case HOLDER_RENAME_CHILDREN:
+        return is_online && app->visit.lookup.slip_token[0] != '\0' && app_can_send(app, OP_RENAME);
+    case HOLDER_NAME_CHILD:
+    case HOLDER_NAME_COLLECTORS:
+        return app_can_send(app, OP_ENTRUST);
+    case HOLDER_ARRIVE:
+        return !app->setup.has_lost_time;
+    default:
+        return true;
+    }
+}
+
+bool holder_may(const struct app *app, enum holder_move move)
+{
+    struct ticket_reading reading = holder_read(app);
+    /* An older hub corrects no name and does not say whether one is missing. */
+    bool is_unknown = move == HOLDER_NAME_CHILD && !app_can_send(app, OP_RENAME);
+    return ticket_offers(&reading, is_unknown ? HOLDER_NAME_COLLECTORS : move) &&
+           can_send(app, move);
+}

@@ -1,0 +1,248 @@
+/* What a visitor chooses when she books: her time, her company and her days. Also the names that
+ * she corrects, and the limits that she meets. */
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "hub/form/staff_phone.h"
+#include "kiosk/app/screen.h"
+#include "support/check.h"
+#include "system/ways_in/holder.h"
+
+#define BOOK_FORM "name=\"phone\""
+#define MINUTES "turn_s / 60"
+
+static void open_form(const char *session)
+{
+    holder_open_page(TEXT("/S/demo/activities/%s", session));
+}
+
+static struct slip send_form(const char *number, const char *more)
+{
+    CHECK(
+        holder_send(BOOK_FORM, TEXT("%sphone=%s&f.name=Wang&f.children=Lele&f.seats=1&f.consent=1",
+                                    more, number)));
+    return holder_find_slip(number);
+}
+
+static struct slip book_on_phone(const char *session, const char *number, const char *more)
+{
+    open_form(session);
+    return send_form(number, TEXT("%sf.session=%s&", more, session));
+}
+
+static void open_at_kiosk(const char *session)
+{
+    come(NULL);
+    app_go(&world.app, SCREEN_SESSION, session);
+    world_wait(&world, 1000);
+}
+
+static struct slip finish_at_kiosk(const char *number)
+{
+    go(TEXT("session.book field.name WANG name.done %s contact.next submit", number));
+    return holder_find_slip(number);
+}
+
+static const char *name_time(int day, int hour, int minute)
+{
+    return TEXT("%lld", (long long)holder_find_time(day, hour, minute));
+}
+
+static int64_t count_booked(const char *sessions)
+{
+    return db_int(world.store->db, -1,
+                  "SELECT count(*) FROM booking WHERE session LIKE ?1 AND state = 'booked'", "s",
+                  sessions);
+}
+
+static void test_each_way_gives_the_chosen_time(void)
+{
+    const char *session = name_session("barber", 1);
+    struct slip at_desk = holder_book_at_desk(session, 1, TEXT("f.turn=%s&", name_time(1, 18, 30)));
+    struct slip on_phone =
+        book_on_phone(session, holder_make_phone(), TEXT("f.turn=%s&", name_time(1, 17, 0)));
+    open_at_kiosk(session);
+    const char *screen = read_screen();
+    CHECK(HAS(screen, "#turn.1730") && !HAS(screen, "#turn.1700") && !HAS(screen, "#turn.1830"));
+    go("turn.1800");
+    struct slip at_kiosk = finish_at_kiosk(holder_make_phone());
+    CHECK_INT(holder_read_int(&on_phone, MINUTES), 0);
+    holder_open_page(on_phone.link);
+    CHECK(holder_send("value=\"cancel\"", ""));
+    CHECK_INT(holder_read_int(&at_kiosk, MINUTES), 60);
+    CHECK_INT(holder_read_int(&at_desk, MINUTES), 90);
+
+    /* Without a choice she has the earliest, by the touches that 0.7 took. */
+    open_at_kiosk(session);
+    at_kiosk = finish_at_kiosk(holder_make_phone());
+    CHECK_INT(holder_read_int(&at_kiosk, MINUTES), 0);
+}
+
+static void test_a_time_that_has_gone(void)
+{
+    const char *session = name_session("barber", 2);
+    const char *wanted = TEXT("f.turn=%s&", name_time(2, 17, 30));
+    open_form(session);
+    (void)holder_book_at_desk(session, 1, wanted);
+    struct slip slip = send_form(holder_make_phone(), TEXT("%sf.session=%s&", wanted, session));
+    CHECK_INT(holder_read_int(&slip, MINUTES), 60);
+    CHECK(phone_shows(&phone, "17:30") && phone_shows(&phone, "id=\"change_time\" open"));
+
+    (void)holder_book_at_desk(session, 1, TEXT("f.turn=%s&", name_time(2, 18, 30)));
+    CHECK(holder_send("name=\"turn\"", TEXT("turn=%s", name_time(2, 18, 30))));
+    CHECK_INT(phone.status, 409);
+    CHECK_INT(holder_read_int(&slip, MINUTES), 60);
+}
+
+static void test_a_single_date_has_no_other(void)
+{
+    world_publish_changed(&world, WAYS_CONTENT, "series", "talk", "{\"opens_days\":0}");
+    struct slip slip = holder_book_at_desk(name_session("talk", 0), 1, "");
+    holder_open_page(slip.link);
+    CHECK(phone_shows(&phone, "value=\"cancel\"") && !phone_shows(&phone, "改时间"));
+    const char *page = web_get(TEXT("/slip/%s", slip.number));
+    CHECK(HAS(page, "/counter/cancel") && !HAS(page, "改时间"));
+    come(slip.qr);
+    CHECK(HAS(read_screen(), "讲座") && !HAS(read_screen(), "改时间"));
+}
+
+static void test_a_phone_leaves_the_places_of_the_kiosk(void)
+{
+    world_publish_changed(&world, WAYS_CONTENT, "series", "barber", "{\"kiosk_places\":3}");
+    struct slip slip = holder_book_at_desk(name_session("barber", 3), 1, "");
+    holder_open_page(slip.link);
+    CHECK(holder_send("name=\"session\"", TEXT("session=%s", name_session("barber", 4))));
+    CHECK(holder_send("name=\"session\"", "seats=2"));
+    CHECK_INT(holder_read_int(&slip, "seats"), 1);
+    slip = holder_book_at_desk(name_session("barber", 3), 1, "");
+    holder_open_page(slip.link);
+    CHECK(holder_send("name=\"session\"", TEXT("session=%s", name_session("barber", 4))));
+    CHECK_INT(count_booked(name_session("barber", 4)), 1);
+    world_publish(&world, WAYS_CONTENT);
+}
+
+static void test_two_people_with_one_number(void)
+{
+    const char *session = name_session("barber", 5), *number = holder_make_phone();
+    (void)book_on_phone(session, number, "");
+    (void)book_on_phone(session, number, "");
+    CHECK(phone_shows(&phone, "f.sharer_name") && !phone_shows(&phone, "不用再约"));
+    struct slip slip =
+        send_form(number, TEXT("f.sharer=1&f.sharer_name=Zhao&f.session=%s&", session));
+    CHECK_STR(holder_read_detail(&slip, "name"), "Zhao");
+    CHECK_INT(count_booked(session), 2);
+}
+
+static const char *tick(int day)
+{
+    return TEXT("f.date.%d=1&", (int)day_of_instant(WORLD_NOW) + day);
+}
+
+static void test_several_days_are_one_form(void)
+{
+    const char *days = TEXT("%s%s", tick(2), tick(3));
+    struct slip at_desk = holder_book_at_desk(name_session("care", 1), 1, days);
+    CHECK_INT(count_booked("care.%"), 3);
+    CHECK(HAS(web_get(TEXT("/slip/%s", at_desk.number)), "11月27日"));
+    (void)web_send("little danger", "");
+    CHECK_INT(count_booked("care.%"), 2);
+
+    (void)book_on_phone(name_session("care", 1), holder_make_phone(), days);
+    CHECK_INT(count_booked("care.%"), 5);
+    const char *second = strstr(phone.body, "name=\"drop.");
+    second = second != NULL ? strstr(second + 1, "name=\"drop.") : NULL;
+    CHECK(second != NULL &&
+          holder_send("cancel_some", TEXT("%.*s=on", (int)strcspn(second + 6, "\""), second + 6)));
+    CHECK_INT(count_booked("care.%"), 4);
+    CHECK_INT(count_booked(name_session("care", 2)), 1);
+}
+
+static void test_correcting_a_child_s_name(void)
+{
+    struct slip slip =
+        book_on_phone(name_session("care", 6), holder_make_phone(), "f.collector=Sun&");
+    CHECK_INT(
+        holder_read_int(
+            &slip,
+            "(SELECT count(*) FROM named WHERE lead = (SELECT lead FROM ticket WHERE number = ?1))"),
+        1);
+    CHECK(!phone_shows(&phone, "Lele") && !phone_shows(&phone, "Sun"));
+    CHECK(holder_send("value=\"children\"", "name.1=Mimi&phone=13600000000"));
+    CHECK_STR(holder_read_detail(&slip, "children"), "Lele");
+    CHECK(holder_send("value=\"children\"", TEXT("name.1=Mimi&phone=%s", slip.phone)));
+    CHECK_STR(holder_read_detail(&slip, "children"), "Mimi");
+    CHECK(phone.status == 200 && !phone_shows(&phone, "Mimi"));
+    const char *page = web_get(TEXT("/slip/%s", slip.number));
+    CHECK(HAS(page, "Mimi") && HAS(page, "Lele") && HAS(page, "id=\"by-phone\""));
+}
+
+/* This station's cap is 3. */
+static void test_meals_count_once(void)
+{
+    const char *number = holder_make_phone();
+    for (int day = 1; day <= 5; day++) {
+        (void)book_on_phone(name_session("lunch", day), number, "");
+    }
+    CHECK_INT(count_booked("lunch.%"), 5);
+    for (int day = 7; day <= 9; day++) {
+        (void)book_on_phone(name_session("barber", day), number, "");
+        CHECK_INT(count_booked(name_session("barber", day)), day < 9);
+    }
+    CHECK(phone_shows(&phone, " 3 "));
+    (void)holder_book_at_desk(name_session("barber", 9), 1, TEXT("phone=%s&", number));
+    CHECK_INT(count_booked(name_session("barber", 9)), 1);
+
+    for (int diner = 0; diner < 7; diner++) {
+        open_at_kiosk(name_session("lunch", 0));
+        go("session.book contact.none submit");
+    }
+    CHECK_INT(count_booked(name_session("lunch", 0)), 7);
+}
+
+static void test_staff_pass_the_deadline_but_not_the_capacity(void)
+{
+    const char *session = name_session("barber", 0);
+    world_publish_changed(&world, WAYS_CONTENT, "series", "barber", "{\"closes_minutes\":600}");
+    open_form(session);
+    CHECK(phone_shows(&phone, "理发") && !phone_shows(&phone, BOOK_FORM));
+    for (int i = 0; i < 3; i++) {
+        (void)holder_book_at_desk(session, 2, "");
+    }
+    CHECK_INT(count_booked(session), 2);
+}
+
+static void test_a_scan_on_a_staff_phone(void)
+{
+    holder_set_time(10, 16, 45);
+    struct slip slip = holder_book_at_desk(name_session("barber", 10), 1, "");
+    const char *scan = TEXT(STAFF_PHONE_SCAN "%s", slip.link + strlen("/T/"));
+    phone.origin.cookies = STAFF_PHONE_MARK;
+    holder_open_page(slip.link);
+    CHECK_STR(phone.location, TEXT("/counter%s", scan));
+    const char *page = web_visit(scan);
+    CHECK(HAS(page, "value=\"check_in\"") && !HAS(page, "value=\"cancel\""));
+    (void)web_send("value=\"check_in\"", "");
+    CHECK_INT(holder_read_int(&slip, "state = 'checked_in'"), 1);
+
+    /* After work the phone is her own again. */
+    world_wait(&world, (int64_t)DAY_S * 1000);
+    page = web_visit(scan);
+    CHECK_STR(page, TEXT("%s?own=1", slip.link));
+    holder_open_page(page);
+    CHECK_INT(phone.status, 200);
+}
+
+int main(void)
+{
+    holder_open();
+    test_each_way_gives_the_chosen_time();
+    test_a_time_that_has_gone();
+    test_a_single_date_has_no_other();
+    test_a_phone_leaves_the_places_of_the_kiosk();
+    test_two_people_with_one_number();
+    test_several_days_are_one_form();
+    test_correcting_a_child_s_name();
+    test_meals_count_once();
+    test_staff_pass_the_deadline_but_not_the_capacity();
+    test_a_scan_on_a_staff_phone();
+    return holder_close();
+}
