@@ -8,14 +8,14 @@ add_custom_command(OUTPUT ${empty_database}
   VERBATIM)
 add_custom_target(empty_database DEPENDS ${empty_database})
 
-add_library(release_0_6 STATIC release_0_6.c)
-target_include_directories(release_0_6 PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(release_0_6 PRIVATE flags PUBLIC service)
+add_library(old_release STATIC old_release.c)
+target_include_directories(old_release PUBLIC ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(old_release PRIVATE flags PUBLIC service)
 
 # A hub and its kiosks in one process, with a clock that the test sets.
 add_library(store_fixture STATIC bystanders.c fixture.c hire.c link.c steps.c world.c)
 target_include_directories(store_fixture PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(store_fixture PRIVATE flags release_0_6 PUBLIC service)
+target_link_libraries(store_fixture PRIVATE flags old_release PUBLIC service)
 add_dependencies(store_fixture empty_database)
 target_compile_definitions(store_fixture PRIVATE
   YIZHAN_EMPTY_DATABASE="${empty_database}"

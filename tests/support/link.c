@@ -13,7 +13,7 @@
 #include "core/store/ops/fleet.h"
 #include "core/store/records/query.h"
 #include "core/store/vault.h"
-#include "support/release_0_6.h"
+#include "support/old_release.h"
 
 void link_hub_start(struct test_hub *hub, const char *folder, struct test_clock *clock)
 {
@@ -89,9 +89,8 @@ static bool carry(struct test_kiosk *kiosk, struct test_hub *hub, struct sync_re
         sync_client_failed(kiosk->client, false);
         return false;
     }
-    if (kiosk->is_0_6) {
-        release_0_6_send(kiosk->client, request);
-    }
+    enum release release = kiosk->is_0_6 ? RELEASE_0_6 : RELEASE_TODAY;
+    release_send(release, kiosk->client, request);
     struct hub_request call = {.path = request->path,
                                .session = request->session,
                                .counter = request->counter,
@@ -108,9 +107,8 @@ static bool carry(struct test_kiosk *kiosk, struct test_hub *hub, struct sync_re
         if (kiosk->heard != NULL) {
             buf_append(kiosk->heard, answer.body, answer.body_len);
         }
-        (kiosk->is_0_6 ? release_0_6_answer : sync_client_answer)(kiosk->client, answer.http_status,
-                                                                  answer.mac, answer.retry_after_s,
-                                                                  answer.body, answer.body_len);
+        release_answer(release, kiosk->client, answer.http_status, answer.mac, answer.retry_after_s,
+                       answer.body, answer.body_len);
     }
     arena_fini(&arena);
     return !is_held;

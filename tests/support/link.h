@@ -26,7 +26,7 @@ struct test_kiosk {
     struct member_keys readers[LINK_READERS_MAX];
     int readers_len;
     bool is_older;     /* its bookings do not say which time the visitor read */
-    bool is_0_6;       /* It syncs as that release does (support/release_0_6.h). */
+    bool is_0_6;       /* It syncs as that release does (support/old_release.h). */
     struct buf *heard; /* If set, it collects the hub's answers. */
 };
 

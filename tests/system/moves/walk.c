@@ -7,7 +7,7 @@
 #include "core/staff/member.h"
 #include "service/public/switch.h"
 #include "support/check.h"
-#include "support/release_0_6.h"
+#include "support/old_release.h"
 #include "support/sampling.h"
 
 void walk_fail(struct walk *walk, int slip, const char *what, const char *detail)
@@ -34,7 +34,7 @@ struct intent *walk_make_intent(struct walk *walk, enum op_kind kind, int person
 struct intent_answer walk_submit(struct walk *walk, const struct intent *intent)
 {
     struct test_kiosk *kiosk =
-        &walk->home.world.kiosks[walk->is_0_6 && !release_0_6_knows(intent->kind)];
+        &walk->home.world.kiosks[walk->is_0_6 && !release_knows(RELEASE_0_6, intent->kind)];
     struct op_maker maker = {.store = kiosk->store,
                              .env = &kiosk->env,
                              .keys = &kiosk->keys,

@@ -23,8 +23,8 @@ add_library(sim_world STATIC EXCLUDE_FROM_ALL
   actors.c actors_community.c actors_staff.c actors_things.c actors_told.c calls.c checker.c
   checker_agree.c checker_community.c checker_things.c departures.c coeditors.c editors.c history.c hub_node.c
   kiosk_node.c messages.c model.c phones.c programme.c riders.c run.c sensors.c sightings.c
-  callers.c duplicates.c namesakes.c relocations.c trace.c troubles.c)
-target_link_libraries(sim_world PRIVATE flags release_0_6 PUBLIC sim_machine sim_planted)
+  callers.c duplicates.c namesakes.c relocations.c chosen_times.c trace.c troubles.c)
+target_link_libraries(sim_world PRIVATE flags PUBLIC old_release sim_machine sim_planted)
 
 add_executable(yizhan-sim main.c)
 target_link_libraries(yizhan-sim PRIVATE flags sim_planted sim_world)

@@ -13,13 +13,13 @@
 #include "features/help_calls/call.h"
 #include "lib/sqlite/db.h"
 
+#include "chosen_times.h"
 #include "editors.h"
 #include "hub_node.h"
 #include "kiosk_node.h"
 #include "programme.h"
 #include "riders.h"
 #include "scans.h"
-#include "support/release_0_6.h"
 #include "timetables.h"
 #include "trace.h"
 
@@ -227,6 +227,7 @@ static void act_book(struct act *act, const struct session_pick *wanted)
     bool is_online = sync_client_state(act->kiosk->client) == SYNC_ONLINE;
     memcpy(act->told.session, pick.id, sizeof act->told.session);
     act->told.seats = (int32_t)seats;
+    act->told.chosen_at = pick.chosen_at;
     act->kind = OP_BOOK;
     const char *by_card = seal_errand(act);
     /* A staff member stands by now and then. */
@@ -313,6 +314,10 @@ static void want_other(struct act *act)
     assert(is_read);
     (void)is_read;
     ref.day += (day_number)rng_range(act->rng, -1, 2);
+    act->told.chosen_at = chosen_times_pick(act->world, act->kiosk, &ref);
+    if (act->told.chosen_at != 0) {
+        buf_printf(&act->body, ",\"turn_at\":%lld", (long long)act->told.chosen_at);
+    }
     session_id_make(ref.bookable, ref.day, ref.start_s, act->told.session);
     act->told.seats = (int32_t)rng_range(act->rng, 1, 3);
     buf_printf(&act->body, ",\"session\":\"%s\",\"seats\":%d", act->told.session,
@@ -336,7 +341,7 @@ static bool act_with_slip(struct act *act)
     const struct slip *slip = &model->slips[rng_range(act->rng, from, last)];
     act->kind = slip->kind == TICKET_BOOKING ? booking_moves[rng_range(act->rng, 0, 5)]
                                              : request_moves[rng_range(act->rng, 0, 7)];
-    if (act->kiosk->is_0_6 && !release_0_6_knows(act->kind)) {
+    if (!release_knows(act->kiosk->release, act->kind)) {
         return false;
     }
     act->visitor = slip->visitor;
@@ -454,6 +459,7 @@ static void visit(struct world *world, struct kiosk_node *kiosk, struct rng *rng
         struct session_pick pick = programme_pick_session(rng, true_now(world));
         editors_offer_session(world, kiosk, true_now(world), &pick);
         timetables_offer(world, kiosk, true_now(world), &pick);
+        chosen_times_offer(world, kiosk, &pick);
         if (take_number(&act)) {
             act_book(&act, &pick);
             submit(&act);

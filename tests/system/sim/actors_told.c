@@ -40,6 +40,7 @@ void actors_tell(struct world *world, struct kiosk_node *kiosk, size_t position,
     told->stage = OP_TOLD;
     told->code = verdict->code;
     told->due_at = verdict->due_at;
+    told->turn_at = verdict->turn_at;
     bool makes_slip = told->kind == OP_BOOK || told->kind == OP_FILE;
     bool is_kept = verdict->code == VERDICT_ACCEPTED || verdict->code == VERDICT_WAITING ||
                    verdict->code == VERDICT_PROVISIONAL;

@@ -11,6 +11,7 @@
 #include "callers.h"
 #include "checker_agree.h"
 #include "checker_things.h"
+#include "chosen_times.h"
 #include "community.h"
 #include "departures.h"
 #include "duplicates.h"
@@ -547,6 +548,7 @@ void checker_look(struct world *world)
     check_places(world, db);
     check_ops(world, db);
     phones_check(world);
+    chosen_times_look(world);
     parties_look(world);
 }
 
@@ -585,6 +587,7 @@ void checker_conclude(struct world *world)
     namesakes_check(world);
     relocations_check(world);
     timetables_check(world);
+    chosen_times_check(world);
     editors_check(world);
     expect_no_rows(world, store_db(world->hub.ctl),
                    "SELECT n.ticket, n.op FROM request_note n JOIN request r ON r.ticket = n.ticket"

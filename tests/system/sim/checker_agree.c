@@ -179,7 +179,7 @@ static void compare(struct world *world, const struct kiosk_node *kiosk, const c
                         : strstr(subject->hub, "?2") ? "si"
                                                      : "s";
     struct query *hub =
-        db_query(hub_db, subject->hub, types, kiosk_id, (int64_t)kiosk->is_0_6,
+        db_query(hub_db, subject->hub, types, kiosk_id, (int64_t)(kiosk->release == RELEASE_0_6),
                  text_get(LANG_ZH, MSG_EVENT_ADD_WORDS), text_get(LANG_ZH, MSG_EVENT_CONTACT));
     struct query *own = db_query(kiosk_db, subject->kiosk, "s", kiosk_id);
     for (;;) {

@@ -6,7 +6,6 @@
 
 #include "actors.h"
 #include "hub_node.h"
-#include "support/release_0_6.h"
 #include "trace.h"
 
 /* A client that waits for nothing says so with the end of time. */
@@ -26,7 +25,10 @@ void kiosk_init(struct world *world, int index, const struct enrol_token *token)
     node_env_init(&kiosk->env, &world->now_ms, rng_fork(&rng, 1));
     node_env_plant(&kiosk->env, world->options.plant);
     struct rng release = rng_fork(&rng, 3);
-    kiosk->is_0_6 = index == 1 && rng_chance(&release, 700);
+    bool is_old = rng_chance(&release, 700);
+    kiosk->release = index == 1             ? (is_old ? RELEASE_0_6 : RELEASE_0_7)
+                     : index == 2 && is_old ? RELEASE_0_7
+                                            : RELEASE_TODAY;
     char name[16];
     snprintf(name, sizeof name, "kiosk-%d", index);
     kiosk->vfs = vfs_new(name, &kiosk->env.env, rng_fork(&rng, 2));
@@ -124,7 +126,7 @@ void kiosk_boot(struct world *world, struct kiosk_node *kiosk)
         return;
     }
     kiosk->is_up = true;
-    trace(world, kiosk->label, "is up%s", kiosk->is_0_6 ? " with release 0.6" : "");
+    trace(world, kiosk->label, "is up with %s", release_name(kiosk->release));
     if (kiosk_stands(world, kiosk)) {
         link_later(world, kiosk, world->now_ms);
     }
@@ -227,9 +229,7 @@ void kiosk_link(struct world *world, struct kiosk_node *kiosk)
         return;
     }
     if (has_work) {
-        if (kiosk->is_0_6) {
-            release_0_6_send(kiosk->client, &request);
-        }
+        release_send(kiosk->release, kiosk->client, &request);
         send(world, kiosk, &request);
         return;
     }
@@ -247,9 +247,8 @@ void kiosk_answer(struct world *world, struct kiosk_node *kiosk, struct packet *
     }
     kiosk->is_exchanging = kiosk->is_polling = false;
     trace(world, kiosk->label, "hears %d, %zu bytes", answer->http_status, answer->body_len);
-    (kiosk->is_0_6 ? release_0_6_answer : sync_client_answer)(kiosk->client, answer->http_status,
-                                                              answer->mac, answer->retry_after_s,
-                                                              answer->body, answer->body_len);
+    release_answer(kiosk->release, kiosk->client, answer->http_status, answer->mac,
+                   answer->retry_after_s, answer->body, answer->body_len);
     packet_free(answer);
     if (!kiosk_stands(world, kiosk)) {
         return;

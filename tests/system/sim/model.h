@@ -24,6 +24,7 @@ struct told {
     char by[CONTENT_ID_SIZE];      /* staff: who did it */
     char session[CONTENT_ID_SIZE]; /* book */
     int32_t seats;
+    instant chosen_at, turn_at; /* the time that was asked for and the one that was told, or 0 */
     enum told_stage stage;
     int64_t at_ms;
     enum verdict_code code; /* the last one told */

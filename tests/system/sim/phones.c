@@ -9,6 +9,7 @@
 
 #include "actors.h"
 #include "checker.h"
+#include "chosen_times.h"
 #include "hub_node.h"
 #include "programme.h"
 #include "trace.h"
@@ -28,7 +29,9 @@ static void sign_as(struct rng *rng, struct intent_person *person)
 static void want_place(struct world *world, struct rng *rng, struct intent *intent)
 {
     struct session_pick pick = programme_pick_session(rng, WORLD_START_S + world->now_ms / 1000);
+    chosen_times_offer(world, NULL, &pick);
     intent->kind = OP_BOOK;
+    intent->book.extras.turn_at = pick.chosen_at;
     memcpy(intent->book.session, pick.id, sizeof pick.id);
     intent->book.seats = (int32_t)rng_range(rng, 1, pick.party_max);
     sign_as(rng, &intent->person);
@@ -116,6 +119,7 @@ static void send_form(struct world *world, struct rng *rng, const struct intent 
         told->stage = OP_TOLD;
         told->code = op.verdict.code;
         told->due_at = op.verdict.due_at;
+        told->turn_at = op.verdict.turn_at;
         trace(world, "P", "op %s made: %s %s: %s", op_short(op.jot.op.bytes, id),
               op_kind_word(op.kind), op.jot.body.data, verdict_code_word(op.verdict.code));
         hub->has_changed = true;

@@ -27,6 +27,8 @@ static const struct request_pick requests[] = {
     {"shopping", "usual", ""},     {"question", "usual", "south"},
 };
 
+const struct turned turneds[TURNED_COUNT] = {{"barber", 10, 1, 2}, {"nurse", 20, 2, 1}};
+
 const struct lent_pick lent[LENT_PICKS] = {
     {"coats", "demo", "coat", 12, false, false},
     {"chairs", "demo", "chair", 8, true, false},
@@ -74,6 +76,24 @@ static void put_offer(struct buf *out, const struct offer *planned, enum twist t
                                                     : "");
     put_row(out, offer->kind, offer->id, rest.data);
     buf_fini(&rest);
+}
+
+/* For chosen_times.h. */
+static void put_turns(struct buf *out)
+{
+    for (const struct turned *turned = turneds; turned < turneds + TURNED_COUNT; turned++) {
+        struct buf rest = {0};
+        buf_printf(
+            &rest,
+            "\"name\":\"轮流\",\"station\":\"\",\"repeat\":{\"every\":\"day\"},"
+            "\"starts\":\"%02d:00\",\"ends\":\"%02d:00\",\"turn_minutes\":%d,\"capacity\":%d,"
+            "\"party_max\":%d,\"waiting_max\":2,\"opens_days\":7,\"by_phone\":true",
+            TURNED_STARTS_H, TURNED_STARTS_H + TURNED_HOURS, (int)turned->turn_minutes,
+            (int)(turned->at_once * TURNED_HOURS * 60 / turned->turn_minutes),
+            (int)turned->party_max);
+        put_row(out, "series", turned->id, rest.data);
+        buf_fini(&rest);
+    }
 }
 
 static void put_request(struct buf *out, const char *id)
@@ -163,6 +183,7 @@ void programme_publish_body(int64_t revision, bool has_cases, struct buf *out)
     for (size_t i = 0; i < OFFER_COUNT; i++) {
         put_offer(out, &offers[i], (enum twist)(revision % TWIST_COUNT));
     }
+    put_turns(out);
     put_request(out, "repair");
     put_request(out, "hazard");
     put_request(out, "shopping");
@@ -183,6 +204,9 @@ void programme_put_read(const struct session_pick *pick, struct buf *body)
     if (pick->ends_at != 0) {
         buf_printf(body, ",\"ends_at\":%lld,\"where\":\"%s\"", (long long)pick->ends_at,
                    pick->where);
+    }
+    if (pick->chosen_at != 0) {
+        buf_printf(body, ",\"turn_at\":%lld", (long long)pick->chosen_at);
     }
     if (pick->slots > 1) {
         buf_printf(body, ",\"slots\":%d", (int)pick->slots);

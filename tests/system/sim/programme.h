@@ -24,6 +24,7 @@ struct session_pick {
     instant ends_at;   /* If not 0, the booking also carries this and the next two. */
     int32_t slots;
     char where[32];
+    instant chosen_at; /* the turn that the visitor asks for, or 0 */
 };
 
 /* Appends the members of a booking that say what the visitor has read. */
@@ -42,6 +43,13 @@ struct request_pick {
     const char *grid;
 };
 struct request_pick programme_pick_request(struct rng *rng, uint64_t seed);
+
+/* The events that serve people in turns. Where a party can be two, one is served at a time. */
+enum { TURNED_COUNT = 2, TURNED_STARTS_H = 10, TURNED_HOURS = 2 };
+extern const struct turned {
+    const char *id;
+    int32_t turn_minutes, at_once, party_max;
+} turneds[TURNED_COUNT];
 
 /* What both stations lend. */
 enum { LENT_PICKS = 6 };

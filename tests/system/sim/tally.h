@@ -22,6 +22,11 @@
     X(JOINS, "sightings joined", "kind = 'join' AND code = 'accepted'")                            \
     X(PHONE_BOOKINGS, "bookings by phone",                                                         \
       "kind = 'book' AND body ->> 'via' = 'phone' AND code = 'accepted'")                          \
+    X(TIMES_CHOSEN, "chosen times", "body ->> 'turn_at' = data ->> 'turn_at'")                     \
+    X(TIMES_GONE, "times that had gone",                                                           \
+      "reason = 'turn_gone' OR body ->> 'turn_at' <> data ->> 'turn_at'")                          \
+    X(TIMES_GIVEN, "times given to old or offline kiosks",                                         \
+      "kind = 'book' AND body ->> 'turn_at' IS NULL AND data ->> 'turn_at' > 0")                   \
     X(CALLERS, "moves noted from calls", "body ->> 'via' = 'call' AND code = 'accepted'")          \
     X(CONCERNS, "concerns", "n IN (SELECT op FROM concern)")                                       \
     X(DEPARTURES, "staff who left", "kind = 'member_end' AND code = 'accepted'")                   \

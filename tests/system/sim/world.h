@@ -25,6 +25,7 @@
 #include "node_env.h"
 #include "queue.h"
 #include "rng.h"
+#include "support/old_release.h"
 #include "tally.h"
 #include "vfs.h"
 
@@ -68,8 +69,8 @@ struct kiosk_node {
     struct kiosk_keys keys; /* in a file of its own in life */
     char token[ENROL_TOKEN_SIZE];
     bool is_up;
-    bool is_0_6;     /* It syncs as that release does (support/release_0_6.h). */
-    bool is_cut_off; /* its line is down */
+    enum release release; /* It syncs as that release does. */
+    bool is_cut_off;      /* its line is down */
     struct store *app, *link;
     struct sync_client *client;
     uint64_t exchange;
