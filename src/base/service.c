@@ -46,6 +46,13 @@ void service_tell_ready(void)
     tell(text, 0); /* it is said once, so it waits for a manager that is busy */
 }
 
+void service_ask_for_time(int seconds)
+{
+    char text[64];
+    snprintf(text, sizeof text, "EXTEND_TIMEOUT_USEC=%lld", seconds * 1000000LL);
+    tell(text, 0);
+}
+
 /* WATCHDOG_PID is not asked: under a compositor it names that. */
 void watchdog_init(struct watchdog *watchdog, int64_t now_ms)
 {

@@ -16,6 +16,8 @@ struct watchdog {
 bool service_is_managed(void);
 /* Also names this process as the service's main one: a compositor may stand between. */
 void service_tell_ready(void);
+/* Keeps the start's time limit and the watchdog from ending this process for so long. */
+void service_ask_for_time(int seconds);
 
 void watchdog_init(struct watchdog *watchdog, int64_t now_ms);
 /* From the loop that is watched, as often as it turns. */

@@ -29,6 +29,7 @@
 #include "ctl/common/ctl.h"
 #include "ctl/common/sealed.h"
 #include "features/notifications/notification.h"
+#include "service/engine/going_forward.h"
 #include "service/registry/features.h"
 
 static bool write_all(int fd, const char *data, size_t len)
@@ -297,7 +298,8 @@ static int catch_up(struct restoring *r, struct store *store)
         buf_puts(&r->said, "there is no journal of the hub's later changes on this machine\n");
     }
     int64_t unlinked = 0;
-    if (notification_note_restore(store, now) != OK ||
+    if (going_forward_note_restore(store, r->place.db, now) != OK ||
+        notification_note_restore(store, now) != OK ||
         login_note_restore(store, live, &unlinked) != OK) {
         return ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
     }

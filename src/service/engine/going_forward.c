@@ -6,9 +6,13 @@
 
 #include <jansson.h>
 
+#include "base/file.h"
+#include "base/service.h"
 #include "base/str.h"
 #include "base/version.h"
+#include "core/store/database/feed.h"
 #include "core/store/database/feed_renewal.h"
+#include "core/store/disk/location.h"
 #include "core/store/internal.h"
 #include "core/store/ops/mending.h"
 #include "features/notifications/notification.h"
@@ -21,10 +25,47 @@
 
 #define META_NEWEST "newest_release"       /* that has started on this database */
 #define META_NEWEST_AT "newest_release_at" /* when it took over from another release */
+#define META_CHECKED "checked_restore"     /* the time of the last restore that was looked at */
 #define META_PENDING "mend_since"          /* `since` of a mending that is not done, or 0 */
+#define META_RUNNING "mend_running"        /* 1 from the start of an attempt to its end */
 
-/* The copy from before an upgrade is kept this long, so a restore replays no older op. */
-enum { REPLAYED_S = 30 * DAY_S };
+/* A copy from before an upgrade bears no trace of the newer release. So each upgrade writes its
+ * version into a file with this ending, which a restore leaves alone. */
+#define RELEASE_ENDING ".release"
+
+enum {
+    /* The copy from before an upgrade is kept this long, so a restore replays no older op. */
+    REPLAYED_S = 30 * DAY_S,
+    /* systemd ends an attempt after this time, and the hub then starts without it. */
+    ATTEMPT_MAX_S = HOUR_S,
+};
+
+/* ---- the file of the newest release ---- */
+
+/* Gives "" if the hub has not been upgraded on this machine. */
+static void read_release_file(const char *db, char out[META_VALUE_MAX])
+{
+    struct arena arena = {0};
+    char path[PATH_MAX], *text = NULL;
+    size_t len = 0;
+    location_name_file(path, db, RELEASE_ENDING);
+    if (file_read(&arena, path, META_VALUE_MAX - 1, &text, &len) != OK ||
+        !str_copy(out, META_VALUE_MAX, text)) {
+        out[0] = '\0';
+    }
+    arena_fini(&arena);
+}
+
+/* A full disk must not keep the hub from starting. */
+static void write_release_file(const char *db)
+{
+    char path[PATH_MAX];
+    location_name_file(path, db, RELEASE_ENDING);
+    enum status status = file_replace(path, version_text, strlen(version_text), 0600);
+    if (status != OK) {
+        LOG_WARN("%s cannot be written: %s", path, status_text(status));
+    }
+}
 
 /* ---- whether to mend ---- */
 
@@ -33,57 +74,126 @@ static instant earlier_of(instant a, instant b)
     return a == 0 || (b != 0 && b < a) ? b : a;
 }
 
-static instant find_first_unknown(struct store *store)
+static bool can_read(struct store *store, const char *kind_word, const char *text)
+{
+    struct op_body body;
+    int kind = op_kind_parse(kind_word);
+    if (kind < 0 || body_parse(op_row_of(store, (enum op_kind)kind)->members, text, &body) != OK) {
+        return false;
+    }
+    body_fini(&body);
+    return true;
+}
+
+/* Returns the arrival of the first op that was parked as unreadable and can now be read, or 0. */
+static instant find_first_parked(struct store *store)
 {
     instant first = 0;
-    struct query *row = db_query(store->db,
-                                 "SELECT kind, min(arrived_at) FROM op"
-                                 " WHERE code = 'parked' AND reason = ?1 GROUP BY kind",
-                                 "s", reason_word(REASON_UNKNOWN_OP));
+    struct query *row = db_query(
+        store->db,
+        "SELECT kind, body, arrived_at FROM op WHERE code = 'parked' AND reason IN(?1, ?2)", "ss",
+        reason_word(REASON_UNKNOWN_OP), reason_word(REASON_BAD_BODY));
     while (query_next(row)) {
-        if (op_kind_parse(query_text(row, 0)) >= 0) {
-            first = earlier_of(first, query_int(row, 1));
+        if (can_read(store, query_text(row, 0), query_text(row, 1))) {
+            first = earlier_of(first, query_int(row, 2));
         }
     }
     return first;
 }
 
-/* Returns since when an older release may have applied a newer one's ops, or 0. A restored copy
- * from before the upgrade bears no trace of the newer release, so every restore counts. */
-static instant find_since(struct store *store, const char *last, const char *newest)
+/* Whether an accepted publication of that time is missing, or in force only in part. */
+static bool lacks_publication(struct store *store, instant from, instant to)
 {
-    instant since = find_first_unknown(store), restored_at = notification_restored_at(store);
-    instant newest_at = store_meta_int(store, META_NEWEST_AT, 0);
-    if (strverscmp(last, newest) < 0) {
-        since = earlier_of(since, newest_at);
-    }
-    if (restored_at != 0 && restored_at >= newest_at) {
-        since = earlier_of(since, restored_at - REPLAYED_S);
-    }
-    return since;
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM op o WHERE kind = 'edit' AND code = 'accepted'"
+                  " AND arrived_at >= ?1 AND arrived_at <= ?2 AND NOT EXISTS (SELECT 1"
+                  "  FROM publication p WHERE p.op = lower(hex(o.id)) AND p.left_out = 0) LIMIT 1",
+                  "ii", from, to) != 0;
 }
 
-/* Only a newer release than the last one can do better than it. */
+/* Returns since when the last restore may have replayed a newer release's ops, or 0. On a new
+ * machine, the only sign of that is a publication which the restore could not apply. */
+static instant find_replayed(struct store *store, bool was_upgraded)
+{
+    instant restored_at = notification_restored_at(store), since = restored_at - REPLAYED_S;
+    bool is_suspect = restored_at != store_meta_int(store, META_CHECKED, 0) &&
+                      (was_upgraded || lacks_publication(store, since, restored_at));
+    return is_suspect ? since : 0;
+}
+
+static void plan_mending(struct store *store, instant since)
+{
+    if (since != 0) {
+        store_meta_int_set(store, META_PENDING,
+                           earlier_of(store_meta_int(store, META_PENDING, 0), since));
+    }
+}
+
+/* A restore stays unchecked until the newest release returns. Call it inside a batch. */
+static void check_restore(struct store *store, const char *on_file, instant restored_at)
+{
+    if (strverscmp(version_text, on_file) >= 0) {
+        plan_mending(store, find_replayed(store, on_file[0] != '\0'));
+        store_meta_int_set(store, META_CHECKED, restored_at);
+    }
+}
+
+enum status going_forward_note_restore(struct store *store, const char *db, instant now)
+{
+    char on_file[META_VALUE_MAX];
+    read_release_file(db, on_file);
+    enum status status = store_begin(store);
+    if (status != OK) {
+        return status;
+    }
+    check_restore(store, on_file, now);
+    return store_commit(store);
+}
+
+/* Call it inside a batch if this release is newer than the last one, and so can do better. */
+static enum status check_upgrade(struct store *store, const char *last)
+{
+    char newest[META_VALUE_MAX] = "";
+    (void)store_meta_get(store, META_NEWEST, newest, sizeof newest);
+    plan_mending(store, find_first_parked(store));
+    if (strverscmp(last, newest) < 0) {
+        plan_mending(store, store_meta_int(store, META_NEWEST_AT, 0));
+    }
+    if (strverscmp(version_text, newest) < 0) {
+        return OK;
+    }
+    store_meta_int_set(store, META_NEWEST_AT, store->env->wall(store->env->ctx));
+    return store_meta_set(store, META_NEWEST, version_text);
+}
+
 static enum status note_release(struct store *store)
 {
-    char last[META_VALUE_MAX], newest[META_VALUE_MAX] = "";
+    char last[META_VALUE_MAX], on_file[META_VALUE_MAX] = "";
+    bool has_files = store->vfs == NULL;
+    instant restored_at = notification_restored_at(store);
     feed_renewal_read_last_version(store, last);
-    (void)store_meta_get(store, META_NEWEST, newest, sizeof newest);
-    if (strverscmp(version_text, last) <= 0) {
+    if (has_files) {
+        read_release_file(store->path, on_file);
+    }
+    bool is_newer = strverscmp(version_text, last) > 0;
+    bool is_unchecked =
+        (is_newer || on_file[0] != '\0') && restored_at != store_meta_int(store, META_CHECKED, 0);
+    if (!is_newer && !is_unchecked) {
         return OK;
     }
     enum status status = store_begin(store);
     if (status != OK) {
         return status;
     }
-    store_meta_int_set(
-        store, META_PENDING,
-        earlier_of(store_meta_int(store, META_PENDING, 0), find_since(store, last, newest)));
-    if (strverscmp(version_text, newest) >= 0) {
-        store_meta_int_set(store, META_NEWEST_AT, store->env->wall(store->env->ctx));
-        status = store_meta_set(store, META_NEWEST, version_text);
+    if (is_unchecked) {
+        check_restore(store, on_file, restored_at);
     }
-    return batch_end(store, true, status);
+    status = batch_end(store, true, is_newer ? check_upgrade(store, last) : OK);
+    if (status == OK && has_files && feed_starts(store) > 0 &&
+        strverscmp(version_text, on_file) > 0) {
+        write_release_file(store->path);
+    }
+    return status;
 }
 
 /* ---- mending ---- */
@@ -123,15 +233,13 @@ static enum status try_mending(struct store *store, struct mending *mending)
     return status;
 }
 
-enum status going_forward_mend(struct store *store)
+/* Returns whether it has succeeded. */
+static bool mend(struct store *store, instant since)
 {
-    enum status status = note_release(store);
-    struct mending mending = {.since = store_meta_int(store, META_PENDING, 0), .prove = prove};
-    if (status != OK || mending.since == 0) {
-        return status;
-    }
+    struct mending mending = {.since = since, .verdicts = json_object(), .prove = prove};
+    enum status status;
     LOG_INFO("an older release may have left changes out; checking all tables against the ops");
-    mending.verdicts = json_object();
+    service_ask_for_time(ATTEMPT_MAX_S);
     do {
         mending.has_culprit = false;
         status = try_mending(store, &mending);
@@ -141,9 +249,27 @@ enum status going_forward_mend(struct store *store)
         LOG_ERR("the changes that an older release left out could not be applied: %s; check the "
                 "database's free space, and restart the hub",
                 status_text(status));
-        return OK;
     }
-    return store_meta_set(store, META_PENDING, "0");
+    return status == OK;
+}
+
+enum status going_forward_mend(struct store *store)
+{
+    enum status status = note_release(store);
+    instant since = store_meta_int(store, META_PENDING, 0);
+    if (status != OK || since == 0) {
+        return status;
+    }
+    if (store_meta_int(store, META_RUNNING, 0) != 0) {
+        LOG_ERR("the hub ended while it applied the changes that an older release left out, so it "
+                "serves without them; restart it to try again");
+    } else {
+        status = store_meta_set(store, META_RUNNING, "1");
+        if (status == OK && mend(store, since)) {
+            status = store_meta_set(store, META_PENDING, "0");
+        }
+    }
+    return status == OK ? store_meta_set(store, META_RUNNING, "0") : status;
 }
 
 bool going_forward_is_pending(struct store *store)

@@ -10,6 +10,7 @@ import glob
 import os
 import pathlib
 import shutil
+import socket
 from unittest import mock
 
 from kept import FACTS, IS_ON_POSTGRES, KeptTest
@@ -27,6 +28,30 @@ WORDS, LINE, PLANNED_LINE = "坑在井盖旁边", "今天的说法", "明天的�
 UNMENDED = "an older release left out"
 # Each of these has a column of the table `op`, a text in it, and the text's disguise.
 DISGUISES = (("kind", "add_words", "later_words"), ("body", '"key":"line"', '"key":"later_line"'))
+
+
+def count_checks(hub):
+    return pathlib.Path(hub.log).read_text("utf-8").count("checking all tables")
+
+
+class NoRebuildTest(KeptTest):
+    """A hub serves no alarm while it rebuilds, so it does that only for a reason."""
+
+    def test_the_first_upgrade_of_a_hub_that_was_once_restored(self):
+        hub = self.bring_hub()
+        hub.execute("INSERT INTO meta(key, value) VALUES('restored_at', ?)", str(FACTS["ended_at"]))
+        for _ in range(2):
+            self.assertEqual(hub.start().stop(), 0)
+        self.assertEqual(count_checks(hub), 0)
+
+    if not IS_ON_POSTGRES:
+        def test_this_release_restores_a_backup_from_before_the_upgrade(self):
+            hub = self.bring_hub()
+            copy = shutil.copy(hub.db, os.path.join(self.stage.folder, "before.db"))
+            self.assertEqual(hub.start().stop(), 0)
+            hub.ctl("restore", copy)
+            hub.start()
+            self.assertEqual(count_checks(hub), 0)
 
 
 class GoingBackTest(KeptTest):
@@ -88,6 +113,7 @@ class GoingBackTest(KeptTest):
     def leave_older_traces(self):
         """The older hub notes its own version. A copy from before the upgrade has no newer one."""
         self.hub.execute("UPDATE meta SET value = '0.7.0/52' WHERE key = 'feed_release'")
+        self.hub.execute("DELETE FROM meta WHERE key = 'checked_restore'")
         if glob.glob(self.hub.db + ".replaced-*"):
             self.hub.execute("DELETE FROM meta WHERE key LIKE 'newest_release%'")
 
@@ -104,9 +130,6 @@ class GoingBackTest(KeptTest):
     def list_parked(self):
         return self.hub.rows("SELECT ref FROM staff_item WHERE kind = 'parked'")
 
-    def count_checks(self):
-        return pathlib.Path(self.hub.log).read_text("utf-8").count("checking all tables")
-
     def check_forward(self):
         self.hub.start()
         expect(self.sign_in_manager().client.get("/counter/matter/" + self.ticket), WORDS)
@@ -116,9 +139,9 @@ class GoingBackTest(KeptTest):
         self.stage.clocks.set(self.tomorrow)
         wait_until(lambda: PLANNED_LINE in self.read_line("biz-help"), "the planned change")
         self.assertEqual(self.hub.stop(), 0)
-        checks = self.count_checks()
+        checks = count_checks(self.hub)
         self.hub.start()
-        self.assertEqual(self.count_checks(), checks)
+        self.assertEqual(count_checks(self.hub), checks)
 
     def test_a_rebuild_by_the_older_release(self):
         """The format is the same, so nothing is restored. The words have a body that is too new."""
@@ -128,6 +151,16 @@ class GoingBackTest(KeptTest):
             self.assertIn("differed", self.hub.ctl("rebuild", check=False).stderr)
             self.hub.start()
         self.check_forward()
+
+    def test_an_op_that_was_parked_for_its_body(self):
+        self.assertEqual(self.hub.stop(), 0)
+        self.hub.execute("UPDATE op SET code = 'parked', reason = 'bad_body', ticket = NULL"
+                         " WHERE kind = 'add_words' AND arrived_at > ?", self.upgraded_at)
+        self.hub.execute("DELETE FROM request_addition WHERE ticket = ?", self.ticket)
+        self.hub.execute("DELETE FROM meta WHERE key LIKE 'newest_release%'")
+        self.leave_older_traces()
+        self.hub.start()
+        self.assertEqual(len(self.list_additions()), 1)
 
     if not IS_ON_POSTGRES:  # A hub on PostgreSQL has no journal to replay.
         def test_a_restore_of_the_old_copy(self):
@@ -140,15 +173,104 @@ class GoingBackTest(KeptTest):
                                              "SELECT 1 FROM content WHERE instr(body, ?)", [LINE]),
                        "the kiosk to get the publication")
 
-        def test_nothing_was_parked(self):
+        def go_back_without_parking(self):
             with self.gone_back():
                 database.execute(self.hub.db + ".journal",
                                  "DELETE FROM op WHERE kind = 'later_words'")
                 self.hub.ctl("restore", self.copy)
                 self.assertEqual(self.list_parked(), [])
                 self.hub.start()
+
+        def list_as_published(self):
+            self.hub.execute(
+                "CREATE TABLE listed AS SELECT * FROM publication WHERE left_out = 0 LIMIT 1")
+            for row in self.hub.rows("SELECT lower(hex(id)) AS id FROM op WHERE kind = 'edit'"
+                                     " AND arrived_at > ?", self.upgraded_at):
+                self.hub.execute("UPDATE listed SET op = ?", row["id"])
+                self.hub.execute("INSERT OR IGNORE INTO publication SELECT * FROM listed")
+            self.hub.execute("DROP TABLE listed")
+
+        def test_nothing_was_parked(self):
+            """Only the file beside the database shows that a newer release has served."""
+            self.go_back_without_parking()
+            self.list_as_published()
             self.hub.start()
             self.assertIn(LINE, self.read_line())
+
+        def test_the_machine_has_no_trace_of_the_newer_release(self):
+            self.go_back_without_parking()
+            pathlib.Path(self.hub.db + ".release").unlink(missing_ok=True)
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+
+        def test_the_older_hub_never_ran(self):
+            """If the format is the same, the older release can restore a newer one's backup."""
+            self.go_back_without_parking()
+            self.list_as_published()
+            (last,), = (row.values() for row in database.rows(
+                *glob.glob(self.hub.db + ".replaced-*[0-9]"),
+                "SELECT value FROM meta WHERE key = 'feed_release'"))
+            self.hub.execute("UPDATE meta SET value = ? WHERE key = 'feed_release'", last)
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+
+        def test_this_release_restores_what_the_older_one_had_restored(self):
+            self.go_back_without_parking()
+            self.hub.ctl("restore", shutil.copy(self.hub.db, self.copy))
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+
+        def test_a_grid_that_was_found_later_stays(self):
+            """The hub writes the grid of a card's door into a verdict that the journal has."""
+            self.go_back_without_parking()
+            for path, grid in (self.hub.db, "g2"), (self.hub.db + ".journal", "g10"):
+                database.execute(path, "UPDATE op SET data = json_set(data, '$.next', ?)"
+                                 " WHERE kind = 'file' AND instr(body, ?)", (grid, self.ticket))
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+            self.assertEqual(self.hub.rows("SELECT data ->> 'next' AS grid FROM op WHERE kind ="
+                                           " 'file' AND ticket = ?", self.ticket), [{"grid": "g2"}])
+
+        def test_a_rebuild_that_is_killed_does_not_keep_the_hub_down(self):
+            with self.gone_back():
+                self.restore_and_finish_request()
+            self.hub.execute("CREATE TRIGGER slow BEFORE DELETE ON request"
+                             " BEGIN SELECT count(*) FROM op a, op b, op c WHERE a.n + b.n > c.n;"
+                             " END")
+            address = os.path.join(self.stage.folder, "notify")
+            with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+                manager.bind(address)
+                manager.settimeout(stage.PATIENCE_S)
+                self.hub.process = stage.spawn(
+                    [os.path.join(stage.BIN, "yizhan-hub"), "--db", self.hub.db, "--listen",
+                     f"127.0.0.1:{self.hub.port}"], self.hub.log,
+                    {**self.stage.env, "NOTIFY_SOCKET": address})
+                try:
+                    self.assertRegex(manager.recv(100), rb"^EXTEND_TIMEOUT_USEC=[1-9]\d{9}$")
+                finally:
+                    self.hub.kill9()
+            self.hub.start()
+            self.assertIn(UNMENDED, self.hub.ctl("doctor", "--lang", "en", check=False).stdout)
+            self.assertEqual(self.hub.stop(), 0)
+            self.hub.execute("DROP TRIGGER slow")
+            self.check_forward()
+
+        def test_words_for_an_erased_request_are_erased(self):
+            with self.gone_back():
+                self.restore_and_finish_request()
+                self.assertEqual(self.hub.stop(), 0)
+                self.hub.execute("UPDATE envelope SET erase_at = 1 WHERE op = (SELECT n FROM op"
+                                 " WHERE kind = 'file' AND ticket = ?)", self.ticket)
+                self.hub.start()
+                wait_until(lambda: self.list_envelopes() == ["later_words"], "the erasure")
+            self.hub.start()
+            self.assertIn(LINE, self.read_line())
+            self.assertEqual(self.list_envelopes(), [])
+
+        def list_envelopes(self):
+            return [row["kind"] for row in self.hub.rows(
+                "SELECT kind FROM op JOIN envelope e ON e.op = n WHERE box IS NOT NULL"
+                " AND kind <> 'refuse' AND instr(body, ?)", self.ticket)]
 
         def test_a_failure_is_reported_and_tried_again(self):
             with self.gone_back():

@@ -198,11 +198,11 @@ static int64_t enter(struct application *a, const struct typed_row *row)
     return follows ? 0 : record;
 }
 
-/* A kiosk may deliver a text after its record was erased, although it was written before. This
- * reads the whole log, but only for such a late text. */
+/* A kiosk may deliver a text after its record was erased, although it was written before, and a
+ * parked text may take effect as late. This reads the whole log, but only for such a late text. */
 static bool was_erased_since(struct application *a, int64_t record)
 {
-    return !str_equal(a->op->kiosk, "hub") &&
+    return (!str_equal(a->op->kiosk, "hub") || a->store->feeds_rebuild) &&
            db_int(a->store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND box IS NULL", "i",
                   record) != 0 &&
            db_int(a->store->db, 0,

@@ -108,6 +108,7 @@ static void revive(struct store *store, struct mending *mending, int64_t n,
                             .body = {.note = ""},
                             .verdict = {.left = -1}};
     store->is_rebuilding = false;
+    store->feeds_rebuild = true;
     apply_again(&a);
     complete_rows(&a, parked);
     feed_flush(store);

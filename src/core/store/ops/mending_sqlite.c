@@ -14,6 +14,10 @@
 #define LOG_MODULE "store"
 #include "base/log.h"
 
+/* The earlier verdict ?2, but with the present `next`, which the hub may have set since to the grid
+ * of a card's door. */
+#define WITH_OWN_NEXT "json_patch(?2, json_object('next', data ->> 'next'))"
+
 /* `earlier` has the op's id, kind, body and verdict. */
 static void take_verdict(struct store *store, struct mending *mending, struct query *earlier)
 {
@@ -43,7 +47,8 @@ static void take_verdict(struct store *store, struct mending *mending, struct qu
     } else if (code == (int)verdict.code && judged_at == verdict.judged_at) {
         /* A poorer copy, from a database that the older release wrote, must not win. */
         db_run(store->db,
-               "UPDATE op SET data = ?2, reason = ?3 WHERE n = ?1 AND length(data) < length(?2)",
+               "UPDATE op SET data = " WITH_OWN_NEXT ", reason = ?3"
+               " WHERE n = ?1 AND length(data) < length(" WITH_OWN_NEXT ")",
                "iss", n, data, reason_word(verdict.reason));
     }
 }
