@@ -22,7 +22,7 @@ static const struct page_row {
     unsigned needs;
     bool (*show)(struct ledger_call *call, const struct care_case *one);
 } pages[] = {
-    {"enter", NEEDS_OPEN, care_page_enter},
+    {"enter", 0, care_page_enter},
     {"help", NEEDS_OPEN, care_page_help},
     {"undo", NEEDS_FILE, care_page_undo},
     {"wish", NEEDS_RIGHT | NEEDS_OPEN, care_page_wish},
@@ -78,6 +78,19 @@ static bool show_about(struct ledger_call *call, const struct page_row *page)
     return must_look ? show_look(call, &one) : page->show(call, &one);
 }
 
+/* care/visit: whom has the member visited? The resident needs no file yet. */
+static bool pick_visited(struct ledger_call *call)
+{
+    call->page.up = call->args[1][0] == '\0' ? "care" : call->page.up;
+    if (!call->is_browser || !people_pick(call, "care/visit", 1, "care/enter")) {
+        return false;
+    }
+    if (people_may_any(call)) {
+        care_tool(call, "people.new", "plus", LT(call, MSG_PEOPLE_NEW), "people/new");
+    }
+    return true;
+}
+
 static bool show(struct ledger_call *call)
 {
     const char *word = call->args[0];
@@ -100,7 +113,10 @@ static bool show(struct ledger_call *call)
         return false;
     }
 
-    if (str_equal(word, "pick")) {
+    if (str_equal(word, "visit")) {
+return pick_visited(call);
+}
+if (str_equal(word, "pick")) {
         call->page.up = call->args[1][0] == '\0' ? "care/files" : call->page.up;
         return call->keys != NULL && people_pick(call, "care/pick", 1, "care/new");
     }

@@ -29,12 +29,17 @@ static bool is_finding(const struct application *a)
     return json_object_get(a->body.json, FINDING_MEMBER) != NULL;
 }
 
+static const char *finder_of(const struct application *a)
+{
+return a->body.helper[0] != '\0' ? a->body.helper : a->body.by;
+}
+
 static bool may_take(struct application *a, const char *station)
 {
     struct member member;
     /* A kiosk that is its own hub lends its name to the ops of the staff web page. */
     return is_hub(a->store) && (str_equal(a->op->kiosk, "hub") || a->store->role != STORE_HUB) &&
-           member_find(a->store, a->body.helper, &member) && member.is_active &&
+           member_find(a->store, finder_of(a), &member) && member.is_active &&
            member_may(
                member.role, RIGHT_TAKE,
                &(struct right_matter){.is_of_station = catalogue_is_for(member.station, station)});
@@ -67,7 +72,7 @@ void finding_write(struct application *a)
 {
     if (is_finding(a) && is_hub(a->store)) {
         db_run(a->store->db, "UPDATE request SET state = 'taken', owner = ?2 WHERE op = ?1", "is",
-               a->n, a->body.helper[0] != '\0' ? a->body.helper : a->body.by);
+               a->n, finder_of(a));
         ticket_event_add(a, a->body.ticket, op_kind_word(OP_TAKE), "");
     }
 }

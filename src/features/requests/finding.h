@@ -4,7 +4,8 @@
  *   found   the time by which it must be put right, or 0 for the usual limit of its kind
  *
  * It is hers at once. A danger keeps the limit of its urgency. Nobody was promised anything, so it
- * has no first due time, stays out of the on-time rate, and is confirmed when it is done. */
+ * has no first due time, stays out of the on-time rate, and is confirmed when it is done.
+ * A `care_wish` with that member is its signer's own task in the same way. */
 #ifndef FEATURES_REQUESTS_FINDING_H
 #define FEATURES_REQUESTS_FINDING_H
 

@@ -397,10 +397,12 @@ void intake_put_question(struct intake *intake, const struct field *field)
 void intake_put_questions(struct intake *intake)
 {
     const struct request_kind *kind = intake->call.kind;
-    for (size_t i = 0; i < kind->fields_len; i++) {
-        intake_put_question(intake, &kind->fields[i]);
+    bool has_words = false;
+    for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len; field++) {
+        intake_put_question(intake, field);
+        has_words = has_words || (field->kind == FIELD_TEXT && field->condition.kind == CONDITION_NONE);
     }
-    if (intake->call.member != NULL && kind->visitors != 0) {
+    if (intake->call.member != NULL && kind->visitors != 0 && !has_words) {
         intake_put_input(intake, (struct intake_field){
                                      .name = PHONE_IN_ADDITION,
                                      .label = text_get(intake->call.lang, MSG_ADDITION_LABEL),

@@ -2,12 +2,14 @@
 
 import datetime
 import io
+import os
 import zipfile
 
 import ending
 import ledger_forms
 
 from hub.web.test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
+from hub.web.test_officer import make_photo
 
 STAIRS = {"f.a.place.at": "estate/fangji", "f.a.place.building": "6", "f.a.place.words": "2单元楼道"}
 WHOLE = r"6 号楼\W*2单元楼道"
@@ -70,7 +72,7 @@ class OwnDay(Station):
         self.assertEqual(self.last_request()["closed_at"], None)
 
     def find(self, words):
-        form = next(one for one in self.chen.get("/counter").forms if one.action.endswith("/search"))
+        form = next(one for one in self.chen.get("/counter").forms if "find" in one.fields)
         return self.chen.submit(form, {**form.shown, "find": words})
 
     def test_findings_and_the_month(self):
@@ -101,6 +103,37 @@ class OwnDay(Station):
         self.assertEqual(self.hire("ma", "officer", "--grids", "g1").get(theirs).status, 403)
         self.hub.ctl("rebuild")
 
+    def test_photos_in_a_browser(self):
+        photo = os.path.join(self.stage.folder, "photo.jpg")
+        make_photo(photo)
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+
+        def choose_photo():
+            node = browser.ask("Runtime.evaluate",
+                               expression="document.querySelector('.photo-field [type=file]')")
+            browser.ask("DOM.setFileInputFiles", objectId=node["result"]["objectId"], files=[photo])
+            browser.wait_for(".photo-field img")
+
+        browser.open(self.page + "/counter/new/found/fire-risk")
+        choose_photo()
+        self.check_page(browser, "finding")
+        browser.click("[name='f.a.what'][value=clutter]")
+        browser.click(".finding [formaction]")
+        browser.wait("[...document.querySelectorAll('.error')].some(one => one.innerText)")
+        browser.click("[name='f.a.place.words']")
+        browser.type("2单元楼道")
+        browser.click(".finding [formaction]")
+        browser.wait("document.querySelectorAll('#photos img').length === 1")
+        browser.click(".add-photos summary")
+        choose_photo()
+        browser.click(".add-photos [formaction]")
+        browser.wait("document.querySelectorAll('#photos img').length === 2")
+        self.assertEqual(self.count("request"), 1)
+        for path in ("my_month", "ledger/shift", "shelf?group=glove"):
+            browser.open(self.page + "/counter/" + path)
+            self.check_with_axe(browser, path)
+
     def test_handing_over(self):
         ma = self.hire("ma", "officer", "--grids", "g2")
         send(self.chen, self.chen.get("/counter/new/request/home-repair"),
@@ -116,6 +149,21 @@ class OwnDay(Station):
         self.assertIn("还要回访", main_part(ma.get("/counter")))
         month = main_part(self.chen.get("/counter/my_month"))
         self.assertIn("转给别人", month)
+
+    def test_a_first_visit(self):
+        person, = self.import_residents("姓名,现住址\n王秀兰,纺机新村3栋2单元501室\n")
+        form = self.chen.get("/counter/ledger/care/enter/" + person)
+        values = {"f.day": "1", "f.wish": "问问降压药", "f.next": self.day_after(3)}
+        page = ledger_forms.fill(self.chen, form, "result.seen", values)
+        self.assertEqual(('class="error"' in text(page), self.count("care_file")), (True, 0))
+        page = ledger_forms.fill(self.chen, page, "result.seen", {**values, "f.consent.yes": "1"})
+        self.assertIn("已经记在您的待办里", text(page))
+        self.assertEqual((self.count("care_file"), self.count("care_entry")), (1, 1))
+        row = self.last_request()
+        self.assertEqual((row["state"], row["owner"], row["promised"]), ("taken", "chen", 0))
+        self.assertEqual(day_of(row["due_at"]) - day_of(row["filed_at"]), 3)
+        self.assertIn("问问降压药", main_part(self.chen.get("/counter")))
+        self.hub.ctl("rebuild")
 
     def test_supplies_at_the_desk(self):
         def give():

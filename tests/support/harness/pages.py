@@ -104,6 +104,9 @@ class Browser(Chromium):
         """Clicks through the frame to the page at that path below /counter."""
         if path == "/hand_over":
             self.click(".own summary")
+            self.follow(".own a[href='/counter/ledger/shift']")
+            self.follow("main a[href='/counter/hand_over']")
+            return
         if path in ("/studio", "/settings"):
             self.go("/content")
         self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)

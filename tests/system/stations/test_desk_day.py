@@ -100,12 +100,11 @@ class DeskDay(test_programmes.StationTest):
         for path in "content/series", "content":
             self.assertRegex(text(self.open(path)), "1月22日（已改到 1月25日 周一 0?9:30）")
 
-    def a_resident_leads_to_regular_visits(self):
+    def a_resident_leads_to_a_first_visit(self):
         page = submit(self.client, self.open(f"ledger/people/new/{self.own.id}-estate-1/3"),
                       "f.unit", {"f.name": "李德福", "f.unit": "1", "f.room": "201",
                                  "part": "people.save"})
-        offers = self.follow(self.follow(page, "show=visits"), "care=1")
-        self.assertRegex(text(offers), '(?s)id="offers".*关爱档案.*定期看望老人')
+        expect(self.follow(page, "care/enter"), "同意建关爱档案")
 
     def a_search_by_phone_says_what_it_leaves_out(self):
         self.assertRegex(search(self.client, "0034"), "(?s)雨伞.*保密的事，搜姓名和电话找不到")
@@ -131,10 +130,7 @@ class DeskDay(test_programmes.StationTest):
 
     def an_umbrella_can_get_a_borrower(self):
         card = expect(self.follow(self.open("shelf"), "group=umbr"), "不记名")
-        form = self.follow(card, "/lendable/edit/")
-        self.manager.publish(submit(self.client, form, 'id="editor"',
-                                    {"f.lent": "scanned", "f.contact.phone": "optional",
-                                     "do": "publish"}))
+        submit(self.client, card, 'value="name"', {"move": "name"})
         card = self.follow(self.follow(self.open("shelf"), "group=umbr"), "code=")
         expect(submit(self.client, card, 'class="line lend"',
                       {"phone": "13800000034", "move": "lend"}),
@@ -190,7 +186,7 @@ class DeskDay(test_programmes.StationTest):
                      self.both_searches_lead_to_the_editor, self.the_volume_is_explained,
                      self.the_only_session_is_chosen,
                      self.a_moved_event_is_listed_with_its_new_date,
-                     self.a_resident_leads_to_regular_visits,
+                     self.a_resident_leads_to_a_first_visit,
                      self.a_search_by_phone_says_what_it_leaves_out,
                      self.a_pin_is_changed_from_the_own_menu):
             with self.subTest(step.__name__):

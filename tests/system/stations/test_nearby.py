@@ -22,7 +22,7 @@ class Nearby(test_programmes.StationTest):
         self.tap("submit")
         self.kiosk.wait_handed_over()
         self.assertEqual([row["grid"] for row in self.hub.rows("SELECT grid FROM report_request")],
-                         [self.own.id + "-grid-1"])
+                         [self.own.id + "-grid-3"])
 
     def test_a_station_that_skipped_them_adds_them_from_today(self):
         self.begin(stations.POINT)

@@ -20,6 +20,7 @@
 #include "hub/web/requests/rows.h"
 #include "service/staff_api/officer_day.h"
 #include "service/staff_api/requests/next_step.h"
+#include "features/care/content.h"
 
 /* One record of a reading must be able to name everybody on the page. */
 enum { ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX, NONCE_BYTES = 8 };
@@ -332,12 +333,15 @@ static void put_help(const struct turn *turn, struct html *html, const char *sta
     html_write(html, "%s</p>\n", markup_button(html, desk));
 }
 
-static void put_own_pages(struct html *html)
+static void put_own_pages(struct html *html, const char *station)
 {
+struct web_button visit = {html_say(html, MSG_RESIDENT_NOTE_VISIT), "pen", .href = COUNTER_ROOT COUNTER_LEDGER "/care/visit"};
+bool has_care = catalogue_find_care(store_catalogue(html->store), station) != NULL;
     html_write(
-        html, "<div class=\"line even own-pages\">%s%s%s</div>\n",
+        html, "<div class=\"line even own-pages\">%s%s%s%s</div>\n",
         markup_button(html, (struct web_button){html_say(html, MSG_FINDING_TITLE), "camera",
                                                 .href = COUNTER_ROOT "/new/found"}),
+has_care ? markup_button(html, visit) : MARKUP(""),
         markup_button(html, (struct web_button){html_say(html, MSG_MY_MONTH_TITLE), "chart",
                                                 .href = COUNTER_ROOT "/my_month"}),
         markup_button(html, (struct web_button){html_say(html, MSG_STAFF_HAND_OVER), "swap",
@@ -386,7 +390,7 @@ enum counter_next phone_show_today(struct turn *turn,
     html_write(&html, "%s", round);
     put_sessions(turn, &html, false);
     put_list(&page, &day, OFFICER_LATER);
-    put_own_pages(&html);
+    put_own_pages(&html, station);
     put_help(turn, &html, station);
     html_write(&html, "</div>\n");
     request_rows_record(turn, &page.reader, "today");
