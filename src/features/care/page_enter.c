@@ -10,8 +10,8 @@
 #include "core/pages/table.h"
 #include "features/care/move_pages.h"
 #include "features/care/page_trip.h"
-#include "features/requests/jot.h"
 #include "features/requests/finding.h"
+#include "features/requests/jot.h"
 #include "features/requests/times.h"
 
 enum { DAYS_OFFERED = CARE_DAYS_OFFERED, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
@@ -38,7 +38,8 @@ static struct choices choices_of(const struct ledger_call *call, const struct ca
     int way = care_way_parse(call->args[2]);
     int64_t days_ago = 0;
     (void)str_to_int(call->args[3], 0, DAYS_OFFERED - 1, &days_ago);
-    struct choices choices = {way < 0 ? CARE_BY_VISIT : (enum care_way)way, (int32_t)days_ago, "0", "", "", 0};
+    struct choices choices = {
+        way < 0 ? CARE_BY_VISIT : (enum care_way)way, (int32_t)days_ago, "0", "", "", 0};
     for (size_t i = 0; i < plan->notes_len; i++) {
         int digit = i < strlen(call->args[4]) ? call->args[4][i] - '0' : 0;
         choices.notes[i] =
@@ -113,9 +114,9 @@ static struct ledger_deed *wish_deed(struct ledger_call *call, const struct care
         "{sssssssss{}s{}}", "person", one->file.person.id, "request", form->kind->id, "urgency",
         request_pick_urgency(form->kind, NULL, 0)->id, "kiosk", form->kiosk, "fields", "shown");
     if (due_at != 0) {
-json_object_set_new(body, FINDING_MEMBER, json_integer(due_at));
-}
-json_t *sealed = json_pack("{sssss{ss}s{s[s]}}", "name", one->label, "phone",
+        json_object_set_new(body, FINDING_MEMBER, json_integer(due_at));
+    }
+    json_t *sealed = json_pack("{sssss{ss}s{s[s]}}", "name", one->label, "phone",
                                one->details != NULL ? one->details->phone : "", "fields",
                                form->what->id, care_join(call, what, one->address), "shown",
                                form->what->id, text_in(form->what->label, call->lang));
@@ -184,9 +185,15 @@ static char ask_note(struct ledger_call *call, const struct care_note *note, siz
 static instant ask_next_day(struct ledger_call *call)
 {
     instant due_at = 0;
-    const char *day = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE, .name = "next", .label = LT(call, MSG_CARE_NEXT_DAY),
-        .hint = LT(call, MSG_CARE_NEXT_DAY_HINT), .is_optional = true, .width = 2});
-    const char *error = day[0] != '\0' ? times_read_due(day, call->now, call->lang, call->arena, &due_at) : NULL;
+    const char *day =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
+                                                 .name = "next",
+                                                 .label = LT(call, MSG_CARE_NEXT_DAY),
+                                                 .hint = LT(call, MSG_CARE_NEXT_DAY_HINT),
+                                                 .is_optional = true,
+                                                 .width = 2});
+    const char *error =
+        day[0] != '\0' ? times_read_due(day, call->now, call->lang, call->arena, &due_at) : NULL;
     if (error != NULL) {
         ledger_field_error(call, "next", error);
     }
@@ -220,7 +227,7 @@ static struct choices ask_notes(struct ledger_call *call, const struct care_case
                                                                .most = WISH_MOST,
                                                                .is_optional = true,
                                                                .width = 2});
-chosen.next_at = ask_next_day(call);
+        chosen.next_at = ask_next_day(call);
     }
     return chosen;
 }
@@ -251,12 +258,17 @@ static struct ledger_deed *make_entry(struct ledger_call *call, const struct car
         entry->said = care_join(call, one->label, entry->said); /* The next page may list others. */
     }
     bool has_task = chosen->next_at != 0;
-if ((chosen->wish[0] == '\0' && !has_task) || !jot_find_at(call->store, call->member, call->station, &jot)) {
+    if ((chosen->wish[0] == '\0' && !has_task) ||
+        !jot_find_at(call->store, call->member, call->station, &jot)) {
         return entry;
     }
-    struct ledger_deed *wish = wish_deed(call, one, &jot, chosen->wish[0] != '\0' ? chosen->wish : LT(call, MSG_CARE_NEXT_VISIT), chosen->next_at);
+    struct ledger_deed *wish = wish_deed(
+        call, one, &jot, chosen->wish[0] != '\0' ? chosen->wish : LT(call, MSG_CARE_NEXT_VISIT),
+        chosen->next_at);
     wish->then = then;
-    wish->said = has_task ? LF(call, MSG_CARE_ENTERED_NEXT, entry->said, care_day_words(call, day_of_instant(chosen->next_at))) : LF(call, MSG_CARE_ENTERED_WISH, entry->said);
+    wish->said = has_task ? LF(call, MSG_CARE_ENTERED_NEXT, entry->said,
+                               care_day_words(call, day_of_instant(chosen->next_at)))
+                          : LF(call, MSG_CARE_ENTERED_WISH, entry->said);
     return ledger_deed_join(wish, entry);
 }
 
@@ -431,17 +443,27 @@ static const char *find_list(struct ledger_call *call, const struct care_case *o
 /* A file shows the resident to more staff in an emergency, so she must agree to it. */
 static bool put_first_visit(struct ledger_call *call, const struct care_case *one)
 {
-    if (!call->is_browser || !one->may || call->keys == NULL || person_has_ended(&one->file.person)) {
+    if (!call->is_browser || !one->may || call->keys == NULL ||
+        person_has_ended(&one->file.person)) {
         return false;
     }
     call->page.up = "care/visit";
-    struct choices found = ask_findings(call, one, (struct choices){CARE_BY_VISIT, 0, "000000", "", "", 0});
-    const struct ledger_option agreed = {"yes", .label = LT(call, MSG_CARE_FIRST_AGREED), .line = LT(call, MSG_CARE_FIRST_HINT)};
-    (void)ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL, .name = "consent", .label = LT(call, MSG_CARE_NEW),
-        .options = &agreed, .options_len = 1, .width = 4});
+    struct choices found =
+        ask_findings(call, one, (struct choices){CARE_BY_VISIT, 0, "000000", "", "", 0});
+    const struct ledger_option agreed = {"yes", .label = LT(call, MSG_CARE_FIRST_AGREED),
+                                         .line = LT(call, MSG_CARE_FIRST_HINT)};
+    (void)ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
+                                                   .name = "consent",
+                                                   .label = LT(call, MSG_CARE_NEW),
+                                                   .options = &agreed,
+                                                   .options_len = 1,
+                                                   .width = 4});
     struct ledger_deed *entry = make_entry(call, one, &found, CARE_SEEN, no_trip, "care/files");
-    struct ledger_deed *open = ledger_deed(call, OP_CARE_OPEN, care_body(one), NULL, entry->then, entry->said);
-    ledger_submit(call, "result.seen", LF(call, MSG_CARE_SAVE_AS, care_result_words(call, CARE_BY_VISIT, CARE_SEEN)), ledger_deed_join(open, entry));
+    struct ledger_deed *open =
+        ledger_deed(call, OP_CARE_OPEN, care_body(one), NULL, entry->then, entry->said);
+    ledger_submit(call, "result.seen",
+                  LF(call, MSG_CARE_SAVE_AS, care_result_words(call, CARE_BY_VISIT, CARE_SEEN)),
+                  ledger_deed_join(open, entry));
     return true;
 }
 

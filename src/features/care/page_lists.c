@@ -399,9 +399,9 @@ static size_t put_tasks(struct ledger_call *call, struct care_cases cases,
 
 void care_put_new(struct ledger_call *call)
 {
-if (call->is_browser) {
-care_tool(call, "care.visit", "pen", LT(call, MSG_RESIDENT_NOTE_VISIT), "care/visit");
-}
+    if (call->is_browser) {
+        care_tool(call, "care.visit", "pen", LT(call, MSG_RESIDENT_NOTE_VISIT), "care/visit");
+    }
     if (call->keys != NULL) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "care.new",

@@ -114,9 +114,9 @@ static bool show(struct ledger_call *call)
     }
 
     if (str_equal(word, "visit")) {
-return pick_visited(call);
-}
-if (str_equal(word, "pick")) {
+        return pick_visited(call);
+    }
+    if (str_equal(word, "pick")) {
         call->page.up = call->args[1][0] == '\0' ? "care/files" : call->page.up;
         return call->keys != NULL && people_pick(call, "care/pick", 1, "care/new");
     }

@@ -340,7 +340,8 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
         return false;
     }
     number_show(ticket, number);
-    ledger_title(call, LT(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE), LF(call, MSG_STAFF_SLIP_NUMBER, number));
+    ledger_title(call, LT(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE),
+                 LF(call, MSG_STAFF_SLIP_NUMBER, number));
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
     if (call->keys == NULL) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_AMEND_OFFLINE), NULL);

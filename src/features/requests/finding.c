@@ -31,7 +31,7 @@ static bool is_finding(const struct application *a)
 
 static const char *finder_of(const struct application *a)
 {
-return a->body.helper[0] != '\0' ? a->body.helper : a->body.by;
+    return a->body.helper[0] != '\0' ? a->body.helper : a->body.by;
 }
 
 static bool may_take(struct application *a, const char *station)

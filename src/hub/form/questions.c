@@ -398,9 +398,11 @@ void intake_put_questions(struct intake *intake)
 {
     const struct request_kind *kind = intake->call.kind;
     bool has_words = false;
-    for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len; field++) {
+    for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len;
+         field++) {
         intake_put_question(intake, field);
-        has_words = has_words || (field->kind == FIELD_TEXT && field->condition.kind == CONDITION_NONE);
+        has_words =
+            has_words || (field->kind == FIELD_TEXT && field->condition.kind == CONDITION_NONE);
     }
     if (intake->call.member != NULL && kind->visitors != 0 && !has_words) {
         intake_put_input(intake, (struct intake_field){

@@ -110,8 +110,9 @@ class OwnDay(Station):
         self.sign_in(browser, self.head)
 
         def choose_photo():
+            browser.wait_for(".add input")
             node = browser.ask("Runtime.evaluate",
-                               expression="document.querySelector('.photo-field [type=file]')")
+                               expression="document.querySelector('.add input')")
             browser.ask("DOM.setFileInputFiles", objectId=node["result"]["objectId"], files=[photo])
             browser.wait_for(".photo-field img")
 

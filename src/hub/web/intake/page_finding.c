@@ -1,17 +1,19 @@
 /* The page on which a member files what she has found herself: /new/found, and /new/found/KIND. */
 #include "base/str.h"
+#include "features/duplicates/ties.h"
 #include "features/requests/finding.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
 #include "hub/web/intake/intake.h"
 #include "hub/web/photos/photos.h"
-#include "features/duplicates/ties.h"
 
 static bool is_offered(const struct intake *intake, const struct request_kind *kind)
 {
     return kind != NULL && phone_in_may_file(intake->call.member, intake->call.station, kind) &&
-           finding_fits(intake->catalogue, kind) && (kind->visitors == 0 || !request_kind_has_own_course(intake->catalogue, kind, intake->call.station));
+           finding_fits(intake->catalogue, kind) &&
+           (kind->visitors == 0 ||
+            !request_kind_has_own_course(intake->catalogue, kind, intake->call.station));
 }
 
 static const char *name_kind(struct html *html, const struct request_kind *kind)

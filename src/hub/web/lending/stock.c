@@ -69,7 +69,8 @@ static void put_level(struct lending_place *place, const struct shelf *shelf,
                                                   : html_say(html, MSG_LEND_UNIT);
     const char *href =
         lending_href(place, "", arena_printf(html->arena, "group=%s", article->group));
-bool is_given = supply != NULL && supply_is_in_season(&supply->terms, day_of_instant(place->now));
+    bool is_given =
+        supply != NULL && supply_is_in_season(&supply->terms, day_of_instant(place->now));
     html_write(html,
                "<tr><th scope=\"row\">%s <a class=\"open light\" href=\"%s\">%s%s</a></th><td>"
                "<svg class=\"level%s\" viewBox=\"0 0 100 1\" preserveAspectRatio=\"none\""

@@ -60,9 +60,10 @@ static struct web_field describe(const struct form *form, const struct ledger_fi
 {
     struct html *html = form->html;
     const char *former = answers_say(html->arena, field, field->stored);
-    const char *remark = field->kind == LEDGER_FIELD_SEVERAL ? (field->options_len > 1 ? html_say(html, MSG_FIELDS_SEVERAL) : NULL)
-                         : field->is_optional                ? html_say(html, MSG_FIELDS_OPTIONAL)
-                                                             : NULL;
+    const char *remark = field->kind == LEDGER_FIELD_SEVERAL
+                             ? (field->options_len > 1 ? html_say(html, MSG_FIELDS_SEVERAL) : NULL)
+                         : field->is_optional ? html_say(html, MSG_FIELDS_OPTIONAL)
+                                              : NULL;
     return (struct web_field){.label = field->label,
                               .name = answers_name(html->arena, field),
                               .value = field->kind != LEDGER_FIELD_SECRET ? field->value : NULL,

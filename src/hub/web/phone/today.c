@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/titled_name.h"
 #include "core/staff/member.h"
+#include "features/care/content.h"
 #include "features/emergency/content.h"
 #include "features/escalation/on_duty.h"
 #include "features/requests/agreed.h"
@@ -20,7 +21,6 @@
 #include "hub/web/requests/rows.h"
 #include "service/staff_api/officer_day.h"
 #include "service/staff_api/requests/next_step.h"
-#include "features/care/content.h"
 
 /* One record of a reading must be able to name everybody on the page. */
 enum { ROUND_MAX = ACCESS_SHOWN_MAX - OFFICER_TO_RING * OFFICER_LIST_MAX, NONCE_BYTES = 8 };
@@ -335,13 +335,14 @@ static void put_help(const struct turn *turn, struct html *html, const char *sta
 
 static void put_own_pages(struct html *html, const char *station)
 {
-struct web_button visit = {html_say(html, MSG_RESIDENT_NOTE_VISIT), "pen", .href = COUNTER_ROOT COUNTER_LEDGER "/care/visit"};
-bool has_care = catalogue_find_care(store_catalogue(html->store), station) != NULL;
+    struct web_button visit = {html_say(html, MSG_RESIDENT_NOTE_VISIT), "pen",
+                               .href = COUNTER_ROOT COUNTER_LEDGER "/care/visit"};
+    bool has_care = catalogue_find_care(store_catalogue(html->store), station) != NULL;
     html_write(
         html, "<div class=\"line even own-pages\">%s%s%s%s</div>\n",
         markup_button(html, (struct web_button){html_say(html, MSG_FINDING_TITLE), "camera",
                                                 .href = COUNTER_ROOT "/new/found"}),
-has_care ? markup_button(html, visit) : MARKUP(""),
+        has_care ? markup_button(html, visit) : MARKUP(""),
         markup_button(html, (struct web_button){html_say(html, MSG_MY_MONTH_TITLE), "chart",
                                                 .href = COUNTER_ROOT "/my_month"}),
         markup_button(html, (struct web_button){html_say(html, MSG_STAFF_HAND_OVER), "swap",

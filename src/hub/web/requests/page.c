@@ -248,10 +248,10 @@ static void put_answers(const struct request_view *view)
     json_t *personal = request_view_pick_answers(view, false);
     bool needs_place = view->person == NULL && json_array_size(open) == 0;
     const char *place = needs_place ? view->summary.where : "";
-    struct markup link =
-        request_is_open(view->summary.status.state)
-            ? request_format_amend_link(view->turn, html, view->summary.ticket, MSG_AMEND_TITLE_WITH_PHONE)
-            : MARKUP("");
+    struct markup link = request_is_open(view->summary.status.state)
+                             ? request_format_amend_link(view->turn, html, view->summary.ticket,
+                                                         MSG_AMEND_TITLE_WITH_PHONE)
+                             : MARKUP("");
     size_t mark = html_mark(html);
     if (json_array_size(open) + json_array_size(personal) > 0 || place[0] != '\0') {
         html_write(html, "<dl class=\"facts across said-by\">");

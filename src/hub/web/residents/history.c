@@ -166,10 +166,11 @@ static void put_no_plan(struct resident_page *page)
 {
     struct html *html = &page->html;
     const char *station = page->resident.call.station;
-bool may_add = page->turn->member.role == MEMBER_HEAD && publication_may(html->store, &page->turn->member, station);
-html_write(html, "<div class=\"body line\"><p class=\"grow muted\">%s</p>",
+    bool may_add = page->turn->member.role == MEMBER_HEAD &&
+                   publication_may(html->store, &page->turn->member, station);
+    html_write(html, "<div class=\"body line\"><p class=\"grow muted\">%s</p>",
                html_say(html, may_add ? MSG_RESIDENT_NO_CARE : MSG_RESIDENT_NO_CARE_ASK));
-if (may_add) {
+    if (may_add) {
         residents_put_button(
             html, "little",
             arena_printf(html->arena, COUNTER_CONTENT "?station=%s&care=1#offers", station),

@@ -99,7 +99,8 @@ static void put_actions(struct resident_page *page)
                              text_get(html->lang, MSG_RESIDENT_BOOK_FOR));
     }
     put_menu(page);
-    if (care->plan != NULL && (!care->file.is_over || (care->may && !person_has_ended(person_of(page))))) {
+    if (care->plan != NULL &&
+        (!care->file.is_over || (care->may && !person_has_ended(person_of(page))))) {
         residents_put_button(html, "primary", resident_link_ledger(page, "care/enter"),
                              text_get(html->lang, MSG_RESIDENT_NOTE_VISIT));
     }

@@ -34,9 +34,9 @@ static enum own_action find_action(struct query *row)
 {
     switch (op_kind_parse(query_text(row, AT_OP_KIND))) {
     case OP_CARE_WISH:
-return OWN_NOTED;
-case OP_FILE:
-return query_is_null(row, AT_FOUND) ? OWN_NOTED : OWN_FOUND;
+        return OWN_NOTED;
+    case OP_FILE:
+        return query_is_null(row, AT_FOUND) ? OWN_NOTED : OWN_FOUND;
     case OP_TAKE:
         return OWN_TAKEN;
     case OP_TRANSFER:

@@ -146,7 +146,7 @@ static bool show(struct ledger_call *call)
     struct shift shift = {.call = call, .works = work_list(call, call->member)};
     ledger_title(call, LT(call, MSG_STAFF_HAND_OVER), LT(call, MSG_SHIFT_LINE));
     call->page.up = LEDGER_TO_DESK;
-ledger_tool(call, "shift.badge", "key", MSG_SHIFT_BY_BADGE, LEDGER_TO_HAND_OVER);
+    ledger_tool(call, "shift.badge", "key", MSG_SHIFT_BY_BADGE, LEDGER_TO_HAND_OVER);
     if (shift.works.n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_HAND_OVER_NONE), NULL);
         return true;
@@ -161,7 +161,7 @@ ledger_tool(call, "shift.badge", "key", MSG_SHIFT_BY_BADGE, LEDGER_TO_HAND_OVER)
         ledger_field_error(call, "to", LT(call, MSG_SHIFT_NONE_TICKED));
     }
     ledger_submit(call, "shift.save", LT(call, MSG_SHIFT_GIVE), shift.deed);
-    
+
     return true;
 }
 
