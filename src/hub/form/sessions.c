@@ -179,6 +179,7 @@ static void put_party(struct intake *intake, const struct choices *choices)
     if (series->is_collected) {
         put_children(intake, choices->party_max);
     }
+    html_write(html, "</div>");
     if (series->is_collected && series->contact.phone != PHONE_NONE) {
         intake_put_input(intake,
                          (struct intake_field){
@@ -188,7 +189,6 @@ static void put_party(struct intake *intake, const struct choices *choices)
                              .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
                              .is_optional = true});
     }
-    html_write(html, "</div>");
     if (series->purposes_len > 0) {
         intake_begin_group(intake,
                            (struct intake_field){.name = PHONE_IN_PURPOSE,

@@ -88,8 +88,10 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
     if (kept->disposition != NULL) {
         add_header(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, kept->disposition);
     }
-    for (size_t i = 0; i < 2 && kept->cookies[i] != NULL; i++) {
-        add_header(response, MHD_HTTP_HEADER_SET_COOKIE, kept->cookies[i]);
+    for (size_t i = 0; i < 2; i++) {
+        if (kept->cookies[i] != NULL) {
+            add_header(response, MHD_HTTP_HEADER_SET_COOKIE, kept->cookies[i]);
+        }
     }
     if (is_last) {
         add_header(response, MHD_HTTP_HEADER_CONNECTION, "close");

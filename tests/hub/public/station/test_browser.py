@@ -9,7 +9,7 @@ import threading
 from station_scene import TOMORROW, StationTest
 
 import ending
-from pages import Browser, PageTest
+from pages import Browser, Clerk, PageTest
 from stage import PATIENCE_S
 
 SIZE = (390, 844)
@@ -104,6 +104,45 @@ class BrowserTest(StationTest):
         browser.follow("form.ask button")
         self.assertNotIn(ticket.split(".")[0], browser.value("location.pathname"))
         self.assertEqual(self.booked(), 2)
+
+    def test_a_time_and_several_days(self):
+        self.begin(capacity=4, contact="{phone: none, name: none}", turn_minutes=15)
+        browser = self.browser = Browser(SIZE, os.path.join(self.stage.folder, "chromium.log"))
+        self.addCleanup(browser.close)
+        chosen = "document.querySelector('.turns :enabled:checked').parentNode.innerText"
+        self.open(TOMORROW)
+        browser.click(".turns > :last-child input")
+        self.assertEqual(browser.value(chosen), "21:45")
+        browser.value("""(party => { party.value = 2; party.dispatchEvent(new Event("input", {bubbles: true})); })
+                      (document.querySelector("[name='f.seats']"))""")
+        self.assertEqual(browser.value(chosen), "21:00")  # Two do not fit into the last turn.
+        browser.click(".turns > :nth-child(2) input")
+        self.check("turns")
+        browser.follow("form button")
+        self.assertIn("21:15", browser.text())
+        for name in ("change_time", "change_party"):
+            browser.click(f"#{name} summary")
+        self.check("changes")
+        slip = browser.value("location.pathname")
+
+        self.open("/S/demo/activities/choir.2027-01-26")
+        browser.click(".dates summary")
+        browser.click("[data-tick]")
+        self.check("dates")
+        browser.follow("form button")
+        self.assertLessEqual({"choir.2027-01-19", "choir.2027-01-26"},
+                             {row["session"] for row in self.hub.report("booking", state="booked")})
+        browser.click("#cancel_some summary")
+        self.check("drop")
+
+        # Once staff have signed in on this phone, a slip's address leads to their page.
+        browser.ask("Emulation.setUserAgentOverride", userAgent="Mozilla/5.0 (Android 14; Mobile)")
+        self.open("/counter")
+        PageTest.sign_in(self, browser, Clerk(self.hub, "li", "greeter"))
+        self.open(slip)
+        self.assertEqual(browser.value("location.pathname"), "/counter/guests/found")
+        self.assertIn("21:15", browser.text())
+        self.check("staff-scan")
 
     def test_a_number_leads_back_to_its_booking(self):
         self.begin(capacity=5, contact="{phone: required, name: none}")
