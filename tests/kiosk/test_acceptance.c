@@ -7,6 +7,7 @@
 
 #include "base/file.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/screens/dump.h"
 #include "kiosk/screens/maintenance/acceptance_file.h"
 #include "kiosk/screens/maintenance/trial.h"
 #include "kiosk/screens/screens.h"
@@ -110,6 +111,10 @@ static void go_through_scanner_and_sound(struct world *world)
     check_pass(world, ACCEPT_HEADPHONES, true);
     world_event(world, (struct event){.kind = EVENT_HEADPHONES, .is_plugged = false});
     check_pass(world, ACCEPT_MICROPHONE, false);
+    struct buf page = {0};
+    dump_page(NULL, app_frame(&world->app), &page);
+    CHECK(strstr(page.data, "本站没有启用麦克风") != NULL);
+    buf_fini(&page);
     CHECK(world_tap(world, "#accept.skip"));
 }
 
