@@ -215,10 +215,9 @@ static void take_rhythms(struct application *a, const char *from, const char *to
 
 /* A failed visit or an absence goes on as an entry of the new file, without an author or notes.
  * A file that is already open takes no absence, because that could end one of its alerts. */
-static void take_unsettled(struct application *a, const struct care_file *old,
+static void take_unsettled(struct application *a, struct care_unsettled open,
                            const struct care_file *own, const char *id)
 {
-    struct care_unsettled open = care_find_unsettled(a->store, old, a->judged_at);
     if (open.day == 0 || (open.result == CARE_AWAY && !own->is_over)) {
         return;
     }
@@ -228,6 +227,31 @@ static void take_unsettled(struct application *a, const struct care_file *old,
         " back_on) VALUES(?1, 0, ?2, ?3, ?4, ?5, 'visit', ?6, '', '', ?7) ON CONFLICT DO NOTHING",
         "ssiiisi", id, own->person.id, (int64_t)open.day, a->judged_at, a->turn,
         care_result_word(open.result), (int64_t)open.back_on);
+    feed_mark(a->store, "care_entry", id);
+}
+
+/* The new steward is asked on the announced day. The entry has the id of the op that asked for the
+ * transfer, because take_unsettled may need that of the acceptance. */
+static void take_trip(struct application *a, struct care_trip trip, const struct care_file *own,
+                      const struct care_move *move)
+{
+    if (trip.leaves_on == 0) {
+        return;
+    }
+    char id[PERSON_ID_SIZE] = "";
+    size_t len = 0;
+    struct query *asked = db_query(a->store->db, "SELECT id FROM op WHERE n = ?1", "i", move->op);
+    const uint8_t *bytes = query_next(asked) ? query_blob(asked, 0, &len) : NULL;
+    if (bytes != NULL && len == OP_ID_SIZE) {
+        hex_encode(bytes, len, id);
+    }
+    query_end(asked);
+    db_run(a->store->db,
+           "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
+           " back_on, leaves_on) VALUES(?1, 0, ?2, ?3, ?4, ?5, 'visit', 'planned', '', '', ?6, ?7)"
+           " ON CONFLICT DO NOTHING",
+           "ssiiiii", id, own->person.id, (int64_t)day_of_instant(a->judged_at), a->judged_at,
+           a->turn, (int64_t)trip.back_on, (int64_t)trip.leaves_on);
     feed_mark(a->store, "care_entry", id);
 }
 
@@ -265,7 +289,9 @@ static void apply_arrival(struct application *a, const char *from)
     open_file(a, &own);
     take_assessment(a, &old, &own);
     take_rhythms(a, from, own.person.id);
-    take_unsettled(a, &old, &own, id);
+    struct care_unsettled open = care_find_unsettled(a->store, &old, a->judged_at);
+    take_unsettled(a, open, &own, id);
+    take_trip(a, open.trip, &own, &move);
     if (known[0] == '\0' && old.person.state == PERSON_IN_HOSPITAL) {
         people_restore_state(a, &own.person, PERSON_IN_HOSPITAL, old.person.state_at);
         /* Taking back a later entry returns to this stay, of which the op says nothing. */

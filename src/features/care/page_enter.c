@@ -16,8 +16,8 @@
 
 enum { DAYS_OFFERED = CARE_DAYS_OFFERED, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
 
-/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away|/planned|/moved]. The form begins with DAYS_AGO and
- * NOTES, which has a digit for each note: its option, from 1. */
+/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away|/planned|/moved][/PLACE]. The form begins with
+ * DAYS_AGO and NOTES, which has a digit for each note: its option, from 1. */
 struct choices {
     enum care_way way;
     int32_t days_ago;
@@ -383,8 +383,8 @@ static void put_situation(struct ledger_call *call, const struct care_case *one,
     unsigned follow_ups = care_find_follow_ups(standing, call->now);
     const char *absence =
         one->may ? care_join(call, care_say_absence(call, standing), care_say_trip(call, standing))
-        : one->is_called ? care_say_whereabouts(call, standing)
-                         : "";
+        : one->is_called || one->details != NULL ? care_say_whereabouts(call, standing)
+                                                 : "";
     /* An alert says it too, and so does a question about where she is. */
     bool is_said =
         standing->alert != CARE_CALM ||
@@ -467,6 +467,22 @@ static bool put_first_visit(struct ledger_call *call, const struct care_case *on
     return true;
 }
 
+/* The fields and buttons depend on where she is. The path therefore names that place unless it is
+ * her home, and a browser's form that was made for another place is shown again instead of saved.
+ */
+static void bind_to_place(struct ledger_call *call, const struct care_case *one,
+                          struct choices chosen)
+{
+    enum care_place place = care_find_shown_place(&one->standing);
+    bool has_fields = !is_brief(call, one) || call->args[5][0] != '\0';
+    if (call->is_browser && has_fields && chosen.way != CARE_BY_CURTAIN &&
+        (place != CARE_AT_HOME || call->args[6][0] != '\0')) {
+        call->page.path =
+            LP(call, "%s/%s/%s", path_of(call, one, chosen),
+               call->args[5][0] != '\0' ? call->args[5] : "form", care_place_word(place));
+    }
+}
+
 bool care_page_enter(struct ledger_call *call, const struct care_case *one)
 {
     struct choices chosen = choices_of(call, one->plan);
@@ -480,6 +496,7 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     call->page.up = find_list(call, one, chosen.way);
+    bind_to_place(call, one, chosen);
     bool is_announced = str_equal(call->args[5], "planned");
     if ((is_announced || str_equal(call->args[5], "away")) && !is_curtain) {
         put_absence(call, one, chosen, is_announced);

@@ -157,10 +157,14 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
                                                       ? care_join(call, words.taking, words.advice)
                                                       : words.taking});
         care_put_take(call, one, row.id);
-    } else if (care_say_unkept(call, one)[0] != '\0') {
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
-                                               .tone = OUTLINE_CAUTION,
-                                               .label = care_say_unkept(call, one)});
+        return;
+    }
+    const char *remark =
+        care_join(call, one->details != NULL ? care_say_whereabouts(call, &one->standing) : "",
+                  care_say_unkept(call, one));
+    if (remark[0] != '\0') {
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_REMARK, .tone = OUTLINE_CAUTION, .label = remark});
     }
 }
 

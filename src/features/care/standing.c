@@ -136,13 +136,13 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
     return least(reach, care_find_last_contact(store, person->id));
 }
 
-#define ENTRY_COLUMNS                                                                              \
-    "SELECT day, way, result, at, back_on, op, member, turn, says, leaves_on FROM care_entry"
-/* An announced absence outlasts the visits before it begins. */
+/* An announced absence outlasts the visits before it begins, so the reading goes back to it. That
+ * includes the entry that has since confirmed it. */
 #define ENTRIES                                                                                    \
-    ENTRY_COLUMNS                                                                                  \
-    " WHERE person = ?1 AND day >= ?2 AND day <= ?3 AND undone = '' UNION ALL " ENTRY_COLUMNS      \
-    " WHERE person = ?1 AND result = 'planned' AND day < ?2 AND undone = ''"
+    "SELECT day, way, result, at, back_on, op, member, turn, says, leaves_on FROM care_entry"      \
+    " WHERE person = ?1 AND day <= ?3 AND undone = '' AND day >= (SELECT coalesce(min(day), ?2)"   \
+    " FROM care_entry WHERE person = ?1 AND day < ?2 AND result = 'planned' AND back_on >= ?2"     \
+    " AND undone = '')"
 /* A kiosk cannot make an entry of its op `reach`, so it reads the op until the hub sends one. */
 #define UNSENT_CHECKS                                                                              \
     " UNION ALL SELECT (judged_at + 28800) / 86400, 'call',"                                       \
@@ -442,10 +442,11 @@ struct care_unsettled care_find_unsettled(struct store *store, const struct care
     if (file->person.state == PERSON_HERE) {
         read_entries(store, &file->person, at, day, &tally);
     }
-    /* The new station does not hear when this one's response ends. */
-    return day < tally.rests_until && !tally.is_evacuated
-               ? (struct care_unsettled){CARE_AWAY, tally.away_on, tally.rests_until - 1}
-               : (struct care_unsettled){CARE_NO_ANSWER, tally.failed_on, 0};
+    struct care_trip trip = day <= tally.trip.back_on ? tally.trip : (struct care_trip){0, 0};
+    /* The new station hears neither when this one's response ends, nor of a doubt. */
+    return day < tally.rests_until && !tally.is_evacuated && tally.doubt_on == 0
+               ? (struct care_unsettled){CARE_AWAY, tally.away_on, tally.rests_until - 1, trip}
+               : (struct care_unsettled){CARE_NO_ANSWER, tally.failed_on, 0, trip};
 }
 
 static bool would_lose(struct store *store, const struct care_file *file,

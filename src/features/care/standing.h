@@ -132,6 +132,7 @@ void care_stand(struct store *store, const struct care_file *file, instant now,
 struct care_unsettled {
     enum care_result result;
     day_number day, back_on; /* A `day` of 0 means that nothing is open. */
+    struct care_trip trip;   /* An announced absence may be open as well. */
 };
 struct care_unsettled care_find_unsettled(struct store *store, const struct care_file *file,
                                           instant at);

@@ -243,12 +243,14 @@ static void count_contact_in_absence(struct tally *tally, const struct entry *en
     }
 }
 
-/* Word of where she is settles an announced absence once that has begun. */
+/* Word of where she is settles an announced absence once that has begun. So does an earlier
+ * departure that lasts into it. */
 static bool settles_trip(const struct tally *tally, const struct entry *entry)
 {
     bool is_absence = entry->result == CARE_AWAY || entry->result == CARE_HOSPITAL;
     return (is_absence && entry->day >= tally->trip.leaves_on) ||
-           (entry->result == CARE_AWAY && entry->back_on >= tally->trip.back_on);
+           (entry->result == CARE_AWAY &&
+            entry->back_on >= least(tally->trip.leaves_on + 1, tally->trip.back_on));
 }
 
 void care_tally_count(struct tally *tally, const struct entry *entry)

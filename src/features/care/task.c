@@ -61,7 +61,8 @@ const struct duty *care_find_duty(struct store *store, const char *station, inst
                         &member);
 }
 
-/* The time for which one member is on duty, within the hours for the calls. */
+/* The time for which one member is on duty, within the hours for the calls. A break does not end
+ * it, unless a colleague is on duty in the break. */
 struct shift {
     char member[CONTENT_ID_SIZE];
     instant until;
@@ -86,11 +87,16 @@ static bool find_next_shift(struct store *store, const char *station, instant du
         return false;
     }
     str_copy(shift->member, sizeof shift->member, member.id);
-    do {
+    while (at < due_at) {
+        bool is_staffed = find_duty_at(store, found, at, &member) != NULL;
+        if (is_staffed && !str_equal(member.id, shift->member)) {
+            break;
+        }
         at = presence_find_edge(catalogue, found, at);
-    } while (at < due_at && find_duty_at(store, found, at, &member) != NULL &&
-             str_equal(member.id, shift->member));
-    shift->until = at < due_at ? at : due_at;
+        if (is_staffed) {
+            shift->until = at < due_at ? at : due_at;
+        }
+    }
     return true;
 }
 

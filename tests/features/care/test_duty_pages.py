@@ -222,6 +222,27 @@ class DutyTest(PageTest):
         expect(expect(page, "关爱照常"), "说好2月9日出门，2月18日回来")
         expect(expect(liu.get(LEDGER + "care/day"), "去女儿家"), 'value="call.1.phoned"')
 
+    def test_a_form_that_was_worded_for_another_place_is_shown_again(self):
+        day = self.begin_eve()
+        liu, boss = day.sign_in("liu"), day.sign_in("boss")
+        first, second, absent = (f"care/enter/{person}/visit" for person in day.people[:3])
+        within_list = f"care/day?open={first}"
+        for shown, case, news, part, answers, now in (
+                (within_list, first, "result.hospital", "result.seen", {}, "见到了，还在医院"),
+                (within_list, first, "result.home", "result.hospital", {}, "见到了，保存"),
+                (absent, absent, "result.hospital", "result.met", {}, "见到了，还在医院"),
+                (second + "/0/0/away", second, "result.hospital", "care.save",
+                 {"leaves": "2027-02-09", "back": "2027-02-18"}, "出院了，住在别处")):
+            with self.subTest(part):
+                form = liu.get(LEDGER + shown)
+                expect(press(boss, case, news), "记下了")
+                entries = self.hub.rows("SELECT id FROM care_entry")
+                page = press(liu, form, part, words="精神不错", **answers)
+                self.assertEqual(self.hub.rows("SELECT id FROM care_entry"), entries)
+                expect(expect(expect(page, "刚才点的没有记下"), now), "精神不错")
+                if part == "result.met":
+                    expect(press(liu, page, part), "记下了：今天，见到了，还在医院")
+
     def test_a_phone_shows_every_result(self):
         day = self.begin_eve()
         self.pass_days(1)

@@ -237,6 +237,44 @@ static void test_what_is_open_goes_along(const char *result, int days, unsigned 
     stop(&s);
 }
 
+static struct care_standing transfer(struct stage *s)
+{
+    struct care_file file;
+    struct care_standing standing;
+    MUST(s, "head", OP_CARE_MOVE, ASK);
+    MUST(s, "other", OP_RESIDENT, ACCEPT);
+    CHECK(care_file_find(s->hub, s->last, &file));
+    care_stand(s->hub, &file, s->world.clock.wall, &standing);
+    return standing;
+}
+
+static void test_an_announced_absence_goes_along(void)
+{
+    static struct stage s;
+    start(&s);
+    day_number day = day_of_instant(s.world.clock.wall);
+    MUST(&s, "head", OP_CARE_ENTER,
+         TEXT(&s, "%s,'exact':'planned','exact_way':'call','leaves':%d,'returns':%d",
+              entry(&s, "visit", "later"), (int)day + 3, (int)day + 9));
+    MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", "no_answer"));
+    struct care_standing standing = transfer(&s);
+    CHECK_INT(standing.trip.leaves_on, day + 3);
+    CHECK_INT(standing.trip.back_on, day + 9);
+    CHECK(standing.place == CARE_AT_HOME && standing.failed_on == day);
+    stop(&s);
+}
+
+/* Somebody who did not know of the absence has seen her, so she may be at home. */
+static void test_an_absence_in_doubt_pauses_no_care_at_the_new_station(void)
+{
+    static struct stage s;
+    start(&s);
+    MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", "away"));
+    MUST(&s, "head", OP_CARE_ENTER, TEXT(&s, "%s,'says':'nothing'", entry(&s, "visit", "seen")));
+    CHECK_INT(transfer(&s).place, CARE_AT_HOME);
+    stop(&s);
+}
+
 static void test_refusals(void)
 {
     static struct stage s;
@@ -351,6 +389,8 @@ int main(void)
     test_what_is_open_goes_along("no_answer", 2, CARE_CONCERN_FAILED);
     test_what_is_open_goes_along("away", 1, 0);
     test_what_is_open_goes_along("hospital", 10, 0);
+    test_an_announced_absence_goes_along();
+    test_an_absence_in_doubt_pauses_no_care_at_the_new_station();
     test_refusals();
     test_at_kiosk();
     test_transfer_ends_with_file();

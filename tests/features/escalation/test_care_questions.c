@@ -1,5 +1,6 @@
 /* Whereabouts that arrive late or need confirming, announced absences, and who is sent where. */
 #include "features/care/round.h"
+#include "features/care/task.h"
 #include "features/escalation/care_scene.h"
 #include "features/sensors/receive.h"
 #include "features/sensors/source.h"
@@ -225,6 +226,33 @@ static void test_an_unconfirmed_absence_pauses_nothing(struct scene *scene)
     CHECK(stand(scene).alert == CARE_NOT_CALLED && stand(scene).trip.leaves_on == 0);
 }
 
+static void test_an_early_return_does_not_announce_the_absence_again(struct scene *scene)
+{
+    announce(scene);
+    click(scene, LIU, "care/enter", "trip.left");
+    skip_to(scene, 5, 9);
+    click(scene, LIU, "care/enter", "result.seen");
+    expect_place(scene, CARE_AT_HOME);
+    CHECK_INT(stand(scene).trip.leaves_on, 0);
+    CHECK(strstr(leap(scene, 6, 10), "call ") != NULL);
+    struct ledger_page page = open_page(scene, LIU, "enter");
+    CHECK(ledger_page_part(&page, "case.take") != NULL);
+    CHECK(ledger_page_part(&page, "trip.left") == NULL && !says(page, "nobody has confirmed"));
+}
+
+static void test_an_earlier_departure_settles_the_announcement(struct scene *scene)
+{
+    stage_sync(&scene->stage);
+    press_offline(scene, "/call/0/0/planned", STEPS("1127", "1203"), "care.save");
+    stage_sync(&scene->stage);
+    skip_to(scene, 1, 9);
+    go_away(scene, 1);
+    CHECK_INT(stand(scene).trip.leaves_on, day_of_instant(TEST_NOW) + 3);
+    skip_to(scene, 2, 9);
+    go_away(scene, 4);
+    CHECK_INT(stand(scene).trip.leaves_on, 0);
+}
+
 static void test_a_trip_must_begin_before_it_ends(struct scene *scene)
 {
     const char *start =
@@ -308,6 +336,64 @@ static void test_the_greeter_on_duty_gets_the_curtains_door(struct scene *scene)
     click(scene, &on_duty, "care/alerts", "sought.2.open");
 }
 
+static void test_the_greeter_who_owes_a_curtain_reads_of_an_absence(struct scene *scene)
+{
+    struct clerk on_duty, other;
+    hire(&scene->stage.world, "gao", MEMBER_GREETER, "demo", &on_duty);
+    hire(&scene->stage.world, "he", MEMBER_GREETER, "demo", &other);
+    enter(scene, "visit", "hospital");
+    const char *paths[] = {"care/alerts", TEXT("care/enter/%s/curtain", add_elder(scene, "blue"))};
+    stage_sync(&scene->stage);
+    press_offline(scene, "/visit/0/0/planned", STEPS("1125", "1203"), "care.save");
+    stage_sync(&scene->stage);
+    (void)leap(scene, 1, 11);
+    for (size_t i = 0; i < 2; i++) {
+        CHECK(says(browse(scene, &on_duty, paths[i]), "which nobody has confirmed"));
+        CHECK(!says(browse(scene, &on_duty, paths[i]), "Dec"));
+        CHECK(!says(browse(scene, &other, paths[i]), "which nobody has confirmed"));
+    }
+}
+
+/* On 28 November Gao is on duty until noon and again from 14:00. On the next day He follows her. */
+static void test_a_lunch_break_passes_no_call_on(void)
+{
+#define DUTY(id, member, starts, ends, day)                                                        \
+    ",['duty','" id "',{'id':'" id "','station':'demo','name':'D','member':'" member               \
+    "','phone':'" DUTY_LANDLINE "','starts':'" starts "','ends':'" ends "','dates':['" day "']}]"
+    struct scene scene;
+    struct clerk gao, he;
+    struct care_file file;
+    start_with(&scene,
+               ",['care','c',{'id':'c','station':'demo','erase_days':10,'duty_calls':true,'kinds':["
+               "{'id':'ring','name':'C','way':'call','every_days':1,'until':'16:00'}]}]" DUTY(
+                   "a", "gao", "08:30", "12:00", "2026-11-28")
+                   DUTY("b", "gao", "14:00", "17:30", "2026-11-28")
+                       DUTY("c", "gao", "08:30", "12:00", "2026-11-29")
+                           DUTY("d", "he", "14:00", "17:30", "2026-11-29"));
+    hire(&scene.stage.world, "gao", MEMBER_GREETER, "demo", &gao);
+    hire(&scene.stage.world, "he", MEMBER_GREETER, "demo", &he);
+    CHECK(care_file_find(scene.hub, add_elder(&scene, "ring"), &file));
+    static const struct {
+        int day, hour;
+        const char *member;
+        int due_hour;
+        bool is_passed_on;
+    } cases[] = {{4, 10, "gao", 16, false},
+                 {4, 13, "gao", 16, false},
+                 {5, 10, "gao", 12, false},
+                 {5, 13, "he", 16, true}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        skip_to(&scene, cases[i].day, cases[i].hour);
+        struct care_standing standing = stand(&scene);
+        struct care_owed owed =
+            care_find_owed_today(scene.hub, &file, &standing, CARE_BY_CALL, now(&scene));
+        CHECK_STR(owed.member, cases[i].member);
+        CHECK_INT(second_of_instant(owed.due_at), cases[i].due_hour * (int64_t)HOUR_S);
+        CHECK_INT(owed.is_passed_on, cases[i].is_passed_on);
+    }
+    stop(&scene);
+}
+
 int main(void)
 {
     static void (*const tests[])(struct scene * scene) = {
@@ -323,9 +409,12 @@ int main(void)
         test_older_kiosks_get_results_that_keep_her_there,
         test_an_announced_absence_begins_when_it_is_confirmed,
         test_an_unconfirmed_absence_pauses_nothing,
+        test_an_early_return_does_not_announce_the_absence_again,
+        test_an_earlier_departure_settles_the_announcement,
         test_a_trip_must_begin_before_it_ends,
         test_an_alarm_says_where_she_is,
         test_the_greeter_on_duty_gets_the_curtains_door,
+        test_the_greeter_who_owes_a_curtain_reads_of_an_absence,
     };
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct scene scene;
@@ -339,5 +428,6 @@ int main(void)
         tests[i](&scene);
         stop(&scene);
     }
+    test_a_lunch_break_passes_no_call_on();
     return check_done();
 }
