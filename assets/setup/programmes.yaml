@@ -287,11 +287,12 @@ content:
     - id: steward-call
       line: {zh: 留个话，网格员来联系您, en: A community worker will get in touch}
       when: ""
-      fields.time: ""
+      fields.time: {id: halves, kind: halfdays, min: 0, max: 3, working: true, label: {zh: 什么时候方便, en: "When can we contact you?"}, hint: {zh: 不选就是尽快, en: Skip for as soon as possible}}
       urgencies.morning: ""
       urgencies.afternoon: ""
       urgencies.evening: ""
-      urgencies.usual.promise: {zh: 工作时间 2 小时内联系您, en: Contact within 2 working hours}
+      urgencies.usual.promise: {zh: 工作时间 2 小时内，或按您选的时间联系, en: "Within 2 working hours, or when you chose"}
+      urgencies.usual.as_chosen: true
     - id: errand-shop
       line: {zh: 买好送到家，照小票付钱, en: We shop and deliver; you pay as on the receipt}
       who: {zh: 网格员, en: A community worker}

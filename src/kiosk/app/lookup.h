@@ -98,6 +98,8 @@ struct lookup_found {
     instant at;
     instant was_at; /* when it was to start, before it was moved; else 0 */
     bool is_called_off;
+    bool has_state; /* The hub tells it only of reports and repairs. */
+    enum request_state state;
 };
 
 /* What the hub says of a session before it is booked (features/booking/advice.h). */

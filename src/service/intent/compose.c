@@ -355,3 +355,15 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
     out->person.erase_days = draft_asks(draft, catalogue)->erase_days;
     return fits;
 }
+
+void intent_note_language(struct intent *intent, enum lang lang)
+{
+    static const char ending[] = ",\"lang\":\"en\"}";
+    char *json = intent->person.json;
+    size_t len = strlen(json);
+    /* The answers matter more, so a personal part that is full goes without it. */
+    if (intent->kind == OP_FILE && lang == LANG_EN && intent->person.phone[0] != '\0' && len > 0 &&
+        len - 1 + sizeof ending <= sizeof intent->person.json) {
+        memcpy(json + len - 1, ending, sizeof ending);
+    }
+}

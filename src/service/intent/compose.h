@@ -23,4 +23,8 @@ struct draft_words {
 bool intent_show(const struct draft *draft, const struct request_kind *kind,
                  const struct draft_words words[DRAFT_ANSWERS_MAX], struct intent *intent);
 
+/* Adds "lang":"en" to the personal part of a request that was made in English and has a phone
+ * number, so that staff know in which language to get in touch. */
+void intent_note_language(struct intent *intent, enum lang lang);
+
 #endif

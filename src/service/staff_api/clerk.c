@@ -234,6 +234,7 @@ static void take_one(struct clerk *clerk, json_t *answer)
             TAKE(clerk->made_word.word, clerk->one.door_word);
         }
     }
+    clerk->is_visit_unconfirmed = row_int(matter, "is_visit_unconfirmed") != 0;
     clerk->awaits_contact = row_int(matter, "awaits_contact") != 0;
     for (size_t k = 0; k < DELAYS; k++) {
         clerk->delays[k] = json_integer_value(json_array_get(json_object_get(matter, "delays"), k));
@@ -272,6 +273,7 @@ static void take_person(struct clerk *clerk, const json_t *person, const json_t 
     TAKE(to->notify, row_text(person, "notify"));
     TAKE(to->home, row_text(person, "home"));
     to->tells_of_crisis = crisis_form_find_in_answers(person) != CRISIS_NONE;
+    to->used_english = str_equal(row_text(person, "lang"), "en");
     to->has_note = json_object_get(person, "note") != NULL;
     to->answers_n = take_pairs(answers, to->answers);
 }

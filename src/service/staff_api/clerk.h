@@ -137,7 +137,7 @@ struct clerk_person {
     char notify[16],
         home[320]; /* how they are told, if not by their own phone (service/intent/draft.h) */
     bool has_note; /* a spoken one */
-    bool tells_of_crisis;
+    bool tells_of_crisis, used_english;
     struct clerk_pair answers[CLERK_PAIRS_MAX];
     int answers_n;
 };
@@ -234,8 +234,9 @@ struct clerk {
         char ticket[TICKET_SIZE], word[DOOR_WORD_SIZE];
     } made_word;
     struct clerk_sheet sheets[LANG_COUNT];
-    bool awaits_contact;    /* The promise is only a contact, and nobody has made it. */
-    instant delays[DELAYS]; /* the dates for postponing it; 0 from a hub of an earlier release */
+    bool awaits_contact;       /* The promise is only a contact, and nobody has made it. */
+    bool is_visit_unconfirmed; /* features/requests/phone_visit.h */
+    instant delays[DELAYS];    /* the dates for postponing it; 0 from a hub of an earlier release */
     int64_t chosen_days[CLERK_CHOSEN_DAYS_MAX];                      /* unused ones are 0 */
     char danger_zh[CLERK_DANGER_SIZE], danger_en[CLERK_DANGER_SIZE]; /* of its open alarm, or "" */
     bool is_need;                                                    /* a taker may be looked for */

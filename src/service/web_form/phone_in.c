@@ -55,6 +55,9 @@ static void compose(struct phone_in *call, struct draft *draft, struct intent *i
     } else if (call->kind == NULL && call->series->is_collected) {
         phone_in_read_collector(call, &intent->person);
     }
+    if (call->via != NULL && str_equal(call->via, OUTSIDE_VIA_PHONE)) {
+        intent_note_language(intent, call->lang);
+    }
     call->tells_of_danger = call->kind != NULL && sighting_tells_of_danger(draft, call->kind);
     if (call->member != NULL) {
         (void)str_copy(intent->helper, sizeof intent->helper, call->member->id);

@@ -358,7 +358,7 @@ static void test_text_only(void)
     struct html html = {.arena = &arena, .lang = LANG_ZH};
     buf_puts(&session.person, "{\"person\":{\"phone\":\"13800138000\",\"notify\":\"text\"}}");
     page_person(&html, &session);
-    CHECK(strstr(html.out.data, "8000</b><br><b>听不见：发短信，别打电话</b>") != NULL);
+    CHECK(strstr(html.out.data, "8000</b><br><b>请发短信，别打电话</b>") != NULL);
     buf_fini(&html.out);
     buf_fini(&session.person);
     arena_fini(&arena);

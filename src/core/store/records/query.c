@@ -533,8 +533,24 @@ static bool exposes_owner(struct store *store, bool is_request, const char *prog
                 "s", programme) != 0);
 }
 
+/* A repair is a visit to a home that its answers can make urgent. The state of any other request
+ * could tell a stranger when somebody is cared for, or what came of a complaint. */
+static bool is_report_or_repair(struct store *store, const char *programme)
+{
+    struct arena arena = {0};
+    const struct request_kind *kind = retired_find_request(store, programme, &arena);
+    bool is_so = kind != NULL && (kind->is_joinable || kind->is_on_the_way);
+    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+        is_so =
+            is_so || (kind->fields[i].kind == FIELD_PLACE && kind->fields[i].place == PLACE_DOOR &&
+                      kind->urgencies_len > 1 && kind->urgencies[0].is_arrival);
+    }
+    arena_fini(&arena);
+    return is_so;
+}
+
 /* Of rows whether it is a request, programme, instant, the minute or turn it was moved from or "",
- * and the station where it was made. */
+ * the station where it was made, and a request's state. */
 static void put_found(struct store *store, struct query *query, enum contact_proof proof,
                       struct buf *out)
 {
@@ -557,6 +573,9 @@ static void put_found(struct store *store, struct query *query, enum contact_pro
             was_at != query_int(query, 2)) {
             put_int(out, "was_at", was_at);
         }
+        if (is_request && is_report_or_repair(store, query_text(query, 1))) {
+            put_text(out, "state", query_text(query, 5));
+        }
         buf_puts(out, ",\"title\":");
         query_title_json(store, query_text(query, 1), is_request, out);
         buf_putc(out, '}');
@@ -577,7 +596,7 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
             "SELECT 0, b.programme, b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END,"
             " coalesce((SELECT coalesce(o.data ->> 'turn_at', m.note) FROM ticket_event m"
             "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), ''),"
-            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', '')"
+            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), ''"
             " FROM envelope e JOIN booking b ON b.op = e.op JOIN op o ON o.n = b.op"
             " WHERE e.contact = ?1 AND " BOOKING_IS_OPEN " AND b.ends_at > ?2"
             /* Of a slip its next date, and those that were moved. */
@@ -586,7 +605,7 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
             "  JOIN booking c ON c.op = u.op WHERE t.number = b.ticket AND c.ends_at > ?2"
             "  AND c.starts_at < b.starts_at AND c.state IN(" BOOKING_OPEN_STATES ")))"
             " UNION ALL SELECT 1, r.kind, r.due_at, '',"
-            " coalesce((SELECT station FROM kiosk WHERE id = r.kiosk), '')"
+            " coalesce((SELECT station FROM kiosk WHERE id = r.kiosk), ''), r.state"
             " FROM envelope e JOIN request r ON r.op = e.op"
             " WHERE e.contact = ?1 AND " REQUEST_IS_CURRENT " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),

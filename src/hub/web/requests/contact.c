@@ -67,6 +67,10 @@ static void put_person(const struct request_view *view, const json_t *person)
                                : html_say(html, MSG_STAFF_NO_NAME),
                html_some(html, "<p><span class=\"tag yellow\">%s</span> %s</p>", notify,
                          row_text(person, "home")));
+    if (str_equal(row_text(person, "lang"), "en")) {
+        html_write(html, "<p><span class=\"tag yellow\">%s</span></p>",
+                   html_say(html, MSG_NOTIFY_STAFF_ENGLISH));
+    }
     put_places(view);
     put_phone(view, row_text(person, "phone"));
     if (row_text(person, "phone")[0] != '\0' && row_int(view->details, "may_open") != 0) {

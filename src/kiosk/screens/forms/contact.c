@@ -206,9 +206,14 @@ static bool contact_find_memo(const struct app *app, struct draft_contact *out)
     struct contact_policy terms = *draft_policy(app);
     bool is_naming = app->visit.draft.kind == DRAFT_NAMING; /* the name is somebody else's */
     terms.name = is_naming ? NAME_NONE : terms.name;
-    return contact->name[0] == '\0' && contact->phone[0] == '\0' && contact->way == NOTIFY_OWN &&
-           !app->visit.draft.card.is_used && memo_contact(&app->visit.memo, &terms, out) &&
-           notify_allows(app, out->way);
+    if (contact->name[0] != '\0' || contact->phone[0] != '\0' || app->visit.draft.card.is_used ||
+        !memo_contact(&app->visit.memo, &terms, out)) {
+        return false;
+    }
+    if (contact->way == NOTIFY_TEXT && out->way == NOTIFY_OWN && phone_is_mobile(out->phone)) {
+        out->way = NOTIFY_TEXT;
+    }
+    return (contact->way == NOTIFY_OWN || contact->way == out->way) && notify_allows(app, out->way);
 }
 
 static const char *contact_memo_words(const struct canvas *canvas,

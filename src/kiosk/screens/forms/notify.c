@@ -31,8 +31,11 @@ bool notify_allows(const struct app *app, enum notify_way way)
 void notify_choose(struct app *app, enum notify_way way)
 {
     struct draft_contact *contact = &app->visit.draft.contact;
-    /* The number was typed as somebody else's. */
-    if ((way == NOTIFY_FAMILY) != (contact->way == NOTIFY_FAMILY)) {
+    /* A number that she has just typed may be a relative's. But one that was given as a relative's
+     * is not her own, and her own from an earlier form is not a relative's. */
+    bool is_earlier = str_equal(contact->phone, app->visit.memo.contact.phone);
+    if ((way == NOTIFY_FAMILY) != (contact->way == NOTIFY_FAMILY) &&
+        (way != NOTIFY_FAMILY || is_earlier)) {
         wipe_memory(contact->phone, sizeof contact->phone);
     }
     contact->way = way;

@@ -149,19 +149,28 @@ void work_put_person(const struct canvas *canvas, struct column *column)
     if (!person->is_open) {
         return;
     }
-    bool is_deaf = str_equal(person->notify, "text");
+    bool wants_text = str_equal(person->notify, "text");
+    const char *wishes[2];
+    size_t wishes_n = 0;
+    if (wants_text) {
+        wishes[wishes_n++] = T(canvas, MSG_NOTIFY_STAFF_TEXT);
+    }
+    if (person->used_english) {
+        wishes[wishes_n++] = T(canvas, MSG_NOTIFY_STAFF_ENGLISH);
+    }
     column_figure(
-        column, &(struct readout){
-                    .icon = is_deaf ? "sms" : "phone",
-                    .secrecy = SECRECY_ALL,
-                    .label = person->name[0] != '\0' ? person->name : T(canvas, MSG_STAFF_NO_NAME),
-                    /* On the number's own card: no page parts them. */
-                    .side = is_deaf ? T(canvas, MSG_NOTIFY_STAFF_TEXT) : NULL,
-                    .value = person->phone[0] != '\0' ? text_phone(canvas->arena, person->phone)
-                                                      : T(canvas, MSG_STAFF_NO_PHONE),
-                    .type = phone_is_mobile(person->phone) ? TYPE_CODE : TYPE_TITLE});
+        column,
+        &(struct readout){
+            .icon = wants_text ? "sms" : "phone",
+            .secrecy = SECRECY_ALL,
+            .label = person->name[0] != '\0' ? person->name : T(canvas, MSG_STAFF_NO_NAME),
+            /* On the number's own card: no page parts them. */
+            .side = wishes_n > 0 ? text_join(canvas->arena, canvas->lang, wishes, wishes_n) : NULL,
+            .value = person->phone[0] != '\0' ? text_phone(canvas->arena, person->phone)
+                                              : T(canvas, MSG_STAFF_NO_PHONE),
+            .type = phone_is_mobile(person->phone) ? TYPE_CODE : TYPE_TITLE});
     const char *notify = text_word(canvas->lang, "notify_staff", person->notify);
-    if (notify && !is_deaf) {
+    if (notify && !wants_text) {
         column_facts(
             column, FACTS_STACKED,
             &(struct fact){.icon = "users",
