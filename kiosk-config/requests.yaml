@@ -228,6 +228,7 @@ requests:
   - id: amenity-repair
     category: report
     for_amenities: true
+    by_phone: true
     icon: cracked
     name: {zh: 驿站的东西坏了, en: Broken station equipment}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
@@ -239,6 +240,7 @@ requests:
 
   - id: rider-voice
     category: voice
+    by_phone: true
     icon: megaphone
     audiences: [rider]
     in_public: {answer_hours: 12}
@@ -280,6 +282,7 @@ requests:
 
   - id: praise
     category: voice
+    by_phone: true
     icon: star
     name: {zh: 表扬、建议、投诉, en: Give feedback}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
@@ -325,6 +328,7 @@ requests:
   - id: message
     category: voice
     for_messages: true
+    by_phone: true
     icon: letter
     name: {zh: 给工作人员留言, en: Leave a message}
     line: {zh: 不用打电话，写下来，扫小票看回话, en: Scan your receipt for the reply}

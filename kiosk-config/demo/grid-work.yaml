@@ -16,6 +16,7 @@ pages:
 requests:
   - id: moving-lounge
     category: voice
+    by_phone: true
     icon: sofa
     name: {zh: 到我们楼下议事, en: Request a residents' meeting}
     line: {zh: 把桌椅搬到您楼下，坐下来谈, en: We bring a table and chairs to your building}

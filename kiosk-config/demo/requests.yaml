@@ -3,6 +3,7 @@ requests:
   - id: steward-call
     category: voice
     also_in: [elder, law]
+    by_phone: true
     icon: phone
     name: {zh: 请网格员联系我, en: Please contact me}
     line: {zh: 白天 2 小时内联系您, en: Within 2 hours in the daytime}
@@ -29,6 +30,7 @@ requests:
 
   - id: errand-shop
     category: home
+    by_phone: true
     icon: bag
     name: {zh: 代买, en: Shopping}
     line: {zh: 15 点前说，当天 17 点前送到, en: "Order by 15:00, delivered by 17:00"}
@@ -182,6 +184,7 @@ requests:
 
   - id: errand-paper
     category: errand
+    by_phone: true
     icon: stamp
     name: {zh: 代办, en: Paperwork}
     line: {zh: 津贴、医保、居住证，替您跑, en: "Allowances, health claims, permits"}
@@ -226,6 +229,7 @@ requests:
   - id: home-service
     category: home
     also_in: [elder]
+    by_phone: true
     icon: visit
     name: {zh: 上门服务, en: Home visits}
     line: {zh: 理发、修甲、量血压、洗澡, en: "Haircuts, nails, blood pressure, baths"}
@@ -266,6 +270,7 @@ requests:
 
   - id: home-repair
     category: home
+    by_phone: true
     icon: wrench
     name: {zh: 小修, en: Small repairs}
     line: {zh: 漏水 4 小时到，其他周二、周六, en: "Leaks 4 hours, others Tue and Sat"}
@@ -301,6 +306,7 @@ requests:
 
   - id: small-help
     category: home
+    by_phone: true
     icon: hand
     name: {zh: 请人帮个忙, en: Ask a favour}
     line: {zh: 搬点东西、换灯泡、扶您下楼, en: "Carrying, light bulbs, help with stairs"}
@@ -420,6 +426,7 @@ requests:
 
   - id: elder-fit
     category: home
+    by_phone: true
     icon: rail
     name: {zh: 居家安全检查, en: Home safety visit}
     line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors, bath: 5 working days"}
@@ -585,6 +592,7 @@ requests:
 
   - id: policy-visit
     category: talks
+    by_phone: true
     icon: shield
     name: {zh: 上门讲政策, en: Benefits advice at home}
     line: {zh: 能说方言，3 个工作日内来, en: "In dialect if you like, 3 working days"}
@@ -637,6 +645,7 @@ requests:
   - id: biz-help
     category: voice
     also_in: [affairs]
+    by_phone: true
     icon: shop
     name: {zh: 开店招工找我们, en: Business support}
     line: {zh: 招人、办证、找场地，3 个工作日回话, en: "Staff, permits, space: 3 working days"}
@@ -664,6 +673,7 @@ requests:
 
   - id: key-keep
     category: home
+    by_phone: true
     icon: key
     name: {zh: 存一把钥匙, en: Leave a spare key}
     line: {zh: 约个时间，到服务台当面封好, en: We seal it in front of you}

@@ -234,6 +234,7 @@ partners:
 requests:
   - id: resource-offer
     category: give
+    by_phone: true
     icon: puzzle
     name: {zh: 我能出场地、设备, en: Offer space or tools}
     line: {zh: 场地、设备、技术，5 个工作日联系, en: "Space, tools, skills: 5 working days"}
@@ -267,6 +268,7 @@ requests:
 
   - id: skill-offer
     category: give
+    by_phone: true
     icon: raise
     name: {zh: 当志愿者, en: Be a volunteer}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}
@@ -304,6 +306,7 @@ requests:
 
   - id: donate
     category: give
+    by_phone: true
     icon: box
     name: {zh: 捐东西, en: Donate items}
     line: {zh: 不收现金；送出去都有记录, en: "No cash; every delivery is recorded"}
@@ -337,6 +340,7 @@ requests:
   - id: resource-need
     category: voice
     also_in: [spaces]
+    by_phone: true
     icon: search
     name: {zh: 帮我找场地、帮手, en: Find a venue or helpers}
     line: {zh: 场地、设备、帮手，5 个工作日回话, en: "We'll look for you: 5 working days"}

@@ -56,6 +56,7 @@ roster:
 requests:
   - id: post-offer
     category: give
+    by_phone: true
     icon: steward
     name: {zh: 我来当楼栋长, en: Be a building rep}
     line: {zh: 也可以当单元长、兼职网格员, en: Or help in your building or area}

@@ -340,6 +340,7 @@ requests:
   - id: invite-show
     category: home
     also_in: [spaces]
+    by_phone: true
     icon: stage
     name: {zh: 请文艺队来演, en: Request a show}
     line: {zh: 到楼院、学校、养老院演一场, en: "In a courtyard, school or care home"}
@@ -383,6 +384,7 @@ requests:
   - id: invite-team
     category: home
     also_in: [spaces]
+    by_phone: true
     icon: users
     name: {zh: 请志愿队来, en: Request volunteers}
     line: {zh: 来讲一课，或摆个服务摊, en: For a talk or a stall}
@@ -426,6 +428,7 @@ requests:
 
   - id: join-arts
     category: give
+    by_phone: true
     icon: music
     name: {zh: 加入文艺队, en: Join an arts group}
     line: {zh: 留个电话，3 个工作日内联系您, en: We get in touch within 3 working days}
@@ -460,6 +463,7 @@ requests:
 
   - id: join-helpers
     category: give
+    by_phone: true
     icon: glove
     name: {zh: 加入志愿队, en: Join the volunteers}
     line: {zh: 留个电话，3 个工作日内联系您, en: We get in touch within 3 working days}
@@ -496,6 +500,7 @@ requests:
   - id: volunteer-ask
     category: give
     also_in: [affairs]
+    by_phone: true
     icon: cap
     name: {zh: 社会实践、开证明, en: Work experience}
     line: {zh: 学生实践、志愿时长证明, en: "Student placements, hours served"}

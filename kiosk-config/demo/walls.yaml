@@ -108,6 +108,7 @@ requests:
   - id: small-works
     category: voice
     joinable: true
+    by_phone: true
     icon: bench
     name: {zh: 给小区添点什么, en: Small improvements}
     line: {zh: 加盏灯、装扶手，7 个工作日内回话, en: "A lamp, a rail: reply in 7 working days"}
@@ -137,6 +138,7 @@ requests:
 
   - id: topic
     category: voice
+    by_phone: true
     icon: bulb
     name: {zh: 提件事，大家商量, en: Suggest a meeting topic}
     line: {zh: 下次议事会前回话, en: Answered before the next meeting}
@@ -201,6 +203,7 @@ requests:
   - id: small-wish
     category: voice
     also_in: [spaces]
+    by_phone: true
     icon: lantern
     name: {zh: 许个微心愿, en: Wish for a small gift}
     line: {zh: 不写名字上墙，等邻居认领, en: On the board without your name}

@@ -47,6 +47,7 @@ pages:
 requests:
   - id: rs-idea
     category: voice
+    by_phone: true
     icon: bulb
     name: {zh: 出个点子, en: Share an idea}
     line: {zh: 怎么跑单更顺手, en: What would make your job easier?}

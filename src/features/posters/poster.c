@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 
@@ -41,6 +42,12 @@ bool poster_find_at(struct store *store, const char *station, const char *spot, 
                              POSTER_COLUMNS " WHERE station = ?1 AND revoked_at = 0 AND spot = ?2",
                              "ss", station, spot),
                     out);
+}
+
+bool poster_was_ever_made(struct store *store, const char *station)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM poster WHERE station = ?1 AND spot = '' LIMIT 1",
+                  "s", station) != 0;
 }
 
 size_t poster_list(struct store *store, const char *station, struct arena *arena,
@@ -92,6 +99,23 @@ const char *poster_name_place(const struct catalogue *catalogue, const char *sta
 bool poster_offers(const struct request_kind *kind, const char *station)
 {
     return kind->is_by_phone && kind->visitors != 0 && request_is_offered(kind, station);
+}
+
+bool poster_is_too_private(const struct catalogue *catalogue, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        if (field->class == FIELD_CLASS_PERSONAL &&
+            (field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES)) {
+            return true;
+        }
+    }
+    return request_is_discreet(catalogue, kind);
+}
+
+bool poster_is_report(const struct request_kind *kind)
+{
+    return kind->is_joinable || kind->is_on_the_way || kind->is_for_amenities;
 }
 
 bool poster_offers_any(const struct catalogue *catalogue, const char *station)

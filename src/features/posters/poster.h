@@ -25,6 +25,8 @@ struct poster {
 bool poster_find(struct store *store, const char *id, struct poster *out);
 /* Finds the poster that is in force at this place. */
 bool poster_find_at(struct store *store, const char *station, const char *spot, struct poster *out);
+/* Whether a poster for the whole station was ever made, also one that was revoked. */
+bool poster_was_ever_made(struct store *store, const char *station);
 /* Lists the station's posters that are in force, by their spots, in the arena. */
 size_t poster_list(struct store *store, const char *station, struct arena *arena,
                    struct poster **out);
@@ -35,6 +37,12 @@ bool poster_may_manage(const struct member *member, const char *station);
 
 /* Returns whether visitors of this station may file this kind on their phones. */
 bool poster_offers(const struct request_kind *kind, const char *station);
+/* Returns whether the form would show too much on a phone: it is confidential, shares a
+ * confidential form's title, or has a personal choice. No page of the station links to such a form.
+ * One that has `by_phone` all the same is still listed behind a poster's code. */
+bool poster_is_too_private(const struct catalogue *catalogue, const struct request_kind *kind);
+/* Returns whether the form reports a fault in a shared place. */
+bool poster_is_report(const struct request_kind *kind);
 bool poster_offers_any(const struct catalogue *catalogue, const char *station);
 
 extern const struct ledger poster_ledger;

@@ -22,6 +22,7 @@
 #include "features/requests/agreed.h"
 #include "features/requests/answers.h"
 #include "features/requests/follow_up.h"
+#include "features/requests/phone_visit.h"
 #include "features/requests/times.h"
 #include "features/requests/words.h"
 #include "features/riders/amenity.h"
@@ -352,6 +353,9 @@ static void put_moves(const struct reading *r, struct buf *out)
     put_int(out, "may_open", r->may_open);
     if (r->is_told && follow_up_awaits_contact(store, ticket)) {
         put_int(out, "awaits_contact", 1);
+    }
+    if (r->is_told && phone_visit_is_unconfirmed(store, ticket)) {
+        put_int(out, "is_visit_unconfirmed", 1);
     }
     /* A kiosk only hides these moves. It does not refuse them, because its row may be out of date.
      */

@@ -1,6 +1,6 @@
 #include "kiosk/layout/written.h"
 
-#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/presence_words.h"
 #include "kiosk/layout/promise_text.h"
 
 static const struct station *station_of(const struct app *app)
@@ -39,22 +39,10 @@ struct banner written_tell_desk(const struct canvas *canvas)
         return (struct banner){TONE_BLUE, "clock",
                                station ? canvas_text(canvas, station->hours) : NULL, NULL};
     }
-    struct station_presence presence = presence_find(app->setup.catalogue, station, now);
-    instant at = presence_find_change(app->setup.catalogue, station, PRESENCE_THERE, now);
-    const char *moment = at == 0 ? NULL
-                         : day_of_instant(at) == day_of_instant(now) && presence.is_there
-                             ? text_clock(canvas->arena, at)
-                             : text_moment(canvas->arena, canvas->lang, at, now);
-    if (presence.is_there) {
-        return (struct banner){TONE_GOOD, "user",
-                               moment ? TF(canvas, MSG_CALL_STAFFED_UNTIL, moment)
-                                      : T(canvas, MSG_CALL_STAFFED),
-                               NULL};
-    }
-    return (struct banner){
-        TONE_YELLOW, "clock",
-        T(canvas, presence.phone.is_on_call ? MSG_ROTA_NOBODY_HERE : MSG_CALL_EMPTY),
-        moment ? TF(canvas, MSG_CALL_EMPTY_UNTIL, moment) : NULL};
+    struct presence_words words =
+        presence_say_now(app->setup.catalogue, station, now, canvas->lang, canvas->arena);
+    return (struct banner){words.is_there ? TONE_GOOD : TONE_YELLOW,
+                           words.is_there ? "user" : "clock", words.title, words.line};
 }
 
 void written_put_desk(const struct canvas *canvas, struct column *column)

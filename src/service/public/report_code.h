@@ -12,6 +12,8 @@
 #include "features/posters/poster.h"
 
 #define REPORT_PATH "/R/"
+#define REPORT_OTHERS_ID "others"     /* the part of the first page below the reports */
+#define REPORT_SETTLED_QUERY "chosen" /* FIELD.OPTION, which the form has chosen at first */
 
 enum { REPORT_CODE_SIZE = 2 * POSTER_ID_SIZE };
 

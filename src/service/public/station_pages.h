@@ -6,7 +6,8 @@
 
 /* A page's path is this, the station's id, and then "/" and the page's word. */
 #define STATION_PAGES_PATH "/S/"
-/* The page that leads from a phone number to its bookings. It is offered with the activities. */
+/* The page with the tickets that a phone keeps. It also leads from a phone number to its bookings.
+ */
 #define STATION_MINE_WORD "mine"
 
 struct store;

@@ -1,6 +1,7 @@
 #include "service/public/switch.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/crypto/ticket.h"
 
 static const char key[] = "phones";
@@ -16,6 +17,12 @@ bool public_switch_reaches_tickets(struct store *store)
     char url[META_VALUE_MAX];
     return store != NULL && public_switch_is_on(store) &&
            store_setting_get(store, "public_url", url, sizeof url) && ticket_qr_has_page(url);
+}
+
+bool public_switch_takes_photos(const struct catalogue *catalogue, const char *kind)
+{
+    const struct request_kind *found = catalogue_find_request(catalogue, kind);
+    return found != NULL && !request_is_discreet(catalogue, found) && !found->wording.is_untimed;
 }
 
 enum status public_switch_set(struct store *store, bool is_on)

@@ -8,6 +8,9 @@
 bool public_switch_is_on(struct store *store);
 /* Whether the QR code of a ticket opens a page on which a phone can act. `store` may be NULL. */
 bool public_switch_reaches_tickets(struct store *store);
+/* Whether that page can add photos to a request of this kind. */
+struct catalogue;
+bool public_switch_takes_photos(const struct catalogue *catalogue, const char *kind);
 enum status public_switch_set(struct store *store, bool is_on) MUST_CHECK;
 
 #endif

@@ -1,5 +1,7 @@
 #include "service/setup/station.h"
 
+#include <stdlib.h>
+
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
@@ -8,6 +10,7 @@
 #include "core/content/load/trees.h"
 #include "core/content/load/week.h"
 #include "core/staff/administration.h"
+#include "core/store/internal.h"
 #include "core/store/revision.h"
 #include "service/setup/questions.h"
 #include "service/setup/tree.h"
@@ -320,6 +323,20 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
     return status;
 }
 
+/* The poster for the whole station lets phones file from its pages, if the hub has them on. */
+static enum status add_poster(struct store *store, const struct member *by, const char *station)
+{
+    struct verdict verdict;
+    json_t *fields = json_pack("{ss ss}", "station", station, "by", by->id);
+    char *body = json_dumps(fields, JSON_COMPACT);
+    const struct apply_context context = {
+        .arrived_at = store->env->wall(store->env->ctx), .by_staff = true, .member = by->id};
+    enum status status = store_submit(store, OP_POSTER_ADD, body, NULL, &context, NULL, &verdict);
+    free(body);
+    json_decref(fields);
+    return status;
+}
+
 enum status setup_start_station(struct store *store, const struct setup_order *order,
                                 struct arena *arena, const char **station)
 {
@@ -344,7 +361,8 @@ enum status setup_start_station(struct store *store, const struct setup_order *o
     }
     const struct content_row *rows = copy_to_rows(made.content, arena, &n);
     addition_fini(&made);
-    return revision_submit(store, rows, n,
-                           &(struct revision_source){.by = order->by->id, .is_setup = true},
-                           &revision);
+    status = revision_submit(store, rows, n,
+                             &(struct revision_source){.by = order->by->id, .is_setup = true},
+                             &revision);
+    return status == OK ? add_poster(store, order->by, *station) : status;
 }

@@ -15,7 +15,7 @@
 #define PHONE_IN_ADDRESS "f.address" /* the Chinese words of a form of address */
 #define PHONE_IN_NOTIFY "f.notify"   /* "", "family" or "text" */
 #define PHONE_IN_URGENCY "f.urgency"
-#define PHONE_IN_ADDITION "f.addition" /* free words beside the answers, which only staff enter */
+#define PHONE_IN_ADDITION "f.addition" /* free words beside the answers */
 #define PHONE_IN_UNTIL "f.until"       /* the day by which a finding must be put right */
 #define PHONE_IN_SESSION "f.session"
 #define PHONE_IN_SEATS "f.seats"

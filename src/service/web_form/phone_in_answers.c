@@ -1,6 +1,7 @@
 #include "service/web_form/phone_in_answers.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/str.h"
 #include "base/utf8.h"
@@ -36,12 +37,43 @@ static void read_text(struct phone_in *call, const char *name, int32_t most, cha
     }
 }
 
+static const char *drop_spaces(struct arena *arena, const char *text)
+{
+    char *out = arena_strdup(arena, text), *end = out;
+    for (; *text != '\0'; text++) {
+        if (*text != ' ') {
+            *end++ = *text;
+        }
+    }
+    *end = '\0';
+    return out;
+}
+
+/* A unit or a room is often typed with its word, as in "Unit 1". Returns the digits alone in that
+ * case, and otherwise the whole text. */
+static const char *get_bare(const struct phone_in *call, const char *name, enum msg wording)
+{
+    const char *text = get_tidy(call, name), *first = text + strcspn(text, "0123456789");
+    const char *digits = arena_strndup(call->arena, first, strspn(first, "0123456789"));
+    for (int lang = 0; digits[0] != '\0' && lang < LANG_COUNT; lang++) {
+        const char *worded = text_fmt(call->arena, (enum lang)lang, wording, digits);
+        if (strcasecmp(drop_spaces(call->arena, text), drop_spaces(call->arena, worded)) == 0) {
+            return digits;
+        }
+    }
+    return text;
+}
+
 /* False: it is wrong, which is noted. */
 static bool read_number(struct phone_in *call, const char *name, int32_t least, int32_t most,
                         int32_t *out)
 {
     int64_t number = 0;
-    if (!str_to_int(get_tidy(call, name), least, most, &number)) {
+    const char *part = strrchr(name, '.');
+    const char *text = part != NULL && str_equal(part, ".unit")
+                           ? get_bare(call, name, MSG_PLACE_UNIT_NAME)
+                           : get_tidy(call, name);
+    if (!str_to_int(text, least, most, &number)) {
         phone_in_complain(call, name,
                           text_fmt(call->arena, call->lang, MSG_INTAKE_RANGE,
                                    text_number(call->arena, least),
@@ -68,7 +100,7 @@ static void read_typed_door(struct phone_in *call, const char *unit, const char 
     if (is_given(call, unit)) {
         (void)read_number(call, unit, 1, BUILDING_UNITS_MAX, &place->unit);
     }
-    if (str_to_int(get_tidy(call, room), 1, DOOR_MAX, &number)) {
+    if (str_to_int(get_bare(call, room, MSG_PLACE_ROOM_NAME), 1, DOOR_MAX, &number)) {
         (void)str_copy(place->room, sizeof place->room,
                        arena_printf(call->arena, "%d", (int)number));
     } else if (is_given(call, room) || !place->is_in_words) {
@@ -93,7 +125,8 @@ static void read_door(struct phone_in *call, const struct field *field,
     if (place->is_house || (place->is_in_words && !is_given(call, room))) {
         return;
     }
-    if (str_to_int(get_tidy(call, room), 101, 100 * (int64_t)run->floors + 99, &number) &&
+    if (str_to_int(get_bare(call, room, MSG_PLACE_ROOM_NAME), 101, 100 * (int64_t)run->floors + 99,
+                   &number) &&
         number % 100 >= 1 && number % 100 <= run->rooms) {
         (void)str_copy(place->room, sizeof place->room, text_number(call->arena, number));
     } else {
@@ -321,10 +354,8 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
     if (call->posting != NULL) {
         draft->posting = *call->posting;
     }
-    if (call->member != NULL) {
-        read_text(call, PHONE_IN_ADDITION, ADDITION_POINTS_MAX, draft->addition.text,
-                  sizeof draft->addition.text);
-    }
+    read_text(call, PHONE_IN_ADDITION, ADDITION_POINTS_MAX, draft->addition.text,
+              sizeof draft->addition.text);
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
         if (!draft_applies(draft, kind, i)) {

@@ -21,3 +21,10 @@ foreach(test test_holder_moves test_booking_choices)
   target_compile_definitions(${test} PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/content")
   yizhan_long_tests(${test})
 endforeach()
+
+yizhan_test(test_phone_forms
+  SOURCES test_phone_forms.c ../../kiosk/transcripts/paper.c ../../kiosk/transcripts/visitor.c
+    ../../kiosk/walk/walk_forms.c
+  LINKS screens_world store_fixture public_phone)
+target_compile_definitions(test_phone_forms PRIVATE SHIPPED_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config")
+yizhan_long_tests(test_phone_forms)

@@ -67,11 +67,35 @@ static void check_one(struct checker *checker, const struct object *object)
     }
 }
 
+static bool is_too_private(const struct checker *checker, const struct object *object)
+{
+    bool is_so = node_flag(object->node, "confidential");
+    for (const struct node *field = yaml_first(object->node, "fields"); field != NULL;
+         field = field->next) {
+        is_so = is_so || (str_starts(node_word(field, "kind"), "choice") &&
+                          str_equal(node_word(field, "class"), "personal"));
+    }
+    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+        is_so = is_so || are_twins(object, other);
+    }
+    return is_so;
+}
+
+/* Released content may have this, so it is no error. */
+static void check_by_phone(struct checker *checker, const struct object *object)
+{
+    if (node_flag(object->node, "by_phone") && is_too_private(checker, object)) {
+        checker->file = object->file;
+        check_warn(checker, yaml_get(object->node, "by_phone")->key_at, MSG_FILE_PRIVATE_BY_PHONE);
+    }
+}
+
 void check_twin_terms(struct checker *checker)
 {
     for (const struct object *object = checker->objects; object != NULL; object = object->next) {
         if (checker->errors == 0 && object->kind == CONTENT_REQUEST && is_checked(object)) {
             check_one(checker, object);
+            check_by_phone(checker, object);
         }
     }
 }

@@ -84,7 +84,7 @@ static const char *name_typed(const struct phone_form *form, const struct field 
 
 static enum crisis find_posted(const struct phone_form *form)
 {
-    enum crisis crisis = CRISIS_NONE;
+    enum crisis crisis = crisis_form_find(phone_form_value(form, PHONE_IN_ADDITION));
     for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len && crisis == CRISIS_NONE;
          i++) {
         const char *name = name_typed(form, &form->kind->fields[i]);
@@ -115,7 +115,7 @@ void public_crisis_put_for_field(struct public_visit *visit, const char *name)
 void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form)
 {
     struct html *html = &visit->html;
-    const char *names = "";
+    const char *names = phone_form_takes_words(form) ? " " PHONE_IN_ADDITION : "";
     for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
         const char *name = name_typed(form, &form->kind->fields[i]);
         names = name != NULL ? arena_printf(html->arena, "%s %s", names, name) : names;

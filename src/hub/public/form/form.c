@@ -1,10 +1,12 @@
 #include "hub/public/form/form.h"
 
 #include <jansson.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/store/body.h"
+#include "service/intent/addition.h"
 #include "service/intent/answer_text.h"
 #include "service/intent/outside.h"
 
@@ -42,12 +44,45 @@ static const char *get_filled(const struct phone_form *form, const char *name)
                : "";
 }
 
+/* Returns NULL unless the value belongs to the option that a service has settled. */
+static const char *get_settled(const struct phone_form *form, const char *name)
+{
+    const struct phone_in *call = &form->intake.call;
+    const char *dot = form->settled != NULL ? strchr(form->settled, '.') : NULL;
+    for (size_t i = 0; dot != NULL && i < form->kind->fields_len; i++) {
+        const struct field *field = &form->kind->fields[i];
+        bool is_single = field->kind == FIELD_CHOICE;
+        if ((is_single || field->kind == FIELD_CHOICES) &&
+            str_equal(form->settled, arena_printf(call->arena, "%s%s", field->id, dot)) &&
+            str_equal(name,
+                      phone_in_name(call, field,
+                                    is_single ? "" : arena_printf(call->arena, "o%s", dot)))) {
+            return is_single ? dot + 1 : "1";
+        }
+    }
+    return NULL;
+}
+
 const char *phone_form_value(const struct phone_form *form, const char *name)
 {
     if (form->session != NULL && str_equal(name, PHONE_IN_SESSION)) {
         return form->session;
     }
-    return form->get != NULL ? form->get(form->ctx, name) : get_filled(form, name);
+    if (form->get != NULL) {
+        return form->get(form->ctx, name);
+    }
+    const char *settled = get_settled(form, name);
+    return settled != NULL ? settled : get_filled(form, name);
+}
+
+bool phone_form_takes_words(const struct phone_form *form)
+{
+    bool takes = form->kind != NULL;
+    for (size_t i = 0; takes && i < form->kind->fields_len; i++) {
+        const struct field *field = &form->kind->fields[i];
+        takes = field->kind != FIELD_TEXT || field->condition.kind != CONDITION_NONE;
+    }
+    return takes;
 }
 
 static const char *get_value(const struct phone_in *call, const char *name)
@@ -205,6 +240,14 @@ static void put_request(struct phone_form *form)
             intake_put_entrance(intake, field);
         }
     }
+    if (phone_form_takes_words(form)) {
+        intake_put_input(intake,
+                         (struct intake_field){.name = PHONE_IN_ADDITION,
+                                               .label = html_say(html, MSG_ADDITION_REVIEW),
+                                               .more = html_attributes(html, " maxlength=\"%d\"",
+                                                                       ADDITION_POINTS_MAX),
+                                               .is_optional = true});
+    }
 }
 
 void phone_form_put_questions(struct phone_form *form)
@@ -223,7 +266,8 @@ void phone_form_put_questions(struct phone_form *form)
 /* A place in words is sealed too, so every form with a place can need the consent. */
 static bool can_be_personal(const struct phone_form *form, const struct contact_policy *policy)
 {
-    bool can = contact_is_asked(policy) || (form->series != NULL && form->series->is_collected);
+    bool can = contact_is_asked(policy) || phone_form_takes_words(form) ||
+               (form->series != NULL && form->series->is_collected);
     for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
         const struct field *field = &form->kind->fields[i];
         can = can || field->class == FIELD_CLASS_PERSONAL || field->kind == FIELD_PLACE;
@@ -281,7 +325,7 @@ static bool may_fold(const struct phone_form *form, const struct contact_policy 
 static void end_contact_fold(struct intake *intake)
 {
     const struct request_kind *kind = intake->call.kind;
-    const char *names = PHONE_IN_PHONE " " PHONE_IN_NAME;
+    const char *names = PHONE_IN_PHONE " " PHONE_IN_NAME " " PHONE_IN_ADDITION;
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         bool is_personal = field->class == FIELD_CLASS_PERSONAL;
@@ -304,11 +348,21 @@ void phone_form_put_contact(struct phone_form *form)
         begin_fold(html, "filled contact", "phone", html_say(html, MSG_PHONE_FORM_LEAVE_PHONE),
                    MSG_PHONE_FORM_LEAVE_PHONE_LINE, MSG_PHONE_FORM_FILL_IN);
     }
+    if (policy->phone == PHONE_OPTIONAL && form->kind != NULL) {
+        html_button(html,
+                    (struct web_button){html_say(html, MSG_KEPT_RECALL), .classes = "full recall",
+                                        .more = ATTRIBUTES(" type=\"button\" hidden")});
+    }
     if (policy->phone != PHONE_NONE) {
         put_phone(intake, policy);
     }
     if (policy->name != NAME_NONE) {
         intake_put_name(intake, policy);
+    }
+    if (policy->phone != PHONE_NONE) { /* form.js shows it. It has no name, so it is never sent. */
+        html_write(html,
+                   "<label class=\"check remember\" hidden><input type=\"checkbox\">%s</label>\n",
+                   html_say(html, MSG_KEPT_REMEMBER));
     }
     if (is_folded) {
         end_contact_fold(intake);

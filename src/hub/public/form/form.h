@@ -24,6 +24,7 @@ struct phone_form {
     const char *(*get)(const void *ctx, const char *name);
     const void *ctx;
     const struct draft_place *place; /* answers the first question for a place; may be NULL */
+    const char *settled;             /* FIELD.OPTION is chosen at first; may be NULL */
     const char *session;             /* is booked, so no date is asked; may be NULL */
     bool has_booked, is_waiting;     /* as in struct intake */
     bool tells_of_danger;            /* phone_form_compose sets it (service/intent/alike.h). */
@@ -38,6 +39,10 @@ bool phone_form_compose(struct phone_form *form, struct intent *out);
 void phone_form_complain(struct phone_form *form, const char *name, const char *text);
 /* A value as it was posted or filled in, or "". */
 const char *phone_form_value(const struct phone_form *form, const char *name);
+
+/* Whether the form has a box for the visitor's own words, because no question always asks for them.
+ */
+bool phone_form_takes_words(const struct phone_form *form);
 
 /* Writes a notice if the form has errors. */
 void phone_form_put_errors(struct phone_form *form);

@@ -41,3 +41,49 @@ for (const nonce of document.querySelectorAll("form.ask:not(.report) [name=nonce
   nonce.value = history.state?.nonce ?? nonce.value;
   history.replaceState({nonce: nonce.value}, "");
 }
+
+/* The name and number stay on this phone only after a tick. A request that may be anonymous gets
+   them only when she presses its button. The ticket's page learns from
+   "yizhan.sent" that its ticket was made here (hub/public/kept). */
+for (const form of document.querySelectorAll("form.ask")) {
+  const KEY = "yizhan.contact", label = form.querySelector(".remember"), tick = label?.firstChild;
+  const recall = form.querySelector(".recall"), field = name => form.elements[name];
+  const parts = {phone: "phone", notify: "f.notify", address: "f.address", [field("f.address") ? "surname" : "name"]: "f.name"};
+  const read = () => JSON.parse(localStorage.getItem(KEY));
+  const fill = () => {
+    const kept = read() ?? {};
+    for (const [part, name] of Object.entries(parts)) if (field(name) && kept[part]) field(name).value = kept[part];
+    tick.checked = true;
+    form.dispatchEvent(new Event("input"));
+  };
+  const save = () => {
+    const kept = read(), isSame = kept?.phone === field("phone").value, contact = isSame ? kept : {};
+    for (const [part, name] of Object.entries(parts)) if (field(name)) contact[part] = field(name).value;
+    if (tick.checked && contact.phone) localStorage.setItem(KEY, JSON.stringify(contact));
+    else if (isSame) localStorage.removeItem(KEY);
+  };
+  try {
+    form.addEventListener("submit", () => {
+      try {
+        sessionStorage.setItem("yizhan.sent", Date.now());
+        if (label) save();
+      } catch { /* The storage is full. */ }
+    });
+    sessionStorage.removeItem("yizhan.sent");
+    if (!label) continue;
+    const isPosted = new URLSearchParams(location.search).has("sent");
+    tick.checked = read()?.phone === field("phone").value;
+    label.hidden = false;
+    if (!read() || field("phone").value || field("f.name")?.value) continue;
+    if (recall) {
+      recall.hidden = false;
+      recall.onclick = () => {
+        fill();
+        recall.hidden = true;
+        tick.focus();
+      };
+    } else if (!isPosted) {
+      fill();
+    }
+  } catch { /* The browser has no storage, so the tick stays hidden. */ }
+}

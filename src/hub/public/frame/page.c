@@ -7,7 +7,7 @@
 #include "base/url.h"
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/on_offer.h"
-#include "core/content/catalogue/presence.h"
+#include "core/content/catalogue/presence_words.h"
 #include "core/fleet/safekeeping.h"
 #include "hub/public/files.h"
 #include "service/public/station_pages.h"
@@ -125,6 +125,42 @@ void public_put_entry_form(struct public_visit *visit, const char *classes, bool
              classes, has_photos, visit->is_post ? visit->form.nonce : NULL);
 }
 
+const char *public_find_home(const struct public_visit *visit)
+{
+    return visit->is_on && visit->station != NULL
+               ? arena_printf(visit->html.arena, STATION_PAGES_PATH "%s", visit->station->id)
+               : NULL;
+}
+
+void public_put_home(struct public_visit *visit)
+{
+    struct html *html = &visit->html;
+    const char *home = public_find_home(visit);
+    if (home != NULL) {
+        html_write(html,
+                   "<div class=\"card\"><ul class=\"rows\">"
+                   "<li>%s<a class=\"open grow\" href=\"%s\">%s</a>%s</li></ul></div>\n",
+                   markup_icon(html, "home"), public_link(visit, home),
+                   html_say(html, MSG_PHONES_STATION_PAGES),
+                   markup_icon_as(html, "next", "i caret"));
+    }
+}
+
+/* The station's home has the week as a table, so the sentence is needed only without that page. */
+static const char *say_hours(const struct public_visit *visit)
+{
+    const struct html *html = &visit->html;
+    const struct station *station = visit->station;
+    if (visit->is_on) {
+        return station_say_closures(station, html->now, CLOSURE_NOTICE_DAYS, html->lang,
+                                    html->arena);
+    }
+    return on_offer_add_duties(
+        store_catalogue(html->store), station, html->now,
+        station_say_hours(station, html->now, CLOSURE_NOTICE_DAYS, html->lang, html->arena),
+        html->lang, html->arena);
+}
+
 void public_put_contact(struct public_visit *visit)
 {
     struct html *html = &visit->html;
@@ -132,23 +168,37 @@ void public_put_contact(struct public_visit *visit)
     if (station == NULL) {
         return;
     }
-    const char *phone =
-        presence_find(store_catalogue(html->store), station, html->now).phone.number;
-    const char *hours =
-        station_say_hours(station, html->now, CLOSURE_NOTICE_DAYS, html->lang, html->arena);
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct desk_phone phone = presence_find(catalogue, station, html->now).phone;
+    struct presence_words now =
+        presence_say_now(catalogue, station, html->now, html->lang, html->arena);
+    enum msg whose = phone.is_unanswered                  ? MSG_HOURS_PHONE_LATER
+                     : phone.is_night || phone.is_on_call ? MSG_SOS_DUTY_PHONE
+                                                          : MSG_PHONES_CALL;
     struct markup call =
         html_some(html, "<a class=\"open\" href=\"tel:%s\">%s <span class=\"whole\">%s</span></a>",
-                  phone, html_say(html, MSG_PHONES_CALL), phone);
+                  phone.number, html_say(html, whose), phone.number);
     html_card_begin(html,
                     (struct web_card){.more = html_attribute(html, "aria-label",
                                                              html_say(html, MSG_PHONES_CONTACT))});
-    html_write(html, "<ul class=\"rows\"><li>%s<span class=\"grow\">%s%s%s</span></li></ul>",
+    html_write(
+        html,
+        "<ul class=\"rows\"><li>%s<span class=\"grow\"><b class=\"%s\">%s</b>%s%s</span></li>",
+        markup_icon(html, now.is_there ? "user" : "clock"), now.is_there ? "green" : "yellow",
+        now.title, html_some(html, "<small>%s</small>", now.line),
+        html_some(html, "<small>%s</small>", say_hours(visit)));
+    html_write(html, "<li>%s<span class=\"grow\">%s%s%s</span></li></ul>",
                markup_icon(html, markup_is_empty(call) ? "pin" : "phone"), call,
-               html_some(html, "<small>%s</small>", station->address),
                html_some(html, "<small>%s</small>",
-                         on_offer_add_duties(store_catalogue(html->store), station, html->now,
-                                             hours, html->lang, html->arena)));
+                         phone.is_unanswered ? html_say(html, MSG_PHONES_IN_DANGER) : NULL),
+               html_some(html, "<small>%s</small>", station->address));
     html_card_end(html);
+}
+
+void public_add_script(struct public_visit *visit, const char *script)
+{
+    visit->script =
+        arena_printf(visit->html.arena, "%s%s", visit->script != NULL ? visit->script : "", script);
 }
 
 static const char *format_moment(const struct html *html, instant at)

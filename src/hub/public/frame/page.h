@@ -55,7 +55,13 @@ void public_put_form(struct public_visit *visit, const char *path, const char *c
  * mistake, and when the visitor returns to it with Back, so that the same answers make one ticket
  * (service/public/attempt.h). */
 void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos);
-/* The card with the phone number, address and hours of `visit->station`, if that is set. */
+/* Adds to the script of a page that has begun. */
+void public_add_script(struct public_visit *visit, const char *script);
+/* The path of the home page of `visit->station`. NULL: there is no such page. */
+const char *public_find_home(const struct public_visit *visit);
+/* A row that leads there. */
+void public_put_home(struct public_visit *visit);
+/* The card that says whether somebody is at `visit->station` now, with its phone and address. */
 void public_put_contact(struct public_visit *visit);
 /* For a week after a restore, says which hours' entries may be lost. */
 void public_put_loss(struct public_visit *visit);

@@ -9,6 +9,7 @@
 #include "core/store/records/request_status.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
+#include "features/requests/phone_visit.h"
 #include "hub/public/files.h"
 #include "hub/public/report/report.h"
 #include "service/intent/answer_text.h"
@@ -31,26 +32,43 @@ static struct markup make_danger_line(struct html *html)
 
 /* ---- the first page ---- */
 
-static void put_kinds(struct report *report)
+/* Writes the forms of a category that are no reports, or with NULL all reports. */
+static void put_group(struct report *report, const struct category *category)
 {
     struct html *html = &report->visit.html;
     const struct catalogue *catalogue = store_catalogue(html->store);
-    if (!report->has_kiosk || !poster_offers_any(catalogue, report->origin.station)) {
-        html_notice(html, "warn", html_say(html, MSG_REPORT_NOTHING));
-        return;
-    }
-    html_write(html, "<h2>%s</h2><div class=\"choices three kinds\">",
-               html_say(html, MSG_REPORT_WHICH));
+    size_t mark = html_mark(html);
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if (poster_offers(kind, report->origin.station)) {
-            const char *path = arena_printf(html->arena, "%s/%s", report->home, kind->id);
-            html_write(html, "<a class=\"choice tall\" href=\"%s\">%s%s</a>",
-                       public_link(&report->visit, path), markup_icon(html, kind->icon),
-                       kind->name);
+        bool belongs = poster_is_report(kind)
+                           ? category == NULL
+                           : category != NULL && str_equal(kind->category, category->id);
+        if (!belongs || !poster_offers(kind, report->origin.station)) {
+            continue;
+        }
+        const char *link =
+            public_link(&report->visit, arena_printf(html->arena, "%s/%s", report->home, kind->id));
+        if (category == NULL) {
+            html_write(html, "<a class=\"choice tall\" href=\"%s\">%s%s</a>", link,
+                       markup_icon(html, kind->icon), kind->name);
+        } else {
+            html_write(html, "<li>%s<a class=\"open grow\" href=\"%s\">%s</a>%s</li>",
+                       markup_icon(html, kind->icon), link, kind->name,
+                       markup_icon_as(html, "next", "i caret"));
         }
     }
-    html_write(html, "</div>\n");
+    struct markup forms = html_cut(html, mark);
+    if (markup_is_empty(forms)) {
+        return;
+    }
+    if (category == NULL) {
+        html_write(html, "<h2>%s</h2><div class=\"choices three kinds\">%s</div>\n",
+                   html_say(html, MSG_REPORT_WHICH), forms);
+    } else {
+        html_card_begin(html, (struct web_card){.title = text_in(category->name, html->lang)});
+        html_write(html, "<ul class=\"rows\">%s</ul>", forms);
+        html_card_end(html);
+    }
 }
 
 static void put_own_report(struct html *html, const json_t *row)
@@ -84,6 +102,9 @@ static void put_own_reports(struct report *report)
 {
     struct html *html = &report->visit.html;
     struct buf text = {0};
+    if (!report->origin.is_card) {
+        return;
+    }
     rider_put_reports(html->store, report->visit.call->host->keys, report->origin.code.id,
                       RIDER_ALL_OPEN, html->now, &text);
     json_t *answer = json_loads(text.data, 0, NULL);
@@ -105,14 +126,36 @@ static void put_own_reports(struct report *report)
     buf_fini(&text);
 }
 
+static void put_kinds(struct report *report)
+{
+    struct html *html = &report->visit.html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    if (!report->has_kiosk || !poster_offers_any(catalogue, report->origin.station)) {
+        html_notice(html, "warn", html_say(html, MSG_REPORT_NOTHING));
+        put_own_reports(report);
+        return;
+    }
+    put_group(report, NULL);
+    put_own_reports(report);
+    html_write(html, "<div class=\"stack\" id=\"" REPORT_OTHERS_ID "\">");
+    for (size_t i = 0; i < catalogue->categories_len; i++) {
+        if (catalogue->categories[i].of == CATEGORY_OF_REQUESTS) {
+            put_group(report, &catalogue->categories[i]);
+        }
+    }
+    html_write(html, "</div>\n");
+}
+
 enum route_next report_show_kinds(struct report *report, int status, const char *notice)
 {
     struct public_visit *visit = &report->visit;
     struct html *html = &visit->html;
     struct phrasing as = {store_catalogue(html->store), html->arena, html->lang, html->now};
-    public_page_begin(visit, &(struct public_head){.title = text_get(html->lang, MSG_REPORT_TITLE),
-                                                   .subtitle_html = make_danger_line(html),
-                                                   .css = public_report_css});
+    public_page_begin(visit,
+                      &(struct public_head){.title = text_get(html->lang, MSG_REPORT_ALL_TITLE),
+                                            .home = public_find_home(visit),
+                                            .subtitle_html = make_danger_line(html),
+                                            .css = public_report_css});
     html_outcome(html, status == 200 ? "" : "bad", notice);
     if (report->place.way != PLACE_WAY_NONE) {
         html_write(html,
@@ -121,10 +164,8 @@ enum route_next report_show_kinds(struct report *report, int status, const char 
                    markup_icon(html, "pin"), place_text(&as, &report->place),
                    html_say(html, MSG_PHONE_FORM_FROM_CODE));
     }
+    public_put_home(visit);
     put_kinds(report);
-    if (report->origin.is_card) {
-        put_own_reports(report);
-    }
     public_put_contact(visit);
     return public_page_end(visit, status);
 }
@@ -201,7 +242,9 @@ static struct markup make_send_button(struct report *report, bool is_hidden)
                   str_equal(phone_form_value(&report->form, REPORT_JOIN_FIELD), REPORT_OWN);
     return markup_button(
         html, (struct web_button){
-                  html_say(html, report->alike_n > 0 ? MSG_REPORT_SEND_OWN : MSG_REPORT_SEND),
+                  html_say(html, report->alike_n > 0                   ? MSG_REPORT_SEND_OWN
+                                 : poster_is_report(report->form.kind) ? MSG_REPORT_SEND
+                                                                       : MSG_REPORT_SEND_OTHER),
                   "send", .classes = is_hidden ? NULL : "primary large",
                   .name = is_own ? REPORT_JOIN_FIELD : NULL, .value = is_own ? REPORT_OWN : NULL,
                   .more = html_flag(is_hidden, "hidden")});
@@ -212,17 +255,18 @@ enum route_next report_show_form(struct report *report, int status)
     struct public_visit *visit = &report->visit;
     struct html *html = &visit->html;
     const struct request_kind *kind = report->form.kind;
+    bool has_draft = !poster_is_too_private(store_catalogue(html->store), kind);
     public_page_begin(
-        visit,
-        &(struct public_head){
-            .title = text_in(kind->name, html->lang),
-            .subtitle_html = make_danger_line(html),
-            .home = report->home,
-            .css = arena_printf(html->arena, "%s%s%s", public_form_css, public_crisis_css,
-                                public_report_css),
-            .script = arena_printf(html->arena, "%s%s%s%s%s", public_conditions_js, public_form_js,
-                                   public_crisis_js, public_report_js, public_confirm_js),
-            .is_docked = true});
+        visit, &(struct public_head){
+                   .title = text_in(kind->name, html->lang),
+                   .subtitle_html = make_danger_line(html),
+                   .home = report->home,
+                   .css = arena_printf(html->arena, "%s%s%s", public_form_css, public_crisis_css,
+                                       public_report_css),
+                   .script = arena_printf(html->arena, "%s%s%s%s%s", public_conditions_js,
+                                          public_form_js, public_crisis_js,
+                                          has_draft ? public_report_js : "", public_confirm_js),
+                   .is_docked = true});
     public_put_entry_form(visit, visit->is_post ? "ask report posted" : "ask report", true);
     phone_form_put_errors(&report->form);
     if (report->alike_n > 0) {
@@ -234,7 +278,9 @@ enum route_next report_show_form(struct report *report, int status)
     html_notice(html, "warn", kind->answer_hours > 0 ? html_say(html, MSG_REPORT_IS_PUBLIC) : NULL);
     phone_form_put_questions(&report->form);
     public_crisis_put_in_form(visit, &report->form);
-    report_put_photos(report);
+    if (!kind->wording.is_untimed || poster_is_report(kind) || report->photos.n > 0) {
+        report_put_photos(report);
+    }
     phone_form_put_contact(&report->form);
     if (kind->contact.phone != PHONE_NONE) {
         confirm_put(&report->confirm, visit, CONFIRM_FOR_REPORT);
@@ -242,6 +288,9 @@ enum route_next report_show_form(struct report *report, int status)
     if (report->confirm.phone[0] != '\0' &&
         str_equal(phone_form_value(&report->form, REPORT_JOIN_FIELD), REPORT_OWN)) {
         html_hidden(html, REPORT_JOIN_FIELD, REPORT_OWN); /* The visitor has already chosen. */
+    }
+    if (phone_visit_is_ordered_by(kind)) {
+        html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PHONE_VISIT_TOLD));
     }
     html_write(html, "%s<div class=\"dock\">%s</div></form>\n",
                html_some(html, "<p class=\"small\">%s</p>", kind->facts.not_done),

@@ -81,12 +81,14 @@ static bool begin(struct report *report)
     const struct request_kind *kind =
         catalogue_find_offered(catalogue, report->kind_id, origin->station);
     if (kind != NULL && poster_offers(kind, origin->station)) {
-        report->form = (struct phone_form){.html = html,
-                                           .station = origin->station,
-                                           .kind = kind,
-                                           .get = visit->is_post ? get_posted : NULL,
-                                           .ctx = visit,
-                                           .place = has_place ? &report->place : NULL};
+        report->form =
+            (struct phone_form){.html = html,
+                                .station = origin->station,
+                                .kind = kind,
+                                .get = visit->is_post ? get_posted : NULL,
+                                .ctx = visit,
+                                .place = has_place ? &report->place : NULL,
+                                .settled = route_query(visit->call, REPORT_SETTLED_QUERY)};
         phone_form_begin(&report->form);
         return true;
     }

@@ -135,9 +135,18 @@ static void put_section(struct station_visit *page, const struct page_section *s
     const char *path = to != NULL && station_has(page, to->station)
                            ? station_path_of(page, CONTENT_PAGE, to->id)
                            : NULL;
+    const struct request_kind *kind =
+        catalogue_find_offered(page->catalogue, section->request, page->visit.station->id);
+    const char *form = station_path_of_form(page, kind);
     begin_body(html, section->heading);
     put_paragraph(html, SAY_TEXT(page, section->body));
     html_write(html, "</div>");
+    if (kind != NULL && form != NULL) {
+        html_write(html, "<ul class=\"rows\">");
+        station_put_row(page,
+                        (struct station_row){form, kind->icon, SAY_TEXT(page, kind->name), NULL});
+        html_write(html, "</ul>");
+    }
     if (path != NULL) {
         html_write(html, "<ul class=\"rows\">");
         station_put_row(page, (struct station_row){path, to->icon, SAY_TEXT(page, to->name),

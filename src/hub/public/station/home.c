@@ -2,12 +2,11 @@
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/on_offer.h"
-#include "features/requests/jot.h"
 #include "features/wall/content.h"
+#include "hub/public/kept/kept.h"
 #include "hub/public/station/station.h"
-#include "service/public/report_code.h"
 
-enum { FINE = 200, NOTICES_AT_HOME = 2 };
+enum { FINE = 200, NOTICES_AT_HOME = 2, TICKETS_AT_HOME = 3 };
 
 static const struct notice *find_notice(const struct station_visit *page, size_t position)
 {
@@ -95,23 +94,6 @@ static void put_walls(struct station_visit *page)
     }
 }
 
-static void put_report_row(struct station_visit *page)
-{
-    const struct html *html = &page->visit.html;
-    const char *station = page->visit.station->id;
-    char kiosk[KIOSK_ID_SIZE];
-    struct report_origin origin;
-    if (report_code_check(html->store, page->visit.call->host->keys, station, html->now, &origin) ==
-            REPORT_CODE_IN_FORCE &&
-        poster_offers_any(page->catalogue, station) &&
-        jot_find_kiosk(html->store, station, kiosk)) {
-        station_put_row(page,
-                        (struct station_row){arena_printf(html->arena, REPORT_PATH "%s", station),
-                                             "camera", SAY(page, MSG_REPORT_TITLE),
-                                             SAY(page, MSG_STATION_PAGE_REPORT_LINE)});
-    }
-}
-
 enum route_next station_show_home(struct station_visit *page)
 {
     static const struct {
@@ -127,9 +109,11 @@ enum route_next station_show_home(struct station_visit *page)
     };
     station_begin(page, SAY(page, MSG_STATION_PAGE_WELCOME),
                   SAY_TEXT(page, page->visit.station->area));
+    public_put_contact(&page->visit);
     if (station_offers(page, STATION_PAGE_NOTICES)) {
         put_latest_notices(page);
     }
+    kept_put_some(&page->visit, TICKETS_AT_HOME);
     station_begin_rows(page, NULL);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (station_offers(page, rows[i].which) &&
@@ -141,14 +125,12 @@ enum route_next station_show_home(struct station_visit *page)
                                 rows[i].icon, SAY(page, rows[i].title), SAY(page, rows[i].line)});
         }
     }
-    put_report_row(page);
-    if (station_has_mine(page)) {
-        station_put_mine_row(page);
-    }
+    station_put_form_rows(page);
+    station_put_mine_row(page);
     if (station_offers(page, STATION_PAGE_WALLS)) {
         put_walls(page);
     }
     station_end_rows(page);
-    public_put_contact(&page->visit);
+    station_put_week(page);
     return public_page_end(&page->visit, FINE);
 }

@@ -1,8 +1,10 @@
-/* Leads from a phone number, confirmed by a code, to the pages of that number's bookings. The
- * bookings are not looked at before the code is right, so nothing can tell of them earlier. */
+/* Lists the tickets that this phone keeps. It also leads from a phone number, confirmed by a code,
+ * to the pages of that number's bookings. The bookings are not looked at before the code is right,
+ * so nothing can tell of them earlier. */
 #include "core/i18n/booking_words.h"
 #include "core/staff/envelope.h"
 #include "hub/public/frame/allow.h"
+#include "hub/public/kept/kept.h"
 #include "hub/public/station/station.h"
 #include "service/public/own_bookings.h"
 
@@ -18,9 +20,10 @@ bool station_has_mine(const struct station_visit *page)
 
 void station_put_mine_row(struct station_visit *page)
 {
-    station_put_row(page,
-                    (struct station_row){STATION_PATH(page, "%s", STATION_MINE_WORD), "ticket",
-                                         SAY(page, MSG_MINE_TITLE), SAY(page, MSG_MINE_LINE)});
+    station_put_row(page, (struct station_row){
+                              STATION_PATH(page, "%s", STATION_MINE_WORD), "ticket",
+                              SAY(page, MSG_MINE_TITLE),
+                              SAY(page, station_has_mine(page) ? MSG_MINE_LINE : MSG_KEPT_LINE)});
 }
 
 static void put_booking(struct station_visit *page, const struct own_booking *booking)
@@ -70,8 +73,11 @@ static enum route_next show_list(struct station_visit *page)
 static enum route_next show_form(struct station_visit *page, const char *typed, const char *error)
 {
     struct html *html = &page->visit.html;
-    station_begin_form(page, SAY(page, MSG_MINE_TITLE), SAY(page, MSG_MINE_HINT));
-    html_write(html, "<div class=\"card\">");
+    station_begin_form(page, SAY(page, MSG_MINE_TITLE), NULL);
+    if (!page->visit.is_post) {
+        kept_put_all(&page->visit);
+    }
+    html_write(html, "<div class=\"card\"><p class=\"body\">%s</p>", SAY(page, MSG_MINE_HINT));
     public_put_form(&page->visit, STATION_PATH(page, "%s", STATION_MINE_WORD), "ask body", false);
     html_input(html,
                (struct web_field){
@@ -91,11 +97,12 @@ static enum route_next show_form(struct station_visit *page, const char *typed, 
 enum route_next station_show_mine(struct station_visit *page)
 {
     struct public_visit *visit = &page->visit;
-    if (page->args[0][0] != '\0' || !station_offers(page, STATION_PAGE_ACTIVITIES)) {
+    if (page->args[0][0] != '\0') {
         return station_show_gone(page);
     }
     if (!station_has_mine(page)) {
         station_begin(page, SAY(page, MSG_MINE_TITLE), NULL);
+        kept_put_all(visit);
         html_notice(&visit->html, "", SAY(page, MSG_STATION_PAGE_MY_BOOKINGS));
         return station_end(page);
     }

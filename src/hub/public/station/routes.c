@@ -50,6 +50,7 @@ static enum route_next show(struct public_visit *visit)
     if (visit->station == NULL || !is_whole) {
         return public_notice(visit, NOTICE_NOT_FOUND);
     }
+    page->takes_forms = station_can_take_forms(page);
     if (parts[1][0] == '\0') {
         return station_show_home(page);
     }

@@ -140,11 +140,13 @@ static void put_group(struct station_visit *page, struct text name,
     }
 }
 
-/* A phone cannot file a form, so a form is listed only where its `also_in` puts it. */
-static bool is_under(const struct groupable *thing, const struct category *category)
+/* A form that a phone cannot file is listed only where its `also_in` puts it. */
+static bool is_under(const struct station_visit *page, const struct groupable *thing,
+                     const struct category *category)
 {
     return category != NULL && groups_is_in(thing, category->id) &&
-           (thing->kind != CONTENT_REQUEST || !str_equal(thing->category, category->id));
+           (thing->kind != CONTENT_REQUEST || !str_equal(thing->category, category->id) ||
+            station_path_of_form(page, catalogue_find_request(page->catalogue, thing->id)) != NULL);
 }
 
 static void put_category(struct station_visit *page, const struct category *category)
@@ -160,7 +162,7 @@ static void put_category(struct station_visit *page, const struct category *cate
     size_t n = 0;
     for (size_t i = 0; i < catalogue->groupables_len; i++) {
         const struct groupable *thing = &catalogue->groupables[i];
-        if ((is_under(thing, category) || is_under(thing, namesake)) &&
+        if ((is_under(page, thing, category) || is_under(page, thing, namesake)) &&
             groups_is_among_services(catalogue, thing) &&
             groups_is_offered(catalogue, thing, page->visit.station->id, page->visit.html.now)) {
             things[n++] = thing;
@@ -253,7 +255,7 @@ static struct station_row make_function_row(const struct station_visit *page,
         [FUNCTION_ACTIVITIES] = {"activities", STATION_PAGE_ACTIVITIES,
                                  MSG_STATION_PAGE_ACTIVITIES},
         [FUNCTION_NOTICES] = {"notices", STATION_PAGE_NOTICES, MSG_STATION_PAGE_NOTICES},
-        [FUNCTION_TICKETS] = {STATION_MINE_WORD, STATION_PAGE_ACTIVITIES, MSG_MINE_TITLE},
+        [FUNCTION_TICKETS] = {STATION_MINE_WORD, STATION_PAGE_SERVICES, MSG_MINE_TITLE},
     };
     if (pages[function].word == NULL || !station_offers(page, pages[function].needs)) {
         return (struct station_row){0};
@@ -430,6 +432,10 @@ static enum route_next show_service(struct station_visit *page, const struct ser
     } else {
         station_put_facts(page, &facts);
     }
+    const struct request_kind *kind =
+        service->action == SERVICE_ACTION_REQUEST
+            ? catalogue_find_offered(page->catalogue, service->action_ref, page->visit.station->id)
+            : NULL;
     if (service->ways_len > 0) {
         put_ways(page, service);
     } else if (service->action == SERVICE_ACTION_SERIES) {
@@ -438,7 +444,7 @@ static enum route_next show_service(struct station_visit *page, const struct ser
         put_link(page, station_path_of(page, CONTENT_PAGE, guide->id), guide->icon,
                  SAY_TEXT(page, guide->name), SAY_TEXT(page, guide->line));
     } else {
-        html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_ASK_THERE));
+        station_put_way_to_file(page, kind, service->settles);
     }
     return station_end(page);
 }
@@ -472,7 +478,7 @@ static enum route_next show_item(struct station_visit *page, int kind, const cha
     if (guide != NULL) {
         station_put_guide(page, guide);
     } else {
-        html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_ASK_THERE));
+        station_put_way_to_file(page, request, "");
     }
     return station_end(page);
 }

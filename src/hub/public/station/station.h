@@ -26,6 +26,7 @@ struct station_visit {
     /* The change is over and made no ticket, so the form is shown again. */
     bool is_shown_again;
     instant starts_at, ends_at; /* of the session that the form books, or 0 */
+    bool takes_forms; /* Requests can be sent from these pages, without a poster's code. */
     struct confirm confirm;
     struct outside_op op;
 };
@@ -71,6 +72,23 @@ void station_put_row(struct station_visit *page, struct station_row row);
 void station_put_facts(struct station_visit *page, const struct facts *facts);
 /* The same for a form, whose time is worded like the station's promises. */
 void station_put_form_facts(struct station_visit *page, const struct facts *facts);
+
+/* ---- forms.c ---- */
+
+/* Finds the value of `takes_forms`. */
+bool station_can_take_forms(const struct station_visit *page);
+/* The path of the form. NULL: `kind` is NULL, or these pages do not offer it. */
+const char *station_path_of_form(const struct station_visit *page, const struct request_kind *kind);
+/* Writes the button that opens the form, or says how else to ask. `settles` is as in struct
+ * service. */
+void station_put_way_to_file(struct station_visit *page, const struct request_kind *kind,
+                             const char *settles);
+/* The rows of the home page that lead to forms. */
+void station_put_form_rows(struct station_visit *page);
+
+/* ---- week.c ---- */
+
+void station_put_week(struct station_visit *page);
 
 /* ---- services.c ---- */
 

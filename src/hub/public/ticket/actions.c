@@ -72,7 +72,9 @@ static void put_reopening(struct ticket_work *work)
                    "<input type=\"radio\" name=\"why\" value=\"%d\" required>%s</label>",
                    i + 1, html_say(html, MSG_REOPEN_WHY_1 + i));
     }
-    html_write(html, "</fieldset><p class=\"small\">%s</p>",
+    html_write(html, "</fieldset>");
+    ticket_put_reopening_words(work);
+    html_write(html, "<p class=\"small\">%s</p>",
                html_say(html, work->ticket.view.status.passed == PASSED_FINISHED
                                   ? MSG_PASSED_DUE_STAYS
                                   : MSG_REOPEN_ANEW));

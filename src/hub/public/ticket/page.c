@@ -1,5 +1,6 @@
 /* Puts a ticket's page together. */
 #include "base/str.h"
+#include "core/i18n/passed_words.h"
 #include "core/store/records/retired.h"
 #include "features/booking/by_phone.h"
 #include "features/requests/photos.h"
@@ -8,10 +9,10 @@
 #include "hub/public/confirm/confirm.h"
 #include "hub/public/files.h"
 #include "hub/public/form/crisis.h"
+#include "hub/public/kept/kept.h"
 #include "hub/public/ticket/calendar.h"
 #include "hub/public/ticket/parts.h"
 #include "service/public/calendar_file.h"
-#include "service/public/station_pages.h"
 #include "service/staff_api/token.h"
 
 const char *ticket_moment(const struct html *html, instant at)
@@ -32,7 +33,8 @@ void ticket_begin_fold(struct html *html, const char *icon, enum msg title, stru
 static bool is_new(const struct ticket_work *work)
 {
     instant now = work->visit.html.now;
-    return route_query(work->visit.call, "new")[0] != '\0' &&
+    return (route_query(work->visit.call, "new")[0] != '\0' ||
+            route_query(work->visit.call, "left_out")[0] != '\0') &&
            now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
 }
 
@@ -109,19 +111,37 @@ static void put_news(struct ticket_work *work)
     }
 }
 
-/* A visitor who booked by phone has no slip, and checks in with this code. */
-static void put_code(struct ticket_work *work, const struct ticket_description *told)
+static struct markup make_code(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     char qr[QR_TEXT_MAX + 1];
     token_qr_text(html->store, work->ticket.number, work->ticket.token, qr);
-    bool is_open = is_new(work) ||
-                   (!work->ticket.view.is_request && told->is_open && told->tone == TICKET_GOOD);
+    return markup_code(html, qr, html_say(html, MSG_PHONES_CODE));
+}
+
+static const char *say_date(const struct ticket_work *work)
+{
+    const struct html *html = &work->visit.html;
+    const struct ticket_view *view = &work->ticket.view;
+    if (view->is_request) {
+        return html_say(html, MSG_KEPT_FILED, ticket_moment(html, view->created_at));
+    }
+    const char *first = ticket_moment(html, view->turn_at != 0 ? view->turn_at : view->starts_at);
+    return work->ticket.dates_n > 1
+               ? arena_printf(html->arena, "%s · %s", first,
+                              html_say(html, MSG_DATES_COUNT, work->ticket.dates_n))
+               : first;
+}
+
+/* A visitor who booked by phone has no slip, and checks in with this code. */
+static void put_code(struct ticket_work *work, const struct ticket_description *told)
+{
+    struct html *html = &work->visit.html;
+    bool is_open = !work->ticket.view.is_request && told->is_open && told->tone == TICKET_GOOD;
     ticket_begin_fold(html, "scan", MSG_PHONES_CODE,
                       html_attributes(html, " id=\"code\"%a", html_flag(is_open, "open")));
     html_write(html, "<div class=\"body stack close centre\">%s<small>%s</small></div></details>\n",
-               markup_code(html, qr, html_say(html, MSG_PHONES_CODE)),
-               html_say(html, MSG_PHONES_CODE_HINT));
+               make_code(work), html_say(html, MSG_PHONES_CODE_HINT));
 }
 
 static void put_calendar(struct ticket_work *work)
@@ -156,31 +176,57 @@ static struct markup make_subtitle(struct ticket_work *work)
                              text_in(name, html->lang), number);
 }
 
-/* NULL: the station has no pages. */
-static const char *find_home(const struct public_visit *visit)
+/* A screenshot of the first screen has the title, the date and the whole code. */
+static void put_receipt(struct ticket_work *work)
 {
-    return visit->is_on && visit->station != NULL
-               ? arena_printf(visit->html.arena, STATION_PAGES_PATH "%s", visit->station->id)
-               : NULL;
-}
-
-static void put_home(struct public_visit *visit, const char *home)
-{
-    struct html *html = &visit->html;
+    struct html *html = &work->visit.html;
     html_write(html,
-               "<div class=\"card\"><ul class=\"rows\">"
-               "<li>%s<a class=\"open grow\" href=\"%s\">%s</a>%s</li></ul></div>\n",
-               markup_icon(html, "home"), public_link(visit, home),
-               html_say(html, MSG_PHONES_STATION_PAGES), markup_icon_as(html, "next", "i caret"));
+               "<div class=\"card receipt\" id=\"code\"><div class=\"body stack close centre\">"
+               "<b>%s</b>%s<small>%s</small></div></div>\n",
+               say_date(work), make_code(work), html_say(html, MSG_PHONES_CODE_HINT));
 }
 
-/* Returns NULL unless the page has the form for adding words. */
+static void put_keeping(struct ticket_work *work)
+{
+    struct html *html = &work->visit.html;
+    const struct public_ticket *ticket = &work->ticket;
+    const struct ticket_view *view = &ticket->view;
+    if (!work->visit.is_on || !ticket_shows_programme(&work->reading)) {
+        return;
+    }
+    struct text title =
+        retired_find_title(html->store, view->is_request, view->programme, html->arena);
+    kept_put_offer(&work->visit,
+                   &(struct kept_ticket){.number = ticket->number,
+                                         .title = text_in(title, html->lang),
+                                         .date = say_date(work),
+                                         .at = view->starts_at,
+                                         .last_at = ticket->dates_n > 0
+                                                        ? ticket->dates[ticket->dates_n - 1].ends_at
+                                                        : view->ends_at,
+                                         .is_new = is_new(work)});
+}
+
+/* That nobody has taken a request yet is no news to the resident who has just sent it. */
+static const char *choose_heading(const struct ticket_work *work,
+                                  const struct ticket_description *told)
+{
+    const struct html *html = &work->visit.html;
+    const struct ticket_view *view = &work->ticket.view;
+    bool is_plain = view->is_request && view->status.state == REQUEST_FILED &&
+                    str_equal(told->state, request_say(html->lang, &view->status, TOLD_RESIDENT));
+    return is_plain && is_new(work) ? html_say(html, MSG_PHONES_STEP_RECEIVED) : told->state;
+}
+
+/* Returns NULL unless the page has a box for her words. */
 static const char *choose_script(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     struct ticket_move words = ticket_describe_move(&work->reading, OP_ADD_WORDS);
     if (!words.is_offered) {
-        return NULL;
+        return ticket_describe_move(&work->reading, OP_REOPEN).is_offered && work->has_photos
+                   ? public_crisis_js
+                   : NULL;
     }
     bool has_news = words.is_main && !seen_reply_is_latest(html->store, work->ticket.number);
     return arena_printf(html->arena, "%s%s", public_crisis_js, has_news ? public_seen_js : "");
@@ -192,36 +238,43 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
     struct html *html = &visit->html;
     bool has_code = work->ticket.access == ACCESS_CODE;
     const struct ticket_description *told = ticket_describe(&work->reading);
-    const char *home = find_home(visit);
-    bool is_new = route_query(visit->call, "new")[0] != '\0' ||
-                  route_query(visit->call, "left_out")[0] != '\0' || work->words != NULL ||
-                  str_equal(route_query(visit->call, "did"), op_kind_word(OP_ADD_WORDS));
-    struct markup help = has_code && is_new
+    work->is_confirmation = has_code && is_new(work);
+    bool has_sent = route_query(visit->call, "new")[0] != '\0' ||
+                    route_query(visit->call, "left_out")[0] != '\0' || work->words != NULL ||
+                    str_equal(route_query(visit->call, "did"), op_kind_word(OP_ADD_WORDS));
+    struct markup help = has_code && has_sent
                              ? public_crisis_format_sent(visit, work->ticket.number, work->words)
                              : html_format(html, "%s", "");
     const char *script = choose_script(work);
     const char *css = arena_printf(html->arena, "%s%s", public_ticket_css,
                                    help.html[0] != '\0' || script != NULL ? public_crisis_css : "");
-    public_page_begin(visit, &(struct public_head){.title = told->state,
+    public_page_begin(visit, &(struct public_head){.title = choose_heading(work, told),
                                                    .subtitle_html = make_subtitle(work),
-                                                   .home = home,
+                                                   .home = public_find_home(visit),
                                                    .css = css,
                                                    .script = script});
     html_write(html, "%s", help);
+    if (work->is_confirmation && work->ticket.view.is_request) {
+        ticket_put_warnings(work);
+    }
     put_news(work);
+    if (work->is_confirmation) {
+        put_receipt(work);
+    }
     ticket_put_description(work, told);
+    if (has_code) {
+        put_keeping(work);
+    }
     if (has_code && visit->is_on) {
         ticket_put_actions(work);
     }
     put_calendar(work);
     ticket_put_dates(work);
     ticket_put_history(work, told);
-    if (has_code) {
+    if (has_code && !work->is_confirmation) {
         put_code(work, told);
     }
-    if (home != NULL) {
-        put_home(visit, home);
-    }
+    public_put_home(visit);
     public_put_contact(visit);
     html_write(
         html, "<div class=\"small\">%s<p>%s</p><p>%s</p></div>\n",

@@ -23,8 +23,9 @@ struct ticket_work {
     struct public_visit visit;
     struct public_ticket ticket; /* is read anew in each step */
     struct ticket_reading reading;
-    bool has_photos;   /* It is a request whose photos this visitor may see and add. */
-    const char *error; /* why the form was not carried out, or NULL */
+    bool has_photos;      /* It is a request whose photos this visitor may see and add. */
+    bool is_confirmation; /* The ticket is new, so its warnings and its code come first. */
+    const char *error;    /* why the form was not carried out, or NULL */
 
     bool is_receipt;    /* The form is no move, and only says that the page has shown a reply. */
     enum op_kind kind;  /* of the form's move */
@@ -69,6 +70,7 @@ enum route_next ticket_write_unknown(struct public_visit *visit);
 
 /* progress.c: the cards that lay the description out. */
 void ticket_put_description(struct ticket_work *work, const struct ticket_description *told);
+void ticket_put_warnings(struct ticket_work *work);
 void ticket_put_history(struct ticket_work *work, const struct ticket_description *told);
 void ticket_put_dates(struct ticket_work *work);
 
@@ -89,5 +91,7 @@ void ticket_put_names(struct ticket_work *work);
 /* words.c: reads the words that were posted. False: `work->error` says what is wrong. */
 bool ticket_take_words(struct ticket_work *work, struct intent *intent);
 void ticket_put_words(struct ticket_work *work);
+/* The optional box in the form that reopens a request. */
+void ticket_put_reopening_words(struct ticket_work *work);
 
 #endif

@@ -60,7 +60,7 @@ static void put_lines(struct html *html, const struct ticket_description *told, 
 }
 
 /* These depend on the answers, the alarms and who is on duty, which are not in the ticket. */
-static void put_warnings(struct ticket_work *work)
+void ticket_put_warnings(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     const struct public_ticket *ticket = &work->ticket;
@@ -144,8 +144,8 @@ void ticket_put_description(struct ticket_work *work, const struct ticket_descri
     bool is_brief = ticket_describe_move(&work->reading, OP_CONFIRM).is_offered;
     size_t mark = html_mark(html);
     put_lines(html, told, !is_brief || ticket->view.status.noted_rating != 0);
-    if (is_request && !is_brief) {
-        put_warnings(work);
+    if (is_request && !is_brief && !work->is_confirmation) {
+        ticket_put_warnings(work);
     }
     html_write(html, "%s", html_some(html, "<p>%s</p>", is_brief ? NULL : told->next));
     struct markup lines = html_cut(html, mark);

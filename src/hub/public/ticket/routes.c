@@ -150,6 +150,22 @@ static bool take_verdict(struct ticket_work *work, struct intent *intent)
     return work->error == NULL;
 }
 
+/* Words that come with a reopening are added after it. False: `work->error` says what is wrong. */
+static bool take_reopening_words(struct ticket_work *work, struct intent *words)
+{
+    const struct public_visit *visit = &work->visit;
+    if (public_posted_text(&visit->form, "words", visit->html.arena)[0] == '\0') {
+        return true;
+    }
+    if (!ticket_take_words(work, words)) {
+        return false;
+    }
+    if (work->kind != OP_REOPEN) {
+        work->error = text_get(visit->html.lang, MSG_PHONES_CONFIRM_OR_REOPEN);
+    }
+    return work->error == NULL;
+}
+
 /* The rating is an op of its own, because it is for the work that is now done again. A party's
  * unconfirmed work takes no such op, so the reopening carries its rating. */
 static bool add_rating_before_reopening(struct ticket_work *work)
@@ -186,7 +202,9 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     const struct public_ticket *ticket = &work->ticket;
     struct intent *intent = arena_array(visit->html.arena, 1, sizeof *intent);
     intent->kind = work->kind;
-    if ((is_verdict(work->kind) && !take_verdict(work, intent)) ||
+    struct intent *words = arena_array(visit->html.arena, 1, sizeof *words);
+    if ((is_verdict(work->kind) &&
+         !(take_verdict(work, intent) && take_reopening_words(work, words))) ||
         (work->kind == OP_ADD_WORDS && !ticket_take_words(work, intent)) ||
         (is_naming(work->kind) && !ticket_take_names(work, intent))) {
         return ticket_write_page(work, BAD_FORM);
@@ -196,11 +214,13 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     }
     bool is_made =
         is_for_all || (add_rating_before_reopening(work) && add_op(work, intent, work->about));
+    is_made = is_made && (words->kind != OP_ADD_WORDS || add_op(work, words, work->about));
     for (size_t i = 0; is_for_all && is_made && i < ticket->dates_n; i++) {
         is_made =
             !is_dropped(work, &ticket->dates[i]) || add_op(work, intent, ticket->dates[i].ticket);
     }
     keys_wipe(intent, sizeof *intent);
+    keys_wipe(words, sizeof *words);
     if (work->is_for_some && work->ops_n == 0) {
         return send_back(work, BAD_FORM, MSG_COURSE_DROP_NONE);
     }
@@ -381,11 +401,12 @@ static void finish_ticket(struct public_visit *visit)
         (void)ticket_write_page(work, REFUSED);
         return;
     }
+    enum op_kind last = work->kind == OP_REOPEN && work->words != NULL ? OP_ADD_WORDS : work->kind;
     (void)public_redirect(
         visit,
         ticket_path(
             work, arena_printf(visit->html.arena, "%sdid=%s", ticket_date_query(work, work->about),
-                               work->is_for_some ? TICKET_CANCEL_SOME : op_kind_word(work->kind))));
+                               work->is_for_some ? TICKET_CANCEL_SOME : op_kind_word(last))));
 }
 
 static void end_ticket(struct public_visit *visit)

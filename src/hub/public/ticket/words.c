@@ -16,10 +16,38 @@ bool ticket_take_words(struct ticket_work *work, struct intent *intent)
     } else if (!intent_compose_addition(work->words, intent)) {
         work->error = html_say(html, MSG_ADDITION_TOO_LONG, (int64_t)ADDITION_POINTS_MAX);
     } else if (!has_agreed && !work->ticket.view.has_consent &&
-               request_is_open(work->ticket.view.status.state)) {
+               (work->kind == OP_REOPEN || request_is_open(work->ticket.view.status.state))) {
         work->error = html_say(html, MSG_ADDITION_NEEDS_CONSENT);
     }
     return work->error == NULL;
+}
+
+static void put_box(struct ticket_work *work, enum msg label, bool is_required)
+{
+    struct html *html = &work->visit.html;
+    html_textarea(
+        html,
+        (struct web_field){
+            html_say(html, label), "words", work->words != NULL ? work->words : "", .id = "words",
+            .help = html_say(html, MSG_ADDITION_LIMIT, (int64_t)ADDITION_POINTS_MAX,
+                             (int64_t)ADDITIONS_MAX),
+            .more = html_attributes(html, " rows=\"3\" maxlength=\"%d\"%a", ADDITION_POINTS_MAX,
+                                    html_flag(is_required, "required"))});
+    public_crisis_put_for_field(&work->visit, "words");
+    if (!work->ticket.view.has_consent) {
+        struct consent_words terms = ticket_word_consent(&work->reading);
+        const char *const all[] = {terms.who, terms.kept, terms.withdrawal};
+        html_write(html, "<p>%s</p>",
+                   consent_join(all, sizeof all / sizeof all[0], html->lang, html->arena));
+        html_hidden(html, "agree", "1");
+    }
+}
+
+void ticket_put_reopening_words(struct ticket_work *work)
+{
+    if (ticket_shows_programme(&work->reading) && work->ticket.view.additions < ADDITIONS_MAX) {
+        put_box(work, MSG_PHONES_REOPEN_WORDS, false);
+    }
 }
 
 static void put_form(struct ticket_work *work)
@@ -28,21 +56,7 @@ static void put_form(struct ticket_work *work)
     bool has_consent = work->ticket.view.has_consent;
     public_put_form(&work->visit, ticket_path(work, "?"), "card stack", false);
     html_hidden(html, "move", op_kind_word(OP_ADD_WORDS));
-    html_textarea(html, (struct web_field){
-                            html_say(html, MSG_ADDITION_FIELD), "words",
-                            work->words != NULL ? work->words : "", .id = "words",
-                            .help = html_say(html, MSG_ADDITION_LIMIT, (int64_t)ADDITION_POINTS_MAX,
-                                             (int64_t)ADDITIONS_MAX),
-                            .more = html_attributes(html, " rows=\"3\" maxlength=\"%d\" required",
-                                                    ADDITION_POINTS_MAX)});
-    public_crisis_put_for_field(&work->visit, "words");
-    if (!has_consent) {
-        struct consent_words terms = ticket_word_consent(&work->reading);
-        const char *const all[] = {terms.who, terms.kept, terms.withdrawal};
-        html_write(html, "<p>%s</p>",
-                   consent_join(all, sizeof all / sizeof all[0], html->lang, html->arena));
-        html_hidden(html, "agree", "1");
-    }
+    put_box(work, MSG_ADDITION_FIELD, true);
     html_submit(html, html_say(html, has_consent ? MSG_ADDITION_SEND : MSG_ADDITION_AGREE),
                 "full primary");
 }

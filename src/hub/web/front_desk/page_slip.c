@@ -147,7 +147,10 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
     bool is_request = row_int(guest, "is_request") != 0;
     enum msg use = is_request ? MSG_SLIP_FOOTER : MSG_SLIP_FOOTER_BOOKING;
     if (public_switch_reaches_tickets(html->store)) {
-        use = is_request ? MSG_BY_PHONE_FOOTER : MSG_BY_PHONE_FOOTER_BOOKING;
+        use = !is_request ? MSG_BY_PHONE_FOOTER_BOOKING
+              : public_switch_takes_photos(store_catalogue(html->store), found.view.programme)
+                  ? MSG_BY_PHONE_FOOTER_PHOTO
+                  : MSG_BY_PHONE_FOOTER;
     }
     use = found.view.status.is_unrated ? MSG_WORDING_FOOTER : use;
     html_write(html, "</dl>\n%s<p>%s</p><dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",

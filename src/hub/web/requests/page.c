@@ -386,6 +386,9 @@ static void put_page(const struct request_view *view)
     }
     put_earlier_drafts(view);
     request_put_additions(view);
+    if (row_int(view->details, "is_visit_unconfirmed") != 0) {
+        html_notice(html, "warn", html_say(html, MSG_PHONE_VISIT_CONFIRM));
+    }
     html_write(html, "<div class=\"split\"><div class=\"stack\">\n");
     request_put_job(view);
     put_facts(view);

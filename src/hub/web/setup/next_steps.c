@@ -117,6 +117,7 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
     if (n > 0) {
         put_card(html, is_new ? MSG_SETUP_THEN : MSG_SETUP_LATER, left, n, station);
     }
+    setup_offer_phones(turn, html, station);
 }
 
 /* Nobody can borrow such a thing at the kiosk until it has a label. */
@@ -155,6 +156,7 @@ enum counter_next setup_show_done(struct turn *turn)
     html_write(&html, "<p class=\"muted\">%s</p></div>\n", html_say(&html, MSG_SETUP_DONE_LINE));
     put_card(&html, MSG_SETUP_THEN, steps, STEPS, station->id);
     put_labels(&html, station->id);
+    setup_put_phones(&html, station->id);
     put_card(&html, MSG_SETUP_LATER, later, sizeof later / sizeof later[0], station->id);
     return frame_end(turn, &html);
 }

@@ -25,4 +25,9 @@ turn_handler setup_show_done;
  * the one that the member has chosen. */
 void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station);
 
+/* phones.c: says at the wizard's end what phones can do, and offers the poster of the home page. */
+void setup_put_phones(struct html *html, const char *station);
+/* Offers a station that the wizard has not opened to phones to make its poster. */
+void setup_offer_phones(const struct turn *turn, struct html *html, const char *station);
+
 #endif

@@ -72,6 +72,10 @@ static void put_closed(const struct canvas *canvas, struct column *column)
 static void put_open(const struct canvas *canvas, struct column *column)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    if (clerk->is_visit_unconfirmed) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "phone",
+                                               T(canvas, MSG_PHONE_VISIT_CONFIRM), NULL});
+    }
     if (clerk->person.is_open || !clerk->one.has_person) {
         return;
     }

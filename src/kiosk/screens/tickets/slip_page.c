@@ -195,6 +195,13 @@ static const char *remark(const struct app *app, struct arena *arena, enum lang 
     }
 }
 
+static bool takes_photos(const struct app *app)
+{
+    const struct intent *intent = &app->visit.submission.intent;
+    return intent->kind == OP_FILE &&
+           public_switch_takes_photos(app->setup.catalogue, intent->file.request);
+}
+
 static enum msg footer_of(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
@@ -202,9 +209,10 @@ static enum msg footer_of(const struct app *app)
         return MSG_WORDING_FOOTER;
     }
     if (submission->answer.qr[0] != '\0' && public_switch_reaches_tickets(app->setup.store)) {
-        return submission->intent.kind != OP_BOOK ? MSG_BY_PHONE_FOOTER
-               : submission->answer.dates_n > 0   ? MSG_BY_PHONE_FOOTER_DATES
-                                                  : MSG_BY_PHONE_FOOTER_BOOKING;
+        return takes_photos(app)                    ? MSG_BY_PHONE_FOOTER_PHOTO
+               : submission->intent.kind != OP_BOOK ? MSG_BY_PHONE_FOOTER
+               : submission->answer.dates_n > 0     ? MSG_BY_PHONE_FOOTER_DATES
+                                                    : MSG_BY_PHONE_FOOTER_BOOKING;
     }
     return submission->answer.qr[0] == '\0'     ? MSG_SLIP_FOOTER_NUMBER
            : submission->intent.kind != OP_BOOK ? MSG_SLIP_FOOTER

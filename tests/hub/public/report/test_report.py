@@ -148,7 +148,7 @@ class FormsTest(ReportTest):
         jpeg = pathlib.Path(self.photo).read_bytes()
         for kind in re.findall(r'href="[^"]*/R/[^"/]+/([\w-]+)"', self.ask(self.path).text):
             path = self.path + "/" + kind
-            names = set(self.ask(path).forms[0].fields) - {"nonce", "photo"}
+            names = set(self.ask(path).forms[0].fields) - {"nonce", "photo", "f.consent"}
             page = self.post(dict.fromkeys(names, MARKUP), path=path)
             self.assertEqual(page.status, 422, kind)
             self.assertNotIn("<img src=x", page.text)
@@ -311,13 +311,16 @@ class FormsTest(ReportTest):
         def read(kind, moment):
             self.stage.clocks.pass_s(self.stage.clocks.seconds_until(moment))
             text = self.ask(self.path + "/" + kind + "?lang=en").text
-            return re.findall(r"come within \d+|Nobody is on duty[^<]*", text)
+            return re.findall(r"come within \d+|Nobody is on duty\.[^<]*", text)
 
         warning = ["Nobody is on duty. If urgent, call 000-0102"]
         night = morning.replace(hour=23)
         holiday = datetime.datetime(2027, 2, 5, 10, tzinfo=morning.tzinfo)
         self.assertEqual(read("flood", morning), ["come within 30"])
         self.assertEqual(read("flood", night), warning)
+        home = self.ask("/S/demo?lang=en").text
+        self.assertIn("Nobody is on duty now", home)
+        self.assertIn('href="tel:000-0102"', home)
         self.assertNotIn(warning[0], read("street-light", night))
         self.assertEqual(read("flood", holiday), warning)
         sent = self.post({**HOLE, "f.a.passable": "no"})

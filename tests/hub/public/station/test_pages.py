@@ -86,13 +86,13 @@ class PagesTest(StationTest):
         first, second = (self.ask(path, fields) for _ in range(2))
         self.assert_ticket(first)
         self.assertEqual(first.ticket_path().split(".")[0], second.ticket_path().split(".")[0])
-        self.assert_says(self.ask(first.ticket_path()), "请收藏")
+        self.assert_says(self.ask(first.ticket_path()), "截图保存")
         return first
 
     def end_ticket(self, answer, move):
         path = answer.ticket_path()
         self.assertEqual(self.ask(path, {**self.ask(path).hidden(), "move": move}).status, 303)
-        self.assertNotIn("请收藏", self.ask(path).text)
+        self.assertNotIn("截图保存", self.ask(path).text)
 
     def press(self, staff, path, part):
         form = next(form for form in staff.get(path).forms if [part] in form.fields.values())
@@ -311,7 +311,7 @@ class PagesTest(StationTest):
 
         self.stage.clocks.pass_s(13 * 3600)  # At night, the list opens on the next day.
         self.assert_says(self.ask("/S/demo/activities"), 'day=2027-01-13" aria-current')
-        self.assertNotIn("请收藏", self.ask(third.ticket_path()).text)
+        self.assertNotIn("截图保存", self.ask(third.ticket_path()).text)
         (self.content / "demo/small.yaml").unlink()
         self.hub.ctl("load", str(self.content), "--yes")
         self.assert_says(self.ask(third.ticket_path()), 'href="tel:000-0102"')

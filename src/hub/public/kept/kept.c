@@ -1,0 +1,61 @@
+#include "hub/public/kept/kept.h"
+
+#include "hub/public/files.h"
+
+enum { KEPT_DAYS = 90 };
+
+static struct markup make_button(struct html *html, const char *classes, enum msg label)
+{
+    return markup_button(html, (struct web_button){html_say(html, label), .classes = classes,
+                                                   .more = ATTRIBUTES(" type=\"button\"")});
+}
+
+/* The times are counted from now, because the phone's clock may be wrong. */
+void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket)
+{
+    struct html *html = &visit->html;
+    int64_t left_s = ticket->last_at > html->now ? ticket->last_at - html->now : 0;
+    html_write(html,
+               "<div class=\"card\" id=\"keep\" hidden data-number=\"%s\" data-title=\"%s\""
+               " data-date=\"%s\" data-kept-s=\"%s\"%a%a><ul class=\"rows\" aria-live=\"polite\">",
+               ticket->number, ticket->title, ticket->date,
+               text_number(html->arena, left_s + (int64_t)KEPT_DAYS * DAY_S),
+               html_attribute(html, "data-starts-s",
+                              ticket->at > html->now
+                                  ? text_number(html->arena, ticket->at - html->now)
+                                  : NULL),
+               html_flag(ticket->is_new, "data-new"));
+    html_write(html, "<li><span class=\"grow\">%s</span>%s</li>", html_say(html, MSG_KEPT_ASK),
+               make_button(html, "little keep", MSG_KEPT_KEEP));
+    html_write(html, "<li><span class=\"grow\">%s</span>%s</li></ul></div>\n",
+               html_say(html, MSG_KEPT_DONE), make_button(html, "little forget", MSG_KEPT_FORGET));
+    public_add_script(visit, public_kept_js);
+    public_add_script(visit, public_kept_offer_js);
+}
+
+void kept_put_some(struct public_visit *visit, int most)
+{
+    struct html *html = &visit->html;
+    html_write(
+        html,
+        "<div class=\"card\" id=\"kept\" hidden data-most=\"%d\"><header><h2>%s</h2></header>"
+        "<ul class=\"rows\"></ul><template><li><span class=\"grow\"><a class=\"open\"></a>"
+        "<small></small></span>%s</li></template></div>\n",
+        most, html_say(html, MSG_KEPT_TITLE), make_button(html, "little forget", MSG_KEPT_FORGET));
+    public_add_script(visit, public_kept_js);
+    public_add_script(visit, public_kept_list_js);
+}
+
+void kept_put_all(struct public_visit *visit)
+{
+    struct html *html = &visit->html;
+    kept_put_some(visit, 0);
+    html_write(html, "<p id=\"kept-none\">%s</p>", html_say(html, MSG_KEPT_NONE));
+    html_write(html,
+               "<div class=\"card\" id=\"kept-contact\" hidden><ul class=\"rows\"><li>"
+               "<span class=\"grow\"><b>%s</b><small></small></span>%s</li></ul></div>"
+               "<p class=\"small\">%s</p>\n",
+               html_say(html, MSG_KEPT_CONTACT),
+               make_button(html, "little forget", MSG_KEPT_FORGET),
+               html_say(html, MSG_KEPT_HINT, (int64_t)KEPT_DAYS));
+}

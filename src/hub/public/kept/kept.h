@@ -1,0 +1,23 @@
+/* The tickets that a phone keeps in its browser's storage. The hub only writes empty parts of a
+ * page, which its scripts fill, and never learns what is kept. Call these after public_page_begin.
+ */
+#ifndef HUB_PUBLIC_KEPT_KEPT_H
+#define HUB_PUBLIC_KEPT_KEPT_H
+
+#include "hub/public/frame/page.h"
+
+struct kept_ticket {
+    const char *number, *title, *date;
+    instant at;      /* A booking's start, or 0 for a request. It orders the list. */
+    instant last_at; /* The entry is dropped 90 days after this, or after today if that is later. */
+    bool is_new;     /* It is kept at once if this tab has just sent a form. */
+};
+
+/* Offers to keep or forget the page's ticket. The caller has checked that it is not discreet. */
+void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket);
+/* The first tickets, or with 0 all of them. The phone shows nothing if there are none. */
+void kept_put_some(struct public_visit *visit, int most);
+/* All tickets, and the name and number that the forms remember. */
+void kept_put_all(struct public_visit *visit);
+
+#endif

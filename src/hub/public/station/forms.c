@@ -1,0 +1,73 @@
+/* The links from the station's pages to the forms of hub/public/report. */
+#include "base/url.h"
+#include "features/requests/jot.h"
+#include "hub/public/station/station.h"
+#include "service/public/report_code.h"
+
+bool station_can_take_forms(const struct station_visit *page)
+{
+    const struct html *html = &page->visit.html;
+    const char *station = page->visit.station->id;
+    char kiosk[KIOSK_ID_SIZE];
+    struct report_origin origin;
+    return report_code_check(html->store, page->visit.call->host->keys, station, html->now,
+                             &origin) == REPORT_CODE_IN_FORCE &&
+           jot_find_kiosk(html->store, station, kiosk);
+}
+
+const char *station_path_of_form(const struct station_visit *page, const struct request_kind *kind)
+{
+    const char *station = page->visit.station->id;
+    return page->takes_forms && kind != NULL && poster_offers(kind, station) &&
+                   !poster_is_too_private(page->catalogue, kind)
+               ? arena_printf(page->visit.html.arena, REPORT_PATH "%s/%s", station, kind->id)
+               : NULL;
+}
+
+void station_put_way_to_file(struct station_visit *page, const struct request_kind *kind,
+                             const char *settles)
+{
+    struct html *html = &page->visit.html;
+    const char *path = station_path_of_form(page, kind);
+    if (path == NULL) {
+        html_notice(html, "", SAY(page, MSG_STATION_PAGE_ASK_THERE));
+        return;
+    }
+    if (settles[0] != '\0') {
+        path = arena_printf(html->arena, "%s?" REPORT_SETTLED_QUERY "=%s", path,
+                            url_encode(html->arena, settles, ""));
+    }
+    html_button(html,
+                (struct web_button){SAY(page, MSG_STATION_PAGE_FILE), "pencil",
+                                    "primary large full", .href = public_link(&page->visit, path),
+                                    .more = ATTRIBUTES(" id=\"file\"")});
+}
+
+void station_put_form_rows(struct station_visit *page)
+{
+    const char *station = page->visit.station->id;
+    const char *all = arena_printf(page->visit.html.arena, REPORT_PATH "%s", station);
+    bool has_reports = false, has_others = false;
+    for (size_t i = 0; page->takes_forms && i < page->catalogue->requests_len; i++) {
+        const struct request_kind *kind = &page->catalogue->requests[i];
+        if (poster_offers(kind, station)) {
+            *(poster_is_report(kind) ? &has_reports : &has_others) = true;
+        }
+    }
+    if (has_reports) {
+        station_put_row(page, (struct station_row){all, "camera", SAY(page, MSG_REPORT_TITLE),
+                                                   SAY(page, MSG_STATION_PAGE_REPORT_LINE)});
+    }
+    if (has_others) {
+        station_put_row(page, (struct station_row){
+                                  arena_printf(page->visit.html.arena, "%s#" REPORT_OTHERS_ID, all),
+                                  "hand", SAY(page, MSG_STATION_PAGE_ASK),
+                                  SAY(page, MSG_STATION_PAGE_ASK_LINE)});
+    }
+    const struct request_kind *message = catalogue_find_message(page->catalogue, station);
+    const char *path = station_path_of_form(page, message);
+    if (message != NULL && path != NULL) {
+        station_put_row(
+            page, (struct station_row){path, message->icon, SAY_TEXT(page, message->name), NULL});
+    }
+}

@@ -1,0 +1,156 @@
+"""Two readers whom the walk of test_markers.py lacks, because they need a browser's storage or the
+kiosk's look-up: the next user of a resident's phone, and a stranger who knows her number.
+
+With YIZHAN_SHOTS=DIR each page leaves its picture there.
+"""
+
+import json
+import os
+
+import ending
+from pages import Browser
+from station_scene import TOMORROW, StationTest
+
+PHONE, NAME = "13812345678", "欧阳"
+BOARD_WORDS = "工钱和保障"
+SMALL = (320, 568)
+
+
+class PhoneReadersTest(StationTest):
+    def open(self, path):
+        self.browser.value("window.isLeft = true")
+        self.browser.open(self.hub.url + path)
+        self.browser.wait("!window.isLeft")
+
+    def look(self, name):
+        for size in ((390, 844), SMALL):
+            self.browser.resize(size)
+            self.assertLessEqual(self.browser.value("document.documentElement.scrollWidth"),
+                                 size[0], name)
+            if "YIZHAN_SHOTS" in os.environ:
+                self.browser.screenshot(f"{os.environ['YIZHAN_SHOTS']}/{name}-{size[0]}.png")
+
+    def get_value(self, name):
+        return self.browser.value(f"document.querySelector('form.ask').elements['{name}'].value")
+
+    def send(self, **answers):
+        """Returns the path of the ticket's page."""
+        self.browser.run("""{ const form = document.querySelector("form.ask");
+            for (const [name, value] of Object.entries(%s)) form.elements[name].value = value;
+            for (const one of form.querySelectorAll("[name^='f.reader.']")) one.checked = true;
+            form.dispatchEvent(new Event("input")); }""" % json.dumps(answers))
+        self.browser.click("[name='f.consent']")
+        self.browser.follow("form.ask button.primary")
+        self.assertIn("/T/", self.browser.value("location.pathname"), self.browser.text())
+        return self.browser.value("location.pathname")
+
+    def read_storage(self):
+        return self.browser.value("JSON.stringify([{...localStorage}, {...sessionStorage}])")
+
+    def list_kept(self):
+        self.open("/S/demo/mine")
+        return self.browser.value("[...document.querySelectorAll('#kept a')].map(a => a.pathname)")
+
+    def use_her_phone(self):
+        """She reports a stair light, books, and complains about her pay."""
+        browser = self.browser
+        self.open("/S/demo")
+        self.assertIn("现在有人值班", browser.text())
+        browser.follow("a[href$='R/demo']")
+        self.look("forms")
+        browser.follow("a[href$='/property']")
+        browser.click("details.contact summary")
+        browser.click(".remember input")
+        self.look("form")
+        light = self.send(**{"f.a.place.at": "estate/fangji", "f.a.place.building": "1",
+                             "f.a.place.unit": "1单元", "f.a.what": "light", "phone": PHONE,
+                             "f.name": NAME})
+        self.assertEqual(browser.value("document.querySelector('h1').innerText"), "收到了")
+        self.look("sent")
+        code = "document.querySelector('svg.code').getBoundingClientRect().bottom + scrollY"
+        self.assertLessEqual(browser.value(code), SMALL[1])
+
+        self.open(TOMORROW)
+        self.assertEqual((self.get_value("phone"), self.get_value("f.name")), (PHONE, NAME))
+        booking = self.send()
+        self.look("booked")
+
+        self.open("/S/demo/services/request/rider-voice")
+        self.look("service")
+        browser.follow("#file")
+        self.assertEqual(self.get_value("phone"), "", "a complaint is anonymous unless she chooses")
+        browser.click(".recall")
+        self.assertEqual(self.get_value("phone"), PHONE)
+        complaint = self.send(**{"f.a.words": "工钱被扣了", "f.a.about": "rights"})
+        self.assertEqual(self.list_kept(), [booking, complaint, light])
+        self.look("mine")
+        for lang in ("zh", "en"):
+            self.open("/S/demo?lang=" + lang)
+            self.look("home-" + lang)
+        return light, booking, complaint
+
+    def read_as_next_user(self, tickets):
+        browser = self.browser
+        self.assertIn(PHONE, self.read_storage())
+        self.open("/S/demo/mine")
+        for _ in tickets:
+            browser.click("#kept .forget")
+        browser.click("#kept-contact .forget")
+        self.assertEqual(self.read_storage(), "[{},{}]")
+
+        # The address of a confirmation may be in the history, or may have been forwarded.
+        self.open(tickets[0] + "?new=1")
+        self.assertEqual(self.list_kept(), [])
+        self.assertIn("还没有记着", browser.text())
+        self.open(TOMORROW)
+        self.assertEqual((self.get_value("phone"), self.get_value("f.name")), ("", ""))
+        self.open(tickets[0])
+        browser.click("#keep .keep")
+        self.assertEqual(self.list_kept(), [tickets[0]])
+
+    def read_as_stranger(self, kiosk):
+        for target in ("menu.tickets", "tickets.phone", *("key." + digit for digit in PHONE),
+                       "tickets.go"):
+            kiosk.tap(target)
+        found = kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list")
+        self.assertEqual(len(found.ids("tickets.found.")), 2)
+        for words in ("楼道灯", "最晚", "约在", "从不在这里列出"):
+            self.assertIn(words, found.text())
+        for words in ("骑手有话说", BOARD_WORDS, NAME):
+            self.assertNotIn(words, found.text())
+        self.shoot(kiosk, "found")
+        opened = kiosk.tap("tickets.found.1")
+        self.assertTrue(opened.has("tickets.call"))
+        self.assertEqual(opened.ids("ticket."), [])
+        self.shoot(kiosk, "found-row")
+        kiosk.end_visit()
+
+        kiosk.tap(next(one for one in kiosk.tree().ids("") if one.endswith(".rider")))
+        kiosk.tap("menu.voice")
+        kiosk.tap("item.concerns")
+        board = kiosk.wait(lambda tree: BOARD_WORDS in tree.text(), "her complaint on the board")
+        for words in (PHONE[-4:], NAME, "工钱被扣了"):
+            self.assertNotIn(words, board.text())
+
+    def shoot(self, kiosk, name):
+        if "YIZHAN_SHOTS" in os.environ:
+            kiosk.screenshot(f"{os.environ['YIZHAN_SHOTS']}/{name}.png")
+
+    def test_neither_reader_learns_anything(self):
+        self.begin(capacity=4)
+        staff = self.sign_in()
+        self.assertIn('id="phones"', staff.get("/counter").body.decode())
+        page = staff.get("/counter/ledger/posters/new")
+        form = next(form for form in page.forms if ["station"] in form.fields.values())
+        staff.submit(form, form.shown)
+        self.assertNotIn('id="phones"', staff.get("/counter").body.decode())
+        kiosk = self.stage.start_kiosk(content=str(self.content))
+        self.browser = Browser(SMALL, os.path.join(self.stage.folder, "chromium.log"))
+        self.addCleanup(self.browser.close)
+        tickets = self.use_her_phone()
+        self.read_as_next_user(tickets)
+        self.read_as_stranger(kiosk)
+
+
+if __name__ == "__main__":
+    ending.main()

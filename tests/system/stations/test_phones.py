@@ -1,0 +1,103 @@
+"""A station of the wizard takes requests from phones without any further step."""
+
+import pathlib
+import re
+import urllib.parse
+
+import ending
+import plain_client
+import stations
+from stage import StageTest
+
+PHONE = {"phone": "13812345678", "f.name": "Lee", "f.consent": "1"}
+
+
+class PhonesTest(StageTest):
+    def get(self, path):
+        page = self.resident.get(path)
+        self.assertEqual(page.status, 200, path)
+        return page
+
+    def find_form(self, kind):
+        """The wizard adds the station to the ids of its own forms."""
+        forms = self.get("/R/" + self.own.id).body.decode()
+        return re.search(f'/R/{self.own.id}/[\\w-]*{kind}[\\w-]*', forms)[0]
+
+    def file(self, kind, place, answers):
+        """An empty answer stands for the first estate. Returns the request's row."""
+        path = self.find_form(kind) + "?lang=en"
+        form, = self.get(path).forms
+        estate = next(one for one in form.fields[place + ".at"] if one)
+        values = {**form.shown, **PHONE, **{name: text or estate for name, text in answers.items()}}
+        self.assertEqual(self.resident.send("POST", path, urllib.parse.urlencode(
+            values)).status, 303)
+        return self.own.hub.rows("SELECT * FROM request ORDER BY op")[-1]
+
+    def the_wizard_offers_the_poster(self):
+        own = self.own
+        done = own.client.get("/counter/setup/done?station=" + own.id)
+        self.assertIn("已经开通", done.body.decode())
+        sheet = own.client.get(next(link for link in done.links if "of=home" in link)).body.decode()
+        self.assertRegex(sheet, f'(?i)href="https://yizhan.example/S/{own.id}"')
+
+    def the_home_has_the_week(self):
+        home = self.get("/S/" + self.own.id).body.decode()
+        days = re.findall(r'<th scope="row">(.*?)</th>', home)
+        self.assertEqual(days[:3], ["周一至周二", "周三", "周四至周五"])
+        self.assertIn("现在有人值班，到 17:30", home)
+        self.assertIn(f'R/{self.own.id}/message"', home)
+
+    def a_call_back_follows_the_chosen_half_day(self):
+        form, = self.get(self.find_form("steward-call")).forms
+        halves = [name for name in form.fields if name.startswith("f.a.halves.h.")]
+        place = {"f.a.place.at": "", "f.a.place.building": "1"}
+        soon = self.file("steward-call", "f.a.place", place)
+        later = self.file("steward-call", "f.a.place",
+                          {**place, halves[-1]: "1", "f.notify": "text"})
+        self.assertGreater(later["due_at"], soon["due_at"] + 86400)
+        page = self.own.client.get("/counter/matter/" + later["ticket"])
+        self.assertNotIn("手机上约的上门", page.body.decode())
+        page = self.own.client.fill(page, "why").body.decode()
+        self.assertIn("请发短信，别打电话", page)
+        self.assertIn("用英文填的表", page)
+
+    def staff_confirm_a_visit(self):
+        form, = self.get(self.find_form("policy-visit")).forms
+        choices = {name: values[0] for name, values in form.fields.items()
+                   if re.fullmatch(r"f\.a\.[\w-]+", name)}
+        door = {"f.a.door.at": "", "f.a.door.building": "1", "f.a.door.room": "101"}
+        visit = self.file("policy-visit", "f.a.door", {**choices, **door})
+        page = self.own.client.get("/counter/matter/" + visit["ticket"])
+        self.assertIn("手机上约的上门", page.body.decode())
+
+    def find_warning(self, folder):
+        result = self.stage.ctl("check", folder, check=False)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return "".join(re.findall(".*by_phone.*", result.stdout + result.stderr))
+
+    def a_private_form_with_the_tick_is_a_warning(self):
+        folder = self.own.export()
+        self.assertEqual(self.find_warning(folder), "")
+        file = pathlib.Path(folder, self.own.id, "requests.yaml")
+        file.write_text(re.sub(r"(?m)^  - id: \S*(mediation|appointment)\n",
+                               r"\g<0>    by_phone: true\n", file.read_text("utf-8")), "utf-8")
+        self.assertRegex(self.find_warning(folder), r"warning: .*confidential.*also in line \d+\)$")
+
+    def test_a_new_centre(self):
+        self.own = own = stations.start_empty_hub(self.stage)
+        own.hub.stop()
+        own.hub.options, own.hub.public_url = ["--phones", "on"], "https://yizhan.example"
+        own.hub.start()
+        own.client, self.resident = (plain_client.Client(own.hub.port) for _ in range(2))
+        own.client.sign_in(own.manager)
+        own.id = stations.answer_wizard(own.client, stations.CENTRE)
+        own.start_kiosk()
+        self.the_wizard_offers_the_poster()
+        self.the_home_has_the_week()
+        self.a_call_back_follows_the_chosen_half_day()
+        self.staff_confirm_a_visit()
+        self.a_private_form_with_the_tick_is_a_warning()
+
+
+if __name__ == "__main__":
+    ending.main()

@@ -1,0 +1,307 @@
+/* Every shipped form that a phone may file is filled in at the kiosk. The same answers are then
+ * sent from a phone, by way of the form's page, and must give the same request. */
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/store/body.h"
+#include "core/store/internal.h"
+#include "features/requests/additions.h"
+#include "features/requests/phone_visit.h"
+#include "hub/public/ticket/phone.h"
+#include "kiosk/transcripts/visitor.h"
+#include "service/public/report_code.h"
+#include "service/public/switch.h"
+#include "support/check.h"
+
+static struct world world;
+static struct paper paper;
+static struct visitor_at_kiosk her = {.walk = {.world = &world, .is_direct = true},
+                                      .paper = &paper};
+static struct phone phone;
+
+#define TEXT(...) arena_printf(&paper.arena, __VA_ARGS__)
+
+struct filed {
+    const char *ticket;
+    json_t *facts; /* all that must be the same */
+};
+
+static struct filed read_last(void)
+{
+    struct query *row =
+        db_query(world.store->db,
+                 "SELECT r.ticket, r.op, o.body, r.kind, r.urgency, r.grid, r.due_at"
+                 " FROM request r JOIN op o ON o.n = r.op ORDER BY r.op DESC",
+                 "");
+    if (!query_next(row)) {
+        return (struct filed){"", NULL};
+    }
+    struct ledger_call call = {
+        .store = world.store, .keys = &world.hub_keys, .arena = &paper.arena};
+    int64_t op = query_int(row, 1);
+    json_t *body = json_loads(query_text(row, 2), 0, NULL);
+    struct filed filed = {TEXT("%s", query_text(row, 0)),
+                          json_pack("{ss ss ss sI sO?}", "kind", query_text(row, 3), "urgency",
+                                    query_text(row, 4), "grid", query_text(row, 5), "due_minute",
+                                    (json_int_t)(query_int(row, 6) / MINUTE_S), "fields",
+                                    json_object_get(body, "fields"))};
+    query_end(row);
+    json_decref(body);
+    json_object_set_new(filed.facts, "person", ledger_open(&call, op));
+    return filed;
+}
+
+/* ---- stored answers as the values of a form ---- */
+
+static int read_day(const char *text)
+{
+    struct date date = {0};
+    CHECK(date_parse(TEXT("%.10s", text), &date));
+    return (int)day_of_date(date);
+}
+
+static void put_option(struct buf *out, const struct field *field, const char *chosen)
+{
+    const char *id = TEXT("%.*s", (int)strcspn(chosen, "."), chosen), *detail = strchr(chosen, '.');
+    if (field->kind == FIELD_CHOICE) {
+        buf_printf(out, "&f.a.%s=%s", field->id, id);
+    } else {
+        buf_printf(out, "&f.a.%s.o.%s=1", field->id, id);
+    }
+    if (detail != NULL) {
+        buf_printf(out, "&f.a.%s.d.%s=%s", field->id, id, detail + 1);
+    }
+}
+
+/* The unit and the room are typed with their words. */
+static void put_place(struct buf *out, const char *id, const json_t *place)
+{
+    if (row_text(place, "estate")[0] != '\0') {
+        buf_printf(out, "&f.a.%s.at=estate/%s&f.a.%s.building=%d", id, row_text(place, "estate"),
+                   id, (int)row_int(place, "building"));
+    } else {
+        buf_printf(out, "&f.a.%s.at=road/%s/%s&f.a.%s.side=%s", id, row_text(place, "road"),
+                   row_text(place, "landmark"), id, row_text(place, "side"));
+    }
+    if (row_int(place, "unit") != 0) {
+        buf_printf(out, "&f.a.%s.unit=%d单元", id, (int)row_int(place, "unit"));
+    }
+    if (row_text(place, "room")[0] != '\0') {
+        buf_printf(out, "&f.a.%s.room=%s室", id, row_text(place, "room"));
+    }
+}
+
+static void put_answer(struct buf *out, const struct field *field, const json_t *answer)
+{
+    const char *text = json_string_value(answer);
+    for (size_t i = 0; i < json_array_size(answer); i++) {
+        const char *one = json_string_value(json_array_get(answer, i));
+        if (field->kind == FIELD_HALFDAYS) {
+            buf_printf(out, "&f.a.%s.h.%d.%d=1", field->id, read_day(one),
+                       strstr(one, ".pm") != NULL);
+        } else {
+            put_option(out, field, one);
+        }
+    }
+    if (json_is_object(answer)) {
+        put_place(out, field->id, answer);
+    } else if (json_is_integer(answer)) {
+        buf_printf(out, "&f.a.%s=%d", field->id, (int)json_integer_value(answer));
+    } else if (text != NULL && field->kind == FIELD_CHOICE) {
+        put_option(out, field, text);
+    } else if (text != NULL) {
+        buf_printf(out, "&f.a.%s=%s", field->id,
+                   field->kind == FIELD_DATE ? TEXT("%d", read_day(text)) : text);
+    }
+}
+
+static const char *write_form(const struct request_kind *kind, const json_t *facts)
+{
+    const json_t *person = json_object_get(facts, "person");
+    struct buf out = {0};
+    buf_printf(&out, "join=own&f.consent=1&phone=%s&f.name=%s&f.address=%s",
+               row_text(person, "phone"), row_text(person, "name"), row_text(person, "address"));
+    for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len;
+         field++) {
+        put_answer(&out, field, json_object_get(json_object_get(facts, "fields"), field->id));
+        put_answer(&out, field, json_object_get(json_object_get(person, "fields"), field->id));
+    }
+    const char *text = TEXT("%s", out.data);
+    buf_fini(&out);
+    return text;
+}
+
+/* ---- the test ---- */
+
+static bool is_linked(const struct request_kind *kind)
+{
+    phone.client++;
+    phone_get(&phone, TEXT("/S/demo/services/request/%s", kind->id));
+    return phone_shows(&phone, TEXT("R/demo/%s\"", kind->id));
+}
+
+static void send_form(const char *kind, const char *values)
+{
+    phone_get(&phone, TEXT("/R/demo/%s", kind));
+    /* Like the visitor at the kiosk, she agrees to every outside reader. */
+    for (const char *at = phone.body; (at = strstr(at + 1, "name=\"f.reader.")) != NULL;) {
+        at += strlen("name=\"");
+        values = TEXT("%s&%.*s=" CONSENT_YES, values, (int)strcspn(at, "\""), at);
+    }
+    phone_send(&phone, phone_find_form(&phone, "class=\"ask"), values);
+}
+
+static struct slip_held file_at_kiosk(const struct request_kind *kind)
+{
+    struct slip_held slip = {0};
+    her.now = world.now + HOUR_S / 6;
+    her.errand = (struct errand){.screen = SCREEN_REQUEST,
+                                 .ref = kind->id,
+                                 .first = "#item.go",
+                                 .transcript = paper_begin(&paper, VOLUME_BOOKINGS, kind->id)};
+    CHECK(visitor_repeat(&her, &slip));
+    return slip;
+}
+
+/* A phone may keep a scanned slip, unless it is confidential or a twin. */
+static void check_keeping(const struct request_kind *kind)
+{
+    struct slip_held slip = file_at_kiosk(kind);
+    const char *code = strstr(slip.qr, slip.number);
+    phone.now = 0;
+    phone_get(&phone, TEXT("/T/%s", code != NULL ? code : ""));
+    CHECK(phone.status == 200 && phone_shows(&phone, "id=\"code\""));
+    CHECK(phone_shows(&phone, "localStorage") !=
+          request_is_discreet(world.app.setup.catalogue, kind));
+}
+
+static void compare(const struct request_kind *kind)
+{
+    (void)file_at_kiosk(kind);
+    struct filed first = read_last();
+    /* A time limit in hours runs from the filing. */
+    phone.now = db_int(world.store->db, 0, "SELECT filed_at FROM request WHERE ticket = ?1", "s",
+                       first.ticket);
+    send_form(kind->id, write_form(kind, first.facts));
+    struct filed second = read_last();
+    if (!is_linked(kind) || str_equal(first.ticket, second.ticket) ||
+        !json_equal(first.facts, second.facts)) {
+        char *a = json_dumps(first.facts, 0), *b = json_dumps(second.facts, 0);
+        check_fail("%s has no link, or is not the same request:\n%s\n%s", kind->id, a, b);
+        free(a);
+        free(b);
+    }
+    CHECK(!phone_visit_is_unconfirmed(world.store, first.ticket));
+    json_decref(first.facts);
+    json_decref(second.facts);
+}
+
+static void test_every_form(void)
+{
+    /* These answer a posting, so they are offered on its page or not at all. */
+    static const char on_walls[] = " topic-opinion topic-follow wish-claim ";
+    const struct catalogue *catalogue = world.app.setup.catalogue;
+    int compared = 0, kept_off = 0;
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (kind->visitors == 0 || !request_is_offered(kind, "demo") ||
+            strstr(on_walls, TEXT(" %s ", kind->id)) != NULL) {
+            continue;
+        }
+        if (poster_is_too_private(catalogue, kind)) {
+            CHECK(!kind->is_by_phone && !is_linked(kind) && phone.status == 200);
+            check_keeping(kind);
+            kept_off++;
+        } else {
+            compare(kind);
+            compared++;
+        }
+    }
+    CHECK_INT(compared, 34);
+    CHECK_INT(kept_off, 8);
+}
+
+static void work(enum op_kind kind, const char *ticket, const char *more)
+{
+    struct verdict verdict;
+    CHECK_INT(store_submit(world.store, kind,
+                           TEXT("{\"ticket\":\"%s\",\"by\":\"head\"%s}", ticket, more), NULL,
+                           &(struct apply_context){.arrived_at = world.now, .by_staff = true}, NULL,
+                           &verdict),
+              OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+}
+
+static const char *order_repair(const char *what)
+{
+    phone.client++;
+    send_form(
+        "home-repair",
+        TEXT("f.a.what=%s&f.a.door.at=estate/fangji&f.a.door.building=1&f.a.door.unit=Unit 1"
+             "&f.a.door.room=201&phone=13900001234&f.name=Wang&f.consent=1&f.addition=Knock loudly",
+             what));
+    CHECK_INT(phone.status, 303);
+    struct filed filed = read_last();
+    const json_t *person = json_object_get(filed.facts, "person");
+    CHECK_STR(row_text(json_object_get(person, "fields"), ADDITION_FIELD), "Knock loudly");
+    json_decref(filed.facts);
+    return filed.ticket;
+}
+
+static void test_a_visit_is_confirmed_and_can_be_reopened_with_words(void)
+{
+    phone.now = 0;
+    CHECK(!phone_visit_is_unconfirmed(world.store, order_repair("leak")));
+    const char *ticket = order_repair("light"), *page = phone.location;
+    CHECK(phone_visit_is_unconfirmed(world.store, ticket));
+    work(OP_TAKE, ticket, "");
+    CHECK(phone_visit_is_unconfirmed(world.store, ticket));
+    work(OP_AGREE, ticket,
+         TEXT(",\"number\":%lld,\"until\":%lld,\"word\":\"pear\"", (long long)world.now + HOUR_S,
+              (long long)world.now + 2 * HOUR_S));
+    CHECK(!phone_visit_is_unconfirmed(world.store, ticket));
+
+    work(OP_DONE, ticket, ",\"note\":\"Fixed\"");
+    phone_get(&phone, page);
+    struct phone_form form = phone_find_form(&phone, "name=\"why\"");
+    phone_send(&phone, form, "move=confirm&words=Still dark");
+    CHECK(phone.status == 400 && phone_shows(&phone, "Still dark"));
+    phone_send(&phone, form, "move=reopen&why=1&words=Still dark");
+    CHECK_INT(phone.status, 303);
+    const struct addition *words =
+        additions_list(world.store, &world.hub_keys, NULL, ticket, &paper.arena);
+    CHECK(words != NULL && str_equal(words->text, "Still dark"));
+    CHECK_INT(db_int(world.store->db, 0,
+                     "SELECT count(*) FROM ticket_event WHERE ticket = ?1 AND kind = 'reopen'", "s",
+                     ticket),
+              1);
+}
+
+int main(void)
+{
+    struct verdict verdict;
+    text_init();
+    world_open(&world, SHIPPED_CONTENT, &world_measure, 1080, 1920);
+    world_hire(&world, "head", "Li", MEMBER_HEAD);
+    world.maker.hub_keys = &world.hub_keys;
+    CHECK_INT(public_switch_set(world.store, true), OK);
+    phone_open(&phone, world.store, &world.env, &world.hub_keys);
+    /* Ticks alone open nothing. */
+    CHECK(!is_linked(catalogue_find_request(world.app.setup.catalogue, "message")) &&
+          phone.status == 200);
+    CHECK_INT(store_submit(world.store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"head\"}",
+                           NULL, &(struct apply_context){.arrived_at = world.now, .by_staff = true},
+                           NULL, &verdict),
+              OK);
+    test_every_form();
+    test_a_visit_is_confirmed_and_can_be_reopened_with_words();
+    CHECK_INT(her.walk.problems, 0);
+    phone_close(&phone);
+    world_close(&world);
+    arena_fini(&paper.arena);
+    return check_done();
+}
