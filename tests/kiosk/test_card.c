@@ -197,7 +197,7 @@ static void test_a_sharer_gives_his_own_name(struct stage *s, const char *card)
         go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
     }
     CHECK(shows(s, text_get(LANG_ZH, MSG_LIMIT_CARD_BOOKED)) && !shows(s, "#limit.holder"));
-    go(s, "limit.sharer submit field.name name.list key.李 name.done contact.next submit");
+    go(s, "limit.sharer name.list key.李 name.done submit");
     CHECK(last_ticket_has(s, "李") && last_ticket_has(s, "13800000001"));
 }
 
