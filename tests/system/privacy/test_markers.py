@@ -219,7 +219,8 @@ class MarkerTest(StageTest):
     def read_as_manager(self, reader):
         loans = ["/counter/ledger/loans/" + ticket for ticket in self.log.list_tickets("lend")]
         requests = ["/counter/matter/" + ticket for ticket in self.list_tickets()]
-        return reader.survey(*requests, *loans, *self.list_telling())
+        slips = ["/counter/slip/" + ticket for ticket in self.log.list_tickets("book")]
+        return reader.survey(*requests, *loans, *slips, *self.list_telling())
 
     def list_telling(self):
         """For each field, some pages that have shown it to the manager."""
