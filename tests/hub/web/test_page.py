@@ -52,7 +52,7 @@ class CounterTest(PageTest):
         # Two clicks, and the visitor reads a ready sentence.
         browser.follow("a[href$='/done']")
         browser.click(".dock .primary")
-        browser.wait("document.querySelector('.notice.good') && !document.querySelector('[name=note]')")
+        browser.wait("document.querySelector('.notice.good') && !location.href.includes('/done')")
         told = self.hub.get("/T/" + self.slips[ticket])[1]
         self.assertNotIn(word, told)
         self.assertIn("已经办好了。", browser.text())
@@ -392,7 +392,7 @@ class CounterTest(PageTest):
         browser.wait_for("[name=note]")
         self.assertEqual(browser.value("document.querySelector('[name=note]').value"), "写了很久的结果")
         browser.click(".dock .primary")
-        browser.wait("document.querySelector('.notice.good') && !document.querySelector('[name=note]')")
+        browser.wait("document.querySelector('.notice.good') && !location.href.includes('/done')")
 
     def test_a_visitor_calls_the_desk(self):
         self.begin(count=1)

@@ -3,6 +3,12 @@
 
 for (const form of document.querySelectorAll(".intake form.jot")) followConditions(form);
 
+/* The clerk can type while the caller speaks. On a phone the note is below the kinds, and the
+   cursor would scroll them away. */
+if (matchMedia("(min-width: 52.01rem)").matches && !document.querySelector("[autofocus]")) {
+  for (const line of document.querySelectorAll(".kinds-first #jot-what")) line.focus();
+}
+
 /* A finding's photos are tiles that only a script can send. They stay on the page if the hub cannot
    be reached, or sends the form back with an error. */
 addEventListener("submit", async event => {
