@@ -196,6 +196,9 @@ struct ledger_deed *care_report_deed(struct ledger_call *call, const struct care
                care_find_whistle(call, one->file.person.id) != NULL) {
         said = LF(call, MSG_CARE_ALARM_STILL_OPEN, said);
         then = result != CARE_MOVED ? care_path(call, "help", one) : then;
+    } else if (call->is_browser && one->may && report.says == CARE_SAYS_HOSPITAL &&
+               report.days_ago == 0) {
+        said = LF(call, MSG_CARE_ASKED_AGAIN, said, care_day_words(call, day + CARE_STAY_DAYS));
     }
     struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then, said);
     deed->erase_days = one->plan->erase_days;
@@ -271,6 +274,23 @@ const char *care_say_report(struct ledger_call *call, struct care_report report)
     }
     return care_result_words(
         call, report.way, is_seen && report.says == CARE_SAYS_STILL_OUT ? CARE_MET : report.result);
+}
+
+bool care_stays_out(const struct care_standing *standing)
+{
+    return standing->place != CARE_AT_HOME && standing->expected_on == 0;
+}
+
+enum care_result care_put_usual_first(const struct care_standing *standing, enum care_result result)
+{
+    static const enum care_result pairs[][2] = {{CARE_SEEN, CARE_MET},
+                                                {CARE_PHONED, CARE_ELSEWHERE}};
+    for (size_t i = 0; care_stays_out(standing) && i < sizeof pairs / sizeof pairs[0]; i++) {
+        if (result == pairs[i][0] || result == pairs[i][1]) {
+            return pairs[i][result == pairs[i][0]];
+        }
+    }
+    return result;
 }
 
 const char *care_label_result(struct ledger_call *call, const struct care_case *one,

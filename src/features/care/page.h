@@ -79,6 +79,12 @@ bool care_has_looked(struct ledger_call *call, const struct care_case *one);
 const char *care_result_words(struct ledger_call *call, enum care_way way, enum care_result result);
 /* The same with what the entry says about where she is, and with the days of an absence. */
 const char *care_say_report(struct ledger_call *call, struct care_report report);
+/* Whether she is recorded elsewhere, and not due back today. */
+bool care_stays_out(const struct care_standing *standing);
+/* The result that takes this one's position among the buttons. While she stays out, the contacts
+ * that leave her there change places with those that bring her home. */
+enum care_result care_put_usual_first(const struct care_standing *standing,
+                                      enum care_result result);
 /* The button of a result. During an absence it also says where the resident is then. */
 const char *care_label_result(struct ledger_call *call, const struct care_case *one,
                               enum care_way way, enum care_result result);

@@ -135,7 +135,7 @@ static bool is_brief(const struct ledger_call *call, const struct care_case *one
     return !one->may && one->is_called && call->is_browser && !str_equal(call->args[5], "notes");
 }
 
-static int32_t ask_day(struct ledger_call *call, int32_t days_ago)
+static int32_t ask_day(struct ledger_call *call, enum msg label, int32_t days_ago)
 {
     struct ledger_option days[DAYS_OFFERED];
     for (int32_t i = 0; i < DAYS_OFFERED; i++) {
@@ -145,7 +145,7 @@ static int32_t ask_day(struct ledger_call *call, int32_t days_ago)
     int64_t chosen = days_ago;
     (void)str_to_int(ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                               .name = "day",
-                                                              .label = LT(call, MSG_CARE_WHICH_DAY),
+                                                              .label = LT(call, label),
                                                               .stored = days[days_ago].id,
                                                               .width = 4,
                                                               .is_default = true,
@@ -236,7 +236,9 @@ static struct choices ask_findings(struct ledger_call *call, const struct care_c
                                    struct choices chosen)
 {
     if (!is_brief(call, one)) {
-        chosen.days_ago = ask_day(call, chosen.days_ago);
+        bool has_other_days = str_equal(call->args[5], "away");
+        chosen.days_ago = ask_day(call, has_other_days ? MSG_CARE_LEARNT_WHEN : MSG_CARE_WHICH_DAY,
+                                  chosen.days_ago);
     }
     return ask_notes(call, one, chosen);
 }
@@ -277,10 +279,9 @@ static bool is_offered(const struct ledger_call *call, const struct care_case *o
 {
     const struct care_standing *standing = &one->standing;
     /* On the day of her return, "not back yet" asks for the new day. */
-    bool stays_out = standing->place != CARE_AT_HOME && standing->expected_on == 0;
     return care_result_fits(result, way) && care_case_may_enter(call, one, way, result) &&
            (result != CARE_HOME || standing->place == CARE_IN_HOSPITAL) &&
-           (result != CARE_ELSEWHERE || stays_out) &&
+           (result != CARE_ELSEWHERE || care_stays_out(standing)) &&
            (result != CARE_MET || standing->place != CARE_AT_HOME) &&
            (result != CARE_PLANNED || standing->place != CARE_IN_HOSPITAL);
 }
@@ -298,7 +299,7 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
         ledger_heading(call, LT(call, MSG_CARE_RESULT));
     }
     for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
-        enum care_result result = results[i];
+        enum care_result result = care_put_usual_first(&one->standing, results[i]);
         if (!is_offered(call, one, chosen->way, result)) {
             continue;
         }

@@ -228,8 +228,9 @@ static void put_button(struct ledger_call *call, const char *id, const char *wor
 static void put_answer(struct ledger_call *call, const struct care_case *one, const char *id,
                        enum care_result result, enum msg label)
 {
-    put_button(call, id, care_result_word(result), label,
-               care_entry_deed(call, one, CARE_BY_CALL, result, 0, NULL, NULL));
+    struct ledger_deed *deed = care_entry_deed(call, one, CARE_BY_CALL, result, 0, NULL, NULL);
+    deed->said = care_join(call, one->label, deed->said); /* Her row is gone by then. */
+    put_button(call, id, care_result_word(result), label, deed);
 }
 
 /* The form asks for the day of the return. */

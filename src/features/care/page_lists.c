@@ -362,6 +362,31 @@ static void rehearse_tasks(struct ledger_call *call, struct care_cases cases,
     }
 }
 
+/* Adds the tasks that are due so many days ahead to a table of `n` rows, and returns its rows.
+ * Today's include what is late or done. */
+static size_t put_tasks_of_day(struct ledger_call *call, struct care_cases cases,
+                               const struct scope *scope, int days, int ahead, size_t n)
+{
+    day_number today = day_of_instant(call->now);
+    for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+        for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+            const struct care_due *due = due_within(call, one, way, days);
+            if ((due != NULL && due->day > today ? due->day - today : 0) != ahead ||
+                !has_task(call, one, scope, way, days)) {
+                continue;
+            }
+            if (n++ == 0) {
+                care_table_begin(call, MSG_CARE_WHEN, MSG_CARE_HOW);
+            }
+            put_task(call, one, way, due);
+            if (due != NULL && days == 1) {
+                print_due(call, one, due);
+            }
+        }
+    }
+    return n;
+}
+
 /* Those who are sought come first, whatever the filters say. The others stay in the order of their
  * buildings when they are done, so that a second click meets nobody else. Returns the rows. */
 static size_t put_tasks(struct ledger_call *call, struct care_cases cases,
@@ -379,20 +404,8 @@ static size_t put_tasks(struct ledger_call *call, struct care_cases cases,
             }
         }
     }
-    for (struct care_case *one = cases.all; days > 0 && one < cases.all + cases.n; one++) {
-        for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
-            const struct care_due *due = due_within(call, one, way, days);
-            if (!has_task(call, one, scope, way, days)) {
-                continue;
-            }
-            if (n++ == 0) {
-                care_table_begin(call, MSG_CARE_WHEN, MSG_CARE_HOW);
-            }
-            put_task(call, one, way, due);
-            if (due != NULL && days == 1) {
-                print_due(call, one, due);
-            }
-        }
+    for (int ahead = 0; ahead < days; ahead++) {
+        n = put_tasks_of_day(call, cases, scope, days, ahead, n);
     }
     return n;
 }

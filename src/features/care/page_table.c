@@ -29,7 +29,7 @@ static const char *shorten(struct ledger_call *call, const char *text)
 static struct outline_part read_last(struct ledger_call *call, const struct care_case *one)
 {
     struct outline_part value = {.kind = OUTLINE_VALUE, .is_personal = true};
-    bool is_contact = false;
+    bool is_contact = false, is_announcement = false;
     struct query *query = db_query(
         call->store->db,
         "SELECT op, day, way, result, back_on, says, leaves_on FROM care_entry"
@@ -56,6 +56,7 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
                                                               (day_number)query_int(query, 4)}}));
             value.line = notes;
             is_contact = care_result_is_contact(result);
+            is_announcement = result == CARE_PLANNED;
         } else if (notes[0] != '\0') {
             value.line = LP(call, "(%s) %s", day, notes);
         }
@@ -70,6 +71,10 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
         value.line =
             care_join(call, LF(call, MSG_CARE_LAST_CONTACT_ON, care_day_words(call, contact_on)),
                       value.line != NULL ? value.line : "");
+    }
+    if (!is_announcement && one->standing.trip.leaves_on > day_of_instant(call->now)) {
+        value.line = care_join(call, care_say_trip(call, &one->standing),
+                               value.line != NULL ? value.line : "");
     }
     return value;
 }

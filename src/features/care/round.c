@@ -189,13 +189,14 @@ static void offer_results(struct ledger_call *call, const struct care_case *resi
         return;
     }
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
-        bool needs_absence = usual[i] == CARE_MET || usual[i] == CARE_ELSEWHERE;
+        enum care_result result = care_put_usual_first(&resident->standing, usual[i]);
+        bool needs_absence = result == CARE_MET || result == CARE_ELSEWHERE;
         if (stop->results_len < CARE_STOP_RESULTS_MAX &&
             (!needs_absence || resident->standing.place != CARE_AT_HOME) &&
-            care_result_fits(usual[i], stop->way) &&
-            care_case_may_enter(call, resident, stop->way, usual[i])) {
-            stop->results[stop->results_len++] = (struct care_offered){
-                usual[i], care_label_result(call, resident, stop->way, usual[i])};
+            care_result_fits(result, stop->way) &&
+            care_case_may_enter(call, resident, stop->way, result)) {
+            stop->results[stop->results_len++] =
+                (struct care_offered){result, care_label_result(call, resident, stop->way, result)};
         }
     }
 }

@@ -243,6 +243,29 @@ class DutyTest(PageTest):
                 if part == "result.met":
                     expect(press(liu, page, part), "记下了：今天，见到了，还在医院")
 
+    def test_every_page_says_where_she_is(self):
+        day = self.begin_eve()
+        liu, (patient, traveller, absent, _) = day.sign_in("liu"), day.people
+        press(liu, f"care/enter/{traveller}/call/0/0/planned", "care.save",
+              leaves="2027-02-11", back="2027-02-18")
+        press(liu, f"care/enter/{traveller}/call", "result.phoned")
+        expect(liu.get(LEDGER + "care/day"), "说好2月11日出门，2月18日回来")
+        expect(liu.get("/counter/resident/" + traveller), "说好2月11日出门，2月18日回来")
+        expect(liu.get("/counter/resident/" + absent), "2月4日出门，2月20日回来")
+        press(liu, f"care/enter/{patient}/visit/0/0/away", "care.save", back="2027-02-08")
+        self.assertRegex(text(liu.get(LEDGER + "care/week")), "(?s)赵德顺.*王秀英")
+        expect(press(liu, "care/enter/" + patient, "result.hospital"), "2月11日会再请结对人确认")
+        for person in patient, absent:
+            for way, main in ("visit", "result.met"), ("call", "result.elsewhere"):
+                page = text(liu.get(f"{LEDGER}care/enter/{person}/{way}"))
+                self.assertEqual(re.search(r'value="(result\.\w+)"', page)[1], main)
+        register = liu.get(LEDGER + "people/person/" + patient)
+        form = liu.get(next(link for link in register.links if "/away" in link))
+        expect(expect(form, "出院了，住在别处"), "哪天问到的")
+        self.pass_days(7)
+        page = press(day.sign_in("liu"), "care/alerts", "follow.1.hospital")
+        expect(page, "王秀英 · 记下了：今天，住院。2月18日会再请结对人确认")
+
     def test_a_phone_shows_every_result(self):
         day = self.begin_eve()
         self.pass_days(1)

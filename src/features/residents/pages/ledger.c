@@ -214,6 +214,13 @@ static bool is_transferred(struct ledger_call *call, const struct person *person
                   person->id) != 0;
 }
 
+static bool has_care_file(struct ledger_call *call, const struct person *person)
+{
+    return db_int(store_db(call->store), 0,
+                  "SELECT 1 FROM care_file WHERE person = ?1 AND closed_at = 0", "s",
+                  person->id) != 0;
+}
+
 /* Titles are said aloud, so the name stands below. */
 static bool show_person(struct ledger_call *call)
 {
@@ -246,6 +253,10 @@ static bool show_person(struct ledger_call *call)
                   LT(call, has_ended ? MSG_PEOPLE_STILL_HERE : MSG_PEOPLE_BACK_HOME));
     } else {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_REASON_MOVE_GONE), NULL);
+    }
+    if (person.state == PERSON_IN_HOSPITAL && has_care_file(call, &person)) {
+        ledger_tool(call, "people.elsewhere", NULL, MSG_CARE_LEFT_HOSPITAL,
+                    LP(call, "care/enter/%s/visit/0/0/away", person.id));
     }
     if (!has_ended) {
         ledger_tool(call, "people.end", "exit", MSG_PEOPLE_END,
@@ -282,10 +293,7 @@ static bool show_end(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_PEOPLE_END),
                  LF(call, MSG_PEOPLE_END_LINE, LN(call, PEOPLE_ERASE_DAYS)));
     ledger_fact(call, LT(call, MSG_PEOPLE_NAME), people_label(call, &person));
-    if (!person_has_ended(&person) &&
-        db_int(store_db(call->store), 0,
-               "SELECT 1 FROM care_file WHERE person = ?1 AND closed_at = 0", "s",
-               person.id) != 0) {
+    if (!person_has_ended(&person) && has_care_file(call, &person)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
                                                .id = "state.moved",
                                                .label = LT(call, MSG_PEOPLE_END_MOVED),

@@ -113,7 +113,13 @@ static void put_head(struct resident_page *page)
     const struct care_case *care = &page->resident.care;
     const struct person_details *details = care->details;
     bool is_here = person_of(page)->state == PERSON_HERE;
-    const char *state = is_here ? NULL : people_say_state(html->store, person_of(page), html->lang);
+    struct ledger_call *call = &page->resident.call;
+    const char *absence = care->may ? care_join(call, care_say_absence(call, &care->standing),
+                                                care_say_trip(call, &care->standing))
+                                    : "";
+    const char *state = !is_here ? people_say_state(html->store, person_of(page), html->lang)
+                        : absence[0] != '\0' ? absence
+                                             : NULL;
     const char *file = care->file.is_over ? NULL : html_say(html, MSG_RESIDENT_HAS_FILE);
     html_write(html,
                "<div class=\"head\"><div class=\"who\"><p class=\"crumb\">%s</p>"
