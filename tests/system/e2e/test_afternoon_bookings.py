@@ -99,7 +99,7 @@ class BookingsTest(AfternoonTest):
         self.reads("别的日子照旧")
         self.kiosk.end_visit()
         self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
-        self.assertEqual(self.reads("3月10日").text().count("四点半课堂"), 1)
+        self.assertNotIn("四点半课堂", self.reads("这里没查到这个号码的事").text())
 
         other = self.stage.start_kiosk(content=self.content)
         other.wait(lambda tree: tree.screen in ("home", "attract"), "its content")
