@@ -151,6 +151,19 @@ class MarkerTest(StageTest):
         self.writer.send(page, next(form for form in page.forms if "f.phone" in form.fields),
                          **{"f.phone": phone})
 
+    def cancel_a_booked_session(self):
+        """A booking's phone number is shown only when the guest has to be rung up."""
+        self.log.catch_up()
+        tickets = {one.op["ticket"] for one in self.markers.values()
+                   if one.op and one.name == "book phone"}
+        rows = self.hub.rows("SELECT ticket, session FROM booking WHERE state = 'booked'"
+                             " ORDER BY starts_at DESC")
+        form = next(one for one in self.manager.get("/counter/search").forms if "find" in one.typed)
+        for row in [row for row in rows if row["ticket"] in tickets][:1]:
+            self.manager.submit(type(form)("/counter/session", "POST", False),
+                                {"token": form.fields["token"][0], "session": row["session"],
+                                 "move": "session_off", "why": "1"})
+
     def type_everywhere(self):
         self.lend_at_the_pc()
         type_at_kiosk(self.typist)
@@ -169,6 +182,7 @@ class MarkerTest(StageTest):
         # The names of those who may collect a child are shown once the child is there.
         self.writer.make_moves(self.manager.get("/counter/guests"), "check_in")
         self.writer.crawl(*self.manager.list_starts())
+        self.cancel_a_booked_session()
         self.others.type(self.public[1] + "/street-light")
         self.typist.sync()
         self.log.catch_up()
