@@ -142,7 +142,7 @@ class DayTest(PageTest):
             browser.follow("[value=take] ~ .primary")
             browser.follow("a[href$='/done']")
             browser.click(".dock .primary")
-            browser.wait("document.querySelector('.notice.good') && !document.querySelector('[name=note]')")
+            browser.wait("document.querySelector('.notice.good') && !location.href.includes('/done')")
         self.assertEqual(self.state(ticket), "done")
 
     def test_a_session_is_called_off(self):
