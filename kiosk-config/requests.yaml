@@ -286,7 +286,7 @@ requests:
     icon: star
     name: {zh: 表扬、建议、投诉, en: Give feedback}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
-    found_by: {zh: 提意见 感谢, en: thanks feedback}
+    found_by: {zh: 提意见 感谢 意见箱, en: thanks feedback}
     who: {zh: 站长, en: The station manager}
     fields:
       - id: words

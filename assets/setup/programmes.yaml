@@ -54,6 +54,7 @@ questions:
     type: limit
     choices: "desk-hours:2 desk-hours:4 working-days:1 working-days:2 working-days:3 working-days:5 working-days:7 working-days:10"
     label: {zh: 多久以内, en: Time limit}
+  - {id: limit, of: requests, if: fields.halves, key: urgencies.usual.within, type: limit, choices: "desk-hours:2 desk-hours:4 working-days:1 working-days:2 working-days:3 working-days:5 working-days:7 working-days:10", label: {zh: 多久以内, en: Time limit}}
   - {id: leak, of: requests, key: urgencies.leak.within, type: limit, folded: true, choices: "hours:2 hours:4 desk-hours:2 desk-hours:4 working-days:1", label: {zh: 漏水多久到, en: Time for leaks}, says: {zh: "漏水的，#", en: "leaks: #"}}
   - {id: where, of: lendables supplies, key: line, type: text, label: {zh: 在哪里拿, en: Where to get it}}
   - {id: count, of: lendables supplies, key: count, unsaid: true, label: {zh: 起初有多少, en: Starting stock}}

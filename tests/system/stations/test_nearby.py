@@ -48,7 +48,7 @@ class Nearby(test_programmes.StationTest):
         self.client.sign_in(self.own.manager)
         submit(self.client, self.open(f"ledger/posters/new/estate/{self.own.id}-estate-1"),
                'value="at.4"', {"part": "at.4"})
-        poster, = self.hub.rows("SELECT id FROM poster")
+        poster, = self.hub.rows("SELECT id FROM poster WHERE spot <> ''")
         code = scan(text(self.open("ledger/posters/sheet/" + poster["id"]))).partition("/R/")[2]
         form = self.hub.get(f"/R/{code}/{self.own.id}-property")[1]
         self.assertEqual([part.count('name="f.a.place.unit"')

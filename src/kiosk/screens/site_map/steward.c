@@ -128,6 +128,12 @@ static void body_grid(const struct canvas *canvas, struct column *column)
     struct fact facts[WORKER_FACTS];
     list_facts(canvas, grid, facts);
     column_facts(column, FACTS_BESIDE, facts, WORKER_FACTS);
+    if (!text_is_empty(grid->plan)) {
+        column_banner_if_room(column,
+                              &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STEWARD_PLAN),
+                                               canvas_text(canvas, grid->plan)});
+    }
+    portrait_put(canvas, column, app->model.portrait);
     if (kind != NULL) {
         const struct row row = {
             .tap = {.id = "steward.ask", .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
@@ -137,12 +143,6 @@ static void body_grid(const struct canvas *canvas, struct column *column)
             .end = ROW_CHEVRON};
         column_rows(column, &row, 1);
     }
-    if (!text_is_empty(grid->plan)) {
-        column_banner_if_room(column,
-                              &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STEWARD_PLAN),
-                                               canvas_text(canvas, grid->plan)});
-    }
-    portrait_put(canvas, column, app->model.portrait);
 }
 
 static void load(struct app *app)
