@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/timetable.h"
 #include "features/tickets/builder.h"
 #include "features/wall/course.h"
@@ -27,6 +28,8 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
         }
     } else if (reading->view.is_request) {
         facts = reading->kind->facts;
+        /* A form's cautions are for deciding whether to file it. */
+        facts.not_done = reading->is_kept ? (struct text){0} : facts.not_done;
     } else {
         bool is_planned = catalogue_find_session(reading->catalogue, reading->view.session, &plan);
         facts = (is_planned ? plan.series : reading->series)->facts;
@@ -44,15 +47,16 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
                          : !booking_is_current(b->booking)) {
         return;
     }
-    ticket_add_fact(b, LINE_GUIDE, "pin", MSG_FIELD_WHERE, text_in(facts->where, b->lang));
-    ticket_add_fact(b, LINE_GUIDE, "info", MSG_FIELD_COST, text_in(facts->cost, b->lang));
-    ticket_add_fact(b, LINE_GUIDE, "hand", MSG_FIELD_BY, text_in(facts->who, b->lang));
-    if (!view->is_request || request_is_open(view->status.state)) {
-        ticket_add_fact(b, LINE_GUIDE, "bag", MSG_FIELD_BRING, text_in(facts->bring, b->lang));
+    struct facts told = *facts;
+    if (view->is_request && !request_is_open(view->status.state)) {
+        told.bring = (struct text){0};
+    }
+    const struct listed_facts list = fact_table_list(&told, FACT_ON_TICKET);
+    for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
+        ticket_add_fact(b, LINE_GUIDE, one->row->icon, one->row->label,
+                        text_in(one->text, b->lang));
     }
     if (!b->reading->is_kept) {
-        ticket_add_fact(b, LINE_GUIDE, "info", MSG_FIELD_NOT_DONE,
-                        text_in(facts->not_done, b->lang));
         return;
     }
     const struct series *series =

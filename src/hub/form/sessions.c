@@ -3,6 +3,7 @@
 #include "features/booking/free_turns.h"
 #include "hub/form/fields.h"
 #include "lib/db/rehearsal.h"
+#include "service/intent/own_question.h"
 #include "service/staff_api/session_offers.h"
 
 /* More sessions than this are offered in a list instead of as buttons. */
@@ -159,6 +160,34 @@ static void put_children(struct intake *intake, int32_t most)
     }
 }
 
+/* The field appears once its consent is ticked. A phone's form.js keeps no draft of it. */
+static void put_own_question(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct series *series = intake->call.series;
+    if (text_is_empty(series->question)) {
+        return;
+    }
+    intake_begin_group(intake,
+                       (struct intake_field){
+                           .name = PHONE_IN_ANSWER_CONSENT,
+                           .label = text_in(series->question, html->lang),
+                           .hint = html_say(html, MSG_OWN_QUESTION_USE,
+                                            text_number(html->arena, series->contact.erase_days))});
+    intake_put_choice(intake, PHONE_IN_ANSWER_CONSENT, NULL,
+                      html_say(html, intake->staff != NULL ? MSG_OWN_QUESTION_CALLER_AGREES
+                                                           : MSG_OWN_QUESTION_AGREE),
+                      NULL);
+    intake_end_group(intake, PHONE_IN_ANSWER_CONSENT);
+    intake_put_input(intake, (struct intake_field){
+                                 .name = PHONE_IN_ANSWER,
+                                 .label = html_say(html, MSG_OWN_QUESTION_ANSWER),
+                                 .more = html_attributes(
+                                     html, " maxlength=\"%d\" autocomplete=\"off\" data-unkept",
+                                     OWN_QUESTION_POINTS_MAX),
+                                 .shown_if = PHONE_IN_ANSWER_CONSENT "=1"});
+}
+
 /* A question that a new timetable has made needless stays while its answer has an error. */
 static void put_party(struct intake *intake, const struct choices *choices)
 {
@@ -219,6 +248,7 @@ void intake_put_party(struct intake *intake, const char *session)
         intake_put_turns(intake, session, NULL);
     }
     put_turn_error(intake);
+    put_own_question(intake);
 }
 
 void intake_put_sharer(struct intake *intake)
@@ -290,4 +320,5 @@ void intake_put_sessions(struct intake *intake, const struct series *usual)
         }
     }
     put_turn_error(intake);
+    put_own_question(intake);
 }

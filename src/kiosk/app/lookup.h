@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "base/instant.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
 #include "core/domain/phone.h"
@@ -77,14 +78,15 @@ struct lookup_ticket {
 };
 
 struct lookup_words {
-    char zh[2 * LOOKUP_TITLE_SIZE], en[2 * LOOKUP_TITLE_SIZE];
+    char zh[3 * LOOKUP_TITLE_SIZE], en[2 * LOOKUP_TITLE_SIZE];
 };
 
 /* The ticket's own station. A kiosk has no content of other stations, so the texts are empty until
  * the hub has answered. */
 struct lookup_home {
     bool is_elsewhere;
-    struct lookup_words name, address, where, bring, cost;
+    struct lookup_words name, address;
+    struct lookup_words facts[FACT_ROWS_MAX]; /* those of the slip, by their rows */
     char phone[LOOKUP_TITLE_SIZE], phone_now[LOOKUP_TITLE_SIZE], text_phone[LOOKUP_TITLE_SIZE];
     bool is_unanswered; /* Nobody answers its phone before `staffed_at`. */
     instant staffed_at;

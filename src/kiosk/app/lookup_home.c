@@ -33,9 +33,11 @@ void lookup_take_home(struct app *app, const json_t *station)
                                  .staffed_at = row_int(station, "staffed_at")};
     lookup_take_words(station, "name", &home->name);
     lookup_take_words(station, "address", &home->address);
-    lookup_take_words(station, "where", &home->where);
-    lookup_take_words(station, "bring", &home->bring);
-    lookup_take_words(station, "cost", &home->cost);
+    for (size_t i = 0; fact_rows[i].key != NULL; i++) {
+        if ((fact_rows[i].surfaces & FACT_ON_SLIP) != 0) {
+            lookup_take_words(station, fact_rows[i].key, &home->facts[i]);
+        }
+    }
     (void)str_copy(home->phone, sizeof home->phone, row_text(station, "phone"));
     (void)str_copy(home->phone_now, sizeof home->phone_now, row_text(station, "phone_now"));
     (void)str_copy(home->text_phone, sizeof home->text_phone, row_text(station, "text_phone"));

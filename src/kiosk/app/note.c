@@ -14,7 +14,9 @@ bool note_is_offered(const struct app *app, const struct field *field)
     bool is_sealed = field->kind == FIELD_PLACE ||
                      (field->kind == FIELD_TEXT && field->class == FIELD_CLASS_PERSONAL);
     const struct draft *draft = &app->visit.draft;
-    return app->setup.can_record && is_sealed &&
+    /* The list of participants can show only a typed answer. */
+    bool is_for_list = draft->kind == DRAFT_BOOKING && field->kind == FIELD_TEXT;
+    return app->setup.can_record && is_sealed && !is_for_list &&
            !draft_sends_note(draft, catalogue_find_request(app->setup.catalogue, draft->ref));
 }
 

@@ -1,8 +1,11 @@
 /* Words that several screens say about the same things. */
 #include "kiosk/layout/canvas.h"
 
+#include <assert.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/promise_words.h"
 #include "features/requests/answers.h"
@@ -228,29 +231,14 @@ const char *due_words(const struct canvas *canvas, const char *request, const ch
 
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])
 {
-    const struct {
-        const char *icon;
-        enum msg label;
-        struct text text;
-    } all[] = {
-        {"users", MSG_FIELD_WHO, facts->whom},
-        {"calendar", MSG_FIELD_WHEN, facts->when},
-        {"pin", MSG_FIELD_WHERE, facts->where},
-        {"info", MSG_FIELD_COST, facts->cost},
-        {"hand", MSG_FIELD_BY, facts->who},
-        {"bag", MSG_FIELD_BRING, facts->bring},
-        {"info", MSG_FIELD_NOT_DONE, facts->not_done},
-    };
-    size_t n = 0;
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (text_is_empty(all[i].text)) {
-            continue;
-        }
-        out[n++] = (struct fact){.icon = all[i].icon,
-                                 .label = T(canvas, all[i].label),
-                                 .value = canvas_text(canvas, all[i].text)};
+    static_assert((int)FACTS_MAX >= (int)FACT_ROWS_MAX, "a page has room for every fact");
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_PAGE);
+    for (size_t i = 0; i < list.n; i++) {
+        out[i] = (struct fact){.icon = list.all[i].row->icon,
+                               .label = T(canvas, list.all[i].row->label),
+                               .value = canvas_text(canvas, list.all[i].text)};
     }
-    return n;
+    return list.n;
 }
 
 struct button print_page_button(const struct canvas *canvas, const char *id, enum msg label)

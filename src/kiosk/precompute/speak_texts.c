@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/i18n/text.h"
 #include "features/lending/content.h"
@@ -31,10 +32,9 @@ static void add(struct speak_texts *out, struct text text)
 
 static void add_facts(struct speak_texts *out, const struct facts *facts)
 {
-    const struct text all[] = {facts->whom, facts->when,  facts->where,   facts->cost,
-                               facts->who,  facts->bring, facts->not_done};
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        add(out, all[i]);
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_PAGE);
+    for (size_t i = 0; i < list.n; i++) {
+        add(out, list.all[i].text);
     }
 }
 

@@ -362,8 +362,13 @@ static void put_fields(struct pen *pen, const struct slip_data *data)
         {"slip.helper", &data->helper, FACE_REGULAR, field},
         {"slip.bring", &data->bring, FACE_REGULAR, field},
         {"slip.cost", &data->cost, FACE_REGULAR, field},
+        {"slip.note.1", &data->notes[0], FACE_REGULAR, field},
+        {"slip.note.2", &data->notes[1], FACE_REGULAR, field},
+        {"slip.note.3", &data->notes[2], FACE_REGULAR, field},
+        {"slip.note.4", &data->notes[3], FACE_REGULAR, field},
         {"slip.phone", &data->phone, FACE_BOLD, field},
     };
+    static_assert(SLIP_NOTES_MAX == 4, "each note is listed");
     size_t n = sizeof fields / sizeof fields[0];
     int label_px = label_column_px(pen, fields, n);
 

@@ -27,6 +27,7 @@ enum slip_paper { SLIP_PAPER_58, SLIP_PAPER_80 };
 enum {
     SLIP_QR_MAX = 221, /* characters of a ticket's QR: version 8, level M */
     SLIP_USES_MAX = 6,
+    SLIP_NOTES_MAX = 4,
     SLIP_ASKED_MAX = 60,
     SLIP_HEIGHT_MAX_PX = 163840, /* what four lines of everything need, and all of the answers */
 };
@@ -70,6 +71,7 @@ struct slip_data {
     struct slip_field helper; /* staff who helped */
     struct slip_field bring;
     struct slip_field cost;
+    struct slip_field notes[SLIP_NOTES_MAX]; /* further facts, such as a caution */
     struct slip_field phone;                 /* the station's; on an order slip the visitor's */
     struct slip_field asked[SLIP_ASKED_MAX]; /* questions and answers, each as long as it is */
     struct slip_field password;              /* a door's or locker's */

@@ -8,6 +8,7 @@
 #include "core/crypto/keys.h"
 #include "features/contacts/rename.h"
 #include "features/requests/additions.h"
+#include "service/intent/own_question.h"
 
 /* Begins a member of the object that is being written. */
 static void put_member(const char *name, struct buf *out)
@@ -185,8 +186,9 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
         str_copy(children, sizeof children, name);
         name = "";
     }
-    if (!has_phone && contact->name[0] == '\0' && !has_fields && children[0] == '\0' &&
-        contact->way != NOTIFY_NEIGHBOUR) {
+    const char *question = text_in(own_question_find(draft, catalogue), LANG_ZH);
+    if (!has_phone && contact->name[0] == '\0' && !has_fields && question[0] == '\0' &&
+        children[0] == '\0' && contact->way != NOTIFY_NEIGHBOUR) {
         return;
     }
     buf_puts(out, "{\"name\":");
@@ -199,6 +201,10 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
     buf_put_json(out, phone);
     put_word("children", children, out);
     wipe_memory(children, sizeof children);
+    put_word(OWN_QUESTION_ASKED, question, out);
+    if (question[0] != '\0' && draft_has_addition(draft)) {
+        put_word(OWN_QUESTION_ANSWER, draft->addition.text, out);
+    }
     if (contact->way != NOTIFY_OWN) {
         static const char *const words[] = {
             [NOTIFY_FAMILY] = "family", [NOTIFY_NEIGHBOUR] = "neighbour", [NOTIFY_TEXT] = "text"};

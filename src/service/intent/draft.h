@@ -150,7 +150,8 @@ struct draft {
     char renamed_in[CONTENT_ID_SIZE];
     /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
-    struct draft_answer addition; /* free words beside the answers, or for a filed request */
+    struct draft_answer addition; /* free words beside the answers, for a filed request, or for an
+                                     event's question */
     struct draft_contact contact;
     /* What the hub will fill in (service/intent/by_card.h). */
     struct draft_card {

@@ -1,6 +1,7 @@
 #include "service/public/announcement.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/rhythm_words.h"
 #include "core/content/catalogue/timetable.h"
 #include "service/public/station_pages.h"
 #include "service/public/switch.h"
@@ -62,6 +63,17 @@ static void add_fact(const struct announcer *by, struct announcement *out, enum 
 {
     if (value[0] != '\0') {
         out->facts[out->n++] = (struct announced_fact){text_get(by->lang, label), value, is_main};
+    }
+}
+
+static void add_listed(const struct announcer *by, const struct facts *facts, bool is_main,
+                       struct announcement *out)
+{
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_POSTER);
+    for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
+        if (((one->row->surfaces & FACT_IS_MAIN) != 0) == is_main) {
+            add_fact(by, out, one->row->label, text_in(one->text, by->lang), is_main);
+        }
     }
 }
 
@@ -132,11 +144,15 @@ bool announcement_make(const struct announcer *by, const struct series *event,
                                  .line = text_in(event->line, by->lang),
                                  .needs_booking = dated->bookable.capacity > 0};
     add_times(by, &dates, &facts, out);
-    add_fact(by, out, MSG_FIELD_WHERE, text_in(facts.where, by->lang), true);
-    add_fact(by, out, MSG_FIELD_COST, text_in(facts.cost, by->lang), true);
-    add_fact(by, out, MSG_FIELD_WHO, text_in(facts.whom, by->lang), false);
-    add_fact(by, out, MSG_FIELD_BRING, text_in(facts.bring, by->lang), false);
-    add_fact(by, out, MSG_FIELD_NOT_DONE, text_in(facts.not_done, by->lang), false);
+    /* The deadline is left out only if the times above have stated it. */
+    facts.when = str_equal(out->facts[0].value, text_in(facts.when, by->lang)) ? facts.when
+                                                                               : (struct text){0};
+    if (dates.n == 1) {
+        facts.deadline = rhythm_say_deadline(by->arena, &dated->bookable,
+                                             second_of_instant(dates.all[0].starts_at));
+    }
+    add_listed(by, &facts, true, out);
+    add_listed(by, &facts, false, out);
     out->how =
         out->needs_booking ? say_booking(by, &dates) : text_get(by->lang, MSG_ANNOUNCE_JUST_COME);
     const char *events = announcement_link_events(by);

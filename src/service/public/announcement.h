@@ -3,11 +3,11 @@
 #ifndef SERVICE_PUBLIC_ANNOUNCEMENT_H
 #define SERVICE_PUBLIC_ANNOUNCEMENT_H
 
-#include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/i18n/text.h"
 #include "core/store/store.h"
 
-enum { ANNOUNCEMENT_FACTS_MAX = 7 };
+enum { ANNOUNCEMENT_FACTS_MAX = FACT_ROWS_MAX + 1 };
 
 struct announcer {
     struct store *store;

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/text.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
@@ -14,6 +15,7 @@
 #include "features/booking/session_off.h"
 #include "features/contacts/rename.h"
 #include "lib/db/rehearsal.h"
+#include "features/booking/own_answer.h"
 
 bool participants_may_read(const struct member *member, const struct series *series)
 {
@@ -113,7 +115,18 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
 
 /* ---- the people ---- */
 
-enum { AT_TICKET, AT_STATE, AT_PEOPLE, AT_TURN, AT_ENDS, AT_PURPOSE, AT_BOX, AT_CAME, AT_THERE };
+enum {
+    AT_TICKET,
+    AT_STATE,
+    AT_PEOPLE,
+    AT_TURN,
+    AT_ENDS,
+    AT_PURPOSE,
+    AT_BOX,
+    AT_CAME,
+    AT_THERE,
+    AT_ENVELOPE
+};
 
 /* Appends the children who were named after the booking was made. */
 static void add_named(const struct desk *desk, struct arena *arena, struct participant *one)
@@ -147,6 +160,9 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         .phone = arena_strdup(arena, row_text(person, "phone")),
         .children = arena_strdup(arena, row_text(person, "children")),
         .former = arena_strdup(arena, row_text(person, RENAME_FORMER)),
+        .asked = arena_strdup(arena, row_text(person, OWN_QUESTION_ASKED)),
+        .answer = arena_strdup(arena, row_text(person, OWN_QUESTION_ANSWER)),
+        .is_erased = !is_open && !query_is_null(query, AT_ENVELOPE),
         .notify = arena_strdup(arena, row_text(person, "notify")),
         .status = booking_status_at(query_text(query, AT_STATE), false, query_int(query, AT_ENDS),
                                     desk->now),
@@ -172,6 +188,21 @@ static bool is_among(const char *ticket, const char *const *tickets)
         tickets++;
     }
     return *tickets != NULL;
+}
+
+const char *participants_say_answer(const struct series *series, const struct participant *one,
+                                    enum lang lang, struct arena *arena)
+{
+    bool is_same = str_equal(one->asked, text_in(series->question, LANG_ZH));
+    if (one->answer[0] != '\0') {
+        return is_same ? one->answer
+                       : text_fmt(arena, lang, MSG_OWN_QUESTION_EARLIER, one->answer, one->asked);
+    }
+    return text_is_empty(series->question)
+               ? NULL
+               : text_get(lang, one->is_erased ? MSG_OWN_QUESTION_UNREADABLE
+                                : is_same      ? MSG_OWN_QUESTION_UNANSWERED
+                                               : MSG_OWN_QUESTION_NOT_ASKED);
 }
 
 int64_t participants_read_total(struct store *store, const char *session)
@@ -203,7 +234,7 @@ enum status participants_read(const struct desk *desk, const char *session, cons
         " CASE WHEN b.turn_s >= 0 AND b.state <> 'waiting' THEN b.starts_at + b.turn_s ELSE 0 END,"
         " b.ends_at, b.purpose, e.box,"
         " CASE WHEN b.state = 'checked_in' THEN " PARTY_CAME_SQL " ELSE 0 END,"
-        " (SELECT o.body ->> 'there' FROM op o WHERE o.n = b.op)"
+        " (SELECT o.body ->> 'there' FROM op o WHERE o.n = b.op), e.op"
         " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
         " WHERE b.session = ?1 AND (" BOOKING_IS_LISTED " OR " BOOKING_WAS_CALLED_OFF
         ") ORDER BY CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END, 4, b.op",

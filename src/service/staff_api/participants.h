@@ -36,6 +36,8 @@ struct participant {
     const char *ticket;
     const char *name, *phone, *children, *notify; /* "": not given, or erased */
     const char *former;                           /* children's names that the holder replaced */
+    const char *asked, *answer;                   /* features/booking/own_answer.h */
+    bool is_erased; /* It had an envelope, which can no longer be read. */
     enum booking_status status;
     struct text purpose;
     struct party party; /* empty unless they are checked in */
@@ -52,6 +54,11 @@ struct participants {
     size_t n;
     size_t ever_booked; /* with the cancelled bookings */
 };
+
+/* Says what the list shows for the event's question. Returns NULL if there neither is nor was one.
+ */
+const char *participants_say_answer(const struct series *series, const struct participant *one,
+                                    enum lang lang, struct arena *arena);
 
 /* The number of people in the session's 活动记录, which the figures count instead of the check-ins.
  * Returns -1 if there is no record. */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/presence.h"
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
@@ -113,10 +114,12 @@ static void put_facts(struct handling *h, const struct ticket_view *view, struct
 {
     struct ticket_reading reading =
         public_ticket_read(h->server->store, view, LANG_ZH, now_of(h), h->arena);
-    struct facts facts = ticket_find_guide(&reading);
-    put_words(out, "where", facts.where);
-    put_words(out, "bring", facts.bring);
-    put_words(out, "cost", facts.cost);
+    reading.is_kept = true;
+    const struct facts facts = ticket_find_guide(&reading);
+    const struct listed_facts list = fact_table_list(&facts, FACT_ON_SLIP);
+    for (size_t i = 0; i < list.n; i++) {
+        put_words(out, list.all[i].row->key, list.all[i].text);
+    }
 }
 
 /* A kiosk has no content of other stations. Nor can it judge whether staff know of a request that

@@ -9,6 +9,7 @@
 #include "service/intent/addition.h"
 #include "service/intent/field_limits.h"
 #include "service/intent/intent.h"
+#include "service/intent/own_question.h"
 #include "service/staff_api/course.h"
 
 /* ---- single values ---- */
@@ -500,6 +501,19 @@ void phone_in_read_collector(struct phone_in *call, struct intent_person *person
     }
 }
 
+static void read_own_answer(struct phone_in *call, struct draft *draft)
+{
+    if (text_is_empty(call->series->question) || !is_given(call, PHONE_IN_ANSWER)) {
+        return;
+    }
+    if (is_given(call, PHONE_IN_ANSWER_CONSENT)) {
+        read_text(call, PHONE_IN_ANSWER, OWN_QUESTION_POINTS_MAX, draft->addition.text,
+                  sizeof draft->addition.text);
+    } else {
+        complain(call, PHONE_IN_ANSWER_CONSENT, MSG_OWN_QUESTION_NEEDS_CONSENT);
+    }
+}
+
 void phone_in_read_booking(struct phone_in *call, struct draft *draft)
 {
     const struct series *series = call->series;
@@ -521,6 +535,7 @@ void phone_in_read_booking(struct phone_in *call, struct draft *draft)
         read_length(call, &plan, &draft->extras.slots);
     }
     read_room(call, &draft->extras);
+    read_own_answer(call, draft);
     draft->extras.is_sharer = is_given(call, PHONE_IN_SHARER) && is_given(call, PHONE_IN_PHONE);
     draft->contact.is_shared = draft->extras.is_sharer;
     if (series->is_collected) {

@@ -44,7 +44,7 @@ set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YI
 yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
-foreach(name attendance card desk_day essentials events nearby one_form phones)
+foreach(name attendance card desk_day essentials event_list events nearby one_form phones)
   add_test(NAME stations_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -55,3 +55,16 @@ endforeach()
 
 yizhan_sample(stations_first_week the_point_says_when_staff_are_there
   today_lists_a_confidential_session_by_its_real_name the_rest_stop)
+
+# The linker takes this table of facts instead of the library's.
+foreach(program hub kiosk)
+  add_executable(longer-facts-${program} longer_facts.c ${PROJECT_SOURCE_DIR}/src/${program}/main.c)
+  target_link_libraries(longer-facts-${program} PRIVATE flags ${program})
+endforeach()
+add_test(NAME stations_fact_table
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_fact_table.py
+    $<TARGET_FILE:longer-facts-hub> $<TARGET_FILE:longer-facts-kiosk>
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(stations_fact_table PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+yizhan_long_tests(stations_fact_table)

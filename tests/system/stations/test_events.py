@@ -13,7 +13,7 @@ PORRIDGE = {"name": "腊八粥", "repeat.every": "date", "repeat.dates": "1月15
             "ends": "11:00"}
 
 
-class Events(test_programmes.StationTest):
+class EventTest(test_programmes.StationTest):
     requests = 0
     ask = phone_pages.PagesTest.ask
 
@@ -41,6 +41,16 @@ class Events(test_programmes.StationTest):
         self.manager.publish(self.send(typed, "content/series/edit/" + event["id"]))
         return self.read_objects()["series/" + event["id"]]
 
+    def book(self):
+        if self.tap("session.book").screen == "contact":
+            self.tap("contact.none")
+        tree = self.tap("submit")
+        self.assertEqual(tree.screen, "result")
+        self.kiosk.wait_handed_over()
+        return tree
+
+
+class Events(EventTest):
     def is_booked_for_two_by_both_ways(self):
         review = self.send({**PORRIDGE, "closes_minutes.day": "1", "closes_minutes.time": "17:00"})
         expect(review, "前一天 17:00 前预约")
@@ -58,11 +68,8 @@ class Events(test_programmes.StationTest):
                  for one in home["items"] if one["target"] == "activities"}
         tile, = tiles & set(tree.ids("menu."))
         session = event["id"] + ".2027-01-15"
-        tree = self.tap(tile, "session." + session, "party.more", "session.book")
-        if tree.screen == "contact":
-            self.tap("contact.none")
-        self.assertEqual(self.tap("submit").screen, "result")
-        self.kiosk.wait_handed_over()
+        self.tap(tile, "session." + session, "party.more")
+        self.book()
 
         path = f"/S/{self.own.id}/activities/{session}"
         answer = self.ask(path, {**self.ask(path).hidden(), "f.seats": 2})

@@ -63,7 +63,8 @@ enum notice_kind { NOTICE_KIND_LIST(X) NOTICE_KIND_COUNT };
 
 /* What a visitor wants to know before starting; each "" if it does not apply, but cost never is. */
 struct facts {
-    struct text whom, when, where, cost, who, bring, not_done;
+    /* Each has a row in fact_rows.h. An event's `deadline` follows from its `closes_minutes`. */
+    struct text whom, when, deadline, where, cost, who, bring, not_done;
 };
 
 struct contact_policy {
@@ -189,6 +190,8 @@ struct series {
         struct text name;
     } * purposes; /* … nor what for, where there are none */
     size_t purposes_len;
+    struct text
+        question; /* of an activity: its one question, or empty (service/intent/own_question.h) */
     const char *answers; /* the kind of request whose results are told there, or "" */
     bool is_confidential;
     struct text shown; /* on slips, lists and tickets' pages: neutral if confidential, else name */

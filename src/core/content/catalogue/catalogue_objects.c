@@ -1,5 +1,6 @@
 /* What people read and tap: stations, grids, services, menus, pages, places, notices. */
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/week_json.h"
@@ -12,15 +13,13 @@ enum { BUILDING_MAX = 999 };
 
 struct facts read_facts(struct reader *reader, const json_t *row)
 {
-    return (struct facts){
-        .whom = read_text(reader, row, "whom"),
-        .when = read_text(reader, row, "when"),
-        .where = read_text(reader, row, "where"),
-        .cost = read_text(reader, row, "cost"),
-        .who = read_text(reader, row, "who"),
-        .bring = read_text(reader, row, "bring"),
-        .not_done = read_text(reader, row, "not_done"),
-    };
+    struct facts facts = {0};
+    for (const struct fact_row *fact = fact_rows; fact->key != NULL; fact++) {
+        *fact_table_locate(&facts, fact) = (fact->surfaces & FACT_IS_DERIVED) != 0
+                                               ? (struct text){"", ""}
+                                               : read_text(reader, row, fact->key);
+    }
+    return facts;
 }
 
 struct contact_policy read_contact(struct reader *reader, const json_t *row)

@@ -102,7 +102,10 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->name = read_text(reader, row, "name");
     series->line = read_text(reader, row, "line");
     series->found_by = read_text(reader, row, "found_by");
+    series->question = read_text(reader, row, "question");
     series->facts = read_facts(reader, row);
+    series->facts.deadline =
+        rhythm_say_deadline(reader->arena, &series->bookable, series->bookable.starts_s);
     if (text_is_empty(series->facts.when)) {
         series->facts.when = rhythm_say(reader->arena, &series->bookable);
     }

@@ -88,6 +88,26 @@ const char *rhythm_say_eve(struct arena *arena, const struct bookable *bookable)
     return second >= 0 && second < DAY_S ? rhythm_say_clock(arena, second) : NULL;
 }
 
+struct text rhythm_say_deadline(struct arena *arena, const struct bookable *bookable,
+                                int32_t starts_s)
+{
+    if (bookable->closes_minutes == 0 || bookable->slot_s != 0) {
+        return (struct text){"", ""};
+    }
+    int32_t before_s = bookable->closes_minutes * MINUTE_S,
+            days = (before_s - starts_s + DAY_S - 1) / DAY_S;
+    const char *time = rhythm_say_clock(arena, days * DAY_S + starts_s - before_s),
+               *words[LANG_COUNT];
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        words[lang] =
+            days > 1
+                ? text_fmt(arena, lang, MSG_RHYTHM_CLOSES_EARLIER, text_number(arena, days), time)
+                : text_fmt(arena, lang,
+                           days == 1 ? MSG_RHYTHM_CLOSES_EVE : MSG_RHYTHM_CLOSES_THAT_DAY, time);
+    }
+    return (struct text){words[LANG_ZH], words[LANG_EN]};
+}
+
 static const char *say_all(struct arena *arena, enum lang lang, const struct bookable *bookable)
 {
     const struct recurrence *days = &bookable->recurrence;

@@ -13,6 +13,11 @@ const char *rhythm_say_days(struct arena *arena, enum lang lang, const struct re
 const char *rhythm_say_clock(struct arena *arena, int32_t second);
 /* The time at which booking closes, or NULL unless that is on the day before. */
 const char *rhythm_say_eve(struct arena *arena, const struct bookable *bookable);
+/* "Book by 16:00 the day before", for a session that starts so many seconds after midnight. It is
+ * empty if booking is open until the start, and for a room, whose slots each close by themselves.
+ */
+struct text rhythm_say_deadline(struct arena *arena, const struct bookable *bookable,
+                                int32_t starts_s);
 /* The days, the hours, and the first and last day if it has them. */
 struct text rhythm_say(struct arena *arena, const struct bookable *bookable);
 

@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/part.h"
 #include "core/content/catalogue/services.h"
@@ -26,11 +27,12 @@ const char *search_title(const struct search_list *items, struct text name, stru
 
 static const char *facts_of(const struct search_list *items, const struct facts *facts)
 {
-    const struct text texts[] = {facts->whom, facts->when,  facts->where,   facts->cost,
-                                 facts->who,  facts->bring, facts->not_done};
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_PAGE);
     const char *all = "";
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        all = search_join(items, all, search_text_of(items, texts[i]));
+    for (size_t i = 0; i < list.n; i++) {
+        if ((list.all[i].row->surfaces & FACT_IS_DERIVED) == 0) {
+            all = search_join(items, all, search_text_of(items, list.all[i].text));
+        }
     }
     return all;
 }

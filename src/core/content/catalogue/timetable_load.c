@@ -5,6 +5,7 @@
 #include "base/buf.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/rhythm_words.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/timetable.h"
 
@@ -55,6 +56,8 @@ static const struct series *read_version(struct reader *reader, const struct ser
     version->room = dated.room;
     version->facts.where = dated.facts.where;
     version->facts.when = dated.facts.when;
+    version->facts.deadline =
+        rhythm_say_deadline(reader->arena, &version->bookable, version->bookable.starts_s);
     version->facts.who = dated.facts.who;
     version->facts.cost = dated.facts.cost;
     return version;

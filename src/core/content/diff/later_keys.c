@@ -45,6 +45,7 @@ static const struct later_key keys[] = {
     {"season", "items.holds"},
     /* Release bcb53ca8 ends here. */
     {"series", "meals"},
+    {"series", "question"},
 };
 
 size_t later_keys_count(void)

@@ -9,7 +9,7 @@ static const struct key_form forms[] = {
     {"series",
      "#what name name.en | line? | room where | whom bring | not_done | cost? category? icon? "
      "#when repeat | starts ends when? | closes_minutes "
-     "#how_many capacity party_max | turn_minutes | collected",
+     "#how_many capacity party_max | turn_minutes | question | collected",
      "category=$first icon=calendar cost=@free capacity=20 party_max=4 waiting_max=5 by_phone=1 "
      "repeat.every=week repeat.from=$today repeat.skip_holidays=1",
      .rest = "#booking waiting_max answer_hours opens_days by_phone kiosk_places meals contact "
@@ -140,7 +140,7 @@ static const struct key_condition conditions[] = {
     {"repeat", "from until skip_holidays", "every", "date", .is_unless = true},
     {"series room",
      "party_max waiting_max opens_days closes_minutes no_show_minutes answer_hours check_in "
-     "collected meals turn_minutes by_phone",
+     "collected meals question turn_minutes by_phone",
      "capacity", "0", .is_unless = true},
     {"series", "kiosk_places", "by_phone", .words = "1"},
     {"series room request", "shown", "confidential", .words = "1"},

@@ -146,7 +146,7 @@ static void check_bookable(struct checker *checker, const struct node *node)
     static const char *const keys[] = {"party_max",      "waiting_max",     "opens_days",
                                        "closes_minutes", "no_show_minutes", "answer_hours",
                                        "check_in",       "collected",       "turn_minutes",
-                                       "by_phone",       "kiosk_places"};
+                                       "by_phone",       "question",        "kiosk_places"};
     for (size_t i = 0; has_capacity && capacity == 0 && i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *value = yaml_get(node, keys[i]);
         if (value != NULL) {

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/on_offer.h"
+#include "core/content/catalogue/rhythm_words.h"
 #include "features/booking/free_places.h"
 #include "hub/public/station/station.h"
 
@@ -316,6 +317,8 @@ static enum route_next show_session(struct station_visit *page, const struct ses
     struct facts facts = series->facts;
     facts.when = (struct text){0};
     facts.where = info->where;
+    facts.deadline = rhythm_say_deadline(page->visit.html.arena, &series->bookable,
+                                         second_of_instant(info->starts_at));
     station_begin(page, SAY_TEXT(page, series->name), describe_time(page, info));
     entry_put_refusal(page);
     put_state(page, info);

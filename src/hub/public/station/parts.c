@@ -1,4 +1,5 @@
 /* The parts that the station's pages share. */
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/services.h"
 #include "hub/public/files.h"
 #include "hub/public/station/station.h"
@@ -92,16 +93,10 @@ void station_put_row(struct station_visit *page, struct station_row row)
 void station_put_facts(struct station_visit *page, const struct facts *facts)
 {
     struct html *html = &page->visit.html;
-    const struct {
-        enum msg label;
-        struct text text;
-    } all[] = {{MSG_FIELD_WHO, facts->whom},         {MSG_FIELD_WHEN, facts->when},
-               {MSG_FIELD_WHERE, facts->where},      {MSG_FIELD_COST, facts->cost},
-               {MSG_FIELD_BY, facts->who},           {MSG_FIELD_BRING, facts->bring},
-               {MSG_FIELD_NOT_DONE, facts->not_done}};
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_PAGE);
     html_write(html, "<div class=\"card\"><dl class=\"body facts\">");
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        html_fact(html, SAY(page, all[i].label), SAY_TEXT(page, all[i].text));
+    for (size_t i = 0; i < list.n; i++) {
+        html_fact(html, SAY(page, list.all[i].row->label), SAY_TEXT(page, list.all[i].text));
     }
     html_write(html, "</dl></div>\n");
 }

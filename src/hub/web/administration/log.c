@@ -247,6 +247,7 @@ static const char *name_page(struct html *html, const char *path)
         enum msg title;
     } titles[] = {
         {"requests.xlsx", MSG_ADMIN_LOG_EXPORT},
+        {"participants.xlsx", MSG_PARTICIPANTS_EXPORTED},
         {"slip", MSG_ADMIN_PAGE_GUEST},
         {"moves", MSG_MOVE_TITLE},
         {"corrections", MSG_CORRECTION_TITLE},

@@ -271,6 +271,7 @@ bool signed_cancel(struct turn *turn)
         buf_printf(&job->said, "{\"ticket\":\"%s\"", job->ticket);
         add_member(&job->said, "helper", turn->member.id);
         buf_putc(&job->said, '}');
+        (void)return_to_list(turn);
     }
     return may;
 }

@@ -1,5 +1,6 @@
 /* What surrounds the questions on every page of the telephone intake. */
 #include "base/str.h"
+#include "core/content/catalogue/fact_table.h"
 #include "hub/form/losses.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
@@ -133,16 +134,11 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
 void intake_put_facts(struct intake *intake, const struct facts *facts)
 {
     struct html *html = &intake->html;
-    const struct {
-        enum msg label;
-        struct text text;
-    } rows[] = {{MSG_INTAKE_WHOM, facts->whom},        {MSG_INTAKE_WHEN, facts->when},
-                {MSG_INTAKE_WHERE, facts->where},      {MSG_INTAKE_COST, facts->cost},
-                {MSG_INTAKE_WHO, facts->who},          {MSG_INTAKE_BRING, facts->bring},
-                {MSG_INTAKE_NOT_DONE, facts->not_done}};
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_PAGE);
     size_t mark = html_mark(html);
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        html_fact(html, html_say(html, rows[i].label), text_in(rows[i].text, html->lang));
+    for (size_t i = 0; i < list.n; i++) {
+        html_fact(html, html_say(html, list.all[i].row->label),
+                  text_in(list.all[i].text, html->lang));
     }
     struct markup written = html_cut(html, mark);
     if (!markup_is_empty(written)) {

@@ -8,6 +8,7 @@
 #include "features/contacts/contact.h"
 #include "features/stats/manual_entry/session_total.h"
 #include "features/stats/manual_entry/supplement.h"
+#include "features/tickets/description.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/residents/parts.h"
@@ -102,6 +103,30 @@ static struct markup markup_tick(struct html *html, const struct listed_session 
     return html_cut(html, mark);
 }
 
+/* It asks once more, because the place may go to the next person at once. */
+static struct markup markup_cancel(struct html *html, const struct listed_session *session,
+                                   const struct participant *one)
+{
+    struct ticket_reading reading = {
+        .view = {.starts_at = session->plan.starts_at, .ends_at = one->ends_at},
+        .may_move = true,
+        .way = WAY_DESK,
+        .now = html->now};
+    str_copy(reading.view.state, sizeof reading.view.state, booking_status_word(one->status));
+    if (!booking_is_open(one->status) || !ticket_offers(&reading, HOLDER_CANCEL)) {
+        return MARKUP("");
+    }
+    size_t mark = html_mark(html);
+    html_write(html,
+               "<details class=\"drop on-screen\"><summary class=\"btn little plain\">%s</summary>",
+               html_say(html, MSG_PARTICIPANTS_CANCEL));
+    begin_form(html, "/cancel", session->id, text_number(html->arena, html->now));
+    html_hidden(html, "ticket", one->ticket);
+    html_submit(html, html_say(html, MSG_COUNTER_DO_CANCEL), "little danger");
+    html_write(html, "</details>");
+    return html_cut(html, mark);
+}
+
 static void put_attendance(struct html *html, const struct participants *list)
 {
     const struct listed_session *session = &list->session;
@@ -172,10 +197,9 @@ static const char *describe_party(struct html *html, const struct participant *o
                : children;
 }
 
-static void put_participant(struct html *html, const struct listed_session *session,
-                            const struct participant *one, size_t nth, const char *ticked)
+static struct markup markup_who(struct html *html, const struct listed_session *session,
+                                const struct participant *one)
 {
-    char number[NUMBER_SHOWN_SIZE];
     const char *name = one->name[0] != '\0' ? one->name : one->children;
     struct markup who = html_format(
         html, "<b>%s</b>%s%s%s",
@@ -193,6 +217,16 @@ static void put_participant(struct html *html, const struct listed_session *sess
                           "/" CONTACT_PATH "%s\">%s</a>",
                           who, one->ticket, html_say(html, MSG_DETAILS_ADD));
     }
+    return html_format(
+        html, "%s%s", who,
+        html_some(html, "<span class=\"answer\">%s</span>",
+                  participants_say_answer(session->plan.series, one, html->lang, html->arena)));
+}
+
+static void put_participant(struct html *html, const struct listed_session *session,
+                            const struct participant *one, size_t nth, const char *ticked)
+{
+    char number[NUMBER_SHOWN_SIZE];
     const char *when = one->turn_at != 0 ? text_clock(html->arena, one->turn_at)
                        : session->plan.series->is_room
                            ? text_span(html->arena, session->plan.starts_at, one->ends_at)
@@ -211,14 +245,16 @@ static void put_participant(struct html *html, const struct listed_session *sess
                             : html_format(html, "<span class=\"tag %s\">%s</span>", tone,
                                           booking_say_to_staff(html->lang, one->status));
     bool is_in = one->status == BOOKING_STATUS_CHECKED_IN;
+    struct markup moves = html_format(html, "%s%s%s", is_in ? tag : tick, is_in ? tick : tag,
+                                      markup_cancel(html, session, one));
     html_write(
         html,
         "<tr%a><td class=\"nth\">%d</td><th scope=\"row\">%s</th><td class=\"whole\">%s%s</td>"
         "<td>%s</td><td><a class=\"whole\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a></td>"
-        "<td><div class=\"came\">%s%s</div>%s</td></tr>\n",
-        html_attribute(html, "id", is_ticked ? "here" : NULL), nth, who,
+        "<td><div class=\"came\">%s</div>%s</td></tr>\n",
+        html_attribute(html, "id", is_ticked ? "here" : NULL), nth, markup_who(html, session, one),
         html_say(html, MSG_SESSION_PARTY_COUNT, one->people), html_some(html, " · %s", when),
-        markup_phone(html, one), one->ticket, number, is_in ? tag : tick, is_in ? tick : tag,
+        markup_phone(html, one), one->ticket, number, moves,
         html_some(html, "<small>%s</small>",
                   session->plan.series->is_room ? NULL : describe_party(html, one)));
 }
@@ -263,6 +299,50 @@ static void put_table(struct html *html, const struct participants *list, const 
     html_card_end(html);
 }
 
+/* The tick stands before the list, so that the stylesheet can let it decide about paper too. */
+static void put_export(struct html *html, const struct participants *list)
+{
+    const struct text question = list->session.plan.series->question;
+    html_write(html,
+               "<form id=\"export\" action=\"" COUNTER_ROOT PARTICIPANTS_EXPORT "/%s\"></form>",
+               list->session.id);
+    if (!text_is_empty(question)) {
+        html_write(
+            html,
+            "<p class=\"asked on-screen\">%s</p><input type=\"checkbox\" class=\"on-screen\" id=\"with-answers\" form=\"export\""
+            " name=\"" PARTICIPANTS_ANSWERS "\" value=\"1\" autocomplete=\"off\">"
+            "<label class=\"on-screen\" for=\"with-answers\">%s</label>\n",
+            html_say(html, MSG_PARTICIPANTS_ASKED, text_in(question, html->lang)),
+            html_say(html, MSG_OWN_QUESTION_INCLUDE));
+    }
+}
+
+static bool has_row(const struct participants *list, const char *ticket)
+{
+    for (size_t i = 0; ticket != NULL && i < list->n; i++) {
+        if (str_equal(list->all[i].ticket, ticket)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void put_silent(struct turn *turn, struct html *html, const struct session_plan *plan)
+{
+    html_write(html, "<div id=\"silent\" data-live>");
+    html_notice(html, "warn", residents_say_silent_kiosks(turn, plan, html->arena));
+    html_write(html, "</div>\n");
+}
+
+static void put_outputs(struct html *html, const struct session_plan *plan)
+{
+    html_button(html, (struct web_button){html_say(html, MSG_PARTICIPANTS_EXPORT),
+                                          .more = ATTRIBUTES(" form=\"export\"")});
+    html_button(html, (struct web_button){html_say(html, MSG_PARTICIPANTS_PRINT), "print",
+                                          plan->ends_at > html->now ? "primary print" : "print",
+                                          .more = ATTRIBUTES(" hidden")});
+}
+
 enum counter_next residents_show_participants(struct turn *turn)
 {
     struct html html;
@@ -304,15 +384,16 @@ enum counter_next residents_show_participants(struct turn *turn)
                               arena_printf(turn->arena, "session=%s", list.session.id)),
             text_get(turn->lang, MSG_INTAKE_TAB_BOOKING));
     }
-    html_button(&html, (struct web_button){html_say(&html, MSG_PARTICIPANTS_PRINT), "print",
-                                           plan->ends_at > html.now ? "primary print" : "print",
-                                           .more = ATTRIBUTES(" hidden")});
+    put_outputs(&html, plan);
     html_write(&html, "</div></div>\n");
-    if (turn->session->outcome != OUTCOME_DONE) { /* The row shows what was done. */
+    const char *ticked = turn_query(turn, "at");
+    /* The row shows what was done, unless it was cancelled. */
+    if (turn->session->outcome != OUTCOME_DONE || (ticked != NULL && !has_row(&list, ticked))) {
         page_outcome(&html, turn->session, NULL);
     }
+    put_silent(turn, &html, plan);
+    put_export(&html, &list);
     bool is_asking = ask_about_typed(turn, &html, &list.session, query);
-    const char *ticked = turn_query(turn, "at");
     put_table(&html, &list, is_asking ? NULL : ticked != NULL ? ticked : "");
     return frame_end(turn, &html);
 }

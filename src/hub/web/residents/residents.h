@@ -11,5 +11,13 @@ turn_handler residents_go_to_files, residents_go_to_place, residents_go_to_class
     residents_go_to_search;
 /* The participants of the session in turn->rest. */
 turn_handler residents_show_participants;
+/* The same as an Excel file. It has the answers to the event's question only with that field. */
+#define PARTICIPANTS_EXPORT "/participants.xlsx"
+#define PARTICIPANTS_ANSWERS "answers"
+turn_handler residents_export_participants;
+/* Names the kiosks that are out of touch and may hold bookings of the session, or returns NULL. */
+struct session_plan;
+const char *residents_say_silent_kiosks(struct turn *turn, const struct session_plan *plan,
+                                        struct arena *arena);
 
 #endif

@@ -144,6 +144,7 @@ static const struct route {
     {COUNTER_LEDGER "/people/needs/*", residents_go_to_class, NULL, NAV_RESIDENTS, 0},
     {COUNTER_LEDGER "/people/search*", residents_go_to_search, NULL, NAV_RESIDENTS, 0},
     {"/participants", timetable_redirect, NULL, NAV_ACTIVITIES, 0},
+    {PARTICIPANTS_EXPORT "/*", residents_export_participants, NULL, NAV_ACTIVITIES, 0},
     {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
 

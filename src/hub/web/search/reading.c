@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/services.h"
 #include "features/publishing/publication.h"
 #include "hub/web/editor/place.h"
@@ -64,13 +65,10 @@ static void put_offer(struct html *html, const struct station *station,
         facts = services_word_facts(station, facts, html->now, html->arena);
     }
     html_write(html, "<dl class=\"facts\">");
-    put_fact(html, MSG_FIELD_WHO, facts.whom);
-    put_fact(html, MSG_FIELD_WHEN, facts.when);
-    put_fact(html, MSG_FIELD_WHERE, facts.where);
-    put_fact(html, MSG_FIELD_COST, facts.cost);
-    put_fact(html, MSG_FIELD_BY, facts.who);
-    put_fact(html, MSG_FIELD_BRING, facts.bring);
-    put_fact(html, MSG_FIELD_NOT_DONE, facts.not_done);
+    const struct listed_facts list = fact_table_list(&facts, FACT_ON_PAGE);
+    for (size_t i = 0; i < list.n; i++) {
+        put_fact(html, list.all[i].row->label, list.all[i].text);
+    }
     html_write(html, "</dl>");
 }
 

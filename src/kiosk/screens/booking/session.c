@@ -3,6 +3,7 @@
 #include "kiosk/screens/forms/flow.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/rhythm_words.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 
@@ -286,6 +287,8 @@ static void body(const struct canvas *canvas, struct column *column)
     struct fact facts[FACTS_MAX];
     struct facts known = info->series->facts;
     known.where = info->where;
+    known.deadline = rhythm_say_deadline(canvas->arena, &info->series->bookable,
+                                         second_of_instant(info->starts_at));
     const struct style *style = &canvas->app->style;
     /* Its series' usual time is not that of a moved one. A low window has it in the hero alone. */
     if (info->was_at != 0 ||

@@ -1,4 +1,5 @@
-/* 补一句: the visitor's free words, for a filed request or from a form's review page. */
+/* 补一句: the visitor's free words, for a filed request or from a form's review page. The
+ * answer to an event's own question is typed here too. */
 #include "service/intent/addition.h"
 
 #include <string.h>
@@ -14,9 +15,28 @@
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/forms/form.h"
+#include "service/intent/own_question.h"
 
-static struct field make_field(void)
+/* It is empty unless the draft books an event that has one. */
+static struct text find_own_question(const struct app *app)
 {
+    return own_question_find(&app->visit.draft, app->setup.catalogue);
+}
+
+static bool is_for_event(const struct app *app)
+{
+    return !text_is_empty(find_own_question(app));
+}
+
+static struct field make_field(const struct app *app)
+{
+    if (is_for_event(app)) {
+        return (struct field){.id = ADDITION_FIELD,
+                              .label = find_own_question(app),
+                              .kind = FIELD_TEXT,
+                              .class = FIELD_CLASS_PERSONAL,
+                              .max = OWN_QUESTION_POINTS_MAX};
+    }
     return (struct field){
         .id = ADDITION_FIELD,
         .label = {text_get(LANG_ZH, MSG_ADDITION_TITLE), text_get(LANG_EN, MSG_ADDITION_TITLE)},
@@ -34,7 +54,7 @@ static bool is_for_ticket(const struct app *app)
 static bool is_gone(const struct app *app)
 {
     return is_for_ticket(app) ? !str_equal(app->visit.draft.ref, app->visit.lookup.ticket.number)
-                              : app->visit.draft.kind != DRAFT_REQUEST;
+                              : app->visit.draft.kind != DRAFT_REQUEST && !is_for_event(app);
 }
 
 static bool shows_consent(const struct app *app)
@@ -63,6 +83,17 @@ static void load(struct app *app)
 
 static void put_consent(const struct canvas *canvas, struct column *column)
 {
+    if (is_for_event(canvas->app)) {
+        const char *use =
+            TF(canvas, MSG_OWN_QUESTION_USE,
+               TN(canvas,
+                  draft_asks(&canvas->app->visit.draft, canvas->app->setup.catalogue)->erase_days));
+        column_title(column, canvas_text(canvas, find_own_question(canvas->app)), NULL);
+        column_content(column);
+        column_banner(column, &(struct banner){TONE_BLUE, "shield", use,
+                                               consent_words_of(canvas).withdrawal});
+        return;
+    }
     column_title(column, T(canvas, MSG_ADDITION_CONSENT), NULL);
     column_content(column);
     column_space(column);
@@ -103,7 +134,7 @@ static bool is_discreet(const struct app *app)
 static void put_field(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
-    const struct field field = make_field();
+    const struct field field = make_field(app);
     const char *question =
         find_question(canvas, form_text_has_title(canvas, column) && !chrome_is_low(canvas));
     const char *hint = question != NULL ? question
@@ -114,10 +145,10 @@ static void put_field(const struct canvas *canvas, struct column *column)
         draft_has_addition(&app->visit.draft)) {
         form_help_put_above_field(column);
     } else if (form_text_has_title(canvas, column)) {
-        column_title(column, T(canvas, MSG_ADDITION_TITLE), hint);
+        column_title(column, canvas_text(canvas, field.label), hint);
         column_gap(column, app->style.gap_px);
     } else {
-        column_section(column, T(canvas, MSG_ADDITION_TITLE), hint);
+        column_section(column, canvas_text(canvas, field.label), hint);
     }
     if (question != NULL && is_discreet(app)) {
         aloud_withhold(canvas, question);
@@ -148,7 +179,7 @@ static struct button make_button(const struct canvas *canvas)
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    const struct field field = make_field();
+    const struct field field = make_field(app);
     canvas->has_keys = types(app);
     canvas->is_asking = true;
     struct box rest = chrome_begin(canvas);
@@ -161,7 +192,7 @@ static void view(const struct app *app, struct canvas *canvas)
     if (canvas->has_keys) {
         form_text_put_keys(canvas, &rest, &field);
     }
-    chrome_column(canvas, rest, "list.addition", T(canvas, MSG_ADDITION_TITLE),
+    chrome_column(canvas, rest, "list.addition", canvas_text(canvas, field.label),
                   shows_consent(app) ? put_consent : put_field);
 }
 
@@ -209,7 +240,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     if (is_gone(app)) {
         return false;
     }
-    if (action->kind == ACT_AGREE) {
+    if (action->kind == ACT_AGREE && is_for_event(app)) {
+        app_back(app);
+        app_go(app, SCREEN_ADDITION, "");
+    } else if (action->kind == ACT_AGREE) {
         draft->contact.has_agreed = true;
         go_on(app, effects);
     } else if (action->kind == ACT_NEXT || (action->kind == ACT_KEY && action->arg == KEY_DONE)) {
@@ -235,7 +269,8 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
     if (types(app)) {
-        text_type(app->visit.draft.addition.text, DRAFT_TEXT_SIZE, ADDITION_POINTS_MAX, code);
+        text_type(app->visit.draft.addition.text, DRAFT_TEXT_SIZE,
+                  is_for_event(app) ? OWN_QUESTION_POINTS_MAX : ADDITION_POINTS_MAX, code);
     }
 }
 

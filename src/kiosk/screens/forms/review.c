@@ -13,6 +13,7 @@
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/layout/spoken.h"
 #include "kiosk/layout/written.h"
+#include "service/intent/own_question.h"
 
 /* Everything once more before it is sent; each line can be changed. Only here is anything sent. */
 
@@ -233,6 +234,25 @@ static void add_addition(const struct canvas *canvas, struct lines *lines,
         button->label = T(canvas, MSG_ADDITION_TITLE);
     }
     button->tap.id = "review.add";
+}
+
+static void add_own_question(const struct canvas *canvas, struct lines *lines)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    const struct text question = own_question_find(draft, canvas->app->setup.catalogue);
+    struct button *button = &lines->buttons[lines->n];
+    if (text_is_empty(question)) {
+        return;
+    }
+    add_line(canvas, lines, "pen", canvas_text(canvas, question),
+             draft_has_addition(draft) ? draft->addition.text : T(canvas, MSG_ADDITION_NONE),
+             EDIT_ADDITION);
+    if (draft_has_addition(draft)) {
+        keep_last_secret(lines);
+    } else {
+        button->label = T(canvas, MSG_OWN_QUESTION_ANSWER);
+    }
+    button->tap.id = "review.answer";
 }
 
 /* The other dates are described by how they differ from this one. */
@@ -487,6 +507,7 @@ static void body(const struct canvas *canvas, struct column *column)
         add_request(canvas, lines, kind);
     } else {
         add_booking(canvas, lines);
+        add_own_question(canvas, lines);
     }
     if (app->visit.draft.card.is_used) {
         add_card(canvas, lines);
@@ -587,7 +608,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         } else if (action->arg == EDIT_CHILDREN) {
             flow_edit(app, FLOW_CHILDREN, 0);
         } else if (action->arg == EDIT_ADDITION) {
-            app_go(app, SCREEN_ADDITION, "");
+            /* An event's question may be about health, so its consent comes first. */
+            bool is_unasked = kind_of(app) == NULL && !draft_has_addition(&app->visit.draft);
+            app_go(app, SCREEN_ADDITION, is_unasked ? FLOW_ADDITION_CONSENT : "");
         } else if (action->arg == EDIT_ATTACH) {
             listen_attach(app, &app->visit.draft.addition);
             flow_to_review(app);

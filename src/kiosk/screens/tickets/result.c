@@ -523,6 +523,10 @@ static void put_unprinted(const struct canvas *canvas, struct column *column)
         slip.where,
         slip.bring,
         slip.cost,
+        slip.notes[0],
+        slip.notes[1],
+        slip.notes[2],
+        slip.notes[3],
         {T(canvas, MSG_SLIP_ARRIVAL), has_place ? slip.remark : NULL},
         {T(canvas, MSG_SLIP_COLLECTING), has_place && !verdict->has_no_turn ? slip.uses[1] : NULL}};
     const char *words = NULL;

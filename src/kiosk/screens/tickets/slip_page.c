@@ -14,6 +14,7 @@
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/result_words.h"
+#include "kiosk/screens/tickets/slip_facts.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 #include "kiosk/screens/tickets/ticket_home.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
@@ -25,14 +26,10 @@ static const char *words(enum lang lang, struct text text)
     return text_in(text, lang);
 }
 
-static void fill_instructions(struct arena *arena, enum lang lang, struct facts told,
-                              struct slip_data *out)
+static void fill_instructions(const struct canvas *canvas, struct facts told, struct slip_data *out)
 {
-    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
-                                     slip_place_words(arena, lang, told.where)};
-    out->who = (struct slip_field){text_get(lang, MSG_FIELD_BY), words(lang, told.who)};
-    out->bring = (struct slip_field){text_get(lang, MSG_FIELD_BRING), words(lang, told.bring)};
-    out->cost = (struct slip_field){text_get(lang, MSG_FIELD_COST), words(lang, told.cost)};
+    const struct listed_facts facts = fact_table_list(&told, FACT_ON_SLIP);
+    slip_facts_fill(canvas, &facts, out);
 }
 
 /* A new ticket is described from the form, because the database may not have it yet. */
@@ -119,10 +116,10 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     const struct ticket_reading *reading = read_for_slip(canvas, series->id);
     struct facts told = ticket_find_guide(reading);
     if (submission->answer.dates_n > 0 && ticket_shows_programme(reading)) {
-        struct facts first = booked_find_facts(canvas, series, first_date(&submission->answer));
-        told = (struct facts){.where = first.where, .bring = first.bring, .cost = first.cost};
+        told = booked_find_facts(canvas, series, first_date(&submission->answer));
+        told.who = (struct text){0};
     }
-    fill_instructions(canvas->arena, canvas->lang, told, out);
+    fill_instructions(canvas, told, out);
 }
 
 /* What was ordered, as the visitor read it, as far as everybody may read it. */
@@ -163,7 +160,7 @@ static void fill_request(const struct canvas *canvas, const struct intent *inten
     if (submission_warning(canvas->app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
         out->warning = canvas_text(canvas, warning.option->warning);
     }
-    fill_instructions(canvas->arena, canvas->lang, ticket_find_guide(reading), out);
+    fill_instructions(canvas, ticket_find_guide(reading), out);
 }
 
 /* The slip of a place off the waiting list that is printed anew before they have said that they

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "kiosk/layout/promise_text.h"
+#include "kiosk/screens/tickets/slip_facts.h"
 
 static struct text text_of(const struct lookup_words *words)
 {
@@ -37,6 +38,15 @@ struct readout ticket_tell_untold(const struct canvas *canvas, bool is_unreached
                : promise_text_figure(canvas, is_unreached);
 }
 
+static struct text find_place(const struct lookup_home *home)
+{
+    size_t row = 0;
+    while (!str_equal(fact_rows[row].key, "where")) {
+        row++;
+    }
+    return text_of(&home->facts[row]);
+}
+
 void ticket_put_home(const struct canvas *canvas, struct column *column)
 {
     const struct lookup *lookup = &canvas->app->visit.lookup;
@@ -46,7 +56,7 @@ void ticket_put_home(const struct canvas *canvas, struct column *column)
     }
     bool is_booking = lookup->ticket.kind == TICKET_BOOKING;
     const char *known[] = {
-        canvas_text(canvas, text_of(&home->address)), canvas_text(canvas, text_of(&home->where)),
+        canvas_text(canvas, text_of(&home->address)), canvas_text(canvas, find_place(home)),
         home->phone_now[0] != '\0' ? TF(canvas, MSG_TICKET_HOME_CALL, home->phone_now) : ""};
     const char *line = NULL;
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
@@ -76,11 +86,11 @@ void ticket_fill_home(const struct canvas *canvas, struct slip_data *out)
     }
     out->station = slip_place_words(canvas->arena, canvas->lang, name_of(home));
     out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE), numbers};
-    out->where =
-        (struct slip_field){T(canvas, MSG_FIELD_WHERE),
-                            slip_place_words(canvas->arena, canvas->lang, text_of(&home->where))};
-    out->bring =
-        (struct slip_field){T(canvas, MSG_FIELD_BRING), canvas_text(canvas, text_of(&home->bring))};
-    out->cost =
-        (struct slip_field){T(canvas, MSG_FIELD_COST), canvas_text(canvas, text_of(&home->cost))};
+    struct listed_facts facts = {.n = 0};
+    for (size_t i = 0; fact_rows[i].key != NULL; i++) {
+        if (home->facts[i].zh[0] != '\0') {
+            facts.all[facts.n++] = (struct listed_fact){&fact_rows[i], text_of(&home->facts[i])};
+        }
+    }
+    slip_facts_fill(canvas, &facts, out);
 }

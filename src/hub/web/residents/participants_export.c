@@ -1,0 +1,91 @@
+/* A session's list as an Excel file. Each export is recorded before the file is written. */
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/i18n/booking_words.h"
+#include "hub/web/ledger/ledger_private.h"
+#include "hub/web/requests/sheet.h"
+#include "hub/web/residents/parts.h"
+#include "hub/web/residents/residents.h"
+#include "service/staff_api/participants.h"
+
+/* The answers come last, so that they can be left out. */
+static const struct request_column columns[] = {
+    {MSG_PARTICIPANTS_NTH, 3},    {MSG_PEOPLE_NAME, 8},       {MSG_NAMED_IS_CHILD, 8},
+    {MSG_SESSION_PARTY_SHORT, 4}, {MSG_FIELD_WHEN, 7},        {MSG_PEOPLE_PHONE, 8},
+    {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 6}, {MSG_OWN_QUESTION_ANSWER, 20}};
+
+static void add_participant(struct turn *turn, const struct participants *list, size_t place,
+                            struct paper_table *table)
+{
+    const struct participant *one = &list->all[place];
+    const struct session_plan *plan = &list->session.plan;
+    const char *answer = participants_say_answer(plan->series, one, turn->lang, turn->arena);
+    char number[NUMBER_SHOWN_SIZE];
+    number_show(one->ticket, number);
+    const char *const texts[] = {text_number(turn->arena, (int64_t)place + 1),
+                                 one->name,
+                                 one->children,
+                                 text_number(turn->arena, one->people),
+                                 one->turn_at != 0
+                                     ? text_clock(turn->arena, one->turn_at)
+                                     : text_span(turn->arena, plan->starts_at, one->ends_at),
+                                 one->phone,
+                                 number,
+                                 booking_say_to_staff(turn->lang, one->status),
+                                 answer != NULL ? answer : ""};
+    request_sheet_add_row(turn->job, table, texts);
+}
+
+static bool begin_recording(struct turn *turn, const struct participants *list, const char *query)
+{
+    const char *station = list->session.plan.series->station;
+    const char *path =
+        arena_printf(turn->arena, PARTICIPANTS_EXPORT "/%s%s", list->session.id, query);
+    struct access_shown shown = {.n = 0};
+    struct access access;
+    for (size_t i = 0; i < list->n; i++) {
+        access_add_shown(&shown, list->all[i].ticket);
+    }
+    access_describe_reading(turn->member.id, station[0] != '\0' ? station : "all", path + 1, &shown,
+                            &access);
+    return export_begin_recording(turn, &access,
+                                  arena_printf(turn->arena, COUNTER_ROOT "%s", path));
+}
+
+enum counter_next residents_export_participants(struct turn *turn)
+{
+    struct desk desk = *residents_make_desk(turn);
+    struct access unused = {0}; /* The export has a record of its own. */
+    struct participants list;
+    desk.access = &unused;
+    enum status status = participants_read(&desk, turn->rest, NULL, turn->arena, &list);
+    if (status != OK) {
+        counter_refuse(turn, status == ERR_AUTH ? 403 : 404,
+                       status == ERR_AUTH ? MSG_PARTICIPANTS_NOT_YOURS
+                                          : MSG_REASON_UNKNOWN_SESSION);
+        return COUNTER_ANSWERS;
+    }
+    const char *tick = turn_query(turn, PARTICIPANTS_ANSWERS);
+    bool has_answers = tick != NULL && str_equal(tick, "1");
+    if (begin_recording(turn, &list, has_answers ? "?" PARTICIPANTS_ANSWERS "=1" : "")) {
+        return COUNTER_CHANGES;
+    }
+    const struct session_plan *plan = &list.session.plan;
+    const struct request_reader reader = {
+        .member = &turn->member, .arena = turn->arena, .lang = turn->lang, .now = desk.now};
+    const char *line = arena_printf(turn->arena, "%s %s", text_in(plan->series->shown, turn->lang),
+                                    text_date_year(turn->arena, turn->lang, plan->starts_at));
+    struct paper_table *table =
+        request_sheet_begin(turn->job, &reader, text_get(turn->lang, MSG_PARTICIPANTS_LIST), line,
+                            columns, sizeof columns / sizeof columns[0] - !has_answers);
+    for (size_t i = 0; i < list.n; i++) {
+        add_participant(turn, &list, i, table);
+    }
+    const char *silent = residents_say_silent_kiosks(turn, plan, turn->arena);
+    if (silent != NULL) {
+        turn->job->paper.first->line =
+            arena_printf(&turn->job->paper_arena, "%s · %s", line, silent);
+    }
+    turn->job->format = FORMAT_XLSX;
+    return COUNTER_WRITES;
+}
