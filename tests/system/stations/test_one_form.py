@@ -98,18 +98,21 @@ class OneForm(test_programmes.StationTest):
                      {"f.series.canteen.hours": "11:30-13:00"})
         canteen, self.kiosk = self.own.id + "-canteen", self.own.start_kiosk()
         self.assertIn("11:30–13:00，前一天 10:05 前预约", self.tap("menu." + canteen).text())
+        session = canteen + ".2027-01-13"
+        self.assertTrue(self.tap("session." + session).has("session.book"))
         self.kiosk.stop()
-        page = self.open("new/book/" + canteen)
-        session = next(one for form in page.forms for one in form.fields.get("f.session", ()))
-        self.assertRegex(session, "2027-?01-?13")
         order = {"f.session": session, "f.seats": "2", "f.name": "李梅"}
-        submit(self.client, page, "f.session", order)
-        page = self.open("new/book/" + canteen)
+        submit(self.client, self.open("new/book/" + canteen), "f.session", order)
         self.stage.clocks.pass_s(6 * 60)
-        expect(submit(self.client, page, "f.session", {**order, "f.name": "王芳"}), "截止")
-        kitchen = text(self.open("participants/" + session))
-        self.assertRegex(kitchen, r"(?s)2\D{1,8}40.*李梅")
-        self.assertNotIn("王芳", kitchen)
+        self.kiosk.start()
+        self.kiosk.wait(lambda tree: tree.ids("menu."), "the home screen")
+        dates = self.tap("menu." + canteen).text()
+        self.assertRegex(dates, r"1月13日[^\n]*截止")
+        self.assertRegex(dates, r"1月14日[^\n]*还有 40 位")
+        # Staff may pass the deadline.
+        submit(self.client, self.open("new/book/" + canteen), "f.session",
+               {**order, "f.name": "王芳"})
+        self.assertRegex(text(self.open("participants/" + session)), r"(?s)4\D{1,8}40.*李梅.*王芳")
 
 
 if __name__ == "__main__":
