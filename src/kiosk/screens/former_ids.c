@@ -204,5 +204,15 @@ size_t former_ids_list_steps(const struct app *app, struct former_step out[FORME
     if (app_location(app)->screen == SCREEN_CONTACT || follows_consent(app)) {
         out[n++] = (struct former_step){"field.agree", ROLE_CHECK, "on"};
     }
+    /* A second person with one phone number used to be named by way of the contact step. */
+    if (app->visit.draft.extras.is_sharer && app_location(app)->screen == SCREEN_NAME) {
+        out[n++] = (struct former_step){"field.name", ROLE_BUTTON, ""};
+        if (is_untouched) {
+            out[n++] = (struct former_step){"submit", ROLE_BUTTON, ""};
+        }
+    } else if (app->visit.draft.extras.is_sharer && is_untouched &&
+               app_location(app)->screen == SCREEN_REVIEW) {
+        out[n++] = (struct former_step){"contact.next", ROLE_BUTTON, ""};
+    }
     return n;
 }

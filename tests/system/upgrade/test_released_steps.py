@@ -51,6 +51,16 @@ LOANS = {
 CHILDREN = ("visitor.family", "menu.after-school", "course.3", "party.2", Typed("LELE"),
             "children.next", Typed("YOYO"), "children.next", "field.name", Typed("LI"), "name.done",
             *keys(PHONE), "contact.agree", "submit")
+# test_afternoon_bookings.py and test_card.c of 0.7: a second person with one phone number
+HAIRCUT = ("menu.haircut", "session.haircut-day.2027-03-10", "session.book")
+FIRST = (*HAIRCUT, "field.name", "key.王", "name.done")
+SHARERS = {
+    "13800376031": (*FIRST, *keys("13800376031"), "limit.sharer", "contact.agree", "submit"),
+    "13800376032": (*HAIRCUT, *keys("13800376032"), "limit.sharer", "field.name", "key.李",
+                    "name.done", "contact.agree", "submit"),
+}
+SHARER_WITH_CARD = (*HAIRCUT, "submit", "limit.sharer", "submit", "field.name", "name.list", "key.李",
+                    "name.done", "contact.next", "submit")
 
 
 class StepsTest(AfternoonTest):
@@ -116,6 +126,29 @@ class StepsTest(AfternoonTest):
         self.kiosk.scan_until(code, lambda tree: tree.has("came.3"))
         self.touch("came.3")
         wait_until(lambda: self.hub.report("booking", state="checked_in", came=1), "the check-in")
+
+    def test_two_people_with_one_number(self):
+        self.begin("2027-03-01 14:00")
+        for phone, steps in SHARERS.items():
+            with self.subTest(phone):
+                for way in ((*FIRST, *keys(phone), "contact.agree", "submit"), steps):
+                    self.kiosk.end_visit()
+                    self.touches = 0
+                    self.get_slip(way)
+                    self.kiosk.wait_handed_over()
+
+        self.kiosk.end_visit()
+        self.get_slip((*FIRST, *keys(PHONE), "contact.agree", "submit"))
+        if not self.kiosk.settled().has("card.save"):
+            self.touch("card.offer")
+        self.touch("card.save")
+        self.kiosk.wait_handed_over()
+        card, = self.kiosk.slips()[-1].qr_texts()
+        self.kiosk.end_visit()
+        self.kiosk.scan_until(card, lambda tree: tree.has("card.drop"))
+        self.get_slip(SHARER_WITH_CARD)
+        self.kiosk.wait_handed_over()
+        self.assertEqual(len(self.hub.rows("SELECT 1 FROM booking WHERE is_sharer = 1")), 3)
 
 
 if __name__ == "__main__":
