@@ -8,6 +8,7 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/turn.h"
 #include "features/booking/attendance.h"
+#include "features/booking/crowded_turns.h"
 #include "features/booking/places.h"
 
 /* ---- hours ---- */
@@ -300,6 +301,20 @@ static int32_t turn_find(struct application *a, const char *ticket, const struct
     return TURN_NONE;
 }
 
+/* The time was promised, so it holds, like a place beyond the capacity (pool_draw). */
+static void report_crowding(struct application *a, const char *ticket,
+                            const struct booking_row *row, const struct session_plan *plan)
+{
+    instant crowded[TURNS_MAX], from = a->verdict.turn_at;
+    instant until = from + (instant)row->seats * plan->series->bookable.turn_s;
+    size_t n = crowded_turns_list(a->store, row->session, plan, crowded);
+    for (size_t i = 0; i < n; i++) {
+        if (from <= crowded[i] && crowded[i] < until) {
+            staff_add(a, "excess", ticket, "turn");
+        }
+    }
+}
+
 /* Who had one keeps it if they can; what a verdict has told stands, as it does on a slip. */
 static void turn_give(struct application *a, const char *ticket, const struct booking_row *row)
 {
@@ -310,13 +325,17 @@ static void turn_give(struct application *a, const char *ticket, const struct bo
     }
     bool is_own = (a->kind == OP_BOOK || a->kind == OP_REBOOK) && str_equal(ticket, a->body.ticket);
     instant turn_s = a->verdict.turn_at - plan.starts_at;
-    if (!is_own || turn_s < 0 || a->verdict.turn_at >= plan.ends_at) {
+    bool was_told = is_own && turn_s >= 0 && a->verdict.turn_at < plan.ends_at;
+    if (!was_told) {
         turn_s = turn_find(a, ticket, row, &plan);
     }
     if (is_own) {
         a->verdict.turn_at = turn_s == TURN_NONE ? 0 : plan.starts_at + turn_s;
     }
     db_run(a->store->db, "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1", "si", ticket, turn_s);
+    if (was_told && !a->store->is_rebuilding) {
+        report_crowding(a, ticket, row, &plan);
+    }
 }
 
 /* ---- both ---- */

@@ -7,6 +7,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
+#include "features/booking/crowded_turns.h"
 #include "features/booking/guest.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -159,6 +160,14 @@ static int64_t turn_of(struct world *world, const char *ticket)
                   "SELECT turn_s / 60 FROM booking WHERE ticket = ?1", "s", ticket);
 }
 
+static size_t list_crowded(struct world *world, instant out[TURNS_MAX])
+{
+    struct session_plan plan;
+    return catalogue_find_session(store_catalogue(world->hub.store), hair, &plan)
+               ? crowded_turns_list(world->hub.store, hair, &plan, out)
+               : TURNS_MAX;
+}
+
 static void test_turns(void)
 {
     struct world world;
@@ -173,6 +182,8 @@ static void test_turns(void)
     CHECK_INT(turn_of(&world, t[1]), 0);
     CHECK_INT(turn_of(&world, t[2]), 40);
     CHECK_INT(turn_of(&world, t[3]), 40);
+    instant crowded[TURNS_MAX];
+    CHECK_INT(list_crowded(&world, crowded), 0);
     move(&world, OP_CANCEL, t[2], "");
     CHECK_INT(turn_of(&world, t[4]), 40);
     move(&world, OP_REBOOK, t[1], ",\"session\":\"hair.2026-11-25\",\"seats\":1");
@@ -228,6 +239,35 @@ static void test_turns_never_overlap(void)
     CHECK(verdict.has_no_turn);
     CHECK_INT(turn_of(&world, t[1]), 15);
     CHECK_INT(turn_of(&world, t[3]), 45);
+    world_stop(&world);
+}
+
+/* The second kiosk books at the restored hub before the first one has resent its couple. */
+static void test_a_restored_hub_reports_a_time_given_twice(void)
+{
+    struct world world;
+    char couple[TICKET_SIZE], other[TICKET_SIZE];
+    instant crowded[TURNS_MAX] = {0};
+    world_start(&world, 2);
+    publish(&world, content);
+    world_copy(&world, "hub");
+    instant starts_at = book(&world, hair, 2, 1, "", couple).turn_at;
+    link_hub_stop(&world.hub);
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    link_book(&world.kiosks[1], hair, 2, "hub", 2, other);
+    for (int i = 0; i < 3; i++) {
+        (void)link_settle(&world.kiosks[1], &world.hub);
+    }
+    CHECK_STR(world_state(world.hub.store, other), "booked");
+    CHECK_INT(list_crowded(&world, crowded), 0);
+    world_settle(&world);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM booking WHERE turn_s = 0"), 2);
+    CHECK_INT(world_staff(&world, "excess", couple), 1);
+    CHECK_INT(list_crowded(&world, crowded), 1);
+    CHECK_INT(crowded[0], starts_at);
+    move(&world, OP_REBOOK, couple, ",\"session\":\"hair.2026-11-26\",\"seats\":2");
+    CHECK_INT(list_crowded(&world, crowded), 0);
     world_stop(&world);
 }
 
@@ -424,6 +464,7 @@ int main(void)
     test_turns();
     test_walk_ins_get_no_past_turn();
     test_turns_never_overlap();
+    test_a_restored_hub_reports_a_time_given_twice();
     test_old_verdicts_replay_by_the_old_rule();
     test_other_lengths();
     test_a_lost_turn_is_told(false);

@@ -43,19 +43,22 @@ void chosen_times_offer(struct world *world, struct kiosk_node *kiosk, struct se
     }
 }
 
-/* A restored hub may give out a time again before a kiosk reminds it of the first holder. */
+/* A restored hub may give out a time again before a kiosk reminds it of the first holder. It
+ * must then tell staff. */
 void chosen_times_look(struct world *world)
 {
-    for (size_t i = 0; i < TURNED_COUNT && !world->hub.was_restored; i++) {
+    for (size_t i = 0; i < TURNED_COUNT; i++) {
         struct buf sql = {0};
         buf_printf(&sql,
                    "WITH timed AS (SELECT ticket, session, seats, turn_s FROM booking"
                    " WHERE programme = '%s' AND turn_s >= 0 AND state IN('booked', 'checked_in'))"
                    " SELECT a.ticket, group_concat(b.ticket) || ' in ' || a.session FROM timed a"
                    " JOIN timed b ON b.session = a.session AND b.turn_s <= a.turn_s"
-                   " AND a.turn_s < b.turn_s + b.seats * %d GROUP BY a.ticket HAVING count(*) > %d",
+                   " AND a.turn_s < b.turn_s + b.seats * %d GROUP BY a.ticket HAVING count(*) > %d"
+                   " AND NOT (%d AND max(b.ticket IN (SELECT ref FROM staff_item"
+                   "  WHERE kind = 'excess' AND detail = 'turn')))",
                    turneds[i].id, (int)(turneds[i].turn_minutes * MINUTE_S),
-                   (int)turneds[i].at_once);
+                   (int)turneds[i].at_once, (int)world->hub.was_restored);
         expect_no_rows(world, store_db(world->hub.ctl), sql.data,
                        "two have the same last place in a turn");
         buf_fini(&sql);

@@ -59,8 +59,8 @@ SHARERS = {
     "13800376032": (*HAIRCUT, *keys("13800376032"), "limit.sharer", "field.name", "key.李",
                     "name.done", "contact.agree", "submit"),
 }
-SHARER_WITH_CARD = (*HAIRCUT, "submit", "limit.sharer", "submit", "field.name", "name.list", "key.李",
-                    "name.done", "contact.next", "submit")
+SHARER_WITH_CARD = (*HAIRCUT, "submit", "limit.sharer", "submit", "field.name", "name.list",
+                    "key.李", "name.done", "contact.next", "submit")
 
 
 class StepsTest(AfternoonTest):

@@ -93,6 +93,28 @@ static void test_a_time_that_has_gone(void)
     CHECK_INT(holder_read_int(&slip, MINUTES), 60);
 }
 
+/* test_extent.c shows how a restore leads there. */
+static void test_staff_see_a_time_given_twice(void)
+{
+    const char *session = name_session("barber", 6), *list = TEXT("/participants/%s", session);
+    const char *set_turn = "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1";
+    (void)holder_book_at_desk(session, 1, "");
+    struct slip second = holder_book_at_desk(session, 1, "");
+    int64_t own_s = holder_read_int(&second, "turn_s");
+    CHECK(HAS(web_get(list), "17:30") && !HAS(web_get(list), "约重了"));
+    db_run(world.store->db, set_turn, "si", second.number, INT64_C(0));
+    CHECK(HAS(web_get(list), "17:00 约重了"));
+    db_run(world.store->db, set_turn, "si", second.number, own_s);
+}
+
+static void test_going_back_from_a_name_leads_to_the_booking(void)
+{
+    struct slip slip = holder_book_at_desk(name_session("barber", 6), 1, "");
+    come(slip.qr);
+    go("ticket.rename nav.back");
+    CHECK(HAS(read_screen(), "#ticket.rename"));
+}
+
 static void test_a_single_date_has_no_other(void)
 {
     world_publish_changed(&world, WAYS_CONTENT, "series", "talk", "{\"opens_days\":0}");
@@ -175,6 +197,29 @@ static void test_correcting_a_child_s_name(void)
     CHECK(HAS(page, "Mimi") && HAS(page, "Lele") && HAS(page, "id=\"by-phone\""));
 }
 
+/* The page has no such forms, so the hub must refuse them also with the right phone number. */
+static void test_a_phone_changes_no_collector(void)
+{
+    static const char *const forms[] = {"move=entrust&who=adult", "move=entrust&who=nobody",
+                                        "move=entrust&who=child", "move=rename&who=holder",
+                                        "move=rename&who=children"};
+    const char *named = "(SELECT count(*) FROM named n JOIN ticket t ON t.lead = n.lead"
+                        " WHERE t.number = ?1)";
+    struct slip slip =
+        book_on_phone(name_session("care", 7), holder_make_phone(), "f.collector=Sun&");
+    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+        holder_open_page(slip.link);
+        struct phone_form form = phone_find_form(&phone, "value=\"children\"");
+        phone_post(&phone, form.address,
+                   TEXT("%s&%sname.1=Zhao&phone=%s", forms[i], form.fields, slip.phone));
+        CHECK_INT(phone.status, strstr(forms[i], "children") != NULL ? 303 : 400);
+        CHECK(!phone_shows(&phone, "Lele") && !phone_shows(&phone, "Sun") &&
+              !phone_shows(&phone, "Wang"));
+        CHECK_INT(holder_read_int(&slip, named), 1);
+    }
+    CHECK_STR(holder_read_detail(&slip, "name"), "Wang");
+}
+
 /* This station's cap is 3. */
 static void test_meals_count_once(void)
 {
@@ -236,11 +281,14 @@ int main(void)
     holder_open();
     test_each_way_gives_the_chosen_time();
     test_a_time_that_has_gone();
+    test_staff_see_a_time_given_twice();
+    test_going_back_from_a_name_leads_to_the_booking();
     test_a_single_date_has_no_other();
     test_a_phone_leaves_the_places_of_the_kiosk();
     test_two_people_with_one_number();
     test_several_days_are_one_form();
     test_correcting_a_child_s_name();
+    test_a_phone_changes_no_collector();
     test_meals_count_once();
     test_staff_pass_the_deadline_but_not_the_capacity();
     test_a_scan_on_a_staff_phone();

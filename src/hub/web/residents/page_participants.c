@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "features/booking/attendance.h"
+#include "features/booking/crowded_turns.h"
 #include "features/contacts/contact.h"
 #include "features/stats/manual_entry/session_total.h"
 #include "features/stats/manual_entry/supplement.h"
@@ -343,6 +344,18 @@ static void put_outputs(struct html *html, const struct session_plan *plan)
                                           .more = ATTRIBUTES(" hidden")});
 }
 
+static void warn_of_crowding(struct html *html, const struct listed_session *session)
+{
+    instant times[TURNS_MAX];
+    size_t n = session->plan.ends_at > html->now
+                   ? crowded_turns_list(html->store, session->id, &session->plan, times)
+                   : 0;
+    for (size_t i = 0; i < n; i++) {
+        html_notice(html, "warn",
+                    html_say(html, MSG_TURN_CROWDED, text_clock(html->arena, times[i])));
+    }
+}
+
 enum counter_next residents_show_participants(struct turn *turn)
 {
     struct html html;
@@ -392,6 +405,7 @@ enum counter_next residents_show_participants(struct turn *turn)
         page_outcome(&html, turn->session, NULL);
     }
     put_silent(turn, &html, plan);
+    warn_of_crowding(&html, &list.session);
     put_export(&html, &list);
     bool is_asking = ask_about_typed(turn, &html, &list.session, query);
     put_table(&html, &list, is_asking ? NULL : ticked != NULL ? ticked : "");

@@ -252,4 +252,15 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     return action->kind == ACT_CHOOSE || action->kind == ACT_SUBMIT;
 }
 
-const struct screen screen_named = {.name = "named", .is_entering = true, .view = view, .act = act};
+/* A booking that is not for children has one name, so the way back from it leads past this page. */
+static void follow(struct app *app, struct effects *effects)
+{
+    (void)effects;
+    if (!is_for_children(app) && !is_ready(app) && app_location(app)->arg == 0) {
+        draft_wipe(&app->visit.draft);
+        app_back(app);
+    }
+}
+
+const struct screen screen_named = {
+    .name = "named", .is_entering = true, .view = view, .act = act, .follow = follow};

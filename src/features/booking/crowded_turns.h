@@ -1,0 +1,15 @@
+/* A restored hub may give out a time again before a kiosk reminds it of the first holder. Both
+ * bookings then keep the time on their slips, and staff have to move one of them. */
+#ifndef FEATURES_BOOKING_CROWDED_TURNS_H
+#define FEATURES_BOOKING_CROWDED_TURNS_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/turn.h"
+#include "core/store/store.h"
+
+/* Hub: lists the times at which more parties are to begin than can be served, and returns their
+ * number. */
+size_t crowded_turns_list(struct store *store, const char *session, const struct session_plan *plan,
+                          instant out[TURNS_MAX]);
+
+#endif
