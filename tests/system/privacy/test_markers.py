@@ -164,6 +164,14 @@ class MarkerTest(StageTest):
                                 {"token": form.fields["token"][0], "session": row["session"],
                                  "move": "session_off", "why": "1"})
 
+    def book_a_child_for_today(self):
+        """The crawl books a later day, on which the child cannot be checked in yet."""
+        session = self.hub.rows("SELECT session FROM booking WHERE programme = 'half-past-four'"
+                                " ORDER BY op")[0]["session"]
+        page = self.manager.get("/counter/new/book/half-past-four?session=" + session)
+        self.writer.send(page, next(form for form in page.forms if "f.collector" in form.fields),
+                         **{"f.session": session})
+
     def type_everywhere(self):
         self.lend_at_the_pc()
         type_at_kiosk(self.typist)
@@ -179,6 +187,7 @@ class MarkerTest(StageTest):
         self.writer.fill("/counter/new/request/small-works")
         self.writer.follow_jobs(self.list_tickets()[-1])
         self.remove_a_proposal()
+        self.book_a_child_for_today()
         # The names of those who may collect a child are shown once the child is there.
         self.writer.make_moves(self.manager.get("/counter/guests"), "check_in")
         self.writer.crawl(*self.manager.list_starts())
