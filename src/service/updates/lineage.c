@@ -9,9 +9,10 @@
 #include "service/setup/station.h"
 #include "service/setup/tree.h"
 #include "service/updates/brought.h"
+#include "service/updates/versions.h"
 
-/* Staff may choose an earlier edition's number or flag by chance, but not its sentence. */
-enum { VALUE_SCORE = 1, TEXT_SCORE = 3 };
+/* If this many objects have another edition's numbers or flags, it is no longer chance. */
+enum { BEYOND_CHANCE = 3 };
 /* An object that has less than this part of any edition only shares its id. */
 enum { RELATED_PART = 5 };
 
@@ -19,173 +20,6 @@ json_t *lineage_hold(const struct lineage *lineage, json_t *value)
 {
     json_array_append_new(lineage->held, value);
     return value;
-}
-
-/* ---- comparing ---- */
-
-static int score_value(const json_t *own, const json_t *shipped, bool is_text)
-{
-    const char *key;
-    json_t *member;
-    int score = 0;
-    if (own == NULL || (!json_is_object(shipped) && !json_is_array(shipped))) {
-        return !json_equal(own, shipped) ? 0 : is_text ? TEXT_SCORE : VALUE_SCORE;
-    }
-    json_object_foreach((json_t *)shipped, key, member)
-    {
-        score += score_value(json_object_get(own, key), member,
-                             str_equal(key, "zh") || str_equal(key, "en"));
-    }
-    for (size_t i = 0; i < json_array_size(own); i++) {
-        const json_t *entry = json_array_get(own, i);
-        const char *id = json_word(entry, "id");
-        int best = 0;
-        for (size_t k = 0; k < json_array_size(shipped); k++) {
-            const json_t *other = json_array_get(shipped, k);
-            int each = str_equal(id, json_word(other, "id")) ? score_value(entry, other, false) : 0;
-            best = each > best ? each : best;
-        }
-        score += best;
-    }
-    return score;
-}
-
-static bool is_compared(const struct lineage *lineage, const struct descendant *one,
-                        const char *key)
-{
-    const struct section *section = one->example->section;
-    return !str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
-           !editions_is_fact(lineage->editions, section, key);
-}
-
-/* Returns the keys of the object that an update may change. */
-static const json_t *strip(const struct lineage *lineage, const struct descendant *one,
-                           const json_t *object)
-{
-    json_t *keys = lineage_hold(lineage, json_object()), *value;
-    const char *key;
-    json_object_foreach((json_t *)object, key, value)
-    {
-        if (is_compared(lineage, one, key)) {
-            json_object_set_nocheck(keys, key, value);
-        }
-    }
-    return keys;
-}
-
-static bool equals_version(const struct lineage *lineage, const struct descendant *one,
-                           const json_t *version)
-{
-    const char *key;
-    json_t *value;
-    size_t same = 0;
-    json_object_foreach((json_t *)version, key, value)
-    {
-        const json_t *own = json_object_get(one->compared, key);
-        if (own != NULL ? !json_equal(own, value) : is_compared(lineage, one, key)) {
-            return false;
-        }
-        same += own != NULL;
-    }
-    return same == json_object_size(one->compared);
-}
-
-/* Lists grow in the order in which programmes are added, so their order does not count. */
-static bool has_same_entries(const json_t *a, const json_t *b)
-{
-    const char *key;
-    json_t *member;
-    if (!json_is_object(a) && !json_is_array(a)) {
-        return json_equal(a, b);
-    }
-    bool has =
-        json_object_size(a) == json_object_size(b) && json_array_size(a) == json_array_size(b);
-    json_object_foreach((json_t *)a, key, member)
-    {
-        has = has && has_same_entries(member, json_object_get(b, key));
-    }
-    for (size_t i = 0; has && i < json_array_size(a); i++) {
-        has = false;
-        for (size_t k = 0; !has && k < json_array_size(b); k++) {
-            has = has_same_entries(json_array_get(a, i), json_array_get(b, k));
-        }
-    }
-    return has;
-}
-
-/* ---- the versions of one object ---- */
-
-/* `earlier` is the tree of that edition, or NULL for the current one. */
-static json_t *make_version(const struct lineage *lineage, const struct descendant *one,
-                            int edition, struct node *earlier)
-{
-    struct adoption adoption = lineage->adoptions[one->way];
-    struct examples examples = *adoption.examples;
-    struct example example = *one->example;
-    example.own = one->id;
-    if (earlier != NULL) {
-        example.node = earlier;
-        example.has_references = false;
-    }
-    /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
-    if (earlier != NULL || one->is_shared || one->is_copy) {
-        examples.plan = lineage->editions->ways[EDITION_FILES].plan;
-        adoption.examples = &examples;
-    }
-    json_t *object = adoption_make_object(&adoption, &example);
-    json_object_set_new(object, "station", json_string(one->is_shared ? "" : lineage->station));
-    if (one->is_copy) {
-        json_object_set_new(object, "replaces", json_string(one->example->id));
-    }
-    if (handling_changes(one->handling, object)) {
-        handling_fit_form(&lineage->kinds, one->example, one->handling,
-                          editions_find_fitting(lineage->editions, edition), object,
-                          lineage->editions->arena);
-    }
-    return lineage_hold(lineage, object);
-}
-
-/* Returns whether the object is as that edition has it. `earlier` is as for make_version. */
-static bool score_version(const struct lineage *lineage, struct descendant *one, int edition,
-                          struct node *earlier)
-{
-    one->versions[edition] = make_version(lineage, one, edition, earlier);
-    one->scores[edition] = score_value(one->compared, one->versions[edition], false);
-    return equals_version(lineage, one, one->versions[edition]);
-}
-
-static bool score_current(const struct lineage *lineage, struct descendant *one)
-{
-    one->compared = strip(lineage, one, one->own);
-    return score_version(lineage, one, lineage->editions->current, NULL);
-}
-
-/* Making a version is slow, so it stops at the newest one that the object equals. */
-static void score_earlier(const struct lineage *lineage, struct descendant *one)
-{
-    struct node *trees[EDITIONS_MAX];
-    bool is_found = false;
-    editions_find_earlier(lineage->editions, one->way, one->example, trees);
-    for (int n = lineage->editions->current - 1; n > 0; n--) {
-        /* The words of a fitted form may have changed although its example has not. */
-        if (trees[n] != NULL && trees[n] == trees[n + 1] &&
-            (one->handling == HANDLING_ANY_HOUR || is_found)) {
-            one->versions[n] = one->versions[n + 1];
-            one->scores[n] = one->scores[n + 1];
-        } else if (trees[n] != NULL && !is_found) {
-            is_found = score_version(lineage, one, n, trees[n]);
-        }
-    }
-}
-
-/* Returns the oldest edition from `least` on that has the highest score. */
-static int find_closest(const struct lineage *lineage, const struct descendant *one, int least)
-{
-    int best = lineage->editions->current;
-    for (int n = best - 1; n >= least; n--) {
-        best = one->versions[n] != NULL && one->scores[n] >= one->scores[best] ? n : best;
-    }
-    return best;
 }
 
 /* ---- the station's own changes ---- */
@@ -198,7 +32,7 @@ static const json_t *strip_home(const struct lineage *lineage, const struct desc
     json_t *content = lineage_hold(lineage, json_copy((json_t *)lineage->content));
     (void)copy_set(content, &thing, menu);
     setup_remove_empty_tiles(content, lineage->station);
-    return strip(lineage, one, copy_holder(content, &thing));
+    return versions_strip(lineage, one, copy_holder(content, &thing));
 }
 
 /* Whether the wizard gives this home screen to any kind of station. A station does not remember its
@@ -223,8 +57,8 @@ static bool is_home_of_a_kind(const struct lineage *lineage, const struct descen
             struct node *tree =
                 tree_append(arena, tree_make(arena, NODE_LIST), NULL, trees[one->edition]);
             tree_merge(arena, tree, yaml_get(kinds->all[i].entry, "home"));
-            is = has_same_entries(
-                own, strip_home(lineage, one, make_version(lineage, one, one->edition, tree)));
+            is = versions_have_same_entries(
+                own, strip_home(lineage, one, versions_make(lineage, one, one->edition, tree)));
         }
     }
     return is;
@@ -232,8 +66,9 @@ static bool is_home_of_a_kind(const struct lineage *lineage, const struct descen
 
 bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
 {
-    return one->own != NULL && !equals_version(lineage, one, one->versions[one->edition]) &&
-           !has_same_entries(one->compared, strip(lineage, one, one->versions[one->edition])) &&
+    return one->own != NULL && !versions_equal(lineage, one, one->versions[one->edition]) &&
+           !versions_have_same_entries(one->compared,
+                                       versions_strip(lineage, one, one->versions[one->edition])) &&
            !is_home_of_a_kind(lineage, one);
 }
 
@@ -308,13 +143,13 @@ static enum edition_way find_shared_way(const struct lineage *lineage)
         }
         struct descendant files = describe(lineage, EDITION_FILES, one, one->id);
         struct descendant wizard = describe(lineage, EDITION_WIZARD, twin, one->id);
-        bool is_current = score_current(lineage, &files);
-        if (!score_current(lineage, &wizard) && !is_current) {
-            score_earlier(lineage, &files);
-            score_earlier(lineage, &wizard);
+        bool is_current = versions_score_current(lineage, &files);
+        if (!versions_score_current(lineage, &wizard) && !is_current) {
+            versions_score_earlier(lineage, &files);
+            versions_score_earlier(lineage, &wizard);
         }
-        lead += files.scores[find_closest(lineage, &files, 1)] -
-                wizard.scores[find_closest(lineage, &wizard, 1)];
+        lead += files.scores[versions_find_closest(lineage, &files, 1)] -
+                wizard.scores[versions_find_closest(lineage, &wizard, 1)];
     }
     return lead > 0 ? EDITION_FILES : EDITION_WIZARD;
 }
@@ -322,11 +157,11 @@ static enum edition_way find_shared_way(const struct lineage *lineage)
 /* Returns its highest score, which is above any other if it equals the current edition. */
 static int score_all(const struct lineage *lineage, struct descendant *one)
 {
-    if (score_current(lineage, one)) {
+    if (versions_score_current(lineage, one)) {
         return INT_MAX;
     }
-    score_earlier(lineage, one);
-    return one->scores[find_closest(lineage, one, 1)];
+    versions_score_earlier(lineage, one);
+    return one->scores[versions_find_closest(lineage, one, 1)];
 }
 
 static bool may_be_fitted(const struct lineage *lineage, const struct descendant *unfitted,
@@ -375,10 +210,10 @@ static void recognise(struct lineage *lineage, struct descendant one)
         append(lineage, &one);
         return;
     }
-    int closest = find_closest(lineage, &one, 1);
-    const json_t *whole = strip(lineage, &one, one.versions[closest]);
+    int closest = versions_find_closest(lineage, &one, 1);
+    const json_t *whole = versions_strip(lineage, &one, one.versions[closest]);
     if (one.example->section->kind == CONTENT_CALENDAR ||
-        one.scores[closest] * RELATED_PART >= score_value(whole, whole, false)) {
+        one.scores[closest] * RELATED_PART >= versions_score_value(whole, whole, false)) {
         append(lineage, &one);
     }
 }
@@ -454,24 +289,81 @@ static void date_programme(struct lineage *lineage, const json_t *record)
     }
 }
 
-static void find_ages(struct lineage *lineage)
+/* Returns whether any record names an edition. */
+static bool date_by_records(struct lineage *lineage)
 {
     json_t *records = copy_list(lineage->content, content_kind_word(CONTENT_ORIGIN));
-    lineage->since[0] = lineage->since[1] = lineage->editions->current;
+    bool is_dated = false;
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
         int *since = &lineage->since[json_word(record, "station")[0] == '\0'];
         lower(since, read_edition(record, "since"));
         lower(since, read_edition(record, "edition"));
         date_programme(lineage, record);
+        is_dated = is_dated || read_edition(record, "since") + read_edition(record, "edition") > 0;
     }
     json_decref(records);
+    return is_dated;
+}
+
+static void date_by_wording(struct lineage *lineage)
+{
     for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
-        int best = one->scores[find_closest(lineage, one, 1)], newest = lineage->editions->current;
+        int best = one->scores[versions_find_closest(lineage, one, 1)],
+            newest = lineage->editions->current;
         while (one->versions[newest] == NULL || one->scores[newest] <= best - TEXT_SCORE) {
             newest--;
         }
         lower(&lineage->since[one->is_shared || one->is_copy], newest);
+    }
+}
+
+/* Counts the objects that have something from after this edition which no update has brought. */
+static int count_later(const struct lineage *lineage, int edition, bool is_only_shared)
+{
+    int count = 0;
+    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        count += (one->is_shared || !is_only_shared) &&
+                 read_edition(lineage_find_record(lineage, one), "edition") == 0 &&
+                 versions_is_later(lineage, one, edition);
+    }
+    return count;
+}
+
+/* Staff may put back many values of one sort, but hardly every change that a release has made. */
+static void date_by_values(struct lineage *lineage)
+{
+    int current = lineage->editions->current, edition = current, outdated = 0;
+    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        int newest = current;
+        while (newest > 0 && (one->versions[newest] == NULL ||
+                              !versions_equal(lineage, one, one->versions[newest]))) {
+            newest--;
+        }
+        outdated += newest > 0 && newest < current;
+        lower(&edition, newest);
+    }
+    if (outdated >= BEYOND_CHANCE && count_later(lineage, edition, false) == 0) {
+        lower(&lineage->since[0], edition);
+        lower(&lineage->since[1], edition);
+    }
+}
+
+static void find_ages(struct lineage *lineage)
+{
+    int *own = &lineage->since[0], *shared = &lineage->since[1];
+    *own = *shared = lineage->editions->current;
+    bool is_recorded = date_by_records(lineage);
+    int recorded = *own;
+    date_by_wording(lineage);
+    if (!is_recorded) {
+        date_by_values(lineage);
+    }
+    /* The shared content has no record before its first update. It came with the station or before
+     * it, unless somebody has loaded newer files since. */
+    int station = is_recorded ? recorded : *own;
+    if (station < *shared && count_later(lineage, station, true) < BEYOND_CHANCE) {
+        *shared = station;
     }
 }
 
@@ -588,7 +480,7 @@ static const json_t *find_shipped(const struct lineage *lineage, const struct de
     int current = lineage->editions->current;
     bool is_made = one->own != NULL && !links_to_new(lineage, one) &&
                    (one->edition == current || !has_condition(one->example->node));
-    return is_made ? one->versions[current] : make_version(lineage, one, current, NULL);
+    return is_made ? one->versions[current] : versions_make(lineage, one, current, NULL);
 }
 
 void lineage_trace(struct editions *editions, const char *station, const json_t *content,
@@ -607,9 +499,9 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
     recognise_all(out, shared_way);
     find_ages(out);
     for (struct descendant *one = out->all; one != NULL; one = one->next) {
-        bool is_current = find_closest(out, one, 1) == editions->current;
+        bool is_current = versions_find_closest(out, one, 1) == editions->current;
         int least = is_current ? editions->current : find_least(out, one);
-        one->edition = find_closest(out, one, least > one->edition ? least : one->edition);
+        one->edition = versions_find_closest(out, one, least > one->edition ? least : one->edition);
         if (is_own_estimate(out, one)) {
             one->edition--;
             one->versions[one->edition] = one->own;

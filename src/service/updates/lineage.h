@@ -3,9 +3,10 @@
  * An object is recognised by its id. Its edition is the one with which it has most in common. If
  * several have as much, it is the oldest that the station can have had: a key that only later
  * editions have is then a correction, and not something that staff removed. Records of the kind
- * `origin` say how old the station's content is, and which updates it has taken. Without records,
- * wording that later editions replaced shows its age. An object that equals an edition is not
- * compared with older ones.
+ * `origin` say how old the station's content is, and which updates it has taken. The shared content
+ * is as old as the station unless it shows a later edition. Wording that later editions replaced
+ * also shows an age. Without records, so do the old numbers and flags of several objects, if no
+ * object has a newer one. An object that equals an edition is not compared with older ones.
  *
  * A station's own version of a shared form is recognised by its `replaces`, and descends from that
  * form. If the wizard has fitted a form to the station's hours, each edition is fitted alike. */

@@ -10,6 +10,7 @@
 #include "core/content/load/menu_limits.h"
 #include "features/publishing/outcome.h"
 #include "service/registry/features.h"
+#include "service/setup/origin.h"
 #include "service/setup/question.h"
 #include "service/setup/tree.h"
 #include "service/updates/holds.h"
@@ -385,7 +386,7 @@ static void test_every_programme_is_one_publication(void)
     CHECK_STR(list("s1"), "");
 }
 
-static void begin_old_station(int edition, const char *names)
+static void begin_demo(void)
 {
     updates_fini(&updates);
     editions_fini(&editions);
@@ -393,6 +394,11 @@ static void begin_old_station(int edition, const char *names)
     json_decref(content);
     read_demo();
     read_editions();
+}
+
+static void begin_old_station(int edition, const char *names)
+{
+    begin_demo();
     make_old_station(edition, names);
     read_editions();
 }
@@ -500,6 +506,124 @@ static void test_what_the_api_would_refuse(void)
     json_decref(was);
 }
 
+/* ---- a release that changes no wording ---- */
+
+static const char *const flagged[] = {"amenity-repair", "praise", "message"};
+enum { FLAGGED = sizeof flagged / sizeof flagged[0], OLD_CAP = 21, NEW_CAP = 22 };
+#define CAP_UPDATE " shared.limits.limits"
+
+static void set_cap(int cap)
+{
+    json_object_set_new(json_object_get(content, "limits/limits"), "open_per_contact",
+                        json_integer(cap));
+}
+
+static int get_cap(void)
+{
+    return (int)json_integer_value(get("limits/limits", "open_per_contact"));
+}
+
+static void ship_cap(int cap)
+{
+    ship("limits/limits", arena_printf(&arena, "{open_per_contact: %d}", cap));
+}
+
+static void set_flags(bool is_set)
+{
+    for (size_t i = 0; i < FLAGGED; i++) {
+        json_t *form = json_object_get(content, arena_printf(&arena, "request/%s", flagged[i]));
+        json_object_del(form, "by_phone");
+        json_object_set(form, "by_phone", is_set ? json_true() : NULL);
+    }
+}
+
+static void ship_flags(bool is_set)
+{
+    for (size_t i = 0; i < FLAGGED; i++) {
+        ship(arena_printf(&arena, "requests/%s", flagged[i]),
+             is_set ? "{by_phone: true}" : "{by_phone: ''}");
+    }
+}
+
+/* Gives the station an edition with the old cap and no flags, and begins the next edition. */
+static void release_old_values(void)
+{
+    begin_demo();
+    set_cap(OLD_CAP);
+    ship_cap(OLD_CAP);
+    set_flags(false);
+    ship_flags(false);
+    release();
+}
+
+/* The wizard records its edition for the station, and none for the shared content. */
+static void record_wizard(int edition)
+{
+    origin_set(content, "demo", ORIGIN_ALWAYS, "edition", json_integer(edition));
+}
+
+static void test_one_number_arrives_once(void)
+{
+    release_old_values();
+    record_wizard(editions.current - 1);
+    ship_cap(NEW_CAP);
+    CHECK_STR(list("demo"), CAP_UPDATE);
+    take_all();
+    CHECK_INT(get_cap(), NEW_CAP);
+    set_cap(OLD_CAP);
+    CHECK_STR(list("demo"), "");
+}
+
+static void test_flags_arrive_beside_an_own_number(void)
+{
+    static const int own_caps[] = {NEW_CAP + 1, NEW_CAP};
+    for (size_t i = 0; i < sizeof own_caps / sizeof own_caps[0]; i++) {
+        release_old_values();
+        record_wizard(editions.current - 1);
+        set_cap(own_caps[i]);
+        ship_cap(NEW_CAP);
+        ship_flags(true);
+        CHECK(strstr(list("demo"), " shared.request.praise") != NULL);
+        take_all();
+        CHECK(json_is_true(get("request/praise", "by_phone")));
+        CHECK_INT(get_cap(), own_caps[i]);
+    }
+}
+
+static void test_a_new_station_may_choose_all_old_values(void)
+{
+    release_old_values();
+    record_wizard(editions.current);
+    ship_cap(NEW_CAP);
+    ship_flags(true);
+    CHECK_STR(list("demo"), "");
+}
+
+static void test_shared_files_may_be_newer_than_the_station(void)
+{
+    release_old_values();
+    record_wizard(editions.current - 1);
+    ship_cap(NEW_CAP);
+    ship_flags(true);
+    set_flags(true);
+    CHECK_STR(list("demo"), "");
+}
+
+static void test_values_date_a_station_without_records(void)
+{
+    release_old_values();
+    ship_cap(NEW_CAP);
+    CHECK_STR(list("demo"), ""); /* Staff may have chosen one old value. */
+    ship_flags(true);
+    set_cap(NEW_CAP);
+    CHECK_STR(list("demo"), ""); /* It has the new edition, so staff have removed the flags. */
+    set_cap(OLD_CAP);
+    CHECK(strstr(list("demo"), CAP_UPDATE) != NULL);
+    take_all();
+    CHECK_INT(get_cap(), NEW_CAP);
+    CHECK(json_is_true(get("request/praise", "by_phone")));
+}
+
 static void write_old_station(const char *folder)
 {
     struct export_result result;
@@ -539,6 +663,11 @@ static void run_tests(void)
     test_names_and_groups_arrive();
     test_a_full_home_gives_up_only_an_unedited_tile();
     test_what_the_api_would_refuse();
+    test_one_number_arrives_once();
+    test_flags_arrive_beside_an_own_number();
+    test_a_new_station_may_choose_all_old_values();
+    test_shared_files_may_be_newer_than_the_station();
+    test_values_date_a_station_without_records();
 }
 
 /* With a folder as its argument, it only writes a station of the second wizard there. */

@@ -1,0 +1,183 @@
+#include "service/updates/versions.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/copy.h"
+
+/* ---- comparing ---- */
+
+int versions_score_value(const json_t *own, const json_t *shipped, bool is_text)
+{
+    const char *key;
+    json_t *member;
+    int score = 0;
+    if (own == NULL || (!json_is_object(shipped) && !json_is_array(shipped))) {
+        return !json_equal(own, shipped) ? 0 : is_text ? TEXT_SCORE : VALUE_SCORE;
+    }
+    json_object_foreach((json_t *)shipped, key, member)
+    {
+        score += versions_score_value(json_object_get(own, key), member,
+                                      str_equal(key, "zh") || str_equal(key, "en"));
+    }
+    for (size_t i = 0; i < json_array_size(own); i++) {
+        const json_t *entry = json_array_get(own, i);
+        const char *id = json_word(entry, "id");
+        int best = 0;
+        for (size_t k = 0; k < json_array_size(shipped); k++) {
+            const json_t *other = json_array_get(shipped, k);
+            int each = str_equal(id, json_word(other, "id"))
+                           ? versions_score_value(entry, other, false)
+                           : 0;
+            best = each > best ? each : best;
+        }
+        score += best;
+    }
+    return score;
+}
+
+static bool is_compared(const struct lineage *lineage, const struct descendant *one,
+                        const char *key)
+{
+    const struct section *section = one->example->section;
+    return !str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
+           !editions_is_fact(lineage->editions, section, key);
+}
+
+const json_t *versions_strip(const struct lineage *lineage, const struct descendant *one,
+                             const json_t *object)
+{
+    json_t *keys = lineage_hold(lineage, json_object()), *value;
+    const char *key;
+    json_object_foreach((json_t *)object, key, value)
+    {
+        if (is_compared(lineage, one, key)) {
+            json_object_set_nocheck(keys, key, value);
+        }
+    }
+    return keys;
+}
+
+bool versions_equal(const struct lineage *lineage, const struct descendant *one,
+                    const json_t *version)
+{
+    const char *key;
+    json_t *value;
+    size_t same = 0;
+    json_object_foreach((json_t *)version, key, value)
+    {
+        const json_t *own = json_object_get(one->compared, key);
+        if (own != NULL ? !json_equal(own, value) : is_compared(lineage, one, key)) {
+            return false;
+        }
+        same += own != NULL;
+    }
+    return same == json_object_size(one->compared);
+}
+
+bool versions_have_same_entries(const json_t *a, const json_t *b)
+{
+    const char *key;
+    json_t *member;
+    if (!json_is_object(a) && !json_is_array(a)) {
+        return json_equal(a, b);
+    }
+    bool has =
+        json_object_size(a) == json_object_size(b) && json_array_size(a) == json_array_size(b);
+    json_object_foreach((json_t *)a, key, member)
+    {
+        has = has && versions_have_same_entries(member, json_object_get(b, key));
+    }
+    for (size_t i = 0; has && i < json_array_size(a); i++) {
+        has = false;
+        for (size_t k = 0; !has && k < json_array_size(b); k++) {
+            has = versions_have_same_entries(json_array_get(a, i), json_array_get(b, k));
+        }
+    }
+    return has;
+}
+
+/* ---- the versions of one object ---- */
+
+json_t *versions_make(const struct lineage *lineage, const struct descendant *one, int edition,
+                      struct node *earlier)
+{
+    struct adoption adoption = lineage->adoptions[one->way];
+    struct examples examples = *adoption.examples;
+    struct example example = *one->example;
+    example.own = one->id;
+    if (earlier != NULL) {
+        example.node = earlier;
+        example.has_references = false;
+    }
+    /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
+    if (earlier != NULL || one->is_shared || one->is_copy) {
+        examples.plan = lineage->editions->ways[EDITION_FILES].plan;
+        adoption.examples = &examples;
+    }
+    json_t *object = adoption_make_object(&adoption, &example);
+    json_object_set_new(object, "station", json_string(one->is_shared ? "" : lineage->station));
+    if (one->is_copy) {
+        json_object_set_new(object, "replaces", json_string(one->example->id));
+    }
+    if (handling_changes(one->handling, object)) {
+        handling_fit_form(&lineage->kinds, one->example, one->handling,
+                          editions_find_fitting(lineage->editions, edition), object,
+                          lineage->editions->arena);
+    }
+    return lineage_hold(lineage, object);
+}
+
+/* Returns whether the object is as that edition has it. `earlier` is as for versions_make. */
+static bool score_version(const struct lineage *lineage, struct descendant *one, int edition,
+                          struct node *earlier)
+{
+    one->versions[edition] = versions_make(lineage, one, edition, earlier);
+    one->scores[edition] = versions_score_value(one->compared, one->versions[edition], false);
+    return versions_equal(lineage, one, one->versions[edition]);
+}
+
+bool versions_score_current(const struct lineage *lineage, struct descendant *one)
+{
+    one->compared = versions_strip(lineage, one, one->own);
+    return score_version(lineage, one, lineage->editions->current, NULL);
+}
+
+void versions_score_earlier(const struct lineage *lineage, struct descendant *one)
+{
+    struct node *trees[EDITIONS_MAX];
+    bool is_found = false;
+    editions_find_earlier(lineage->editions, one->way, one->example, trees);
+    for (int n = lineage->editions->current - 1; n > 0; n--) {
+        /* The words of a fitted form may have changed although its example has not. */
+        if (trees[n] != NULL && trees[n] == trees[n + 1] &&
+            (one->handling == HANDLING_ANY_HOUR || is_found)) {
+            one->versions[n] = one->versions[n + 1];
+            one->scores[n] = one->scores[n + 1];
+        } else if (trees[n] != NULL && !is_found) {
+            is_found = score_version(lineage, one, n, trees[n]);
+        }
+    }
+}
+
+int versions_find_closest(const struct lineage *lineage, const struct descendant *one, int least)
+{
+    int best = lineage->editions->current;
+    for (int n = best - 1; n >= least; n--) {
+        best = one->versions[n] != NULL && one->scores[n] >= one->scores[best] ? n : best;
+    }
+    return best;
+}
+
+bool versions_is_later(const struct lineage *lineage, const struct descendant *one, int edition)
+{
+    struct descendant scored = *one;
+    if (one->versions[edition] == NULL) {
+        struct node *trees[EDITIONS_MAX];
+        editions_find_earlier(lineage->editions, one->way, one->example, trees);
+        if (trees[edition] == NULL) {
+            return false;
+        }
+        (void)score_version(lineage, &scored, edition, trees[edition]);
+    }
+    return scored.scores[versions_find_closest(lineage, &scored, edition)] > scored.scores[edition];
+}
