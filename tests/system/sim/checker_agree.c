@@ -144,7 +144,16 @@ static const struct subject subjects[] = {
      " FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
      "  WHERE kiosk = ?1 AND op IN (SELECT n FROM op WHERE kiosk = ?1))"
-     " AND kind NOT IN('hand_over', 'join') ORDER BY 1",
+     " AND kind NOT IN('hand_over', 'join')"
+     /* Staff who came for one request of a merged group have come for all of them. */
+     " UNION ALL SELECT DISTINCT r.ticket || ' ' || w.turn || ' work ' FROM request r"
+     " JOIN request m ON coalesce(nullif(m.merged_into, ''), m.ticket)"
+     "  = coalesce(nullif(r.merged_into, ''), r.ticket)"
+     " JOIN ticket_event w ON w.ticket = m.ticket AND w.turn = (SELECT min(turn)"
+     "  FROM ticket_event WHERE ticket = m.ticket AND kind = 'work')"
+     " WHERE r.kiosk = ?1 AND r.op IN (SELECT n FROM op WHERE kiosk = ?1)"
+     " AND r.state <> 'withdrawn' AND NOT EXISTS (SELECT 1 FROM ticket_event"
+     "  WHERE ticket = r.ticket AND turn = w.turn) ORDER BY 1",
      "SELECT ticket || ' ' || turn || ' ' || CASE kind WHEN 'refer' THEN 'refuse' ELSE kind END"
      " || ' ' || note FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
