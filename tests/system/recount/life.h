@@ -29,7 +29,6 @@ struct life_plan {
      * that was not refused, but for those that time makes, as {"op", "id", "at", "station", "body",
      * "sealed", "due_at"}. */
     FILE *diary;
-    bool has_desk_work; /* Staff also file findings, and hand out supplies at the PC. */
 };
 
 struct life;

@@ -42,7 +42,6 @@ int main(int argc, char **argv)
     }
     struct life_plan plan = {.folder = argv[1],
                              .content = argv[2],
-                             .has_desk_work = true,
                              .seed = (uint64_t)seed,
                              .first = {2026, 2, 1},
                              .own = {.residents = 120, .pace = 10},

@@ -175,8 +175,7 @@ static void file(struct life *life, struct story *story, const struct request_ki
     char more[200] = "";
     story->subject = kind;
     story->n = kind->is_on_the_way && !is_noted;
-    if (is_noted && life->plan.has_desk_work && finding_fits(life->catalogue, kind) &&
-        story_chance(life, 50)) {
+    if (is_noted && finding_fits(life->catalogue, kind) && story_chance(life, 50)) {
         snprintf(more, sizeof more, ",'kiosk':'%s','helper':'%s','found':%lld",
                  story->scene->kiosks[0].id, story->scene->head.id,
                  story_chance(life, 50) ? (long long)story_within(life, 10 * 24) : 0);

@@ -178,9 +178,8 @@ instant story_hand_out(struct life *life, struct story *story)
     do {
         article = &STORY_ANY_OF(life, catalogue_supplies, CONTENT_SUPPLY)->article;
     } while (!str_equal(article->station, story->scene->station));
-    struct act act = {.kind = OP_HAND_OUT,
-                      .has_contact = true,
-                      .is_at_counter = life->plan.has_desk_work && story_chance(life, 25)};
+    struct act act = {
+        .kind = OP_HAND_OUT, .has_contact = true, .is_at_counter = story_chance(life, 25)};
     char desk[200] = "";
     if (act.is_at_counter) {
         snprintf(desk, sizeof desk, "'station':'%s','helper':'%s','settles':1,", article->station,

@@ -191,7 +191,8 @@ static void read_due(struct reading *reading)
     add_settled(reading, COUNTED_IN_TIME);
 }
 
-#define REQUESTS(at) "SELECT " DAY(at) ", 1, r.grid, r.kind, r.ticket, ''" NOWHERE " FROM request r"
+#define REQUEST_COLUMNS(at) "SELECT " DAY(at) ", 1, r.grid, r.kind, r.ticket, ''" NOWHERE
+#define REQUESTS(at) REQUEST_COLUMNS(at) " FROM request r"
 #define OPEN                                                                                       \
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS " AND " REQUEST_IS_OPEN " AND r.state <> 'provisional'"
@@ -247,15 +248,28 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"                   \
                                                  " AND " REQUEST_IS_COUNTED
 #define ORDERED                                                                                    \
-    REQUESTS("o.ordered_at")                                                                       \
-    " JOIN " NEED_ASSIGNMENTS " AS o ON o.ticket = r.ticket"                                       \
+    REQUEST_COLUMNS("o.ordered_at")                                                                \
+    " FROM " NEED_ASSIGNMENTS " AS o CROSS JOIN request r ON r.ticket = o.ticket"                  \
     " WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN(                           \
         "o.ordered_at") " AND " REQUEST_IS_COUNTED
+/* clang-format off */
+/* No index has the time at which a system got a request. That lies between the filing and the
+ * closing, so this reads either those filed before the period ends or those closed since it began,
+ * whichever is the shorter part of the station's history. A kiosk that was offline can date a
+ * closing back, for which 30 days are allowed. */
+#define IS_RECENT                                                                                  \
+    "(?2 - (SELECT filed_at FROM request ORDER BY op LIMIT 1)"                                     \
+    " > (SELECT filed_at FROM request ORDER BY op DESC LIMIT 1) - ?3)"
+#define OF_SYSTEMS(which)                                                                          \
+    "SELECT op FROM request WHERE kiosk" KIOSKS " AND " which                                      \
+    " AND owner LIKE '%" PASSED_SYSTEM_ENDING "'"
 #define WITH_SYSTEMS                                                                               \
-    REQUESTS(NEED_SYSTEM_SINCE)                                                                    \
-    " WHERE r.kiosk" KIOSKS " AND r.filed_at < ?3 AND " NEED_IS_ONLY_WITH_SYSTEM                   \
-    " AND " REQUEST_IS_COUNTED                                                                     \
-    WITHIN(NEED_SYSTEM_SINCE)
+    REQUESTS(NEED_SYSTEM_SINCE) " WHERE r.op IN("                                                  \
+    OF_SYSTEMS("filed_at < CASE WHEN NOT " IS_RECENT " THEN ?3 END") " UNION ALL "                 \
+    OF_SYSTEMS("closed_at >= CASE WHEN " IS_RECENT " THEN ?2 - 30 * 86400 END") " UNION ALL "      \
+    OF_SYSTEMS("closed_at IS NULL AND filed_at < ?3") ") AND " NEED_IS_ONLY_WITH_SYSTEM            \
+    " AND " REQUEST_IS_COUNTED WITHIN(NEED_SYSTEM_SINCE)
+/* clang-format on */
 
 #define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")
 #define REFUSED(referred)                                                                          \
