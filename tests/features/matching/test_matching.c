@@ -382,9 +382,16 @@ static size_t count_ordered(struct stage *s)
     struct figure figure = {
         .id = "ordered", .station = "demo", .measure = MEASURE_ORDERED, .sex = "", .share_of = ""};
     instant now = s->world.clock.wall;
-    return count_rows(count_begin(s->world.hub.store, NULL, "demo", now, &s->arena), &figure,
-                      months_around(day_of_instant(now), A_YEAR), WHOLE_STATION)
-        .n;
+    day_number today = day_of_instant(now);
+    struct months past = months_around(today, A_YEAR), future = months_around(today, A_MONTH);
+    /* The statement reads the earlier or the later requests, depending on the period. */
+    past.first = months_around(today - 800, A_YEAR).first;
+    future.last = months_around(today + 800, A_YEAR).last;
+    struct count *count = count_begin(s->world.hub.store, NULL, "demo", now, &s->arena);
+    size_t n = count_rows(count, &figure, past, WHOLE_STATION).n;
+    count = count_begin(s->world.hub.store, NULL, "demo", now, &s->arena);
+    CHECK_INT(count_rows(count, &figure, future, WHOLE_STATION).n, n);
+    return n;
 }
 
 static bool reminds(struct stage *s, const struct clerk *by, const char *ticket)
@@ -483,6 +490,9 @@ static void test_only_one_party_does_it(struct stage *s)
     check_taker(s, ticket, "", 1);
     CHECK_INT(act(s, &s->li, OP_TRANSFER, to_system), REASON_NONE);
     check_taker(s, ticket, "City", 1);
+    CHECK_INT(count_ordered(s), 1);
+    move_at_hub(s, OP_TAKE, ticket, "'by':'City (API)'");
+    move_at_hub(s, OP_DONE, ticket, "'by':'City (API)','note':'Dry'");
     CHECK_INT(count_ordered(s), 1);
 }
 

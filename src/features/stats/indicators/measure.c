@@ -261,13 +261,13 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     "(?2 - (SELECT filed_at FROM request ORDER BY op LIMIT 1)"                                     \
     " > (SELECT filed_at FROM request ORDER BY op DESC LIMIT 1) - ?3)"
 #define OF_SYSTEMS(which)                                                                          \
-    "SELECT op FROM request WHERE kiosk" KIOSKS " AND " which                                      \
-    " AND owner LIKE '%" PASSED_SYSTEM_ENDING "'"
+    "SELECT r.op FROM request r WHERE r.kiosk" KIOSKS " AND " which                                \
+    " AND r.owner LIKE '%" PASSED_SYSTEM_ENDING "'"
 #define WITH_SYSTEMS                                                                               \
     REQUESTS(NEED_SYSTEM_SINCE) " WHERE r.op IN("                                                  \
-    OF_SYSTEMS("filed_at < CASE WHEN NOT " IS_RECENT " THEN ?3 END") " UNION ALL "                 \
-    OF_SYSTEMS("closed_at >= CASE WHEN " IS_RECENT " THEN ?2 - 30 * 86400 END") " UNION ALL "      \
-    OF_SYSTEMS("closed_at IS NULL AND filed_at < ?3") ") AND " NEED_IS_ONLY_WITH_SYSTEM            \
+    OF_SYSTEMS("r.filed_at < CASE WHEN NOT " IS_RECENT " THEN ?3 END") " UNION ALL "               \
+    OF_SYSTEMS("r.closed_at >= CASE WHEN " IS_RECENT " THEN ?2 - 30 * 86400 END") " UNION ALL "    \
+    OF_SYSTEMS(REQUEST_IS_OPEN " AND r.filed_at < ?3") ") AND " NEED_IS_ONLY_WITH_SYSTEM           \
     " AND " REQUEST_IS_COUNTED WITHIN(NEED_SYSTEM_SINCE)
 /* clang-format on */
 
