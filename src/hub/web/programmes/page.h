@@ -27,6 +27,8 @@ struct programme_page {
 
 /* Returns false if it has made a refusal the answer. */
 bool programme_enter(struct turn *turn, struct programme_page *page);
+/* Whether to offer this member the link that stops the programme. */
+bool programme_may_stop(const struct programme_page *page, const struct installed *row);
 /* `tail` is "" or "/stop". */
 const char *programme_address(const struct programme_page *page, const char *key, const char *tail);
 /* The address of the list with one more parameter, whose value needs no encoding. */

@@ -65,7 +65,7 @@ static void put_objects(const struct programme_page *page, struct html *html)
     }
     html_write(html, "</ul>");
     html_card_end(html);
-    if (stopping_is_possible(page->adoption.content, page->row)) {
+    if (programme_may_stop(page, page->row)) {
         html_button(html, (struct web_button){html_say(html, MSG_PROGRAMMES_STOP),
                                               .href = programme_address(page, page->key, "/stop")});
     }

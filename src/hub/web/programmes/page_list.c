@@ -186,7 +186,7 @@ static void put_actions(const struct programme_page *page, struct html *html, co
                                : NULL;
         put_action(html, MSG_PROGRAMMES_CHANGE, "little plain", form ? form : address, name);
     }
-    if (stopping_is_possible(page->adoption.content, one)) {
+    if (programme_may_stop(page, one)) {
         put_action(html, MSG_PROGRAMMES_STOP, "little plain",
                    programme_address(page, one->key, "/stop"), name);
     }
