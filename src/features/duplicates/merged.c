@@ -19,6 +19,7 @@
 #include "features/escalation/watch.h"
 #include "features/jobs/job.h"
 #include "features/requests/attachments.h"
+#include "features/requests/finding.h"
 #include "features/requests/follow_up.h"
 #include "features/requests/passed.h"
 #include "features/riders/sighting.h"
@@ -205,6 +206,10 @@ static void follow(struct application *a, const struct slip *moved, const struct
                         : is_open               ? op_kind_word(OP_REOPEN)
                         : state == REQUEST_DONE ? op_kind_word(OP_DONE)
                                                 : op_kind_word(OP_REFUSE);
+    /* A finding has no resident who could confirm it. */
+    if (state == REQUEST_DONE && finding_is(a->store, other->ticket)) {
+        state = REQUEST_CONFIRMED;
+    }
     bool is_changed = copy_course(a->store, moved->op, other->op, state);
     if (is_open != was_open) {
         close_or_reopen(a->store, other);

@@ -1,12 +1,16 @@
 """A community worker's own day on the staff web page, with the example content and no script."""
 
 import datetime
+import html
 import io
 import os
+import re
 import zipfile
 
 import ending
 import ledger_forms
+import stations
+from plain_client import Client
 
 from hub.web.test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
 from hub.web.test_officer import make_photo
@@ -21,6 +25,11 @@ def day_of(instant):
 
 def main_part(page):
     return text(page).partition("<main")[2]
+
+
+def read_cells(page):
+    book = zipfile.ZipFile(io.BytesIO(page.body))
+    return "".join(book.read(name).decode() for name in book.namelist())
 
 
 class OwnDay(Station):
@@ -94,14 +103,59 @@ class OwnDay(Station):
         self.assertEqual(self.hub.rows("SELECT ticket FROM alarm WHERE coalesce(taken_at, 0) = 0"),
                          [{"ticket": row["ticket"]}])
 
-        book = zipfile.ZipFile(io.BytesIO(self.chen.get("/counter/my_month.xlsx").body))
-        cells = "".join(book.read(name).decode() for name in book.namelist())
+        cells = read_cells(self.chen.get("/counter/my_month.xlsx"))
         self.assertIn("<t>纺机新村 6 号楼</t>", cells)  # A file has no typed words.
         self.assertIn("自己发现", cells)
         theirs = "/counter/my_month?who=chen"
         self.assertIn("燃气味很重", text(self.hire("sun", "head").get(theirs)))
         self.assertEqual(self.hire("ma", "officer", "--grids", "g1").get(theirs).status, 403)
         self.hub.ctl("rebuild")
+
+    def test_a_merged_finding_awaits_nobody(self):
+        clutter = {**STAIRS, "f.a.what": "clutter"}
+        send(self.chen, self.chen.get("/counter/new/request/fire-risk"), {**clutter, **CALLER})
+        report = self.last_request()["ticket"]
+        send(self.chen, self.chen.get("/counter/new/found/fire-risk"), clutter)
+        self.move(self.chen, self.last_request()["ticket"], "merge", "/merge", result=report)
+        self.move(self.chen, report, "done", "/done", why="1")
+        self.assertEqual(self.hub.rows("SELECT state FROM request ORDER BY op"),
+                         [{"state": "done"}, {"state": "confirmed"}])
+        self.hub.ctl("rebuild")
+
+    def test_an_arrival_is_not_called_a_reply(self):
+        ticket = self.note_call(**{"f.a.how-urgent": "danger"})
+        self.move(self.chen, ticket, "take")
+        self.move(self.chen, ticket, "work")
+        self.move(self.chen, ticket, "reclassify", "/reclassify", result="message usual")
+        self.assertEqual(self.last_request()["kind"], "message")
+        self.assertEqual(re.findall("已按时..", main_part(self.chen.get("/counter/requests"))),
+                         ["已按时到场"])
+
+    def test_who_reads_which_address(self):
+        self.move(self.chen, self.note_call(), "take")
+        send(self.chen, self.chen.get("/counter/new/request/home-repair"),
+             {"f.a.what": "tap", **DOOR, **CALLER})
+        repair = self.last_request()["ticket"]
+        self.move(self.chen, repair, "take")
+        own = main_part(self.chen.get("/counter/requests"))
+        self.assertRegex(own, WHOLE)
+        self.assertIn("3 号楼", own)
+
+        ma, zhao = self.hire("ma", "officer", "--grids", "g2"), self.hire("zhao", "greeter")
+        for shown in (main_part(ma.get("/counter/requests")),
+                      main_part(zhao.get("/counter/requests")),
+                      read_cells(self.chen.get("/counter/my_month.xlsx"))):
+            self.assertIn("纺机新村 6 号楼", shown)
+            self.assertNotRegex(shown, "2单元楼道|井盖|3 号楼")
+
+        page = text(self.move(zhao, repair, "reply", text="明天来看"))
+        self.assertIn("明天来看", page)
+        self.assertNotRegex(page, "3 号楼|138 ?0000 ?0021")
+        for shown in (main_part(zhao.get("/counter/my_month")),
+                      read_cells(zhao.get("/counter/my_month.xlsx"))):
+            self.assertIn(repair[-3:], shown)
+            self.assertNotRegex(shown, "纺机新村|水龙头|已接单")
+        self.assertEqual(zhao.get("/counter/my_month.xlsx?who=chen").status, 403)
 
     def test_photos_in_a_browser(self):
         photo = os.path.join(self.stage.folder, "photo.jpg")
@@ -182,6 +236,22 @@ class OwnDay(Station):
         row, = self.hub.rows("SELECT body FROM content WHERE id = 'raincoats'")
         self.assertIn('"scanned"', row["body"])
         self.hub.ctl("rebuild")
+
+
+class NewCentre(Station):
+    def test_she_is_offered_just_the_stops_that_she_may_make(self):
+        def list_stops(client):
+            return set(re.findall(r'href="(/counter/programmes/[^"]*/stop[^"]*)"',
+                                  text(client.get("/counter/content"))))
+
+        own = stations.start(self.stage, stations.CENTRE)
+        chen = Client(own.hub.port)
+        chen.sign_in(own.hub.ctl("staff", "add", "--id", "chen", "--name", "chen",
+                                 "--role", "officer", "--station", own.id))
+        allowed = {address for address in list_stops(own.client)
+                   if "站长才能" not in main_part(chen.get(html.unescape(address)))}
+        self.assertTrue(allowed)
+        self.assertEqual(list_stops(chen), allowed)
 
 
 if __name__ == "__main__":

@@ -471,6 +471,19 @@ static void read_arrival(const struct request_reader *reader, struct request_sum
     }
 }
 
+/* After a change of kind, the event that kept the promise may not be the one that this kind names.
+ */
+static bool is_kept_by_arrival(const struct request_reader *reader, int64_t op,
+                               bool is_arrival_promised)
+{
+    bool has_that_event =
+        db_int(store_db(reader->store), 0,
+               "SELECT 1 FROM request r WHERE r.op = ?1 AND EXISTS (SELECT 1 FROM ticket_event w"
+               " WHERE w.ticket IN " MERGED_TICKETS " AND w.kind = ?2 AND w.at <= r.due_at)",
+               "is", op, op_kind_word(is_arrival_promised ? OP_WORK : OP_REPLY)) != 0;
+    return has_that_event ? is_arrival_promised : !is_arrival_promised;
+}
+
 static bool may_move(const struct request_reader *reader, const struct right_matter *rights,
                      const struct request_status *status, enum op_kind kind)
 {
@@ -489,6 +502,9 @@ static void judge(const struct request_reader *reader, const struct right_matter
         ticket_choose_main_move(&out->status, may_move(reader, rights, &out->status, OP_TAKE),
                                 may_move(reader, rights, &out->status, OP_DONE));
     out->is_arrival = urgency != NULL && urgency->is_arrival;
+    if (out->has_come) {
+        out->is_arrival = is_kept_by_arrival(reader, out->op, out->is_arrival);
+    }
     out->promised = out->is_discreet ? NULL : urgency;
 }
 

@@ -23,16 +23,14 @@ struct shift {
     int64_t n;
 };
 
-static struct ledger_option describe(struct ledger_call *call, const struct request_reader *reader,
-                                     const struct work *work)
+static struct ledger_option describe(const struct request_reader *reader, const struct work *work)
 {
     struct request_summary summary;
     if (!request_summary_read(reader, work->id, &summary)) {
-        return (struct ledger_option){work->id, .label = work->label, .line = work->place};
+        return (struct ledger_option){work->id, .label = work->label};
     }
     return (struct ledger_option){work->id, .label = summary.what,
-                                  .line = summary.where[0] != '\0' ? summary.where
-                                                                   : LP(call, "%s", work->place)};
+                                  .line = summary.where[0] != '\0' ? summary.where : NULL};
 }
 
 /* A field is named by its ticket, so that a note stays with its request when the list changes. */
@@ -78,7 +76,7 @@ static size_t ask_requests(struct shift *shift)
     }
     for (struct work *work = shift->works.all;
          work < shift->works.all + n && work < shift->works.all + REQUESTS_MAX; work++) {
-        struct ledger_option option = describe(call, &reader, work);
+        struct ledger_option option = describe(&reader, work);
         const char *key = name_field(call, work->id);
         bool is_ticked =
             ledger_field(
