@@ -440,6 +440,9 @@ static void test_a_system_takes_what_a_helper_has(struct stage *s)
     CHECK(!reminds(s, &head, ticket) && count_ordered(s) == 1);
     move_at_hub(s, OP_TRANSFER, ticket, "'by':'City (API)','note':'N'");
     CHECK_INT(count_ordered(s), 0);
+    move_at_hub(s, OP_TAKE, ticket, "'by':'City (API)'");
+    move_at_hub(s, OP_DONE, ticket, "'by':'City (API)','note':'Dry'");
+    CHECK_INT(count_ordered(s), 1);
 }
 
 static void test_an_order_outlives_a_withdrawal(struct stage *s)
@@ -490,9 +493,6 @@ static void test_only_one_party_does_it(struct stage *s)
     check_taker(s, ticket, "", 1);
     CHECK_INT(act(s, &s->li, OP_TRANSFER, to_system), REASON_NONE);
     check_taker(s, ticket, "City", 1);
-    CHECK_INT(count_ordered(s), 1);
-    move_at_hub(s, OP_TAKE, ticket, "'by':'City (API)'");
-    move_at_hub(s, OP_DONE, ticket, "'by':'City (API)','note':'Dry'");
     CHECK_INT(count_ordered(s), 1);
 }
 
