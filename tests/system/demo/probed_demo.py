@@ -33,7 +33,7 @@ class ProbedDemoTest(DemoBrowserTest):
         kiosk.rename(kiosk.with_suffix(".real"))
         self.addCleanup(kiosk.with_suffix(".real").rename, kiosk)
         kiosk.write_text('#!/bin/sh\nexec "$0.real" --inspect /mnt/inspect "$@"\n')
-        kiosk.chmod(0o755)
+        shutil.copystat(kiosk.with_suffix(".real"), kiosk)  # Otherwise ninja would link it again.
         return preloading("/mnt", "/mnt/clocks")
 
     def book_and_print(self, demo):
