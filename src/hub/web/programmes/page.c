@@ -4,7 +4,6 @@
 
 #include "base/hash.h"
 #include "base/str.h"
-#include "core/content/diff/editable.h"
 #include "core/content/diff/words.h"
 #include "features/publishing/overlap.h"
 #include "hub/form/form.h"
@@ -32,36 +31,6 @@ bool programme_enter(struct turn *turn, struct programme_page *page)
     page->list = installed_list(&page->adoption);
     turn->query = strchr(place_start(&page->place), '?');
     return true;
-}
-
-/* Such an object stays when the programme stops. */
-static bool is_used_by_another(const struct programme_page *page, const struct installed *row,
-                               const struct installed_object *object)
-{
-    for (const struct installed *other = page->list.all; other < page->list.all + page->list.len;
-         other++) {
-        if (other->is_stopped || str_equal(other->key, row->key)) {
-            continue;
-        }
-        for (size_t i = 0; i < other->objects_len; i++) {
-            if (str_equal(other->objects[i].name, object->name)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-bool programme_may_stop(const struct programme_page *page, const struct installed *row)
-{
-    for (size_t i = 0; page->turn->member.role != MEMBER_HEAD && i < row->objects_len; i++) {
-        const struct editable_kind *editable = editable_find(row->objects[i].kind);
-        if (editable != NULL && editable->is_for_heads &&
-            (i == 0 || !is_used_by_another(page, row, &row->objects[i]))) {
-            return false;
-        }
-    }
-    return stopping_is_possible(page->adoption.content, row);
 }
 
 const char *programme_address(const struct programme_page *page, const char *key, const char *tail)

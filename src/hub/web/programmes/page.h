@@ -23,12 +23,15 @@ struct programme_page {
     const struct installed *row;       /* NULL unless the station has it */
 };
 
+/* ---- stoppable.c ---- */
+
+/* Says for each programme of `page->list` whether to offer this member the link that stops it. */
+const bool *programme_list_stoppable(const struct programme_page *page);
+
 /* ---- page.c ---- */
 
 /* Returns false if it has made a refusal the answer. */
 bool programme_enter(struct turn *turn, struct programme_page *page);
-/* Whether to offer this member the link that stops the programme. */
-bool programme_may_stop(const struct programme_page *page, const struct installed *row);
 /* `tail` is "" or "/stop". */
 const char *programme_address(const struct programme_page *page, const char *key, const char *tail);
 /* The address of the list with one more parameter, whose value needs no encoding. */

@@ -65,7 +65,7 @@ static void put_objects(const struct programme_page *page, struct html *html)
     }
     html_write(html, "</ul>");
     html_card_end(html);
-    if (programme_may_stop(page, page->row)) {
+    if (programme_list_stoppable(page)[page->row - page->list.all]) {
         html_button(html, (struct web_button){html_say(html, MSG_PROGRAMMES_STOP),
                                               .href = programme_address(page, page->key, "/stop")});
     }

@@ -17,7 +17,7 @@ static const char *const filter_words[FILTERS] = {"all", "running", "updated", "
 struct row {
     const struct installed *installed;
     bool is_in[FILTERS];
-    bool is_unpublished;
+    bool is_unpublished, may_stop;
     size_t untold, last_untold; /* how many people have to be told, and the last one counted */
     const char *update_address, *update_line;
 };
@@ -98,6 +98,7 @@ static size_t make_rows(const struct programme_page *page, const json_t *marks,
                         const struct html *html, struct row *rows)
 {
     json_t *origins = origin_gather(objects_published_content(page->place.sitting->studio));
+    const bool *may_stop = programme_list_stoppable(page);
     size_t n = 0;
     for (size_t i = 1; i < page->list.len; i++) {
         const struct installed *one = &page->list.all[i];
@@ -105,7 +106,8 @@ static size_t make_rows(const struct programme_page *page, const json_t *marks,
                                  {[SHOW_ALL] = true,
                                   [SHOW_RUNNING] = !one->is_stopped,
                                   [SHOW_STOPPED] = one->is_stopped},
-                                 .is_unpublished = is_unpublished(page, origins, one)};
+                                 .is_unpublished = is_unpublished(page, origins, one),
+                                 .may_stop = may_stop[i]};
         mark_updates(page, marks, &rows[n - 1]);
     }
     json_decref(origins);
@@ -186,7 +188,7 @@ static void put_actions(const struct programme_page *page, struct html *html, co
                                : NULL;
         put_action(html, MSG_PROGRAMMES_CHANGE, "little plain", form ? form : address, name);
     }
-    if (programme_may_stop(page, one)) {
+    if (row->may_stop) {
         put_action(html, MSG_PROGRAMMES_STOP, "little plain",
                    programme_address(page, one->key, "/stop"), name);
     }
