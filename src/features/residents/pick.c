@@ -410,13 +410,23 @@ bool pick_search(struct ledger_call *call, const char *base, const char *step, c
 
 /* ---- the pages ---- */
 
+static bool has_estates(const struct ledger_call *call)
+{
+    for (size_t i = 0; i < call->catalogue->estates_len; i++) {
+        if (str_equal(call->catalogue->estates[i].station, call->station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool people_pick(struct ledger_call *call, const char *base, size_t first, const char *then)
 {
     const char *const *args = call->args + first;
     if (!people_may_any(call)) {
         ledger_title(call, LT(call, MSG_PEOPLE_PICK), NULL);
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_NO_ESTATE),
-                    LT(call, MSG_CARE_NO_ESTATE_DO));
+                    LT(call, has_estates(call) ? MSG_CARE_NO_ESTATE_TICK : MSG_CARE_NO_ESTATE_DO));
         return args[0][0] == '\0';
     }
     if (args[0][0] == '\0') {

@@ -51,7 +51,6 @@ class Village(StageTest):
 
     def test_village(self):
         self.own = stations.start(self.stage, WITHOUT_PLACES)
-        self.send(self.open("programmes/care.demo-care"), "seen")
         review = self.send(self.open("programmes/teams.nursing-group"), "seen")
         self.assertNotIn("只有一个答案", text(review))
         self.send(review, "publish")
