@@ -7,6 +7,7 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "features/requests/measure_sql.h"
 #include "features/requests/times.h"
 
 bool finding_fits(const struct catalogue *catalogue, const struct request_kind *kind)
@@ -21,6 +22,13 @@ bool finding_is(struct store *store, const char *ticket)
 {
     return db_int(store->db, 0,
                   "SELECT 1 FROM request r WHERE r.ticket = ?1 AND " REQUEST_IS_FINDING, "s",
+                  ticket) != 0;
+}
+
+bool finding_is_reported(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request r WHERE r.ticket = ?1 AND " REQUEST_IS_REPORTED, "s",
                   ticket) != 0;
 }
 

@@ -32,6 +32,15 @@ def read_cells(page):
     return "".join(book.read(name).decode() for name in book.namelist())
 
 
+def list_stops(client):
+    return set(re.findall(r'href="(/counter/programmes/[^"]*/stop[^"]*)"',
+                          text(client.get("/counter/content"))))
+
+
+def may_stop(client, address):
+    return 'class="stop"' in main_part(client.get(html.unescape(address)))
+
+
 class OwnDay(Station):
     def setUp(self):
         super().setUp()
@@ -218,7 +227,37 @@ class OwnDay(Station):
         self.assertEqual((row["state"], row["owner"], row["promised"]), ("taken", "chen", 0))
         self.assertEqual(day_of(row["due_at"]) - day_of(row["filed_at"]), 3)
         self.assertIn("问问降压药", main_part(self.chen.get("/counter")))
+        history = main_part(self.chen.get("/counter/matter/" + row["ticket"]))
+        self.assertEqual(re.findall("自己发现|记探访时定了下次哪天", history), ["记探访时定了下次哪天"])
+        self.assertEqual(self.count_reported(), (0, ["不算"]))
         self.hub.ctl("rebuild")
+
+    def count_reported(self):
+        """Returns today's number of new requests, and whether the export counts each row."""
+        news = re.search(r"今天新来 (\d+) 件", main_part(self.chen.get("/counter/requests")))
+        cells = read_cells(self.chen.get("/counter/requests.xlsx"))
+        return int(news[1]), re.findall("<t>(算|不算|不算：[^<]*|自己发现，[^<]*)</t>", cells)
+
+    def test_a_next_visit_counts_once_it_holds_a_report(self):
+        person, = self.import_residents("姓名,现住址\n王秀兰,纺机新村3栋2单元501室\n")
+
+        def plan_visit(days_ago, **more):
+            ledger_forms.fill(self.chen, self.chen.get("/counter/ledger/care/enter/" + person),
+                              "result.seen",
+                              {"f.day": days_ago, "f.next": self.day_after(3), **more})
+            return self.last_request()["ticket"]
+
+        first, second = plan_visit("1", **{"f.consent.yes": "1"}), plan_visit("0")
+        self.assertEqual((self.count("request"), self.count_reported()[0]), (2, 0))
+        self.move(self.chen, self.note_call(), "merge", "/merge", result=first)
+        self.assertEqual((self.last_request()["merged_into"], self.count_reported()[0]), (first, 1))
+        self.move(self.chen, second, "reclassify", "/reclassify", result="message usual")
+        self.assertEqual(self.count_reported()[0], 2)
+
+    def test_no_stop_that_she_is_offered_is_refused(self):
+        stops = list_stops(self.chen)
+        self.assertGreater(len(stops), 70)
+        self.assertEqual([one for one in sorted(stops) if not may_stop(self.chen, one)], [])
 
     def test_supplies_at_the_desk(self):
         def give():
@@ -239,19 +278,28 @@ class OwnDay(Station):
 
 
 class NewCentre(Station):
-    def test_she_is_offered_just_the_stops_that_she_may_make(self):
-        def list_stops(client):
-            return set(re.findall(r'href="(/counter/programmes/[^"]*/stop[^"]*)"',
-                                  text(client.get("/counter/content"))))
+    def setUp(self):
+        super().setUp()
+        self.own = stations.start(self.stage, stations.CENTRE)
 
-        own = stations.start(self.stage, stations.CENTRE)
-        chen = Client(own.hub.port)
-        chen.sign_in(own.hub.ctl("staff", "add", "--id", "chen", "--name", "chen",
-                                 "--role", "officer", "--station", own.id))
-        allowed = {address for address in list_stops(own.client)
-                   if "站长才能" not in main_part(chen.get(html.unescape(address)))}
+    def hire_officer(self, *more):
+        client = Client(self.own.hub.port)
+        client.sign_in(self.own.hub.ctl("staff", "add", "--id", "chen", "--name", "chen",
+                                        "--role", "officer", "--station", self.own.id, *more))
+        return client
+
+    def test_she_is_offered_just_the_stops_that_she_may_make(self):
+        chen = self.hire_officer()
+        allowed = {one for one in list_stops(self.own.client) if may_stop(chen, one)}
         self.assertTrue(allowed)
         self.assertEqual(list_stops(chen), allowed)
+
+    def test_her_area_has_only_streets(self):
+        streets, = self.own.hub.rows(
+            "SELECT id FROM content WHERE kind = 'grid' AND body LIKE '%沿街%'")
+        chen = self.hire_officer("--grids", streets["id"])
+        page = main_part(chen.get("/counter/ledger/care/visit"))
+        self.assertEqual(re.findall("添好网格和小区|“负责的网格”里勾上", page), ["“负责的网格”里勾上"])
 
 
 if __name__ == "__main__":

@@ -58,6 +58,7 @@ class Books:
         self.content = collections.defaultdict(dict)
         self.people, self.lifts, self.files, self.entries = {}, {}, {}, {}
         self.requests, self.postings, self.offers, self.alarms = {}, {}, {}, {}
+        self.next_visits = []  # the area of each
         self.posts, self.volunteers, self.recaps, self.hours = {}, set(), {}, {}
         self.bookings, self.supplements, self.came = {}, {}, {}
         self.flows = collections.defaultdict(list)
@@ -122,7 +123,11 @@ class Books:
         del self.entries[body["op"]]
 
     def _care_wish(self, op, body):
-        self._file(op, dict(body, ticket=op["id"], grid=self.people[body["person"]]["grid"]))
+        grid = self.people[body["person"]]["grid"]
+        if "found" in body:  # The visitor's own task is nobody's report.
+            self.next_visits.append(grid)
+        else:
+            self._file(op, dict(body, ticket=op["id"], grid=grid))
 
     def _file(self, op, body):
         if any(body["request"] in (wall.get("follows"), wall["neighbours"] == "claim" and wall["answers"])

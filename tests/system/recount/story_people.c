@@ -1,5 +1,6 @@
 /* The register, care files and the roster. */
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -184,10 +185,15 @@ static void enter_care(struct life *life, struct story *story, const struct care
 static void note_wish(struct life *life, struct story *story)
 {
     const struct request_kind *jot = catalogue_find_jot(life->catalogue, story->scene->station);
+    bool is_next_visit = day_of_instant(life->clock.wall) % 2 == 0;
+    char more[40] = "";
+    if (is_next_visit) {
+        snprintf(more, sizeof more, ",'found':%lld", (long long)life->clock.wall + 3 * DAY_S);
+    }
     /* The hub gives it a number that nobody here learns, so it stays open. */
-    story_act(life, story, (struct act){.kind = OP_CARE_WISH, .has_contact = true},
-              "'person':'%s','request':'%s','urgency':'%s','kiosk':'%s'", engaged(story)->id,
-              jot->id, jot->urgencies[0].id, story->scene->kiosks[0].id);
+    struct act act = {.kind = OP_CARE_WISH, .has_contact = true, .is_at_counter = is_next_visit};
+    story_act(life, story, act, "'person':'%s','request':'%s','urgency':'%s','kiosk':'%s'%s",
+              engaged(story)->id, jot->id, jot->urgencies[0].id, story->scene->kiosks[0].id, more);
 }
 
 static instant go_on_caring(struct life *life, struct story *story)

@@ -297,6 +297,7 @@ class Recount:
         here = f"[{books.content['station'][STATION]['name']['en']}]"
         said = "\n".join(line for line in said.splitlines() if here in line)
         open_in = collections.Counter(one["item"].grid for one in books.requests.values() if one["state"] == "open")
+        open_in.update(books.next_visits)
         for grid in self.grids:
             line = f"“{grid['name']['en']}” is removed. Open requests in this grid: {open_in[grid['id']]}."
             self.compare(line, line in said, open_in[grid["id"]] > 0)

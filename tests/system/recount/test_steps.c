@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "features/stats/reports/order.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -86,6 +87,12 @@ static int64_t allow_more(struct db *db, const char *sql)
         return STEPS_MORE +
                STEPS_A_REQUEST *
                    db_int(db, 0, "SELECT count(*) FROM request WHERE closed_at IS NULL", "");
+    }
+    /* The life never completes what home visits have left, and each of those has its op read. */
+    if (strstr(sql, REQUEST_IS_OPEN " AND r.state <> 'provisional'") != NULL) {
+        enum { STEPS_A_WISH = 25 };
+        return STEPS_MORE +
+               STEPS_A_WISH * db_int(db, 0, "SELECT count(*) FROM op WHERE kind = 'care_wish'", "");
     }
     const char *people =
         strstr(sql, "FROM care_file ")   ? "SELECT count(*) FROM care_file WHERE station = ?1"

@@ -22,6 +22,7 @@
 #include "features/matching/measure_sql.h"
 #include "features/matching/offer.h"
 #include "features/requests/caller.h"
+#include "features/requests/measure_sql.h"
 #include "features/riders/measure_sql.h"
 #include "features/roster/card.h"
 #include "features/stats/indicators/subjects.h"
@@ -195,7 +196,8 @@ static void read_due(struct reading *reading)
 #define REQUESTS(at) REQUEST_COLUMNS(at) " FROM request r"
 #define OPEN                                                                                       \
     REQUESTS("r.filed_at")                                                                         \
-    " WHERE r.kiosk" KIOSKS " AND " REQUEST_IS_OPEN " AND r.state <> 'provisional'"
+    " WHERE r.kiosk" KIOSKS " AND " REQUEST_IS_OPEN " AND r.state <> 'provisional'"                \
+    " AND " REQUEST_IS_REPORTED
 /* clang-format off */
 #define CAME_IN_TIME "coalesce(" PROMISED_CAME_AT " <= p.due_at, FALSE)"
 #define RATING_TRAITS                                                                              \
@@ -208,7 +210,7 @@ static void read_due(struct reading *reading)
     " WHEN " CAME_IN_TIME " THEN 2 ELSE 0 END + " RATING_TRAITS                                    \
     " FROM request r CROSS JOIN request_promise p ON p.op = r.op"                                  \
     " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND " REQUEST_IS_COMPLETED                   \
-    " AND " REQUEST_IS_COUNTED
+    " AND " REQUEST_IS_IN_FIGURES
 #define HAS_EVENT(which)                                                                           \
     " EXISTS(SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND " which ")"
 #define LATE                                                                                       \
@@ -216,7 +218,7 @@ static void read_due(struct reading *reading)
     " CASE WHEN r.due_at > p.due_at AND" HAS_EVENT("e.kind IN('delay', 'agree')")                  \
     " THEN 16 ELSE 0 END FROM request_promise p CROSS JOIN request r ON r.op = p.op"               \
     " WHERE p.kiosk" KIOSKS WITHIN("p.due_at") " AND p.due_at <> 0 AND r.state <> 'provisional'"   \
-    " AND " REQUEST_IS_OPEN_AT("p.due_at") " AND " REQUEST_IS_COUNTED                              \
+    " AND " REQUEST_IS_OPEN_AT("p.due_at") " AND " REQUEST_IS_IN_FIGURES                           \
     " AND NOT " PROMISED_IS_POSTED " AND NOT " CAME_IN_TIME
 /* Reopening a request clears its rating, which is mostly a bad one. That rating still counts on the
  * day of the completion that it was about, unless a later one replaced it. The reopening disproves a
@@ -246,12 +248,12 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
 #define FILED                                                                                      \
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"                   \
-                                                 " AND " REQUEST_IS_COUNTED
+                                                 " AND " REQUEST_IS_IN_FIGURES
 #define ORDERED                                                                                    \
     REQUEST_COLUMNS("o.ordered_at")                                                                \
     " FROM " NEED_ASSIGNMENTS " AS o CROSS JOIN request r ON r.ticket = o.ticket"                  \
     " WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN(                           \
-        "o.ordered_at") " AND " REQUEST_IS_COUNTED
+        "o.ordered_at") " AND " REQUEST_IS_IN_FIGURES
 /* clang-format off */
 /* No index has the time at which a system got a request. That lies between the filing and the
  * closing, so this reads either those filed before the period ends or those closed since it began,
@@ -268,12 +270,12 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     OF_SYSTEMS("r.filed_at < CASE WHEN NOT " IS_RECENT " THEN ?3 END") " UNION ALL "               \
     OF_SYSTEMS("r.closed_at >= CASE WHEN " IS_RECENT " THEN ?2 - 30 * 86400 END") " UNION ALL "    \
     OF_SYSTEMS(REQUEST_IS_OPEN " AND r.filed_at < ?3") ") AND " NEED_IS_ONLY_WITH_SYSTEM           \
-    " AND " REQUEST_IS_COUNTED WITHIN(NEED_SYSTEM_SINCE)
+    " AND " REQUEST_IS_IN_FIGURES WITHIN(NEED_SYSTEM_SINCE)
 /* clang-format on */
 
 #define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")
 #define REFUSED(referred)                                                                          \
-    CLOSED " AND r.state = 'refused' AND r.is_referred = " referred " AND " REQUEST_IS_COUNTED
+    CLOSED " AND r.state = 'refused' AND r.is_referred = " referred " AND " REQUEST_IS_IN_FIGURES
 
 /* An event's id begins with that of its activity or occasion. */
 static void place_event(struct count *count, struct counted *row)

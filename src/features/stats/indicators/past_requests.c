@@ -5,6 +5,7 @@
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
 #include "core/store/records/promised.h"
+#include "features/requests/measure_sql.h"
 #include "features/stats/indicators/measure.h"
 #include "features/wall/content.h"
 
@@ -25,6 +26,7 @@
     " AND (e.ticket = r.ticket OR e.kind = 'work') AND e.turn % 1024 <> 512"                    \
     " LEFT JOIN op o ON o.n = e.turn / 1024"                                                       \
     " WHERE r.kiosk" KIOSKS " AND r.filed_at < ?2 AND r.state <> 'provisional'"                    \
+    " AND " REQUEST_IS_REPORTED                                                                    \
     " AND (" REQUEST_IS_AWAITED " OR r.closed_at >= ?2"                                            \
     "  OR r.ticket IN (SELECT ticket FROM job WHERE ended_at >= ?2)) ORDER BY r.op, e.turn"
 /* clang-format on */

@@ -6,6 +6,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
+#include "features/requests/finding.h"
 #include "features/requests/words.h"
 #include "features/stats/key_figures/key_figures.h"
 #include "hub/web/counter_private.h"
@@ -61,8 +62,11 @@ static const char *name_station(const struct request_reader *reader, const char 
     return station != NULL ? text_in(station->name, reader->lang) : id;
 }
 
-static enum msg say_counted(const struct request_summary *summary)
+static enum msg say_counted(struct store *store, const struct request_summary *summary)
 {
+    if (summary->is_next_visit && !finding_is_reported(store, summary->ticket)) {
+        return MSG_RECOUNT_NO;
+    }
     return summary->is_duplicate                               ? MSG_RECOUNT_DUPLICATE
            : summary->is_claim                                 ? MSG_RECOUNT_CLAIM
            : summary->is_finding && summary->first_due_at == 0 ? MSG_FINDING_COUNTED
@@ -99,7 +103,7 @@ static void add_request(const struct request_reader *reader, const struct hub_ke
         request_row_say_rating(arena, reader->lang, summary),
         find_result(reader, keys, summary),
         name_station(reader, summary->station),
-        text_get(reader->lang, say_counted(summary)),
+        text_get(reader->lang, say_counted(reader->store, summary)),
         request_sheet_say_time(arena, summary->first_due_at),
         request_sheet_say_time(arena, summary->came_at),
         say_source(reader->lang, summary->status.state == REQUEST_CONFIRMED && !summary->is_finding,

@@ -15,6 +15,7 @@ static const struct step_look {
     {"file", "ticket", BY_RESIDENT},
     {"jot", "pencil", BY_STAFF_MEMBER},
     {"found", "eye", BY_STAFF_MEMBER},
+    {"next_visit", "calendar", BY_STAFF_MEMBER},
     {"take", "user", BY_STAFF_MEMBER},
     {"work", "wrench", BY_STAFF_MEMBER},
     {"done", "check", BY_STAFF_MEMBER},
@@ -244,7 +245,7 @@ void request_put_timeline(const struct request_view *view)
     for (size_t i = 0; i < view->steps_len; i++) {
         struct request_step step = view->steps[i];
         if (view->summary.is_finding && str_equal(step.kind, "jot")) {
-            step.kind = "found";
+            step.kind = view->summary.is_next_visit ? "next_visit" : "found";
         }
         /* A former door is shown only together with the present one. */
         if (view->person == NULL && str_equal(step.kind, op_kind_word(OP_CONTACT)) &&

@@ -12,6 +12,7 @@
 #include "core/store/records/retired.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/matter.h"
+#include "features/requests/measure_sql.h"
 #include "features/wall/content.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
@@ -596,7 +597,7 @@ struct request_news request_list_count_since(const struct request_reader *reader
 {
 #define KINDS(which)                                                                               \
     "SELECT r.kind, count(*) FROM request r WHERE" OF_STATION " AND " which                        \
-    " AND " REQUEST_IS_COUNTED " GROUP BY r.kind"
+    " AND " REQUEST_IS_IN_FIGURES " GROUP BY r.kind"
     struct db *db = store_db(reader->store);
     const char *station = reader->member->station;
     return (struct request_news){

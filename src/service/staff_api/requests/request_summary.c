@@ -405,6 +405,8 @@ static void describe(const struct request_reader *reader, const struct request_k
         }
     }
     out->is_finding = json_object_get(answers.open, FINDING_MEMBER) != NULL;
+    out->is_next_visit =
+        out->is_finding && str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_CARE_WISH));
     describe_course(reader, row, may_open, out);
     json_decref(answers.open);
     json_decref(answers.personal);
