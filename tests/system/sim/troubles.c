@@ -178,6 +178,9 @@ static void retire(struct world *world, struct kiosk_node *kiosk)
 
 void troubles_cut_line(struct world *world, struct kiosk_node *kiosk, int64_t length_ms)
 {
+    if (world->is_calm) { /* No trouble happens any more, so the line would stay down. */
+        return;
+    }
     kiosk->is_cut_off = true;
     later(world, length_ms, TROUBLE_LINE_UP, kiosk->index);
 }
