@@ -87,7 +87,9 @@ class FeaturesTest(KeptTest):
         copy = os.path.join(self.stage.folder, "copy.db")
         requests, residents = found = search()
         self.assertIn("matter/" + FILED_ONLINE, requests)
-        self.assertEqual([link.split("/")[0] for link in residents], ["resident"] * 3)
+        # Requests with only her surname may follow the residents.
+        self.assertEqual(["resident/" in link for link in residents],
+                         [True] * 3 + [False] * (len(residents) - 3))
         if IS_ON_POSTGRES:  # test_programs.py restores there, and no file here has the data.
             return
         hub.ctl("backup", copy)
