@@ -48,6 +48,8 @@ MAY_SCAN = [
     ("examine.c", "", "a search for damage reads everything"),
     ("rescue_sqlite.c", "", "a repair reads everything"),
     ("spare_sqlite.c", "ON e.op = o.n ORDER BY o.n", "undoing an update reads all of the kiosk's ops"),
+    ("mending.c", "WHERE waits = 1", "once, after an older release has left changes out"),
+    ("mending_sqlite.c", "WHERE arrived_at >= ?1", "the same"),
     ("gauges.c", "", "figures for a person who asks"),
 ]
 
@@ -84,23 +86,17 @@ def named_in_headers(folders):
 
 
 def with_request_terms(text):
-    """Writes out the macros of TERMS, which may use each other and take arguments."""
-    terms = without_comments("".join(header.read_text("utf-8") for header in TERMS)).replace("\\\n", "")
-    macros = re.findall(r"^#define (\w+)(\(.*?\))? (.*)", terms, re.M)
-    # Those with arguments come first, and each before the ones that it uses. The second round is for
-    # those with arguments that another macro uses.
-    for name, parameters, body in sorted(reversed(macros), key=lambda macro: not macro[1]) * 2:
-        def write_out(use, names=tuple(re.findall(r"\w+", parameters)), body=body):
-            given = dict(zip(names, use[1].split(","))) if names else {}
-            return re.sub(rf"{LITERAL.pattern}|\w+", lambda word: given.get(word[0], word[0]), body)
-        text = re.sub(rf"\b{name}\b" + (r"\(([^)]*)\)" if parameters else ""), write_out, text)
-    return text
+    """Has the compiler write out the macros of TERMS and of the text itself."""
+    terms = "".join(header.read_text("utf-8") for header in TERMS)
+    return subprocess.run(["cc", "-E", "-P", "-w", "-"], stdout=subprocess.PIPE, encoding="utf-8",
+                          input=re.sub(r"^#include .*", "", terms + text, flags=re.M), check=True).stdout
 
 
 def sql_texts(path, folders):
     """The first run of string literals in each call; what is not a literal there is reported."""
-    text = with_request_terms(without_comments(path.read_text(encoding="utf-8")))
-    for name, pieces in {**dict(NAMED.findall(text)), **named_in_headers(tuple(folders))}.items():
+    text = path.read_text(encoding="utf-8")
+    text = with_request_terms(text) if CALL.search(text) else ""
+    for name, pieces in named_in_headers(tuple(folders)).items():
         if name in text:
             text = re.sub(rf"\b{name}\b", lambda _: pieces.replace("\\\n", ""), text)
     for call in CALL.finditer(text):
