@@ -2,12 +2,13 @@
  *
  *   move     the kind of op
  *   why      the number of a ready sentence
- *   note     the member's own words for the resident
+ *   note     the member's own words for the resident; with an outside party, a reply of its own
  *   text     an internal note; with the move "reply", the reply
  *   system_notice   the form said that a system reads `note`
  *   to, result, number, until, day, time, referred      as the move needs them
  *
  * job_forms.c has the fields of a job. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -113,11 +114,73 @@ static enum op_kind find_job_op(const struct turn *turn, const char **party)
                : OP_KIND_COUNT;
 }
 
+/* The op that passes a request to a party has no words for the resident, so a reply follows it. */
+struct following_reply {
+    struct job_addition addition;
+    struct op_id op;
+    struct buf said, personal;
+    int32_t erase_days;
+};
+
+static void destroy_reply(struct job_addition *addition)
+{
+    struct following_reply *reply = (struct following_reply *)addition;
+    buf_wipe(&reply->said);
+    buf_wipe(&reply->personal);
+    free(reply);
+}
+
+/* It is signed in the job, and then moved out of it. */
+static void sign_following_reply(struct turn *turn, const char *words)
+{
+    struct counter_job *job = turn->job;
+    struct buf body = {0};
+    buf_printf(&body, "{\"ticket\":\"%s\"", job->ticket);
+    put_text(&body, "by", turn->member.id);
+    put_text(&body, "note", words);
+    buf_putc(&body, '}');
+    signed_whole(turn, OP_REPLY, body.data);
+    buf_wipe(&body);
+    struct following_reply *reply = xalloc(sizeof *reply);
+    *reply = (struct following_reply){
+        {.destroy = destroy_reply}, job->op, job->said, job->personal, job->erase_days};
+    job->addition = &reply->addition;
+    job->said = job->personal = (struct buf){0};
+    job->erase_days = 0;
+}
+
+/* If the reply fails, so does the form, which then keeps the words. */
+static void change(struct counter_job *job, struct store *store)
+{
+    ledger_change(job, store);
+    if (job->addition == NULL || job->addition->destroy != destroy_reply || job->status != OK ||
+        job->verdict.code != VERDICT_ACCEPTED) {
+        return;
+    }
+    const struct following_reply *reply = (const struct following_reply *)job->addition;
+    struct counter_job second = {.counter = job->counter,
+                                 .kind = OP_REPLY,
+                                 .op = reply->op,
+                                 .said = reply->said,
+                                 .personal = reply->personal,
+                                 .erase_days = reply->erase_days};
+    ledger_change(&second, store);
+    job->status = second.status;
+    if (second.verdict.code != VERDICT_ACCEPTED) {
+        job->verdict = second.verdict;
+    }
+}
+
 static bool sign_job_form(struct turn *turn, enum op_kind kind, const char *party)
 {
     const char *text = request_take_words(turn, "text");
-    if (!number_parse(turn->rest, turn->job->ticket) || text == NULL) {
+    const char *reply = kind == OP_JOB_PASS ? request_take_words(turn, "note") : "";
+    if (!number_parse(turn->rest, turn->job->ticket) || text == NULL || reply == NULL ||
+        (reply[0] != '\0' && photos_are_sent(turn))) {
         return false;
+    }
+    if (reply[0] != '\0') {
+        sign_following_reply(turn, reply);
     }
     add_internal_note(turn, kind == OP_JOB_PASS ? text : "");
     return request_sign_job(turn, kind, party);
@@ -226,7 +289,7 @@ enum counter_next requests_take_form(struct turn *turn)
         return take_callers_form(turn, (enum op_kind)kind);
     }
     /* As for a ledger's op, the personal part is encrypted and submitted with it. */
-    static const struct job_steps steps = {.change = ledger_change, .finish = finish};
+    static const struct job_steps steps = {.change = change, .finish = finish};
     struct draft *move = arena_array(turn->arena, 1, sizeof *move);
     const char *party = NULL;
     enum op_kind of_job = find_job_op(turn, &party);

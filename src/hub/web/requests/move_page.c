@@ -189,9 +189,11 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
                 : kind == OP_TRANSFER ? REQUEST_WHY_ASSIGNED
                 : view->is_referral   ? 0
                                       : -1;
-    html_write(html, "<fieldset><legend>%s %s</legend><div class=\"choices\">\n",
+    /* No ready sentence of a transfer fits an outside party, but the member's own words do. */
+    html_write(html, "<fieldset><legend>%s %s</legend><div class=\"choices%s\">\n",
                html_say(html, kind == OP_REDO ? MSG_COUNTER_NOTE_REDO : MSG_REQUESTS_TELL),
-               request_view_format_audience(html, true));
+               request_view_format_audience(html, true),
+               kind == OP_TRANSFER ? " for-colleague" : "");
     if (kind == OP_TRANSFER) {
         put_number(html, draft, "why", usual, usual, text_get(html->lang, MSG_REQUESTS_ARRANGING));
     }
@@ -229,8 +231,8 @@ static void put_fields(const struct request_view *view, enum op_kind kind,
     } else if (kind == OP_TRANSFER) {
         put_colleagues(view, draft);
         request_put_parties(view, draft);
-        html_write(html, "<div class=\"stack for-colleague\">");
         put_sentences(view, kind, draft);
+        html_write(html, "<div class=\"stack for-colleague\">");
         put_system_notice(view);
         html_write(html, "</div>");
     } else {
