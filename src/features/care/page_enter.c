@@ -453,12 +453,18 @@ static bool put_first_visit(struct ledger_call *call, const struct care_case *on
         ask_findings(call, one, (struct choices){CARE_BY_VISIT, 0, "000000", "", "", 0});
     const struct ledger_option agreed = {"yes", .label = LT(call, MSG_CARE_FIRST_AGREED),
                                          .line = LT(call, MSG_CARE_FIRST_HINT)};
-    (void)ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
-                                                   .name = "consent",
-                                                   .label = LT(call, MSG_CARE_NEW),
-                                                   .options = &agreed,
-                                                   .options_len = 1,
-                                                   .width = 4});
+    /* It is optional only so that its error can say why it is needed. */
+    const char *consent =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
+                                                 .name = "consent",
+                                                 .label = LT(call, MSG_CARE_FIRST_CONSENT),
+                                                 .is_optional = true,
+                                                 .options = &agreed,
+                                                 .options_len = 1,
+                                                 .width = 4});
+    if (consent[0] == '\0') {
+        ledger_field_error(call, "consent", LT(call, MSG_CARE_FIRST_NEEDS_CONSENT));
+    }
     struct ledger_deed *entry = make_entry(call, one, &found, CARE_SEEN, no_trip, "care/files");
     struct ledger_deed *open =
         ledger_deed(call, OP_CARE_OPEN, care_body(one), NULL, entry->then, entry->said);

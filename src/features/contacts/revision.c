@@ -1,5 +1,6 @@
 #include "features/contacts/revision.h"
 
+#include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
@@ -95,15 +96,18 @@ static void add_history(struct ledger_call *call, json_t *to, const char *name, 
                         json_string(earlier[0] != '\0' ? LP(call, "%s\n%s", earlier, line) : line));
 }
 
-static bool set_in_part(struct answer_revision *revision, const struct field *field, json_t *value,
-                        bool is_personal)
+/* A place that was only encrypted so far gets an open part, which may read just the same. */
+enum part_change { PART_UNCHANGED, PART_READS_THE_SAME, PART_DIFFERS };
+
+static enum part_change set_in_part(struct answer_revision *revision, const struct field *field,
+                                    json_t *value, bool is_personal)
 {
     const json_t *part = is_personal ? revision->person : revision->filing;
     const json_t *stored = answer_revision_find(part, field);
     json_t *to = is_personal ? revision->changes : revision->body;
     if (value == stored || (json_equal(value, stored) && !revision->sends_unchanged)) {
         json_decref(value);
-        return false;
+        return PART_UNCHANGED;
     }
     const char *before = field->kind == FIELD_PLACE ? say_former_place(revision, field, is_personal)
                                                     : say_answer(revision, field, part),
@@ -119,19 +123,27 @@ static bool set_in_part(struct answer_revision *revision, const struct field *fi
             ensure_member(to, "shown", json_object), field->id,
             json_pack("[ss*]", field->label.zh, field->kind != FIELD_TEXT ? after : NULL));
     }
+    json_object_set_new(revision->body, "amends", json_integer(1));
+    if (field->kind == FIELD_PLACE && str_equal(before, after)) {
+        return PART_READS_THE_SAME;
+    }
     const char *none = text_get(LANG_ZH, MSG_AMEND_NONE);
     add_history(revision->call, to, is_personal ? "note" : "history",
                 text_fmt(revision->call->arena, LANG_ZH, MSG_AMEND_FROM_TO, field->label.zh,
                          before[0] != '\0' ? before : none, after[0] != '\0' ? after : none));
-    json_object_set_new(revision->body, "amends", json_integer(1));
-    return true;
+    return PART_DIFFERS;
 }
 
 bool answer_revision_set(struct answer_revision *revision, const struct field *field, json_t *open,
                          json_t *personal)
 {
-    bool has_changed = set_in_part(revision, field, open, false);
-    return set_in_part(revision, field, personal, true) || has_changed;
+    enum part_change of_open = set_in_part(revision, field, open, false);
+    enum part_change of_personal = set_in_part(revision, field, personal, true);
+    if (of_open == PART_READS_THE_SAME && of_personal == PART_DIFFERS) {
+        add_history(revision->call, revision->body, "history",
+                    text_fmt(revision->call->arena, LANG_ZH, MSG_AMEND_CORRECTED, field->label.zh));
+    }
+    return of_open != PART_UNCHANGED || of_personal != PART_UNCHANGED;
 }
 
 struct ledger_deed *answer_revision_make_op(const struct answer_revision *revision,

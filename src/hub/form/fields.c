@@ -1,6 +1,8 @@
 /* The inputs of a telephone form. Each has its label above it and its error below it. */
 #include "hub/form/fields.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/i18n/titled_name.h"
 #include "features/contacts/contact.h"
@@ -13,7 +15,11 @@ const char *intake_value(const struct intake *intake, const char *name)
 static struct web_field describe(struct intake *intake, const struct intake_field *field)
 {
     struct html *html = &intake->html;
-    const char *optional = field->is_optional ? html_say(html, MSG_FORM_OPTIONAL) : NULL;
+    /* A kiosk has no mark for an optional question, so many hints say it. */
+    bool is_said = field->hint != NULL &&
+                   strstr(field->hint, text_get(html->lang, MSG_FORM_OPTIONAL_IN_HINT)) != NULL;
+    const char *optional =
+        field->is_optional && !is_said ? html_say(html, MSG_FORM_OPTIONAL) : NULL;
     struct web_field out = {
         .label = field->label,
         .name = field->name,

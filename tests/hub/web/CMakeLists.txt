@@ -44,7 +44,7 @@ yizhan_sample(counter_page from_the_call_to_the_follow_up keyboard_alone
   nothing_is_wrong_with_the_pages forms_and_sessions behind_a_proxy)
 yizhan_sample(counter_own_day a_first_visit findings_and_the_month supplies_at_the_desk
               who_reads_which_address a_next_visit_counts_once_it_holds_a_report
-              her_area_has_only_streets)
+              her_area_has_only_streets her_words_go_with_a_request_to_an_office)
 yizhan_sample(counter_proxy one_address)
 yizhan_sample(counter_trouble somebody_else_moved_it two_at_one_browser)
 

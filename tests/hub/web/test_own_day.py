@@ -214,12 +214,50 @@ class OwnDay(Station):
         month = main_part(self.chen.get("/counter/my_month"))
         self.assertIn("转给别人", month)
 
+    def test_what_waits_for_her_is_listed_when_she_hands_over(self):
+        waiting, passed = self.note_call(), self.note_call(what="路灯不亮")
+        self.hire("ma", "officer", "--grids", "g2")
+        self.move(self.chen, passed, "transfer", "/transfer", to="ma", why="1")
+        page = main_part(self.chen.get("/counter/ledger/shift"))
+        self.assertRegex(page, "(?s)还在等您接单.*/counter/matter/%s.*井盖不见了" % waiting)
+        self.assertNotIn("路灯不亮", page)
+
+    def test_her_words_go_with_a_request_to_an_office(self):
+        ticket = self.note_call()
+        self.move(self.chen, ticket, "take")
+        values = {"to": "job:", "job": "", "note": "已经找了市政所", "text": "内部的话"}
+        self.move(self.chen, ticket, "transfer", "/transfer", desk="", **values)
+        self.assertEqual(self.hub.rows("SELECT n FROM op WHERE kind = 'reply'"), [])
+        page = text(self.move(self.chen, ticket, "transfer", "/transfer", desk="市政所", **values))
+        self.assertEqual(self.last_request()["passed"], "passed")
+        self.assertRegex(page, 'class="said typed">已经找了市政所')
+        self.assertRegex(page, 'class="typed">内部的话')
+        self.hub.ctl("rebuild")
+
+    def test_a_corrected_detail_is_not_called_the_same(self):
+        def correct(values):
+            form = self.chen.get("/counter/ledger/contact/%s/answers" % self.note_call())
+            page = ledger_forms.fill(self.chen, form, "contact.save",
+                                     {"f.answer_0": "井盖不见了", **values})
+            self.assertIn("已经保存", text(page))
+            return re.findall("在哪里：[^<]*", text(page))
+
+        self.assertEqual(correct({"f.words": "1单元302"}), [
+            "在哪里：改过了", "在哪里：原来是“纺机新村 6 号楼 2单元楼道”，改成“纺机新村 6 号楼 1单元302”"])
+        self.assertEqual(correct({"f.phone": "13800000022"}), [])
+
+    def test_an_optional_question_says_so_once(self):
+        page = main_part(self.chen.get("/counter/new/found/fire-risk"))
+        label = re.search("补充一句.*?</label>", page)[0]
+        self.assertEqual(re.findall("可以不.", label), ["可以不写"])
+
     def test_a_first_visit(self):
         person, = self.import_residents("姓名,现住址\n王秀兰,纺机新村3栋2单元501室\n")
         form = self.chen.get("/counter/ledger/care/enter/" + person)
         values = {"f.day": "1", "f.wish": "问问降压药", "f.next": self.day_after(3)}
         page = ledger_forms.fill(self.chen, form, "result.seen", values)
-        self.assertEqual(('class="error"' in text(page), self.count("care_file")), (True, 0))
+        self.assertEqual(["同意了再勾上" in text(one) for one in (form, page)], [False, True])
+        self.assertEqual(self.count("care_file"), 0)
         page = ledger_forms.fill(self.chen, page, "result.seen", {**values, "f.consent.yes": "1"})
         self.assertIn("已经记在您的待办里", text(page))
         self.assertEqual((self.count("care_file"), self.count("care_entry")), (1, 1))

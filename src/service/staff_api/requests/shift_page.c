@@ -10,10 +10,12 @@
 #include "core/pages/form.h"
 #include "core/pages/table.h"
 #include "features/posts/pages.h"
+#include "service/staff_api/requests/request_list.h"
 #include "service/staff_api/requests/request_summary.h"
 
 /* A browser can send only so many answers. The rest is listed once these have gone. */
 enum { REQUESTS_MAX = 24, NOTE_MOST = 100 };
+enum { WAITING_MAX = 50 };
 
 struct shift {
     struct ledger_call *call;
@@ -22,6 +24,51 @@ struct shift {
     struct ledger_deed *deed;
     int64_t n;
 };
+
+static struct request_reader make_reader(struct ledger_call *call)
+{
+    return (struct request_reader){call->store,
+                                   call->member,
+                                   call->arena,
+                                   call->lang,
+                                   call->now,
+                                   call->keys,
+                                   .place_keys = call->keys,
+                                   .shown =
+                                       arena_array(call->arena, 1, sizeof(struct access_shown))};
+}
+
+/* The untaken requests of her areas wait for her, but are not hers to hand over yet. */
+static void put_waiting(struct ledger_call *call)
+{
+    if (call->member->grids[0] == '\0') {
+        return;
+    }
+    struct request_reader reader = make_reader(call);
+    const struct request_filter filter = {.grid = call->member->grids, .skips_settled = true};
+    struct request_list list =
+        request_list_find(&reader, &filter, REQUEST_TAB_WAITING, 0, WAITING_MAX);
+    bool is_first = true;
+    request_summary_rehearse(&reader, list.tickets, list.n);
+    for (size_t i = 0; i < list.n; i++) {
+        struct request_summary summary;
+        if (!request_summary_read(&reader, list.tickets[i], &summary) ||
+            summary.awaited[0] == '\0') {
+            continue;
+        }
+        if (is_first) {
+            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SHIFT_WAITING), NULL);
+        }
+        is_first = false;
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .id = LP(call, "shift.waiting.%s", list.tickets[i]),
+                                         .label = summary.what,
+                                         .line = summary.where[0] != '\0' ? summary.where : NULL,
+                                         .go = LP(call, LEDGER_TO_MATTER "%s", list.tickets[i])});
+    }
+    call->page.has_opened = call->page.has_opened || reader.shown->n > 0;
+}
 
 static struct ledger_option describe(const struct request_reader *reader, const struct work *work)
 {
@@ -61,15 +108,7 @@ static void add(struct shift *shift, struct work *work, const char *note)
 static size_t ask_requests(struct shift *shift)
 {
     struct ledger_call *call = shift->call;
-    struct request_reader reader = {call->store,
-                                    call->member,
-                                    call->arena,
-                                    call->lang,
-                                    call->now,
-                                    call->keys,
-                                    .place_keys = call->keys,
-                                    .shown =
-                                        arena_array(call->arena, 1, sizeof(struct access_shown))};
+    struct request_reader reader = make_reader(call);
     size_t n = 0;
     while (n < shift->works.n && shift->works.all[n].kind == WORK_REQUEST) {
         n++;
@@ -145,6 +184,7 @@ static bool show(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_STAFF_HAND_OVER), LT(call, MSG_SHIFT_LINE));
     call->page.up = LEDGER_TO_DESK;
     ledger_tool(call, "shift.badge", "key", MSG_SHIFT_BY_BADGE, LEDGER_TO_HAND_OVER);
+    put_waiting(call);
     if (shift.works.n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_HAND_OVER_NONE), NULL);
         return true;
