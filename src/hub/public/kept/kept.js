@@ -4,7 +4,7 @@ const keptTickets = (() => {
   const write = all => all.length ? localStorage.setItem(KEY, JSON.stringify(all)) : localStorage.removeItem(KEY);
   const read = () => {
     try {
-      return JSON.parse(localStorage.getItem(KEY)).filter(one => one.until > Date.now());
+      return JSON.parse(localStorage.getItem(KEY)).filter(one => one.keepUntil > Date.now());
     } catch {
       return [];
     }

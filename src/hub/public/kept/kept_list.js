@@ -5,14 +5,14 @@ try {
   write(read());
 
   /* Coming bookings are first, the earliest on top. The rest follow, the newest on top. */
-  const list = find("kept"), rank = one => one.starts > Date.now() ? one.starts - 1e14 : -one.since;
+  const list = find("kept"), rank = one => one.starts > Date.now() ? one.starts - 1e14 : -one.keptAt;
   const showList = () => {
     const all = read().sort((a, b) => rank(a) - rank(b)).slice(0, Number(list.dataset.most) || undefined);
     const rows = list.querySelector("ul");
     rows.textContent = "";
     for (const one of all) {
       const row = document.importNode(list.querySelector("template").content, true), link = row.querySelector("a");
-      link.href = one.path + (document.documentElement.lang === "en" ? "?lang=en" : "");
+      link.href = one.ticketPath + (document.documentElement.lang === "en" ? "?lang=en" : "");
       link.textContent = one.title;
       row.querySelector("small").textContent = one.date;
       const button = row.querySelector("button");
