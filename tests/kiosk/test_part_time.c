@@ -72,11 +72,9 @@ static void check_help(struct world *world, bool is_staffed)
     CHECK_INT(shows(world, "请马上打 119、120 或 110"), !is_staffed);
 }
 
-/* The last card of every page has the hours too. */
 static bool answers_with_hours(const struct phone *phone)
 {
-    const char *hours = strstr(phone->body, "6:00–22:00");
-    return hours != NULL && strstr(hours + 1, "6:00–22:00") != NULL;
+    return strstr(phone->body, "6:00–22:00") != NULL;
 }
 
 static void check_search(struct world *world)

@@ -406,13 +406,18 @@ static void test_everything_else_is_refused(void)
     int64_t ops = count(&stage, "op");
     for (const char *path; (path = routes_find_path(n)) != NULL; n++) {
         if (strlen(path) > 1 && !str_equal(path, "/in") && !str_equal(path, "/out") &&
-            !str_equal(path, "/link/*") && !str_equal(path, "/retry")) {
+            !str_equal(path, "/link/*") && !str_equal(path, "/retry") &&
+            !str_equal(path, "/scan/*")) {
             int len = (int)strcspn(path, "*");
             check_refused(&stage, TEXT(&stage, "%.*s%s", len, path,
                                        path[len] == '*' ? stage.home.ticket : ""));
         }
     }
     CHECK(n > 60);
+    /* A slip that she scans opens the resident's own page, as on any other phone. */
+    look(&stage.zhou, TEXT(&stage, "/scan/%s.TOKEN", stage.home.ticket));
+    CHECK_INT(stage.zhou.status, 303);
+    CHECK(strncmp(stage.zhou.location, "/T/", 3) == 0);
     check_refused(&stage, TEXT(&stage, "/photos/matter/%s", stage.home.ticket));
     check_refused(&stage, TEXT(&stage, "/resident/%s", stage.mine));
     for (const struct mechanism *const *one = mechanisms; *one != NULL; one++) {
