@@ -61,6 +61,7 @@ void chosen_times_look(struct world *world)
                    (int)turneds[i].at_once, (int)world->hub.was_restored);
         expect_no_rows(world, store_db(world->hub.ctl), sql.data,
                        "two have the same last place in a turn");
+        db_forget(store_db(world->hub.ctl), sql.data);
         buf_fini(&sql);
     }
 }
