@@ -24,7 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         .name = {text, text},
         .line = {"", ""},
         .found_by = {text, text},
-        .facts = {{"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}}};
+        .facts = {{"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}, {"", ""}}};
     struct catalogue catalogue = {.services = &service, .services_len = 1, .features = mechanisms};
     size_t n;
     search_create(&search);

@@ -12,10 +12,10 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 #include "features/booking/collect.h"
+#include "features/booking/own_answer.h"
 #include "features/booking/session_off.h"
 #include "features/contacts/rename.h"
 #include "lib/db/rehearsal.h"
-#include "features/booking/own_answer.h"
 
 bool participants_may_read(const struct member *member, const struct series *series)
 {

@@ -8,8 +8,8 @@
 #define OWN_ACTION_LIST(X)                                                                         \
     X(NOTED, "noted")                                                                              \
     X(FOUND, "found")                                                                              \
-    X(TAKEN, "taken") X(FOLLOWED, "followed") X(PASSED, "passed") X(REFUSED, "refused")            \
-        X(DONE, "done")
+    X(TAKEN, "taken")                                                                              \
+    X(FOLLOWED, "followed") X(PASSED, "passed") X(REFUSED, "refused") X(DONE, "done")
 #define OWN_ACTION_ENUM(name, word) OWN_##name,
 enum own_action { OWN_ACTION_LIST(OWN_ACTION_ENUM) OWN_ACTIONS };
 #undef OWN_ACTION_ENUM

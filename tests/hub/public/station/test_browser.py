@@ -113,7 +113,8 @@ class BrowserTest(StationTest):
         self.open(TOMORROW)
         browser.click(".turns > :last-child input")
         self.assertEqual(browser.value(chosen), "21:45")
-        browser.value("""(party => { party.value = 2; party.dispatchEvent(new Event("input", {bubbles: true})); })
+        browser.value("""(party => { party.value = 2;
+                       party.dispatchEvent(new Event("input", {bubbles: true})); })
                       (document.querySelector("[name='f.seats']"))""")
         self.assertEqual(browser.value(chosen), "21:00")  # Two do not fit into the last turn.
         browser.click(".turns > :nth-child(2) input")
