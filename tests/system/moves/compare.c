@@ -115,12 +115,13 @@ static const char *list_times(struct walk *walk, const struct ticket_description
 }
 
 /* A kiosk does not keep a retired form. Offline it treats its requests as confidential, and so
- * tells nothing of an outside party or of a visit. */
+ * tells nothing of an outside party, an agreed visit or an arrival. */
 static bool hides_details(struct walk *walk, int slip)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     return view.is_request &&
-           (view.status.passed != PASSED_NO || view.party[0] != '\0' || view.agreed_at != 0) &&
+           (view.status.passed != PASSED_NO || view.party[0] != '\0' || view.agreed_at != 0 ||
+            view.came_at != 0) &&
            catalogue_find_request(store_catalogue(walk->hub), view.programme) == NULL;
 }
 

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/session.h"
+#include "features/booking/absence_scan.h"
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
@@ -63,12 +64,20 @@ void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
 /* The editors' activities and rooms, whose ids have a dash, belong to the first station. */
 #define IS_ELSEWHERE                                                                               \
     "(b.programme LIKE '%-%' AND c.kiosk IN (SELECT id FROM kiosk WHERE station <> 'demo'))"
+/* A restore has lost the call-off for which the scan was refused. While nobody has come to the
+ * session, the hub keeps the scan and counts her neither as present nor as absent. */
+#define AWAITS_OTHERS                                                                              \
+    "(c.reason = 'not_allowed_now' AND b.state = 'booked'"                                         \
+    " AND EXISTS (SELECT 1 FROM due WHERE kind = '" SCAN_TIMER "' AND key = b.ticket)"             \
+    " AND NOT EXISTS (SELECT 1 FROM booking o WHERE o.session = b.session"                         \
+    "  AND o.state IN('checked_in', 'missed')))"
 
 void scans_check(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,
                    SCANS " AND " IS_IN_TIME " AND NOT " IS_ELSEWHERE " AND b.state <> 'checked_in'"
                          " AND c.reason NOT IN('unknown_ticket', 'retired') AND NOT " WAS_LATER
+                         " AND NOT " AWAITS_OTHERS
                          " AND NOT EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket"
                          "  AND m.kind = 'miss' AND m.at <= c.judged_at)"
                          " AND b.programme <> 'talk'", /* The talk has no check-in. */
