@@ -106,7 +106,7 @@ LIBRARIES = [
     ("libpq", r"\bPG(?:conn|result)\b|<libpq[^>]*>", r"src/lib/postgres/\w+\.[ch]$"),
     ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(lib/render/\w+|kiosk/(audio/|window/)?\w+)\.[ch]$"),
     ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/lib/render/type\.c$"),
-    ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/ctl/content/glyphs\.c$"),
+    ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/(ctl/content/glyphs|lib/render/ideograph)\.c$"),
     ("libsodium", r"\b(?:sodium|crypto|randombytes)_\w+|<sodium[^>]*>",
      r"src/(core/crypto/\w+|base/wipe|lib/messaging/signature)\.[ch]$"),
     ("libmicrohttpd", r"\bMHD_\w+|<microhttpd[^>]*>", r"src/hub/http/\w+\.[ch]$"),

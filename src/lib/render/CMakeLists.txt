@@ -1,5 +1,6 @@
 yizhan_library(render
-  LINKS ui fonts image PkgConfig::SDL PkgConfig::TTF PkgConfig::QRENCODE PkgConfig::PNG m)
+  LINKS ui fonts image PkgConfig::SDL PkgConfig::TTF PkgConfig::FREETYPE PkgConfig::QRENCODE
+    PkgConfig::PNG m)
 # Filling and blending gain from vector code that -O2 leaves out.
 target_compile_options(render PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3>)
 

@@ -1,6 +1,7 @@
 /* Text as coverage, set by SDL2_ttf: one font object a file, whose size is switched. An ideograph
- * is drawn once for a size and kept; everything else is set in whole runs, for its kerning. Widths
- * are measured at one size for all, in thousandths of an em, so that they need no switching either.
+ * is drawn once for a size (ideograph.h) and kept; everything else is set in whole runs, for its
+ * kerning. Widths are measured at one size for all, in thousandths of an em, so that they need no
+ * switching either.
  *
  * A switch empties SDL2_ttf's own cache. So the runs that a frame lacks are queued, and then drawn
  * face by face and size by size. */
@@ -15,6 +16,7 @@
 #include "base/utf8.h"
 #include "base/wipe.h"
 #include "lib/fonts/faces.h"
+#include "lib/render/ideograph.h"
 #include "lib/render/internal.h"
 
 #define LOG_MODULE "type"
@@ -69,26 +71,42 @@ struct queued_run {
     struct picture *picture;
 };
 
+/* What the list of faces keeps for each of them. */
+struct opened_font {
+    TTF_Font *ttf;
+    struct ideograph_font *ideographs;
+};
+
+static void font_close(void *opened)
+{
+    struct opened_font *font = opened;
+    TTF_CloseFont(font->ttf);
+    ideograph_close(font->ideographs);
+    free(font);
+}
+
 static void *font_open(void *ctx, const void *bytes, size_t len, long index)
 {
     (void)ctx;
     /* From memory: read from the file each glyph would cost two system calls. */
-    TTF_Font *font = TTF_OpenFontIndexRW(SDL_RWFromConstMem(bytes, (int)len), 1, EM, index);
-    if (font != NULL) {
-        /* Stems keep their places, so that glyphs stand where they were measured. */
-        TTF_SetFontHinting(font, TTF_HINTING_LIGHT_SUBPIXEL);
+    TTF_Font *ttf = TTF_OpenFontIndexRW(SDL_RWFromConstMem(bytes, (int)len), 1, EM, index);
+    if (ttf == NULL) {
+        return NULL;
+    }
+    /* Stems keep their places, so that glyphs stand where they were measured. */
+    TTF_SetFontHinting(ttf, TTF_HINTING_LIGHT_SUBPIXEL);
+    struct opened_font *font = xalloc(sizeof *font);
+    *font = (struct opened_font){ttf, ideograph_open(bytes, len, index)};
+    if (font->ideographs == NULL) {
+        font_close(font);
+        return NULL;
     }
     return font;
 }
 
 static bool font_has(void *font, uint32_t point)
 {
-    return TTF_GlyphIsProvided32(font, point) != 0;
-}
-
-static void font_close(void *font)
-{
-    TTF_CloseFont(font);
+    return TTF_GlyphIsProvided32(((struct opened_font *)font)->ttf, point) != 0;
 }
 
 enum status type_create(const char *faces_path, struct type **out)
@@ -172,7 +190,8 @@ static struct run run_next(struct type *type, enum face_weight weight, const cha
 
 static TTF_Font *font_at(struct type *type, size_t face, int px)
 {
-    TTF_Font *font = faces_at(type->faces, face);
+    const struct opened_font *opened = faces_at(type->faces, face);
+    TTF_Font *font = opened != NULL ? opened->ttf : NULL;
     if (font != NULL && type->states[face].px != px) {
         if (TTF_SetFontSize(font, px) != 0) {
             return NULL;
@@ -263,9 +282,25 @@ static int run_rise(TTF_Font *font, const struct run *run)
     return most;
 }
 
+static struct picture *picture_copy(uint64_t key, const struct drawn_text *drawn)
+{
+    size_t w = (size_t)drawn->w, h = (size_t)drawn->h;
+    struct picture *picture = xalloc(sizeof *picture + w * h);
+    *picture = (struct picture){key, drawn->left, drawn->base, drawn->w, drawn->h};
+    for (size_t y = 0; y < h; y++) {
+        memcpy(picture->cover + y * w, drawn->rows + y * (size_t)drawn->pitch, w);
+    }
+    return picture;
+}
+
 /* NULL when there is nothing to see. The caller frees. */
 static struct picture *picture_make(struct type *type, const struct run *run, int px)
 {
+    const struct opened_font *opened = faces_at(type->faces, run->face);
+    struct drawn_text ideograph;
+    if (opened != NULL && ideograph_draw(opened->ideographs, run->first, px, &ideograph)) {
+        return picture_copy(run_key(run, px), &ideograph);
+    }
     SDL_Color ink = {255, 255, 255, 255}, ground = {0, 0, 0, 255};
     TTF_Font *font = font_at(type, run->face, px);
     SDL_Surface *drawn =
@@ -275,7 +310,7 @@ static struct picture *picture_make(struct type *type, const struct run *run, in
     }
     int left = 0, ascent = TTF_FontAscent(font), rise = run_rise(font, run);
     (void)TTF_GlyphMetrics32(font, run->first, &left, NULL, NULL, NULL, NULL);
-    size_t w = (size_t)drawn->w, h = (size_t)drawn->h, pitch = (size_t)drawn->pitch;
+    size_t h = (size_t)drawn->h, pitch = (size_t)drawn->pitch;
     const uint8_t *rows = drawn->pixels;
     int base = rise > ascent ? rise : ascent;
     for (; h > 0 && !row_has_ink(rows, drawn->w); rows += pitch) {
@@ -285,15 +320,9 @@ static struct picture *picture_make(struct type *type, const struct run *run, in
     while (h > 0 && !row_has_ink(rows + (h - 1) * pitch, drawn->w)) {
         h--;
     }
-    struct picture *picture = xalloc(sizeof *picture + w * h);
-    *picture = (struct picture){.key = run_key(run, px),
-                                .left = left < 0 ? -left : 0,
-                                .base = base,
-                                .w = drawn->w,
-                                .h = (int)h};
-    for (size_t y = 0; y < h; y++) {
-        memcpy(picture->cover + y * w, rows + y * pitch, w);
-    }
+    struct picture *picture =
+        picture_copy(run_key(run, px), &(struct drawn_text){rows, drawn->w, (int)h, drawn->pitch,
+                                                            left < 0 ? -left : 0, base});
     SDL_FreeSurface(drawn);
     return picture;
 }

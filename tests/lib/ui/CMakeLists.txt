@@ -5,6 +5,7 @@ yizhan_test(test_damage SOURCES test_damage.c LINKS ui)
 yizhan_test(test_widget SOURCES test_widget.c pages.c page_components.c LINKS ui)
 yizhan_test(test_render SOURCES test_render.c pages.c page_components.c LINKS render)
 yizhan_test(test_glyphs SOURCES test_glyphs.c LINKS render)
+yizhan_test(test_ideograph SOURCES test_ideograph.c LINKS render)
 # They are told where the build put the icons.
 set_tests_properties(test_render test_glyphs PROPERTIES ENVIRONMENT
   "YIZHAN_ICONS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin")

@@ -1,0 +1,25 @@
+/* Draws single ideographs with FreeType, pixel for pixel as SDL2_ttf would. SDL2_ttf shapes a text
+ * and loads each outline twice, which makes an ideograph cost two thirds more. One thread at a time
+ * may use a font. */
+#ifndef LIB_RENDER_IDEOGRAPH_H
+#define LIB_RENDER_IDEOGRAPH_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct ideograph_font;
+
+/* The pen is `left` pixels from the left edge, and `base` rows below the top. */
+struct drawn_text {
+    const uint8_t *rows; /* valid until the font draws again */
+    int w, h, pitch, left, base;
+};
+
+/* The bytes must outlive the font. Returns NULL if they hold no font. */
+struct ideograph_font *ideograph_open(const void *bytes, size_t len, long index);
+void ideograph_close(struct ideograph_font *font);
+/* Returns false if the character is no ideograph that the font has. */
+bool ideograph_draw(struct ideograph_font *font, uint32_t point, int px, struct drawn_text *out);
+
+#endif
