@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "kiosk/app/screen.h"
+#include "kiosk/app/update.h"
 #include "kiosk/paper.h"
 #include "kiosk/screens/maintenance/acceptance_file.h"
 #include "kiosk/screens/maintenance/pause_file.h"
@@ -254,7 +255,10 @@ void shell_update(struct shell *shell, struct event *event)
     if (event->kind == EVENT_TOUCH_DOWN || event->kind == EVENT_KEY) {
         note_touch(shell, event->at_ms);
     }
-    app_update(&shell->app, event, &shell->effects);
+    if (app_begin_update(&shell->app, event, &shell->effects)) {
+        shell_show(shell);
+    }
+    app_finish_update(&shell->app, event, &shell->effects);
     recogniser_want(shell->recogniser, listen_find_awaited(&shell->app));
     /* Its button may move others, so not while a finger is down. */
     if (event->kind == EVENT_TOUCH_UP && !shell->app.setup.can_record &&

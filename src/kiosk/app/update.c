@@ -1,6 +1,9 @@
+#include "kiosk/app/update.h"
+
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/str.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/glance.h"
 #include "kiosk/app/keys.h"
@@ -156,7 +159,7 @@ static void take_answer(struct app *app, const struct event *event, struct effec
 }
 
 /* What looks at the state that an event has led to. */
-static void follow_all(struct app *app, const struct event *event, struct effects *effects)
+void app_finish_update(struct app *app, const struct event *event, struct effects *effects)
 {
     card_follow(app, effects);
     note_follow(app, event, effects);
@@ -169,6 +172,7 @@ static void follow_all(struct app *app, const struct event *event, struct effect
     missed_follow(app, effects);
     ring_follow(app);
     speak_follow(app, event, effects);
+    glance_follow(app, event);
 }
 
 static void follow_voice(struct app *app, const struct event *event, struct effects *effects)
@@ -198,17 +202,8 @@ static void take_candidates(struct app *app, const struct event *event, struct e
     }
 }
 
-static void begin_update(struct app *app, const struct event *event, struct effects *effects)
+static void apply_event(struct app *app, const struct event *event, struct effects *effects)
 {
-    effects->n = 0;
-    follow_setup(app, event, effects);
-    keys_flush(app, event, effects);
-    typing_time(app, effects);
-}
-
-void app_update(struct app *app, const struct event *event, struct effects *effects)
-{
-    begin_update(app, event, effects);
     switch (event->kind) {
     case EVENT_TIME:
         follow_time(app, effects);
@@ -263,8 +258,30 @@ void app_update(struct app *app, const struct event *event, struct effects *effe
         visit_pause(app, event->pause, effects);
         break;
     }
-    follow_all(app, event, effects);
-    glance_follow(app, event);
+}
+
+/* Whether the field holds another text than the results belong to. */
+static bool is_search_behind(const struct app *app)
+{
+    const struct finder *finder = &app->visit.finder;
+    return !str_starts(finder->asked, finder->typed) ||
+           !str_equal(finder->asked + strlen(finder->typed), typing_composed(app));
+}
+
+bool app_begin_update(struct app *app, const struct event *event, struct effects *effects)
+{
+    effects->n = 0;
+    follow_setup(app, event, effects);
+    keys_flush(app, event, effects);
+    typing_time(app, effects);
+    apply_event(app, event, effects);
+    return app_location(app)->screen == SCREEN_SEARCH && is_search_behind(app);
+}
+
+void app_update(struct app *app, const struct event *event, struct effects *effects)
+{
+    (void)app_begin_update(app, event, effects);
+    app_finish_update(app, event, effects);
 }
 
 int64_t app_deadline_ms(const struct app *app)
