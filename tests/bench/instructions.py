@@ -4,6 +4,7 @@
 
 Valgrind's callgrind counts, so the speed and the load of the machine do not matter. The budget in
 instructions.json holds for the optimised build on one architecture and one release of Debian.
+releases.json has the budget of each release, so that the table can show small rises adding up.
 """
 import datetime
 import glob
@@ -18,6 +19,7 @@ from stage import Stage, wait_until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 BUDGET = os.path.join(HERE, "instructions.json")
+RELEASES = os.path.join(HERE, "releases.json")
 FIRST_SCREEN = "start, up to the first screen"
 # Three per cent more before the first screen cost about a millisecond.
 MARGIN, FIRST_SCREEN_MARGIN = 0.15, 0.03
@@ -62,15 +64,17 @@ class Counter:
                 found.append((int(part[1]), part[2], int(part[3])))
         return [(mark, count) for _, mark, count in sorted(found)]
 
-    def after_touch(self, first, last_mark):
-        """Waits for a touch in the parts from `first` on, and counts from it up to that mark."""
+    def after_touch(self, first, last_mark, times=1):
+        """Waits for a touch in the parts from `first` on, and counts from it until that mark has
+        come so many times."""
         def count():
             parts = self.parts()[first:]
             marks = [mark for mark, _ in parts]
             begin = marks.index(TOUCHED) + 1 if TOUCHED in marks else len(marks)
-            if last_mark not in marks[begin:]:
+            ends = [at + 1 for at in range(begin, len(marks)) if marks[at] == last_mark]
+            if len(ends) < times:
                 return None
-            return sum(count for _, count in parts[begin:marks.index(last_mark, begin) + 1])
+            return sum(count for _, count in parts[begin:ends[times - 1]])
         return wait_until(count, "callgrind's mark " + last_mark)
 
 
@@ -117,10 +121,13 @@ def count_first_times(kiosk, counter):
     begin_minute(kiosk)
     for target in ("nav.large", "nav.lang", "home.search"):
         kiosk.tap(target)
-    letter = sum(count_answer(kiosk, counter, "key.h", SHOWN))
+    first = len(counter.parts())
+    press, letter = count_answer(kiosk, counter, "key.h", SHOWN)
     if not kiosk.settled().ids("found."):
         raise SystemExit("the first letter found nothing")
-    return {"large type, the first time": page, "search, the first letter": letter}
+    release = [at for at, (mark, _) in enumerate(counter.parts()) if at >= first and mark == TOUCHED]
+    return {"large type, the first time": page, "search, until the letter shows": press + letter,
+            "search, the first letter": press + counter.after_touch(release[-1], SHOWN, times=2)}
 
 
 def measure():
@@ -138,7 +145,18 @@ def measure():
                 **count_first_times(kiosk, counter)}
 
 
-def compare(counts, recorded):
+def describe_drift(system, name, count):
+    """Compares a count with that of the release that needed the fewest instructions."""
+    with open(RELEASES, encoding="utf-8") as file:
+        earlier = [(budgets[system][name], version) for version, budgets in json.load(file).items()
+                   if name in budgets.get(system, {})]
+    if not earlier:
+        return ""
+    best, version = min(earlier)
+    return f"{count / best - 1:+7.1%} from the best release, {version}"
+
+
+def compare(system, counts, recorded):
     """Prints the table, and returns whether every count is within its budget."""
     is_within = True
     for name, count in counts.items():
@@ -146,7 +164,8 @@ def compare(counts, recorded):
         # A count that has halved no longer measures the same thing, or leaves too much room.
         margin = FIRST_SCREEN_MARGIN if name == FIRST_SCREEN else MARGIN
         verdict = "TOO MANY" if change > margin else "TOO FEW" if change < -0.5 else "ok"
-        print(f"{name:30} {count:12,} of {recorded[name]:12,} {change:+7.1%}  {verdict}")
+        print(f"{name:30} {count:12,} of {recorded[name]:12,} {change:+7.1%}  {verdict:8}",
+              describe_drift(system, name, count))
         is_within = is_within and verdict == "ok"
     return is_within
 
@@ -167,7 +186,7 @@ def main(arguments):
     if system not in budgets:
         print(f"There is no budget for {system}. Record one with\n    {RECORD}")
         return SKIPPED
-    if compare(measure(), budgets[system]):
+    if compare(system, measure(), budgets[system]):
         return 0
     print(f"A count may be {MARGIN:.0%} above its record ({FIRST_SCREEN_MARGIN:.0%} up to the "
           "first screen), or half of it. Find the cause with "

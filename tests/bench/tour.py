@@ -121,7 +121,8 @@ def measure(programs, content, size):
         kiosk.start()
         figures, early_consent = [], None
         for _, target in TOUCHES:
-            if early_consent is None and kiosk.settled().has(EARLIER_CONSENT):
+            if early_consent is None and any(
+                    not node.is_inert for node in kiosk.settled().find(EARLIER_CONSENT)):
                 early_consent = touch(kiosk, EARLIER_CONSENT)
             is_done = target == CONSENT and early_consent is not None
             figures.append(early_consent if is_done else touch(kiosk, target))

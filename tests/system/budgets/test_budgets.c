@@ -14,6 +14,7 @@
 #include "system/budgets/pages.h"
 
 #define BUDGETS "tests/system/budgets/budgets.json"
+#define RELEASES "tests/system/budgets/releases.json"
 
 enum { USUAL_DAYS = 32, BACKLOG_DAYS = 14, CARE_FILES = 4, MARGIN_PERCENT = 25 };
 
@@ -63,6 +64,28 @@ static void check_budget(const json_t *budgets, enum history history, const stru
     }
 }
 
+/* Each rise stays within the margin, so only this shows how they add up. */
+static void print_drift(json_t *releases, enum history history, const struct cost *cost)
+{
+    const char *version = NULL, *best_version = NULL;
+    json_t *budgets = NULL;
+    int64_t best = 0;
+    json_object_foreach(releases, version, budgets)
+    {
+        int64_t n =
+            json_integer_value(json_array_get(json_object_get(budgets, cost->name), history));
+        if (n > 0 && (best == 0 || n < best)) {
+            best = n;
+            best_version = version;
+        }
+    }
+    if (best > 0) {
+        printf("%-45s %-7s %7lld %+5.0f %% from the best release, %s\n", cost->name,
+               history == HISTORY_USUAL ? "usual" : "tenfold", (long long)cost->steps.all,
+               100.0 * (double)(cost->steps.all - best) / (double)best, best_version);
+    }
+}
+
 static void check_growth(const struct cost *usual, const struct cost *tenfold)
 {
     if (!usual->may_grow && steps_have_grown(usual->steps.all, tenfold->steps.all)) {
@@ -107,12 +130,17 @@ int main(int argc, char **argv)
         record(costs, n);
     }
     json_t *budgets = json_load_file(BUDGETS, 0, NULL);
+    json_t *releases = json_load_file(RELEASES, 0, NULL);
+    CHECK(releases != NULL);
     CHECK_INT((int64_t)json_object_size(budgets), (int64_t)n);
     for (size_t i = 0; i < n; i++) {
-        check_budget(budgets, HISTORY_USUAL, &costs[HISTORY_USUAL][i]);
-        check_budget(budgets, HISTORY_TENFOLD, &costs[HISTORY_TENFOLD][i]);
+        for (int history = 0; history < HISTORIES; history++) {
+            print_drift(releases, history, &costs[history][i]);
+            check_budget(budgets, history, &costs[history][i]);
+        }
         check_growth(&costs[HISTORY_USUAL][i], &costs[HISTORY_TENFOLD][i]);
     }
+    json_decref(releases);
     json_decref(budgets);
     drawing_check(lives);
     for (int history = 0; history < HISTORIES; history++) {
