@@ -121,13 +121,12 @@ def count_first_times(kiosk, counter):
     begin_minute(kiosk)
     for target in ("nav.large", "nav.lang", "home.search"):
         kiosk.tap(target)
-    first = len(counter.parts())
     press, letter = count_answer(kiosk, counter, "key.h", SHOWN)
     if not kiosk.settled().ids("found."):
         raise SystemExit("the first letter found nothing")
-    release = [at for at, (mark, _) in enumerate(counter.parts()) if at >= first and mark == TOUCHED]
+    release = max(at for at, (mark, _) in enumerate(counter.parts()) if mark == TOUCHED)
     return {"large type, the first time": page, "search, until the letter shows": press + letter,
-            "search, the first letter": press + counter.after_touch(release[-1], SHOWN, times=2)}
+            "search, the first letter": press + counter.after_touch(release, SHOWN, times=2)}
 
 
 def measure():

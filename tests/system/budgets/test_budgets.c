@@ -134,7 +134,7 @@ int main(int argc, char **argv)
     CHECK(releases != NULL);
     CHECK_INT((int64_t)json_object_size(budgets), (int64_t)n);
     for (size_t i = 0; i < n; i++) {
-        for (int history = 0; history < HISTORIES; history++) {
+        for (enum history history = HISTORY_USUAL; history < HISTORIES; history++) {
             print_drift(releases, history, &costs[history][i]);
             check_budget(budgets, history, &costs[history][i]);
         }
