@@ -35,7 +35,7 @@ together: [vocabulary, categories, texts, figures, overviews, hardships, helps, 
 
 # A station reads the last reason whose edition it lacks. Editions are counted as in record_editions.py.
 reasons:
-  - {edition: 8, of: [requests], why: {zh: 平常的事，居民在自己的手机上也能办了。中心开通了手机页面、本站有海报，才会对外开放。, en: Residents can now send ordinary forms from their own phones. They open only if the hub has phone pages and the station has a poster.}}
+  - {edition: 8, of: [requests], why: {zh: 平常的事，居民在自己的手机上也能办了。服务器开通了手机页面、本站有海报，才会对外开放。, en: Residents can now send ordinary forms from their own phones. They open only if the hub has phone pages and the station has a poster.}}
   - {edition: 8, of: [requests/steward-call], why: {zh: 居民可以选哪个半天方便接电话，也能在自己的手机上填这张表。, en: "Residents can choose a half-day for the call, and send this form from their own phones."}}
   - {edition: 4, of: [vocabulary], why: {zh: 居民换个说法，也搜得到。, en: The search understands more ways of saying things.}}
   - {edition: 4, of: [requests/home-repair], why: {zh: 以前答应的日子，居民可能还不在家。新版按居民选的半天算期限。, en: A visit could be promised for a day before the resident is at home. The deadline now follows the half-days that the resident chose.}}

@@ -126,11 +126,11 @@ class Technician(stage.StageTest):
         self.reads("恢复码不会再显示", "recovery")
         copy = self.folder / "copy.db"
         self.reads("已经核对过\n.*要用恢复码才能打开", "backup", copy)
-        self.reads("有中心正在使用.*请先停止它", "restore", copy)
+        self.reads("有服务器正在使用.*请先停止它", "restore", copy)
         self.hub.ctl("offsite", "--failed", "rclone is not installed; run: apt install rclone")
         self.reads("需要处理：没有安装 rclone(?s:.*)渠道 ops .*所有驿站(?s:.*)检查结果", "status")
         self.reads("异地备份.*没有安装 rclone", "doctor")
-        self.reads("找不到中心的密钥文件", "doctor", "--key", self.folder / "lost")
+        self.reads("找不到服务器的密钥文件", "doctor", "--key", self.folder / "lost")
         self.hub.stop()
         self.reads("已从 .*copy.db 恢复(?s:.*)副本(和|比)换下来的数据库", "restore", copy)
         self.assertIn("打印机状态", on_terminal(CTL, "printer", "test", f"file:{self.folder}/page"))

@@ -495,7 +495,7 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
     const char *card = make_full_card(s, "13800000003");
     CHECK_INT(count(s, kept), before + 2);
     CHECK_INT(take_share(s, card), REASON_NONE);
-    CHECK(take_share(s, card) == REASON_QUOTA && !shows(s, "上次记的是"));
+    CHECK(take_share(s, card) == REASON_QUOTA && !shows(s, "上次的领取号是"));
     come(s, card);
     go(s, "home.card card.end submit 13700000000 submit");
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_OTHER_NUMBER)) && works(s, card));

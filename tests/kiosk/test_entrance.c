@@ -116,7 +116,7 @@ static void test_code_on_the_page_about_the_machine(void)
     CHECK(world_tap(world, "#enroll.machine"));
     CHECK(is_followed(world));
     CHECK_STR(app_screen_name(&world->app), "enroll");
-    CHECK(saying(world, "正在和中心联系"));
+    CHECK(saying(world, "正在和服务器联系"));
     tell(world, enrolled);
     CHECK_STR(app_screen_name(&world->app), "home");
     finish(world);
@@ -165,7 +165,7 @@ static void test_code_that_lost_characters(void)
     world_wait(world, 200);
     CHECK(saying(world, "登记码没有扫全") && !world->app.link.has_token);
     CHECK(is_followed(world));
-    CHECK(!saying(world, "登记码没有扫全") && saying(world, "正在和中心联系"));
+    CHECK(!saying(world, "登记码没有扫全") && saying(world, "正在和服务器联系"));
     finish(world);
 }
 

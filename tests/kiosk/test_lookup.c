@@ -268,7 +268,7 @@ static void test_a_request_on_its_way(struct world *world)
     /* It can be cancelled here, too: that waits at the hub for it. */
     CHECK(world_tap(world, "#ticket.cancel") && world_tap(world, "#submit"));
     CHECK_INT(world->app.visit.submission.answer.verdict.reason, REASON_UNKNOWN_TICKET);
-    CHECK(shows(world, "送到中心后，马上生效") && !shows(world, "已取消"));
+    CHECK(shows(world, "送到服务器后，马上生效") && !shows(world, "已取消"));
     CHECK(!world_tap(world, "#ticket.cancel"));
     world->asked = "{\"ticket\":null,\"refused\":\"posting_claimed\"}";
     scan_slip_of(world, TICKET_REQUEST, row.number, 19, &other);

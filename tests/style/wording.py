@@ -74,21 +74,22 @@ NAMES = {
     "People to notify": r"(?i)people to (tell|ring)",
     "waiting list": r"(?i)waitlist",
 }
-# The manual needs these words for other things, such as a database server or a shell's terminal.
+# The manual needs these words for other things, such as a shell's terminal.
 NAMES_IN_MESSAGES = {
-    "中心": "(?<!时间)服务器",
+    "服务器": "(?<!服务)(?<!;)中心",
     "驿站机": "(?<!这台)机器(?!人)",
     "kiosk": r"(?i)\bterminal",
     "staff web page": r"staff page",
     "technician": r"(?i)(?<!network's )administrator|\boperator",
+    "courier": r"(?i)\briders?\b",
     "event": r"(?i)\bactivit(y|ies)",
 }
 # Providers have registered the templates word for word, and the other messages list what people
 # may type or import.
 FIXED_MESSAGES = (r"template_wording\.|search\.words|cell\.plain|title\.(plain|after)|role\.other"
                   r"|column\.")
-# These speak of a database server, or of activity as opposed to a state.
-OTHER_MEANINGS = r"health\.(no_server|pg_dump)|key_hint\.figure\.red|on_screen\.figure_share"
+# These speak of activity as opposed to a state.
+OTHER_MEANINGS = r"key_hint\.figure\.red|on_screen\.figure_share"
 
 
 def find_synonyms(place: str, text: str, names: dict[str, str]) -> list[str]:
@@ -98,7 +99,7 @@ def find_synonyms(place: str, text: str, names: dict[str, str]) -> list[str]:
 
 @check("synonyms",
        bad=[{"assets/lang/care/zh.po": 'msgid "a"\nmsgstr "请到咨询台"\n'},
-            {"assets/lang/zh.po": 'msgid "a"\nmsgstr "连不上服务器"\n'},
+            {"assets/lang/zh.po": 'msgid "a"\nmsgstr "连不上中心"\n'},
             {"assets/lang/en.po": 'msgid "a"\nmsgstr "People to ring"\n'},
             {"src/hub/web/guide/index.html": "<h2>前台值班</h2>\n"},
             {"assets/manual/product.md": "A building head reports it.\n"}],

@@ -102,7 +102,7 @@ int64_t people_count(struct store *store, const char *station, const char *estat
 /* What content says of it, and an office's table above that. False: content has no such one. */
 bool people_building(struct store *store, const char *estate, int32_t number, struct building *out);
 
-/* 纺机新村 3栋 */
+/* 纺机新村 3 号楼 */
 const char *people_building_words(const struct catalogue *catalogue, enum lang lang,
                                   const char *estate, int32_t building, struct arena *arena);
 /* 居民 12: what stands for the name offline and on paper. */
@@ -163,7 +163,7 @@ bool people_find_for(struct ledger_call *call, const char *id, struct person *ou
 const struct person_details *people_open(struct ledger_call *call, const struct person *person);
 /* The name, or people_number_words where that cannot be opened. */
 const char *people_label(struct ledger_call *call, const struct person *person);
-/* 纺机新村 3栋 2单元301, without the door where that cannot be opened. */
+/* 纺机新村 3 号楼 2单元301, without the door where that cannot be opened. */
 const char *people_address(struct ledger_call *call, const struct person *person);
 
 /* Of a long list of people, who come by building, those that one page and one paper hold: the part

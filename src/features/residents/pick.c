@@ -280,7 +280,7 @@ void pick_buildings(struct ledger_call *call, const struct estate *estate, const
             ledger_add(call,
                        (struct outline_part){.kind = OUTLINE_ROW,
                                              .id = LP(call, "building.%d", (int)n),
-                                             .label = building_name(estate, n, BUILDING_REGISTER,
+                                             .label = building_name(estate, n, BUILDING_USUAL,
                                                                     call->lang, call->arena),
                                              .tag = count_words(call, estate->id, n),
                                              .go = LP(call, "%s/%s/%d", base, estate->id, (int)n)});
@@ -320,7 +320,7 @@ const struct ledger_option *pick_building_options(struct ledger_call *call,
             const char *id = LP(call, "%d", (int)k);
             options[(*n)++] = (struct ledger_option){
                 .id = id,
-                .label = building_name(estate, k, BUILDING_REGISTER, call->lang, call->arena)};
+                .label = building_name(estate, k, BUILDING_USUAL, call->lang, call->arena)};
         }
     }
     return options;

@@ -221,7 +221,7 @@ const char *people_building_words(const struct catalogue *catalogue, enum lang l
 {
     const struct estate *of = catalogue_recall_estate(catalogue, estate);
     const struct estate removed = {.name = {text_get(lang, MSG_BUILDING_REMOVED_ESTATE), ""}};
-    return building_address(of != NULL ? of : &removed, building, BUILDING_REGISTER, lang, arena);
+    return building_address(of != NULL ? of : &removed, building, BUILDING_USUAL, lang, arena);
 }
 
 const char *people_number_words(const struct person *person, enum lang lang, struct arena *arena)

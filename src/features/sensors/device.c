@@ -217,7 +217,7 @@ const char *sensor_device_place(const struct catalogue *catalogue,
         const char *other =
             estate != NULL && str_equal(device->estate, device->other_estate) &&
                     device->other_building != 0
-                ? building_name(estate, device->other_building, BUILDING_REGISTER, lang, arena)
+                ? building_name(estate, device->other_building, BUILDING_USUAL, lang, arena)
                 : people_building_words(catalogue, lang, device->other_estate,
                                         device->other_building, arena);
         return phrase_fill(arena, lang, MSG_SENSOR_HOME_EITHER, own, other);

@@ -310,8 +310,8 @@ static void put_outside(const struct turn *turn, struct html *html)
     html_write(
         html,
         "<header class=\"pinned\"><div class=\"top\"><b>%s</b>"
-        "<span class=\"grow pc-only muted\">%s</span>%s%s</div>\n",
-        html_say(html, MSG_COUNTER_TITLE), html_say(html, MSG_COUNTER_FOR_STAFF),
+        "<span class=\"grow pc-only\"></span>%s%s</div>\n",
+        html_say(html, MSG_COUNTER_TITLE),
         make_button(html, MSG_WEB_GUIDE_SHORT, "book", "plain end", guide_link(turn, NAV_NONE)),
         markup_button(html, switch_language(html, "plain language")));
     counter_put_alerts(turn, html);

@@ -157,7 +157,7 @@ static const struct {
     {"amenities: [{id: a, icon: cup, name: 水, line: L}]\n",
      "s/x.yaml:1:38: warning: no English text; expected {zh: …, en: …}"},
     {"amenities: [{id: a, icon: cup, name: \"\", line: [L]}]\n",
-     "s/x.yaml:1:38: the text is empty; expected 1 to 8 characters\n"
+     "s/x.yaml:1:38: nothing is written yet; expected up to 8 characters\n"
      "s/x.yaml:1:48: this is a list; expected a text of at most 28 characters, or {zh: …, en: …}, in \"quotes\" if it starts with a bracket"},
     {"amenities: [{id: a, icon: cup, name: \"a\\nb\", line: L}]\n",
      "s/x.yaml:1:38: the text contains a line break or control character; expected a single line of text"},

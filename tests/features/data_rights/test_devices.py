@@ -20,7 +20,7 @@ class Devices(test_reach.ReachTest):
 
     def check_that_only_the_kitchen_is_kept(self):
         self.assertEqual(self.push("kitchen", smoke_state=1), "ok")
-        self.assertIn("烟感报警", self.expect_post("纺机新村 3栋"))
+        self.assertIn("烟感报警", self.expect_post("纺机新村 3 号楼"))
         self.assertEqual(self.push("hall", smoke_state=1), "not attached")
         self.assertIn("烟感报警", self.expect_post("位置不明"))
         for row in self.hub.rows("SELECT id FROM alarm"):
@@ -32,7 +32,7 @@ class Devices(test_reach.ReachTest):
 
     def test_on_the_page(self):
         page = self.manager.get("/counter/rights/" + self.her)
-        self.assertRegex(text(page), "(?s)只知道在纺机新村 3栋.*显示“位置不明”")
+        self.assertRegex(text(page), "(?s)只知道在纺机新村 3 号楼.*显示“位置不明”")
         fields = dict(re.findall(r'编号 (\w+)（平台 telecom）</legend>.*?name="([^"]+)"', text(page)))
         self.look()
         half = {fields["kitchen"]: "keep"}

@@ -169,7 +169,7 @@ class Rights(Station):
         self.assertIn("已经划掉", text(self.manager.fill(self.manager.get(link), "part")))
         log = text(self.manager.get("/counter/admin/log"))
         self.assertRegex(log, "划掉了一句话或一张照片</td><td>" + shown(ticket))
-        self.assertIn("划掉不该写的 " + shown(ticket), log)
+        self.assertIn("划掉文字或照片 " + shown(ticket), log)
 
     def a_number_without_a_resident(self):
         page = self.search(self.manager, "13900000099")

@@ -87,7 +87,7 @@ static void test_take_back_is_reviewed(void)
     CHECK(editor_reads(&editor, "草稿") && !editor_reads(&editor, "新苑"));
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
-              "新苑 1栋");
+              "新苑 1 号楼");
     /* A kiosk keeps no removed estates, and earlier releases kept none. */
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_EN, "e2", 0, &editor.arena),
               "Removed estate");
@@ -112,7 +112,7 @@ static void test_estate_ends_by_itself(void)
     world_hub_time(&world);
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
-              "新苑 1栋");
+              "新苑 1 号楼");
     editor_close(&editor);
     world_stop(&world);
 }

@@ -106,7 +106,7 @@ class Register(Station):
         self.assertFalse([one for one in self.officer.get(path).links if "export=" in one])
         self.assertEqual(self.officer.get(link).status, 403)
         cells = read_cells(self.manager.get(link))
-        for words in ("王秀蓝", "13800000031", "1950-01-10", "李建华", "纺机新村 3栋 2单元501"):
+        for words in ("王秀蓝", "13800000031", "1950-01-10", "李建华", "纺机新村 3 号楼 2单元501"):
             self.assertIn(words, cells)
         self.assertNotRegex(cells, "赵大勇|孙玉珍|表里没有")
         self.assertIn("有个人信息，用完销毁。", cells)
@@ -214,7 +214,7 @@ class Register(Station):
         self.assertEqual(errors(fill(self.officer, page, "people.save", {"f.born": "2999-01"})),
                          ["name", "born"])
         his = text(fill(self.officer, page, "people.save", {"f.name": "周小宝"}))
-        self.assertRegex(his, "(?s)<h1>周小宝</h1>.*4栋 2单元302.*孙玉珍")
+        self.assertRegex(his, "(?s)<h1>周小宝</h1>.*4 号楼 2单元302.*孙玉珍")
         self.assertEqual(self.listed("/list/alike"), ["王秀蓝", "李长顺"])
         # An officer learns nothing of a namesake in another grid.
         page = fill(self.officer, self.officer.get(PEOPLE + "/new/fangji/4"), "people.save",
@@ -245,7 +245,7 @@ class Register(Station):
                          ["phone", "address", "state"])
         his = fill(self.officer, page, "people.merge",
                    {"f.phone": "2", "f.address": "2", "f.state": "2"})
-        self.assertRegex(text(his), "(?s)高龄老人.*住院.*有关爱档案.*已合并.*tel:13800000031.*3栋 1单元101")
+        self.assertRegex(text(his), "(?s)高龄老人.*住院.*有关爱档案.*已合并.*tel:13800000031.*3 号楼 1单元101")
         self.assertEqual(text(his).count("/counter/matter/"), 2)
         self.assertEqual(self.officer.get("/counter/resident/" + self.li, follows=False).location,
                          "/counter/resident/" + self.li2)

@@ -69,14 +69,14 @@ class ImportTest(StageTest):
         self.assertEqual(re.findall(r"居民 ([A-Z]\d+)", said), ["H6", "I8", "C9", "C10", "J12", "I20"])
         said = self.take(sample("register.xlsx"), "--dry-run")
         self.assertIn("新增 20，有改动 2，没变 0", said)
-        self.assertIn("许平  学府苑 5栋 2单元501 · 电话 13800000119 · 出生日期 1954-07-23 · 性别 女", said)
+        self.assertIn("许平  学府苑 5 号楼 2单元501 · 电话 13800000119 · 出生日期 1954-07-23 · 性别 女", said)
         self.assertEqual(self.count(), 0)
         self.take(sample("register.xlsx"), "--yes")
         self.assertEqual((self.count(), self.count("DISTINCT household")), (20, 10))
         for name in ("register.xlsx", "register-1904.xlsx", "register-gb18030.csv"):
             self.assertRegex(self.take(sample(name)), "新增 0，有改动 0，没变 2[02]")
         said = self.take(HEADER + "王秀英,学府苑4-1-201,,1936.1.5\n王秀英,纺机新村9栋,\n")
-        self.assertIn("住址 纺机新村 1栋 1单元101 → 学府苑 4栋 1单元201\n", said)
+        self.assertIn("住址 纺机新村 1 号楼 1单元101 → 学府苑 4 号楼 1单元201\n", said)
         self.assertEqual((self.count(), self.count("DISTINCT household")), (21, 11))
         for path in pathlib.Path(self.stage.folder).glob("hub*.db*"):
             for secret in ("王秀英", "13800000101", "9901011936"):
@@ -86,15 +86,15 @@ class ImportTest(StageTest):
         self.begin()
         for table, expected in (
                 (xlsx(HEADER + "甲,纺机新村1-1-101,=1.380000001E10,=15000.5"), "13800000010 · 出生日期 1941-01-24"),
-                (HEADER + "甲,纺机新村十二栋二单元5楼1号,1.3800000001E+10,1941年3月", "12栋 2单元501 · 电话 13800000001 · 出生日期 1941-03\n"),
+                (HEADER + "甲,纺机新村十二栋二单元5楼1号,1.3800000001E+10,1941年3月", "12 号楼 2单元501 · 电话 13800000001 · 出生日期 1941-03\n"),
                 (xlsx(HEADER + "甲,纺机新村1栋,,=1941"), "出生日期 1941\n"),
                 (HEADER + "甲,纺机新村1栋,,1945.10", "出生日期 1945-10\n"),
                 (HEADER + "甲,纺机新村1栋,,1945.01", "出生日期 1945-01\n"),
                 (xlsx(HEADER + "~甲,纺机新村1栋\n~,\n乙,纺机新村1栋"), "有 1 行是隐藏"),
                 (xlsx(HEADER + "甲,纺机新村1栋,==,=="), "有 2 个公式"),
-                ("姓名,小区,楼栋,单元,房号\n甲,纺机新村,3.0,2.0,301.0", "3栋 2单元301\n"),
-                (HEADER.replace(",", "\t").encode("utf-16") + "甲\t梧桐里一区 3 2 301".encode("utf-16-le"), "一区 3栋 2单元301"),
-                ("纺机新村独居老人名单\n姓名;楼号;联系人;电话\n甲;3;乙;028-87654321", "3栋 · 困难类别 独居老人 · 紧急联系人 乙 · 联系人电话 02887654321")):
+                ("姓名,小区,楼栋,单元,房号\n甲,纺机新村,3.0,2.0,301.0", "3 号楼 2单元301\n"),
+                (HEADER.replace(",", "\t").encode("utf-16") + "甲\t梧桐里一区 3 2 301".encode("utf-16-le"), "一区 3 号楼 2单元301"),
+                ("纺机新村独居老人名单\n姓名;楼号;联系人;电话\n甲;3;乙;028-87654321", "3 号楼 · 困难类别 独居老人 · 紧急联系人 乙 · 联系人电话 02887654321")):
             self.assertIn(expected, self.take(table, "--dry-run"))
         for table, expected in (
                 (xlsx(HEADER + "甲,纺机新村1栋,=13800000000"), "C2  写的是“13800000000”，应为完整的号码"),

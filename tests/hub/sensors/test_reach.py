@@ -112,7 +112,7 @@ class ReachTest(Station):
 
     def smoke_calls_the_manager(self):
         self.push("smoke-1", smoke_state=1)
-        self.assertIn("纺机新村 3栋", self.expect_post("烟感报警"))
+        self.assertIn("纺机新村 3 号楼", self.expect_post("烟感报警"))
         self.expect_call("烟感报警")
         alarm = self.hub.rows("SELECT id FROM alarm")[0]["id"]
         page = text(self.manager.get("/counter/ledger/alarm/one/" + alarm))

@@ -146,13 +146,13 @@ static void test_mistakes_keep_the_form(void)
     head->is_writer_busy = true;
     post(head, "/admin/add", "turn=5&name=He&role=head");
     follow(head);
-    CHECK(says(head, "中心正忙") && says(head, "value=\"He\"") &&
+    CHECK(says(head, "服务器正忙") && says(head, "value=\"He\"") &&
           says(head, "value=\"head\" required checked"));
     look(head, "/admin/add"); /* in another tab */
     CHECK(strstr(head->html, "value=\"He\"") == NULL);
     post(head, "/admin/name/demo-1", "name=Lobby");
     follow(head);
-    CHECK(says(head, "中心正忙") && says(head, "value=\"Lobby\""));
+    CHECK(says(head, "服务器正忙") && says(head, "value=\"Lobby\""));
     CHECK_INT(count_ops(&stage), ops);
     end(&stage);
 }
@@ -424,7 +424,7 @@ static void test_kiosks(void)
     post(head, "/admin/enrol", "turn=1&move=make");
     post(head, "/admin/enrol", "turn=1&move=make");
     follow(head);
-    CHECK(says(head, "--enroll demo.") && says(head, "中心还没有设好地址"));
+    CHECK(says(head, "--enroll demo.") && says(head, "服务器还没有设好地址"));
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 1);
     post(head, "/admin/enrol", "move=end");
     follow(head);

@@ -92,11 +92,11 @@ class AlertsTest(PageTest):
         browser.ask("Page.bringToFront")
         self.hub.stop()
         browser.run("checkAlerts().then(checkAlerts).then(checkAlerts)")
-        self.assertIn("连不上中心，有险情", browser.text())
+        self.assertIn("连不上服务器，有险情", browser.text())
         self.check_page(browser, "alerts-locked")
         self.hub.start()
         self.expect(browser, "有险情")
-        self.assertNotIn("连不上中心，有险情", browser.text())
+        self.assertNotIn("连不上服务器，有险情", browser.text())
         self.only_a_genuine_cookie_of_a_current_badge_counts(browser)
 
     def only_a_genuine_cookie_of_a_current_badge_counts(self, browser):

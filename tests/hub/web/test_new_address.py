@@ -48,7 +48,7 @@ class NewAddressTest(PageTest):
         page = Page(client, move).open("move.here").send("people.save", building="6", room="101")
         self.assertIn(device, page.page)
         self.assertIn(device, Page(client, "/counter").page)
-        self.assertRegex(Page(client, device).text(), "3栋 2单元501或纺机新村 6栋 .*101")
+        self.assertRegex(Page(client, device).text(), "3 号楼 2单元501或纺机新村 6 号楼 .*101")
         self.take_pictures(liu, move=move, resident=resident, device=device)
         self.assertIn("位置记好了", Page(client, device).press("sensor.stayed").text())
         self.assertNotIn(device, Page(client, "/counter").page)

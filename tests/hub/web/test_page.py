@@ -120,9 +120,9 @@ class CounterTest(PageTest):
         for status in (429, 503):
             browser.run("window.kept = window.fetch; window.fetch = () => Promise.resolve("
                         "new Response('', {status: %d})); refresh()" % status)
-            self.assertIn("连不上中心", browser.text())
+            self.assertIn("连不上服务器", browser.text())
             browser.run("window.fetch = window.kept; refresh()")
-            self.assertNotIn("连不上中心", browser.text())
+            self.assertNotIn("连不上服务器", browser.text())
 
     def test_todays_guests(self):
         content = self.stage.content_with_series_soon()

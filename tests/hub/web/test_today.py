@@ -74,10 +74,10 @@ class TodayTest(PageTest):
         self.assertIn("请转告技术员", browser.text())
         self.assertNotIn("请告诉技术员", browser.text())
         browser.follow("#health [data-check=offsite] button")
-        self.assertNotIn("没有把备份送到别的电脑", browser.text())
+        self.assertNotIn("备份还没有自动另存到别的电脑", browser.text())
         browser.click("#health .dismissed summary")
-        self.assertIn("没有把备份送到别的电脑", browser.text())
-        self.assertIn("does not copy its backups", self.hub.ctl("doctor", check=False).stdout)
+        self.assertIn("备份还没有自动另存到别的电脑", browser.text())
+        self.assertIn("Backups are not copied", self.hub.ctl("doctor", check=False).stdout)
 
     def the_pulse_tells_only_of_changes(self):
         client = Form(self.page, self.hub.db + ".counter.crt")
@@ -100,7 +100,7 @@ class TodayTest(PageTest):
 
     def the_end_of_a_login_hides_the_page(self, browser):
         self.hub.stop()
-        browser.wait("document.body.innerText.includes('连不上中心')")
+        browser.wait("document.body.innerText.includes('连不上服务器')")
         browser.run("heardAt -= liveFacts.idle")
         browser.wait("getComputedStyle(document.querySelector('#jot-what')).visibility"
                      " === 'hidden'")

@@ -14,7 +14,7 @@ from stage import BIN, CONTENT, PATIENCE_S, StageTest, wait_until
 
 MENU = "/counter/studio/demo/preview/menu/%s"
 LONG_LINE = "W" * 40
-MISSING, FAILED = "中心没有安装预览程序", "没能画出预览"
+MISSING, FAILED = "服务器没有安装预览程序", "没能画出预览"
 
 
 class InstalledTest(StageTest):

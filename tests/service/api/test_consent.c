@@ -270,10 +270,10 @@ static void test_the_words_follow_the_facts(struct scene *s)
 {
     struct verdict verdict;
     add_provider(s, "staff", MESSAGING_TENCENT, "staff_alarm");
-    CHECK_STR(word_consent(s, "home-repair"), "经办人、本片网格员和站长能看到。"
+    CHECK_STR(word_consent(s, "home-repair"), "驿站里管这件事的人和负责人能看到。"
                                               "给外单位看会先问您。"
                                               "办完 90 天后删除。想早删，找驿站。");
-    CHECK(str_starts(word_consent(s, "legal"), "只有接单的网格员和站长能看到。办完"));
+    CHECK(str_starts(word_consent(s, "legal"), "只有接单的网格员和驿站负责人能看到。办完"));
     add_provider(s, "texts", MESSAGING_ALIYUN, "request_done");
     CHECK(strstr(word_consent(s, "home-repair"), "通知由阿里云代发") != NULL);
     CHECK_INT(channel_remove(s->world.hub.store, "texts", &verdict), OK);

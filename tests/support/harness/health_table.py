@@ -53,7 +53,7 @@ class TableTest(PageTest):
         if place == "metrics":
             return self.hub.get("/metrics")[1]
         page = self.read_page()
-        self.assertIn("中心的状况", page)
+        self.assertIn("服务器的状况", page)
         return page
 
     def check_more(self, case):

@@ -40,8 +40,8 @@ class DamageTest(StageTest):
         kiosk.stop()
         overwrite(database)
         kiosk.start()
-        tree = kiosk.wait(lambda tree: "1 件还没送到中心" in tree.text(), "what was rescued")
-        self.assertIn("连上中心后会自己恢复", tree.text())
+        tree = kiosk.wait(lambda tree: "1 件还没送到服务器" in tree.text(), "what was rescued")
+        self.assertIn("连上服务器后会自己恢复", tree.text())
         self.look(kiosk, "repaired")
 
         hub.start()
@@ -65,7 +65,7 @@ class DamageTest(StageTest):
         hub.start(health=503)
         # The hub examines its database in the background, after it has started.
         wait_until(lambda: "damaged; restore" in hub.get("/healthz")[1], "the damage to be found")
-        self.assertIn("中心的数据库损坏了", hub.get("/counter")[1])
+        self.assertIn("服务器的数据库损坏了", hub.get("/counter")[1])
         for command in (["status"], ["backup", backup + "2"]):
             result = hub.ctl(*command, check=False)
             self.assertEqual(result.returncode, 1)

@@ -127,7 +127,7 @@ class FullDiskTest(StageTest):
     def check_told(self, hub, backup):
         self.assertEqual(hub.get("/healthz"),
                          (503, "the database's disk is full; make room on it\n"))
-        self.assertRegex(hub.get("/counter")[1], "中心的磁盘满了.*清理磁盘")
+        self.assertRegex(hub.get("/counter")[1], "服务器的磁盘满了.*清理磁盘")
         self.check_commands(hub, backup)
 
     def check_commands(self, hub, backup):

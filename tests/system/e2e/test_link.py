@@ -16,8 +16,8 @@ from stage import BIN, StageTest
 
 WORDS = {
     "none": "还没有登记码", "bad": "登记码的写法不对", "used": "已经用过了", "expired": "过期了",
-    "unknown": "不认识这个登记码", "other": "不是登记码上的那个中心", "away": "连不上中心",
-    "stranger": "回答的不是中心",
+    "unknown": "不认识这个登记码", "other": "不是登记码上的那个服务器", "away": "连不上服务器",
+    "stranger": "回答的不是服务器",
 }
 
 

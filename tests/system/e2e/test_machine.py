@@ -41,16 +41,16 @@ class MachineTest(StageTest):
             stage.wait_until(lambda: len(printer.slips) == 1, "the test slip")
             printer.state = "out"
             self.wait_row(kiosk, "打印机", "没有纸了 打开盖子")
-            self.wait_row(kiosk, "中心", "连不上中心")
+            self.wait_row(kiosk, "服务器", "连不上服务器")
             hub.start()
             with contextlib.suppress(AssertionError):  # it may have found the hub by itself by now
                 kiosk.tap("try.hub")
-            self.wait_row(kiosk, "中心", "连着中心")
-            self.wait_row(kiosk, "时钟", "和中心差")
+            self.wait_row(kiosk, "服务器", "连着服务器")
+            self.wait_row(kiosk, "时钟", "和服务器差")
             # Whoever is not known there cannot take it out of use.
             self.assertFalse(kiosk.settled().has("machine.pause"))
             hub.stop()
-            self.wait_row(kiosk, "中心", "起连不上中心")
+            self.wait_row(kiosk, "服务器", "起连不上服务器")
             self.assertEqual(kiosk.tap("nav.home").screen, "home")
             kiosk.wait_quiet()
 

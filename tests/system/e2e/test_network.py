@@ -60,7 +60,7 @@ class NetworkTest(MemberTest):
         self.hub.process.send_signal(signal.SIGSTOP)
         try:
             self.scan_for(kiosk, "WIFI:S:guests;T:nopass;;", "(W0)")
-            self.assertNotIn("(N0)", self.wait_text(kiosk, "正在和中心联系").text())
+            self.assertNotIn("(N0)", self.wait_text(kiosk, "正在和服务器联系").text())
         finally:
             self.hub.process.send_signal(signal.SIGCONT)
         self.wait_text(kiosk, "(N0)")

@@ -13,7 +13,7 @@ import stage
 from escpos import read_codes
 from stage import StageTest
 
-TRYING = "正在和中心联系"
+TRYING = "正在和服务器联系"
 
 
 def picture_of(lines, scale=4):
@@ -137,7 +137,7 @@ class RouteTest(StageTest):
         hub.stop()
         kiosk = self.newcomer()
         kiosk.scan_until(code, lambda tree: "还没有登记码" not in tree.text())
-        kiosk.wait(lambda tree: "连不上中心" in tree.text(), "the first try")
+        kiosk.wait(lambda tree: "连不上服务器" in tree.text(), "the first try")
         kiosk.kill9()
         hub.start()
         kiosk.start().wait_online()
@@ -186,7 +186,7 @@ class RouteTest(StageTest):
         hub.tls = "127.0.0.1:%d" % stage.free_port()
         hub.start()
         kiosk.wait(lambda tree: tree.link["state"] == "offline", "the link to be down")
-        kiosk.scan_until(self.code_of(other), lambda tree: "另一个中心" in tree.text())
+        kiosk.scan_until(self.code_of(other), lambda tree: "另一个服务器" in tree.text())
         kiosk.scan_until(self.code_of(hub), lambda tree: "登记码收到了" in tree.text())
         kiosk.wait_online()
         self.assertEqual([len(one.rows("SELECT id FROM kiosk")) for one in (hub, other)], [1, 0])
@@ -206,7 +206,7 @@ class RouteTest(StageTest):
         kiosk.wait(lambda tree: "这个登记码不能用" in tree.text(), "the refusal of the code")
         kiosk.tap("scan.close")
         kiosk.scan_until(self.code_of(hub, station="hill"), lambda tree: tree.screen == "scan")
-        kiosk.wait(lambda tree: "已经连上中心" in tree.text(), "the success")
+        kiosk.wait(lambda tree: "已经连上服务器" in tree.text(), "the success")
         kiosk.tap("scan.close")
         kiosk.end_visit()
         kiosk.wait(lambda tree: tree.has("amenity.hill-water"), "the other station's page")
@@ -217,10 +217,10 @@ class RouteTest(StageTest):
         hub, other = self.stage.start_hub(tls=True), self.stage.start_hub(tls=True)
         portal = self.serve(Portal)
         kiosk = self.newcomer()
-        for url, words in (("https://127.0.0.1:%d" % stage.free_port(), "连不上中心"),
-                           ("https://127.0.0.1:%d" % hub.port, "回答的不是中心"),
-                           (other.url, "不是登记码上的那个中心"),
-                           ("http://127.0.0.1:%d" % portal.server_port, "回答的不是中心")):
+        for url, words in (("https://127.0.0.1:%d" % stage.free_port(), "连不上服务器"),
+                           ("https://127.0.0.1:%d" % hub.port, "回答的不是服务器"),
+                           (other.url, "不是登记码上的那个服务器"),
+                           ("http://127.0.0.1:%d" % portal.server_port, "回答的不是服务器")):
             code = self.code_of(hub, url)
             for _ in range(2):  # on a busy machine the keys may come too slowly
                 kiosk.scan(code)

@@ -174,7 +174,7 @@ class TlsTest(StageTest):
                 newcomer.start()
                 if name == "none":
                     kiosk.book_small_table()
-                shown = "不是登记码上的那个中心" if name == "another hub's" else "证书验证不了"
+                shown = "不是登记码上的那个服务器" if name == "another hub's" else "证书验证不了"
                 newcomer.wait(lambda tree, shown=shown: shown in tree.text(),
                               "%s, where the word was %s" % (shown, name))
                 newcomer.stop()

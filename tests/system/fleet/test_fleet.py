@@ -359,7 +359,7 @@ class FleetTest(unittest.TestCase):
         self.hub.ctl("export", "/etc/yizhan/kiosk-config")
         self.hub.ctl("address", self.hub.url)
         self.assertNotIn("YZB-", self.hub.ctl("setup", "--counter", self.hub.address + ":8444"))
-        self.assertIn("does not copy its backups", self.hub.ctl("doctor"))
+        self.assertIn("Backups are not copied", self.hub.ctl("doctor"))
         self.assertIn("passed a trial restore", self.hub.ctl("setup", "--backup-to", "offsite:yizhan"))
         self.assertNotIn("yizhanctl check lists", self.hub.journal())
         self.check_agreement()

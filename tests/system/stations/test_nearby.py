@@ -75,7 +75,7 @@ class Nearby(test_programmes.StationTest):
         table.write_text("姓名,住址\n赵军,河西新村3-2-1501\n王芳,河西新村4栋302\n", "utf-8")
         said = self.hub.ctl("import", str(table), "--station", self.own.id, "--lang", "zh",
                             "--dry-run")
-        self.assertRegex(said, "(?s)3栋 2单元1501.*4栋 302")
+        self.assertRegex(said, "(?s)3 号楼 2单元1501.*4 号楼 302")
         self.assertNotRegex(said, "B[23]")  # A remark would name its cell.
         expect(submit(self.client, self.open(f"ledger/people/new/{estate}/3"), "f.unit",
                       {"f.name": "张伟", "f.unit": "11", "f.room": "602", "part": "people.save"}),

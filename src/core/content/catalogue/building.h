@@ -27,10 +27,9 @@ bool building_is_group(const struct estate *estate, int64_t number);
 
 /* How a building without a label is worded. */
 enum building_style {
-    BUILDING_USUAL,    /* 3 号楼, Building 3 */
-    BUILDING_REGISTER, /* 3栋, Building 3 */
-    BUILDING_ALARM,    /* 3 号楼, No. 3 */
-    BUILDING_TYPED,    /* 3 */
+    BUILDING_USUAL, /* 3 号楼, Building 3 */
+    BUILDING_ALARM, /* 3 号楼, No. 3 */
+    BUILDING_TYPED, /* 3 */
 };
 const char *building_name(const struct estate *estate, int64_t number, enum building_style style,
                           enum lang lang, struct arena *arena);

@@ -37,7 +37,7 @@ const char *reference_find_building(const struct reference_target *target)
     long number = strtol(target->id, &estate_id, 10);
     const struct estate *estate = catalogue_find_estate(target->catalogue, estate_id + 1);
     return building_find_run(estate, number) != NULL
-               ? building_address(estate, number, BUILDING_REGISTER, target->lang, target->arena)
+               ? building_address(estate, number, BUILDING_USUAL, target->lang, target->arena)
                : NULL;
 }
 

@@ -303,7 +303,7 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
         html_write(
             html, "<p class=\"body none\"><b>%s</b> %s</p>\n",
             html_say(html, has_content || has_advice ? MSG_FIND_ALSO_NO_RECORD : MSG_FIND_NONE),
-            html_say(html, MSG_FIND_NONE_HELP));
+            has_words(asked->typed) ? html_say(html, MSG_FIND_NONE_HELP) : "");
     }
     if (!results.is_by_number && results.unlent_code == NULL && may_miss_requests(turn, asked)) {
         html_write(html, "<p class=\"body muted\">%s</p>\n", html_say(html, MSG_FIND_NOT_BY_NAME));

@@ -187,11 +187,11 @@ class BrowserTest(JobTest, FormTest):
         self.open_request()
         browser.follow("[value=take] ~ .primary")
         self.open(self.resident)
-        self.assertIn("会按时给您办", browser.text())
+        self.assertIn("已经有人接了", browser.text())
         self.stage.clocks.pass_s(5 * 3600)
         self.open(self.resident)
         self.assertIn("已经超过约定时间", browser.text())
-        self.assertNotIn("会按时给您办", browser.text())
+        self.assertNotIn("已经有人接了", browser.text())
         self.open(self.page + "/counter")
         if not browser.value("!!document.querySelector('body.staff')"):
             self.sign_in(browser, self.head)

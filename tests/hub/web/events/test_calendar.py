@@ -61,10 +61,10 @@ class Calendar(EventTest):
                        {"id": "lawyer", "name": "问律师", "where": "律师室", "bring": "律师函",
                         "confidential": True, "shown": "约个时间", "capacity": 6, "party_max": 1,
                         "turn_minutes": 20})
-        self.assertIn("手机上还有 30 位。另外 20 位留给", self.ask(self.session("couplets")))
+        self.assertIn("手机上还能约 30 位。另外 20 位留给", self.ask(self.session("couplets")))
         self.assertIn(">还有 6 位", self.ask(self.session("lawyer")))
         ticket = self.book_by_phone("couplets")
-        self.assertIn("手机上还有 29 位。另外 20 位留给", self.ask(self.session("couplets")))
+        self.assertIn("手机上还能约 29 位。另外 20 位留给", self.ask(self.session("couplets")))
         event = self.read_event(ticket)
         self.assertEqual((event["SUMMARY"], len(event.walk("VALARM"))), (NAME, 1))
         self.assertIn(PLACE, event["LOCATION"])

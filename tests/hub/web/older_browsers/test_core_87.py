@@ -92,7 +92,7 @@ class Core87Test(PageTest):
         self.file("-", 0, "sos")
         browser.wait("document.title.includes('有险情') && localStorage['yizhan.rang.alarm']")
         self.assertTrue(browser.shows("#alerts .alarm"))
-        self.assertNotIn("连不上中心", browser.text())
+        self.assertNotIn("连不上服务器", browser.text())
 
     def act_as_older_cores(self, browser):
         """Core 83 has no gaps in a flex box, and an older one skips each @supports selector()."""

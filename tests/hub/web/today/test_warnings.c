@@ -6,7 +6,7 @@
 #include "hub/web/today/scene.h"
 #include "support/check.h"
 
-#define OFFSITE "中心没有把备份送到别的电脑"
+#define OFFSITE "备份还没有自动另存到别的电脑"
 
 enum { CONFLICT = 409 };
 
