@@ -12,6 +12,7 @@
 #include "core/pages/privacy.h"
 #include "core/pages/ringing.h"
 #include "core/pages/steps.h"
+#include "core/staff/station_choice.h"
 #include "core/store/internal.h"
 
 /* False: there is no content yet, or none of the member's station. */
@@ -47,7 +48,7 @@ static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
     if (asker->member->station[0] != '\0') {
         station = asker->member->station;
     } else if (catalogue_find_station(catalogue, station) == NULL) {
-        station = catalogue->stations[0].id;
+        station = station_find_oldest(asker->store, catalogue)->id;
     }
     call->station = call->page.station = arena_strdup(arena, station);
     return catalogue_find_station(catalogue, station) != NULL;

@@ -8,6 +8,7 @@
 #include "core/staff/access.h"
 #include "core/staff/administration.h"
 #include "core/staff/member.h"
+#include "core/staff/station_choice.h"
 #include "ctl/common/sealed.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"
@@ -194,8 +195,9 @@ static int answer(struct ledger_call *call, const char *const *values, const cha
     struct person person;
     struct rights_found found;
     struct rights_subject subject = rights_subject_parse(who, call->arena);
-    call->station =
-        call->member->station[0] != '\0' ? call->member->station : call->catalogue->stations[0].id;
+    call->station = call->member->station[0] != '\0'
+                        ? call->member->station
+                        : station_find_oldest(call->store, call->catalogue)->id;
     if (people_find(call->store, who, &person)) {
         subject = (struct rights_subject){who, "", "", ""};
         call->station = LP(call, "%s", person.station);

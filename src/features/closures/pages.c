@@ -172,10 +172,11 @@ static bool show_end(struct ledger_call *call)
         ledger_title(call, closures_say(notice->closure, call->lang, call->arena), NULL);
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_END_NOTE),
                     LT(call, MSG_CLOSURE_END_LINE));
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                               .id = "closure.end",
-                                               .label = LT(call, name_ending(call, notice)),
-                                               .deed = closures_end(call, notice)});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_MAIN,
+                             .id = "closure.end",
+                             .label = closures_name_button(call, name_ending(call, notice)),
+                             .deed = closures_end(call, notice)});
     }
     return notice != NULL;
 }

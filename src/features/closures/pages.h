@@ -36,6 +36,8 @@ void closures_ask_exceptions(struct ledger_call *call, struct closure_draft *dra
 struct ledger_deed *closures_publish(struct ledger_call *call, const struct closure_draft *draft);
 struct ledger_deed *closures_end(struct ledger_call *call, const struct notice *notice);
 
+/* The label of a button that changes the station, with its name if the member has a choice. */
+const char *closures_name_button(const struct ledger_call *call, enum msg label);
 /* Returns why a closure cannot have this time, or NULL. */
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until);
 bool closures_show_review(struct ledger_call *call);

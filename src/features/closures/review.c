@@ -4,6 +4,7 @@
 #include "core/domain/request_sql.h"
 #include "core/fleet/known_keys.h"
 #include "core/pages/form.h"
+#include "core/staff/station_choice.h"
 #include "core/store/internal.h"
 #include "features/booking/session_off.h"
 #include "features/closures/pages.h"
@@ -20,6 +21,14 @@ const char *closures_check_time(const struct ledger_call *call, instant from, in
            : day_of_instant(until) > day_of_instant(call->now) + CLOSURE_DAYS_MAX
                ? LT(call, MSG_CLOSURE_TOO_FAR)
                : NULL;
+}
+
+const char *closures_name_button(const struct ledger_call *call, enum msg label)
+{
+    return station_choice_is_offered(call->catalogue, call->member)
+               ? station_name_on_button(call->catalogue, call->station, LT(call, label), call->lang,
+                                        call->arena)
+               : LT(call, label);
 }
 
 static const char *say_moment(struct ledger_call *call, instant at)
@@ -319,7 +328,7 @@ bool closures_show_review(struct ledger_call *call)
                                     .most = SENTENCE_MOST,
                                     .is_optional = true,
                                     .width = 4});
-    ledger_submit(call, "closure.publish", LT(call, MSG_CLOSURE_PUBLISH),
+    ledger_submit(call, "closure.publish", closures_name_button(call, MSG_CLOSURE_PUBLISH),
                   ledger_form_is_good(call) ? closures_publish(call, &draft) : NULL);
     return true;
 }

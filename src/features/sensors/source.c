@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "core/staff/administration.h"
+#include "core/staff/station_choice.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "features/requests/jot.h"
@@ -88,7 +89,7 @@ const char *sensor_source_find_station(struct store *store, const struct catalog
             station = &catalogue->stations[i];
         }
     }
-    return station != NULL ? station->id : catalogue->stations[0].id;
+    return station != NULL ? station->id : station_find_oldest(store, catalogue)->id;
 }
 
 size_t sensor_source_list(struct store *store, struct arena *arena, struct sensor_source **out)

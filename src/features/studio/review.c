@@ -11,6 +11,8 @@
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
 #include "core/content/facts/team_choices.h"
+#include "core/staff/station_choice.h"
+#include "features/publishing/edit_op.h"
 #include "features/studio/fold.h"
 #include "features/studio/impact.h"
 #include "features/studio/new_promises.h"
@@ -401,6 +403,18 @@ static bool ends_too_soon(const struct studio *studio)
            (studio->last < studio->first || studio->last < studio_today(studio));
 }
 
+static const char *name_reach(struct maker *maker, enum msg label)
+{
+    const struct studio *studio = maker->studio;
+    if (label != MSG_STUDIO_PUBLISH || studio->is_at_kiosk ||
+        !station_choice_is_offered(&studio->catalogue, &studio->member)) {
+        return T(maker, label);
+    }
+    return station_name_on_button(
+        &studio->catalogue, edits_touch_shared(studio->base, studio->edits) ? "" : studio->station,
+        T(maker, label), maker->lang, maker->arena);
+}
+
 static void put_main(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -414,7 +428,7 @@ static void put_main(struct maker *maker)
                                            .state = label == MSG_STUDIO_PUBLISH ? OUTLINE_PLAIN
                                                                                 : OUTLINE_DISABLED,
                                            .id = "publish",
-                                           .label = T(maker, label),
+                                           .label = name_reach(maker, label),
                                            .icon = "send",
                                            .is_final = true,
                                            .deed = DEED(maker, .run = publish)});

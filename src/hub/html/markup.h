@@ -33,6 +33,7 @@ struct html {
     char token[COUNTER_TOKEN_SIZE];    /* against forms of other pages */
     const struct draft_author *author; /* whose drafts the forms show (hub/web/drafts/drafts.h) */
     const char *query;                 /* what the page's address needs after its path, or NULL */
+    const char *station; /* of a staff page whose reader has a choice of stations, or NULL */
     struct buf out;
 };
 

@@ -8,6 +8,7 @@
 #include "hub/web/alerts.h"
 #include "hub/web/guide_link.h"
 #include "hub/web/outbox.h"
+#include "hub/web/station.h"
 #include "service/staff_api/news.h"
 
 /* Where the top bar's search and its button for a phone call lead. */
@@ -32,12 +33,13 @@ static void put_head(const struct turn *turn, struct html *html, const char *tit
                "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/web.css\">"
                "<script src=\"" COUNTER_ROOT "/web.js\" defer></script></head>\n"
                "<body class=\"%s\" data-member=\"%s\" data-lost=\"%s\" data-elsewhere=\"%s\""
-               " data-other=\"%s\">",
+               " data-other=\"%s\"%a>",
                html->lang == LANG_ZH ? "zh-CN" : "en", html_some(html, "%s · ", title),
                html_say(html, MSG_COUNTER_TITLE), is_in ? "staff" : "outside",
                is_in ? turn->member.id : "", html_say(html, MSG_COUNTER_LOST),
                html_say(html, MSG_COUNTER_DRAFT_ELSEWHERE),
-               html_say(html, MSG_COUNTER_OTHER_MEMBER));
+               html_say(html, MSG_COUNTER_OTHER_MEMBER),
+               html_attribute(html, "data-station", html->station));
     put_old_browser(html, MSG_COUNTER_OLD_BROWSER);
 }
 
@@ -72,21 +74,39 @@ static const char *name_station(const struct html *html, const char *id)
     return station != NULL ? text_in(station->name, html->lang) : "";
 }
 
-static bool chooses_station(const struct turn *turn)
-{
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    return turn->member.station[0] == '\0' && catalogue != NULL && catalogue->stations_len > 1;
-}
-
-/* A ledger's address names its station, so that one tab cannot change another. */
+/* An address names its station, so that one tab cannot change another. */
 static const char *link_page(const struct turn *turn, const struct navigation *navigation,
                              const struct nav_page *page)
 {
-    bool names_station = (page->is_overview || str_starts(page->path, COUNTER_LEDGER "/")) &&
-                         chooses_station(turn) && navigation->station[0] != '\0';
-    return names_station ? html_address(turn->arena, COUNTER_ROOT "%s?station=%s",
-                                        ENCODED(page->path), navigation->station)
-                         : arena_printf(turn->arena, COUNTER_ROOT "%s", page->path);
+    return station_link_page(turn, page->path, navigation->station);
+}
+
+/* The station's name opens the list of all stations. Each leads to the same tab of the navigation,
+ * because the record that is open belongs to one station. */
+static struct markup make_switch(struct html *html, const struct navigation *navigation,
+                                 const char *classes)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct nav_page *page = navigation->current != NULL
+                                      ? navigation->current
+                                      : navigation_find_first(navigation, navigation->entry);
+    size_t mark = html_mark(html);
+    html_write(
+        html,
+        "<details class=\"menu stations %s\"><summary><b>%s</b><small>%s</small>%s</summary><ul>",
+        classes, name_station(html, navigation->station), html_say(html, MSG_WEB_STATIONS),
+        markup_icon_as(html, "down", "i caret"));
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        const struct station *station = &catalogue->stations[i];
+        bool is_chosen = str_equal(station->id, navigation->station);
+        html_write(html,
+                   "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" LEDGER_AT_STATION
+                   "%s?to=%s\" data-part=\"at.%s\"%a>%s</a></li>",
+                   station->id, page != NULL ? page->path : "", station->id,
+                   html_attribute(html, "aria-current", is_chosen ? "true" : NULL), station->name);
+    }
+    html_write(html, "</ul></details>");
+    return html_cut(html, mark);
 }
 
 /* ---- the navigation ---- */
@@ -116,12 +136,14 @@ static void put_side(const struct turn *turn, struct html *html,
                      const struct navigation *navigation)
 {
     const struct nav_label *last = NULL;
-    html_write(html,
-               "<nav class=\"side\" aria-label=\"%s\">"
-               "<p class=\"brand\">%s<span>%s<small>%s</small></span></p>\n",
-               html_say(html, MSG_WEB_MENU), markup_icon(html, "home"),
-               html_some(html, "<b>%s</b>", name_station(html, navigation->station)),
-               html_say(html, MSG_COUNTER_TITLE));
+    html_write(
+        html, "<nav class=\"side\" aria-label=\"%s\">%s\n", html_say(html, MSG_WEB_MENU),
+        html->station != NULL
+            ? make_switch(html, navigation, "")
+            : html_format(html, "<p class=\"brand\">%s<span>%s<small>%s</small></span></p>",
+                          markup_icon(html, "home"),
+                          html_some(html, "<b>%s</b>", name_station(html, navigation->station)),
+                          html_say(html, MSG_COUNTER_TITLE)));
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
         const struct nav_page *page = navigation_find_first(navigation, entry);
         if (page == NULL || (!page->is_used && entry != navigation->entry &&
@@ -249,22 +271,23 @@ static void put_own_menu(const struct turn *turn, struct html *html)
     html_write(html,
                "<ul><li><a href=\"" COUNTER_ROOT "/my_month\">%s</a></li>"
                "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/shift\">%s</a></li>"
-               "<li><a href=\"" COUNTER_ROOT "/link\">%s</a></li>%s%s"
+               "<li><a href=\"" COUNTER_ROOT "/link\">%s</a></li>%s"
                "<li><a class=\"language\" href=\"%s\"%a>%s</a></li><li>",
                html_say(html, MSG_MY_MONTH_TITLE), html_say(html, MSG_STAFF_HAND_OVER),
-               html_say(html, MSG_LINK_TITLE), make_pin_item(turn, html),
-               html_some(html, "<li><a href=\"" COUNTER_ROOT "/more\">%s</a></li>",
-                         chooses_station(turn) ? html_say(html, MSG_WEB_STATIONS) : NULL),
-               language.href, language.more, language.label);
+               html_say(html, MSG_LINK_TITLE), make_pin_item(turn, html), language.href,
+               language.more, language.label);
     html_form(html, "/out", "out");
     html_write(html, "<button class=\"\">%s</button></form></li></ul></details>",
                html_say(html, MSG_COUNTER_SIGN_OUT));
 }
 
-static void put_top(const struct turn *turn, struct html *html, enum nav_entry entry,
+static void put_top(const struct turn *turn, struct html *html, const struct navigation *navigation,
                     bool has_intake)
 {
-    html_write(html, "<div class=\"top\"><b class=\"phone-only name\">%s</b>%s", turn->member.name,
+    html_write(html, "<div class=\"top\">%s%s",
+               html->station != NULL
+                   ? make_switch(html, navigation, "phone-only")
+                   : html_format(html, "<b class=\"phone-only name\">%s</b>", turn->member.name),
                make_button(html, MSG_WEB_SEARCH, "search", "plain phone-only end",
                            COUNTER_ROOT SEARCH_PAGE));
     put_search(html);
@@ -275,7 +298,8 @@ static void put_top(const struct turn *turn, struct html *html, enum nav_entry e
     html_button(html, (struct web_button){"", "speaker", "plain pc-only",
                                           .after = MARKUP("<span></span>"), .more = sound});
     html_write(html, "%s%s",
-               make_button(html, MSG_WEB_GUIDE_SHORT, "book", "plain", guide_link(turn, entry)),
+               make_button(html, MSG_WEB_GUIDE_SHORT, "book", "plain",
+                           guide_link(turn, navigation->entry)),
                has_intake ? make_button(html, MSG_WEB_INTAKE, "pencil", "pc-only",
                                         COUNTER_ROOT INTAKE_PAGE)
                           : MARKUP(""));
@@ -330,7 +354,7 @@ static void put_inside(const struct turn *turn, struct html *html)
     html_write(html, "<a class=\"skip\" href=\"#main\">%s</a>", html_say(html, MSG_WEB_SKIP));
     put_side(turn, html, &navigation);
     html_write(html, "<header class=\"pinned\">");
-    put_top(turn, html, navigation.entry, has_intake);
+    put_top(turn, html, &navigation, has_intake);
     counter_put_alerts(turn, html);
     put_stale(html);
     outbox_put_box(html);
@@ -359,6 +383,7 @@ static void init_page(const struct turn *turn, struct html *html)
                           .lang = turn->lang,
                           .author = &turn->author,
                           .query = turn->query,
+                          .station = turn_chooses_station(turn) ? turn_station(turn) : NULL,
                           .now = turn->counter->env->wall(turn->counter->env->ctx)};
     counter_make_token(turn, html->token);
 }
@@ -478,25 +503,6 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
 
 /* ---- the navigation as a page ---- */
 
-static void put_stations(struct html *html, const char *chosen)
-{
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    html_card_begin(html, (struct web_card){.title = html_say(html, MSG_WEB_STATIONS)});
-    html_write(html, "<div class=\"body line\">");
-    for (size_t i = 0; i < catalogue->stations_len; i++) {
-        const struct station *station = &catalogue->stations[i];
-        const char *link =
-            html_address(html->arena, COUNTER_ROOT COUNTER_LEDGER "/at/%s", station->id);
-        struct attributes more = html_attributes(
-            html, " data-part=\"at.%s\"%a", station->id,
-            html_attribute(html, "aria-current", str_equal(station->id, chosen) ? "true" : NULL));
-        html_button(html, (struct web_button){text_in(station->name, html->lang), .href = link,
-                                              .more = more});
-    }
-    html_write(html, "</div>");
-    html_card_end(html);
-}
-
 static void put_pages(const struct turn *turn, struct html *html,
                       const struct navigation *navigation, enum nav_entry entry, bool are_used)
 {
@@ -547,9 +553,6 @@ enum counter_next frame_show_more(struct turn *turn)
     html_form(&html, "/out", "out");
     html_submit(&html, html_say(&html, MSG_COUNTER_SIGN_OUT), NULL);
     html_write(&html, "</div>\n");
-    if (chooses_station(turn)) {
-        put_stations(&html, navigation.station);
-    }
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
         if (entry == NAV_TODAY || nav_labels[entry].group != nav_labels[entry - 1].group) {
             put_group(turn, &html, &navigation, nav_labels[entry].group);

@@ -16,6 +16,7 @@
 #include "features/stats/key_figures/key_figures.h"
 #include "features/studio/studio.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/station.h"
 #include "hub/web/usage.h"
 #include "lib/db/rehearsal.h"
 #include "service/staff_api/guests.h"
@@ -174,8 +175,7 @@ static struct ledger_page list_ledgers(const struct turn *turn)
 {
     const struct env *env = turn->counter->env;
     struct ledger_place *place = arena_alloc(turn->arena, sizeof *place);
-    (void)str_copy(place->station, sizeof place->station,
-                   turn->station[0] != '\0' ? turn->station : turn->session->station);
+    (void)str_copy(place->station, sizeof place->station, turn_station(turn));
     struct ledger_asker asker = {.store = turn->store,
                                  .keys = turn->counter->keys,
                                  .member = &turn->member,
@@ -326,17 +326,13 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
     }
     const struct catalogue *catalogue = store_catalogue(turn->store);
     size_t n = catalogue != NULL ? catalogue->queues_len : 0;
+    (void)str_copy(desk.member.station, sizeof desk.member.station, navigation->station);
     for (struct rehearsal r = db_rehearse(store_db(turn->store), n); n > 0 && rehearsal_next(&r);) {
         (void)count_waiting(&desk, &catalogue->queues[r.i]);
     }
     for (size_t i = 0; i < n; i++) {
         navigation->counts[NAV_ARRIVALS] += count_waiting(&desk, &catalogue->queues[i]);
     }
-}
-
-const char *navigation_find_station(const struct turn *turn)
-{
-    return list_ledgers(turn).station;
 }
 
 struct navigation navigation_make(const struct turn *turn)

@@ -58,8 +58,6 @@ struct navigation {
 
 /* For the signed-in member. It lies in the turn's arena. */
 struct navigation navigation_make(const struct turn *turn);
-/* Returns only its `station`, without counting the work that waits. */
-const char *navigation_find_station(const struct turn *turn);
 /* Returns the entry's first page that is in use, or else its first. NULL: the member may open none.
  */
 const struct nav_page *navigation_find_first(const struct navigation *navigation,

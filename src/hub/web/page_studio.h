@@ -45,8 +45,6 @@ void page_studio(struct html *html, const struct studio_view *view);
 /* 返回 and the title; a </div> is to follow. */
 /* `up` is NULL for a page that the navigation leads to. */
 void page_put_top(struct html *html, const char *up, const char *title, const char *line);
-/* For who works at all of them. */
-void page_stations(struct html *html);
 
 /* parts.c: the address of a path; those that lead out of the studio are the counter's own pages. */
 const char *studio_link(struct arena *arena, const char *station, const char *path);

@@ -9,6 +9,7 @@
 #include "hub/web/alerts.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/sessions/watch_cookie.h"
+#include "hub/web/station.h"
 #include "service/staff_api/desk.h"
 
 void counter_redirect(struct counter_answer *answer, const char *location)
@@ -106,7 +107,7 @@ void counter_put_alerts(const struct turn *turn, struct html *html)
     struct watcher watcher = {.html = html, .is_signed_in = turn->found == SESSION_IN};
     if (watcher.is_signed_in) {
         watcher.member = &turn->member;
-        watcher.station = turn->session->station;
+        watcher.station = turn_station(turn);
     } else if (watch_cookie_read(html, turn->counter->keys, turn->request->cookies, &member,
                                  &watcher.station)) {
         watcher.member = &member;
@@ -125,7 +126,7 @@ enum counter_next counter_answer_alerts(struct turn *turn)
     turn->answer->cookie = NULL;
     if (turn->found == SESSION_IN) {
         const char *value =
-            watch_cookie_make(&html, turn->counter->keys, &turn->member, turn->session->station);
+            watch_cookie_make(&html, turn->counter->keys, &turn->member, turn_station(turn));
         turn->answer->cookie = arena_printf(
             turn->arena, "%s; Max-Age=%d",
             counter_set_cookie(turn->arena, WATCH_COOKIE, value, turn->request->is_secure),
@@ -157,7 +158,7 @@ json_t *counter_ask_desk(const struct turn *turn, const char *what, const char *
     struct buf text = {0};
     json_t *question =
         json_pack("{s:s, s:s, s:s, s:s, s:s}", "what", what, "ticket", ticket, "text", find, "lang",
-                  turn->lang == LANG_EN ? "en" : "zh", "station", turn->session->station);
+                  turn->lang == LANG_EN ? "en" : "zh", "station", turn_station(turn));
     json_object_set_new(question, "is_browser", json_integer(1));
     desk_answer(&desk, question, &text);
     json_t *answer = json_loadb(text.data, text.len, 0, NULL);

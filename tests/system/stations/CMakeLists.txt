@@ -44,7 +44,8 @@ set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YI
 yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
-foreach(name attendance card desk_day essentials event_list events nearby one_form phones)
+foreach(name attendance card desk_day essentials event_list events nearby one_form phones
+    two_stations)
   add_test(NAME stations_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -53,6 +54,7 @@ foreach(name attendance card desk_day essentials event_list events nearby one_fo
   yizhan_test_seconds(10 stations_${name})
 endforeach()
 
+yizhan_sample(stations_two_stations the_newer_station_has_the_first_id)
 yizhan_sample(stations_first_week the_point_says_when_staff_are_there
   today_lists_a_confidential_session_by_its_real_name the_rest_stop)
 

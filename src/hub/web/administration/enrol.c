@@ -7,6 +7,7 @@
 #include "core/fleet/manage.h"
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
+#include "service/setup/station.h"
 
 #define ENROL_PAGE ADMIN_ROOT "/enrol"
 
@@ -51,7 +52,45 @@ static void put_enrolled(const struct turn *turn, struct html *html, const char 
     const char *path = arena_printf(turn->arena, ADMIN_ROOT "/name/%s", kiosk);
     html_outcome(html, "good", html_say(html, MSG_ADMIN_ENROLLED, name));
     html_write(html, "%s", admin_markup_button(html, "primary", path, MSG_ADMIN_ENROLLED_NAME));
-    put_move_form(turn, html, "make", "", MSG_ADMIN_ENROL_ANOTHER);
+    html_write(html, "%s",
+               admin_markup_button(html, "",
+                                   admin_link(turn, ENROL_PAGE "?where=1", admin_station(turn)),
+                                   MSG_ADMIN_ENROL_ANOTHER));
+}
+
+/* Hours, stock, check-ins and the home screen belong to a station, so a kiosk at another place
+ * needs another station. The wizard's last page leads back here. */
+static void put_places(const struct turn *turn, struct html *html)
+{
+    const char *station = admin_station(turn), **all = NULL;
+    size_t n = setup_may(&turn->member) ? admin_list_stations(turn->store, turn->arena, &all) : 0;
+    html_card_begin(html, (struct web_card){.title = html_say(html, MSG_ADMIN_ENROL_WHERE)});
+    html_write(html, "<div class=\"body cols\"><div class=\"stack close\"><h3>%s</h3><p>%s</p>",
+               html_say(html, MSG_ADMIN_ENROL_SAME, admin_station_name(turn, station)),
+               html_say(html, MSG_ADMIN_ENROL_SAME_LINE));
+    put_move_form(turn, html, "make", "", MSG_ADMIN_ENROL_MAKE);
+    html_write(
+        html, "</div><div class=\"stack close\"><h3>%s</h3><p>%s</p><div class=\"line\">",
+        html_say(html, MSG_ADMIN_ENROL_ELSEWHERE),
+        html_say(html, n > 0 ? MSG_ADMIN_ENROL_ELSEWHERE_LINE : MSG_ADMIN_ENROL_ELSEWHERE_ASK));
+    for (size_t i = 0; i < n; i++) {
+        if (!str_equal(all[i], station)) {
+            html_button(html, (struct web_button){
+                                  admin_station_name(turn, all[i]),
+                                  .href = admin_link(turn, COUNTER_ROOT ENROL_PAGE, all[i])});
+        }
+    }
+    html_write(html, "%s</div></div></div>",
+               n > 0 ? admin_markup_button(html, "", "/setup", MSG_SETUP_TITLE) : MARKUP(""));
+    html_card_end(html);
+}
+
+/* The link "Add one" has `where`. A station's first kiosk needs no question. */
+static bool asks_place(const struct turn *turn, const struct html *html)
+{
+    struct kiosk_health *kiosks = NULL;
+    return turn_query(turn, "where") != NULL && turn->session->phone[0] == '\0' &&
+           kiosk_list(turn->store, admin_station(turn), html->now, turn->arena, &kiosks) > 0;
 }
 
 static void put_offer(const struct turn *turn, struct html *html)
@@ -81,6 +120,10 @@ enum counter_next admin_show_enrol(struct turn *turn)
     const char *station = admin_station(turn);
     turn->query = admin_link(turn, "", station);
     admin_begin_page(turn, &html, text_get(turn->lang, MSG_ADMIN_ENROL_TITLE), station, "column");
+    if (asks_place(turn, &html)) {
+        put_places(turn, &html);
+        return frame_end(turn, &html);
+    }
     html_write(&html,
                "<div class=\"card\"><div class=\"body enrol\">"
                "<ol><li>%s</li><li>%s</li><li>%s</li></ol>",

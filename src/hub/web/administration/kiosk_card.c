@@ -144,8 +144,8 @@ void admin_put_kiosks(const struct turn *turn, struct html *html, const char *st
                       const struct kiosk_health *kiosks, size_t n)
 {
     size_t active = 0;
-    struct markup enrol =
-        admin_markup_link(html, admin_link(turn, ADMIN_ROOT "/enrol", station), MSG_ADMIN_ENROL);
+    struct markup enrol = admin_markup_link(
+        html, admin_link(turn, ADMIN_ROOT "/enrol?where=1", station), MSG_ADMIN_ENROL);
     html_card_begin(html, (struct web_card){html_say(html, MSG_WEB_KIOSKS), "kiosks",
                                             .beside = enrol, .is_live = true});
     html_write(html, "<ul class=\"rows roomy kiosks\">\n");

@@ -171,7 +171,11 @@ static void put_head(const struct turn *turn, struct html *html, int64_t colleag
     html_begin_head(html, html_say(html, MSG_WEB_NAV_ADMIN));
     html_write(html, "<p class=\"muted\" id=\"totals\" data-live>%s</p>",
                html_say(html, MSG_ADMIN_TOTALS, colleagues, kiosks));
-    if (turn->member.station[0] == '\0') {
+    /* The switch in the frame lacks the stations that have left the content. */
+    const char **all = NULL;
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    if (turn->member.station[0] == '\0' && catalogue != NULL &&
+        admin_list_stations(turn->store, turn->arena, &all) > catalogue->stations_len) {
         html_write(html,
                    "<form class=\"line station-choice\" action=\"" COUNTER_ROOT ADMIN_ROOT "\">");
         admin_put_stations(turn, html, station);

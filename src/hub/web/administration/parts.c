@@ -8,19 +8,16 @@
 #include "core/crypto/enrolment.h"
 #include "core/staff/member.h"
 #include "hub/form/form.h"
+#include "hub/web/station.h"
 
 /* ---- whose page it is ---- */
 
 const char *admin_station(const struct turn *turn)
 {
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    const char *const choices[] = {turn->member.station, turn->station, turn->session->station};
-    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
-        if (i == 0 ? choices[i][0] != '\0' : station_id_is_valid(choices[i])) {
-            return choices[i];
-        }
-    }
-    return catalogue != NULL && catalogue->stations_len > 0 ? catalogue->stations[0].id : "";
+    /* A station that has left the content may still have staff and kiosks. */
+    return turn->member.station[0] == '\0' && station_id_is_valid(turn->station)
+               ? turn->station
+               : turn_station(turn);
 }
 
 const char *admin_station_name(const struct turn *turn, const char *id)

@@ -155,31 +155,12 @@ static void put_assumed(struct html *html, const struct chain_question *question
     html_card_end(html);
 }
 
-static void put_stations(struct html *html, const struct chain_question *question)
-{
-    html_write(html,
-               "<form class=\"line\" action=\"" COUNTER_ROOT ALARM_CHAIN_ROOT "\">"
-               "<span><select name=\"station\" aria-label=\"%s\">",
-               html_say(html, MSG_ADMIN_STATION));
-    for (size_t i = 0; i < question->catalogue->stations_len; i++) {
-        const struct station *station = &question->catalogue->stations[i];
-        html_option(html, station->id, text_in(station->name, html->lang),
-                    str_equal(station->id, question->station));
-    }
-    html_write(html, "</select></span>");
-    html_submit(html, html_say(html, MSG_CHAIN_SHOW), "");
-}
-
-static void put_head(const struct turn *turn, struct html *html,
-                     const struct chain_question *question)
+static void put_head(const struct turn *turn, struct html *html)
 {
     const char *why = turn_query(turn, "why");
     instant tell_at = instant_of_day(day_of_instant(html->now), CHAIN_TELL_FROM_S);
     html_write(html, "<div class=\"head\"><h1>%s</h1><p class=\"muted\">%s</p>",
                html_say(html, MSG_CHAIN_TITLE), html_say(html, MSG_CHAIN_QUESTION));
-    if (turn->member.station[0] == '\0' && question->catalogue->stations_len > 1) {
-        put_stations(html, question);
-    }
     html_write(html, "<p class=\"small end\" id=\"checked\" data-live>%s</p></div>\n",
                html_say(html, MSG_CHAIN_CHECKED, text_clock(html->arena, html->now),
                         text_clock(html->arena, tell_at)));
@@ -196,7 +177,7 @@ enum counter_next alarm_chain_show(struct turn *turn)
     struct alarm_chain chain = alarm_chain_judge(&question);
     const struct look *look = &looks[chain.state];
     frame_begin(turn, &html, text_get(turn->lang, MSG_CHAIN_TITLE), "alarm-chain");
-    put_head(turn, &html, &question);
+    put_head(turn, &html);
     html_write(&html,
                "<div class=\"split narrow\"><div class=\"stack\">\n"
                "<section class=\"chain-answer %s\" id=\"answer\" data-live>%s<div class=\"grow\">"

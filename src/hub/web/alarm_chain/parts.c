@@ -1,6 +1,7 @@
 #include "hub/web/alarm_chain/parts.h"
 
 #include "core/content/catalogue/catalogue.h"
+#include "hub/web/station.h"
 
 bool chain_page_ask(const struct turn *turn, struct chain_question *out)
 {
@@ -9,12 +10,7 @@ bool chain_page_ask(const struct turn *turn, struct chain_question *out)
     if (catalogue == NULL || catalogue->stations_len == 0) {
         return false;
     }
-    const char *own = turn->member.station;
-    const struct station *station =
-        catalogue_find_station(catalogue, own[0] != '\0'             ? own
-                                          : turn->station[0] != '\0' ? turn->station
-                                                                     : turn->session->station);
-    station = station == NULL && own[0] == '\0' ? &catalogue->stations[0] : station;
+    const struct station *station = catalogue_find_station(catalogue, turn_station(turn));
     *out = (struct chain_question){.store = turn->store,
                                    .arena = turn->arena,
                                    .catalogue = catalogue,

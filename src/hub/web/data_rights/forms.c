@@ -12,6 +12,7 @@
 #include "hub/web/data_rights/parts.h"
 #include "hub/web/forms/typed.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/station.h"
 
 enum { FORBIDDEN = 403, NOT_FOUND = 404, UNAVAILABLE = 503, WORD_SIZE = 16 };
 
@@ -21,7 +22,7 @@ static bool open_page(struct turn *turn, const char *encrypted, struct rights_pa
     struct person person;
     bool is_resident = turn->rest[0] != '\0';
     bool is_known = is_resident && people_find(turn->store, turn->rest, &person);
-    const char *station = is_known ? person.station : residents_find_station(turn);
+    const char *station = is_known ? person.station : turn_station(turn);
     if (!admin_may(&turn->member, station)) {
         counter_refuse(turn, FORBIDDEN, MSG_RIGHTS_ONLY_MANAGER);
         return false;

@@ -10,10 +10,14 @@
 #include "hub/web/ledger/ledger_private.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/shell/html.h"
+#include "hub/web/station.h"
 #include "service/staff_api/desk.h"
 
 enum counter_next counter_show_ledger(struct turn *turn)
 {
+    if (str_starts(turn->rest, LEDGER_AT_STATION) && turn_query(turn, "to") != NULL) {
+        return station_take_switch(turn);
+    }
     if (ledger_is_file(turn->request->path)) {
         return ledger_make_file(turn);
     }

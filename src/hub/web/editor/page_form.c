@@ -409,7 +409,6 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     struct markup form = html_cut(&html, mark);
     put_head(place, sheet, &html);
     if (place->kind == CONTENT_LOOK) {
-        editor_put_stations(place, &html, COUNTER_CONTENT "/look");
         editor_put_unpublished(place, &html);
         mark = html_mark(&html);
         editor_put_posters(*place, &html);

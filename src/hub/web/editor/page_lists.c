@@ -157,22 +157,6 @@ static void put_shelf(struct editor_place place, struct html *html, enum editabl
     }
 }
 
-void editor_put_stations(const struct editor_place *place, struct html *html, const char *path)
-{
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    if (place->turn->member.station[0] != '\0' || catalogue->stations_len < 2) {
-        return;
-    }
-    html_write(html, "<nav class=\"tabs\" aria-label=\"%s\">", html_say(html, MSG_WEB_STATIONS));
-    for (size_t i = 0; i < catalogue->stations_len; i++) {
-        const struct station *station = &catalogue->stations[i];
-        bool is_current = str_equal(station->id, place->sitting->station);
-        html_write(html, "<a href=\"" COUNTER_ROOT "%s?station=%s\"%a>%s</a>", path, station->id,
-                   html_attribute(html, "aria-current", is_current ? "true" : NULL), station->name);
-    }
-    html_write(html, "</nav>\n");
-}
-
 enum counter_next editor_show_kinds(struct turn *turn)
 {
     struct editor_place place;
@@ -186,7 +170,6 @@ enum counter_next editor_show_kinds(struct turn *turn)
     const char *records = studio_link(turn->arena, place.sitting->station, STUDIO_RECORDS);
     html_button(&html, (struct web_button){html_say(&html, MSG_STUDIO_RECORDS), .href = records});
     html_write(&html, "</div>\n");
-    editor_put_stations(&place, &html, EDITOR_SETTINGS);
     editor_put_unpublished(&place, &html);
     for (enum editable_shelf shelf = 0; shelf < SHELF_COUNT; shelf++) {
         put_shelf(place, &html, shelf);

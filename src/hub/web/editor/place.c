@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/page_studio.h"
+#include "hub/web/station.h"
 
 static const char *const page_words[] = {[EDITOR_LIST] = "",
                                          [EDITOR_NEW] = "new",
@@ -20,23 +21,13 @@ const char *place_page_word(enum editor_page page)
 
 const char *place_find_station(const struct turn *turn)
 {
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    const char *named[] = {turn->station, turn->member.station, turn->session->station};
-    for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
-        if (named[i][0] != '\0') {
-            return named[i];
-        }
-    }
-    return catalogue != NULL && catalogue->stations_len > 0 ? catalogue->stations[0].id : "";
+    /* The editor refuses a station that it cannot open, and edits no other in its place. */
+    return turn->station[0] != '\0' ? turn->station : turn_station(turn);
 }
 
 bool place_enter(struct turn *turn, struct editor_place *out)
 {
     *out = (struct editor_place){turn, editing_enter(turn, place_find_station(turn)), .id = ""};
-    if (out->sitting != NULL) {
-        /* The frame then shows the station that is being edited. */
-        (void)str_copy(turn->station, sizeof turn->station, out->sitting->station);
-    }
     return out->sitting != NULL;
 }
 
@@ -103,8 +94,8 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const struct station *station = catalogue_find_station(catalogue, place->sitting->station);
-    bool names_station = place->turn->member.station[0] == '\0' && catalogue->stations_len > 1 &&
-                         !str_equal(title, text_in(station->name, html->lang));
+    bool names_station =
+        html->station != NULL && !str_equal(title, text_in(station->name, html->lang));
     html_write(html, "<div class=\"head\"><div class=\"grow text\">%s<h1>%s%s</h1></div>",
                html_some(html, "<a class=\"crumb\" href=\"" COUNTER_ROOT "%s\">%s %s</a>",
                          ENCODED(up), markup_icon_as(html, "back", "i caret"), up_label),

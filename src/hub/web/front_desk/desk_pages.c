@@ -10,6 +10,7 @@
 #include "features/booking/slip_dates.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
+#include "hub/web/station.h"
 
 /* The search text is forgotten when the page is opened afresh. A page that only refreshes
  * itself leaves the search of another tab alone. */
@@ -26,10 +27,15 @@ enum counter_next counter_show_guests(struct turn *turn)
 {
     struct html html;
     const char *find = recall_search(turn);
-    json_t *guests = counter_ask_desk(turn, "guests", "", find);
-    json_t *there = find[0] == '\0' ? counter_ask_desk(turn, "there", "", "") : NULL;
+    /* A desk has one station's queues and arrivals. A search finds the guests of all. */
+    struct turn at_desk = *turn;
+    if (find[0] == '\0' && turn_chooses_station(turn)) {
+        (void)str_copy(at_desk.member.station, sizeof at_desk.member.station, turn_station(turn));
+    }
+    json_t *guests = counter_ask_desk(&at_desk, "guests", "", find);
+    json_t *there = find[0] == '\0' ? counter_ask_desk(&at_desk, "there", "", "") : NULL;
     frame_begin(turn, &html, NULL, "front");
-    page_guests(&html, turn->session, guests, find, there, turn->member.station);
+    page_guests(&html, turn->session, guests, find, there, at_desk.member.station);
     json_decref(guests);
     json_decref(there);
     return frame_end(turn, &html);

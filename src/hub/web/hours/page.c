@@ -152,8 +152,8 @@ enum counter_next hours_show(struct turn *turn)
                                     visit.place.sitting->station);
     html_button(&html, (struct web_button){html_say(&html, MSG_ROTA_TITLE), "users", .href = rota});
     hours_put_closure_button(turn, &html, visit.place.sitting->station, "");
-    html_button(&html, (struct web_button){html_say(&html, MSG_EDITOR_PUBLISH), "send", "primary",
-                                           .more = ATTRIBUTES(" form=\"hours\"")});
+    html_button(&html, (struct web_button){html_say_at_station(&html, MSG_EDITOR_PUBLISH), "send",
+                                           "primary", .more = ATTRIBUTES(" form=\"hours\"")});
     html_write(&html, "</div>");
     draft_put_notice(&html, &visit.draft);
     if (fields[0] == '\0') {
@@ -179,9 +179,9 @@ enum counter_next hours_show(struct turn *turn)
     html_hidden(&html, SEEN, visit.stamp);
     visit.draft.fields = ""; /* The page has every value, so drafts.js need not restore any. */
     draft_put_permit(&html, &visit.draft);
-    hours_form_put(
-        &html, &form,
-        markup_button(&html, (struct web_button){.label = html_say(&html, MSG_EDITOR_PUBLISH)}));
+    hours_form_put(&html, &form,
+                   markup_button(&html, (struct web_button){.label = html_say_at_station(
+                                                                &html, MSG_EDITOR_PUBLISH)}));
     html_write(&html, "</form>");
     return frame_end(turn, &html);
 }

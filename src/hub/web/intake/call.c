@@ -9,6 +9,7 @@
 #include "features/emergency/life.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/station.h"
 #include "service/staff_api/resident.h"
 
 /* ---- the place ---- */
@@ -30,16 +31,9 @@ static const char *get_place(const struct turn *turn, const char *name)
 static const struct station *find_station(const struct turn *turn, const struct person *caller)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    const char *ids[] = {caller->station, turn->station, turn->session->station};
-    if (turn->member.station[0] != '\0') {
-        return catalogue_find_station(catalogue, turn->member.station);
-    }
-    for (size_t i = 0; i < sizeof ids / sizeof ids[0]; i++) {
-        if (catalogue_find_station(catalogue, ids[i]) != NULL) {
-            return catalogue_find_station(catalogue, ids[i]);
-        }
-    }
-    return catalogue->stations_len > 0 ? &catalogue->stations[0] : NULL;
+    const struct station *callers =
+        turn_chooses_station(turn) ? catalogue_find_station(catalogue, caller->station) : NULL;
+    return callers != NULL ? callers : catalogue_find_station(catalogue, turn_station(turn));
 }
 
 bool intake_begin(struct turn *turn, struct intake *out)

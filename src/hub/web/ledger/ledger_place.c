@@ -13,13 +13,7 @@
 #include "hub/web/forms/typed.h"
 #include "hub/web/ledger/ledger_private.h"
 #include "hub/web/outline/ledger_answers.h"
-
-/* Only staff of all stations have a choice. */
-static bool chooses_station(const struct turn *turn)
-{
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    return turn->member.station[0] == '\0' && catalogue != NULL && catalogue->stations_len > 1;
-}
+#include "hub/web/station.h"
 
 static const char *key_of(const struct turn *turn, const char *subject)
 {
@@ -125,11 +119,9 @@ struct ledger_page ledger_page_for(struct turn *turn, const struct ledger_addres
 {
     const char *path = purpose == LEDGER_FOR_INNER ? address->inner : address->list;
     const struct env *env = turn->counter->env;
-    struct session *session = turn->session;
     struct ledger_place *place = arena_alloc(turn->arena, sizeof *place);
     (void)str_copy(place->path, sizeof place->path, ledger_path_is_good(path) ? path : "");
-    (void)str_copy(place->station, sizeof place->station,
-                   turn->station[0] != '\0' ? turn->station : session->station);
+    (void)str_copy(place->station, sizeof place->station, turn_station(turn));
     struct ledger_asker asker = {.store = turn->store,
                                  .keys = turn->counter->keys,
                                  .member = &turn->member,
@@ -146,9 +138,6 @@ struct ledger_page ledger_page_for(struct turn *turn, const struct ledger_addres
     struct ledger_page page = ledger_make_with(&asker, place, &memory, turn->arena);
     buf_wipe(&recollection.answers);
     buf_fini(&recollection.key);
-    if (!turn->request->is_by_itself) {
-        (void)str_copy(session->station, sizeof session->station, page.station);
-    }
     return page;
 }
 
@@ -159,10 +148,7 @@ bool ledger_needs_tab(const struct ledger_page *page)
 
 const char *ledger_query(const struct turn *turn, const struct ledger_page *page, bool with_tab)
 {
-    const char *query = "";
-    if (chooses_station(turn)) {
-        query = arena_printf(turn->arena, "?station=%s", page->station);
-    }
+    const char *query = turn_query_station(turn, page->station);
     if (with_tab && ledger_needs_tab(page)) {
         query =
             counter_add_query(turn->arena, query, arena_printf(turn->arena, "tab=%s", turn->tab));

@@ -100,19 +100,6 @@ static void put_head(struct lending_place *place, const struct loan_day *today)
     html_button(html, (struct web_button){html_say(html, MSG_LOAN_DESK_COUNT), "box",
                                           .href = lending_href(place, "/count", "")});
     html_write(html, "</div></div>\n");
-    if (place->query[0] == '\0') {
-        return;
-    }
-    html_write(html, "<nav class=\"tabs\" aria-label=\"%s\">",
-               html_say(html, MSG_LOAN_DESK_STATIONS));
-    for (size_t i = 0; i < place->catalogue->stations_len; i++) {
-        const struct station *station = &place->catalogue->stations[i];
-        html_write(html, "<a href=\"" COUNTER_ROOT LENDING_ROOT "?station=%s\"%a>%s</a>",
-                   station->id,
-                   html_attribute(html, "aria-current", station == place->station ? "true" : NULL),
-                   station->name);
-    }
-    html_write(html, "</nav>\n");
 }
 
 /* The field keeps the focus, so that one item after another can be scanned. */

@@ -11,38 +11,23 @@
 #include "features/residents/listing.h"
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"
-
-static const struct station *choose_station(const struct turn *turn,
-                                            const struct catalogue *catalogue)
-{
-    if (turn->member.station[0] != '\0') {
-        return catalogue_find_station(catalogue, turn->member.station);
-    }
-    const struct station *station = catalogue_find_station(catalogue, turn->station);
-    if (station == NULL) {
-        station = catalogue_find_station(catalogue, turn->session->station);
-    }
-    return station != NULL || catalogue->stations_len == 0 ? station : &catalogue->stations[0];
-}
+#include "hub/web/station.h"
 
 bool lending_find_place(struct turn *turn, struct lending_place *out)
 {
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    *out = (struct lending_place){.turn = turn,
-                                  .catalogue = catalogue,
-                                  .station =
-                                      catalogue != NULL ? choose_station(turn, catalogue) : NULL,
-                                  .query = "",
-                                  .now = env->wall(env->ctx)};
+    *out = (struct lending_place){
+        .turn = turn,
+        .catalogue = catalogue,
+        .station = catalogue != NULL ? catalogue_find_station(catalogue, turn_station(turn)) : NULL,
+        .query = "",
+        .now = env->wall(env->ctx)};
     if (catalogue == NULL || out->station == NULL) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
-    if (turn->member.station[0] == '\0' && catalogue->stations_len > 1) {
-        out->query = arena_printf(turn->arena, "?station=%s", out->station->id);
-    }
-    turn->query = out->query;
+    turn->query = out->query = turn_query_station(turn, out->station->id);
     return true;
 }
 

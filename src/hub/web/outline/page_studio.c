@@ -148,8 +148,8 @@ void page_studio(struct html *html, const struct studio_view *view)
     }
     size_t mark = html_mark(html);
     if (view->names_station && station != NULL) {
-        html_write(html, "<a class=\"chip\" href=\"" COUNTER_ROOT COUNTER_STUDIO "\">%s%s</a>",
-                   markup_icon_as(html, "pin", "icon"), station->name);
+        html_write(html, "<span class=\"tag\">%s%s</span>", markup_icon_as(html, "pin", "icon"),
+                   station->name);
     }
     if (has_cards) {
         outline_put_tools(html, view);
@@ -174,27 +174,4 @@ void page_studio(struct html *html, const struct studio_view *view)
         put_input(html, view);
     }
     html_write(html, "</main>\n");
-}
-
-/* ---- the ways to it ---- */
-
-void page_stations(struct html *html)
-{
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    html_write(html, "<main id=\"main\" class=\"studio\">\n");
-    page_put_top(html, NULL, text_get(html->lang, MSG_EDITOR_STUDIO),
-                 text_get(html->lang, MSG_COUNTER_STUDIO_WHICH));
-    html_write(html, "</div><ul class=\"lines\">\n");
-    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
-        const struct station *station = &catalogue->stations[i];
-        html_write(html, "<li>");
-        part_put(html, &(struct studio_view){.station = station->id},
-                 &(struct outline_part){.id = station->id,
-                                        .icon = "pin",
-                                        .label = text_in(station->name, html->lang),
-                                        .go = "home"},
-                 "item");
-        html_write(html, "</li>\n");
-    }
-    html_write(html, "</ul></main>\n");
 }

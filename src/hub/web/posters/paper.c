@@ -4,17 +4,18 @@
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/station.h"
 
 bool poster_find_announcer(struct turn *turn, struct announcer *out)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, residents_find_station(turn)) : NULL;
+        catalogue != NULL ? catalogue_find_station(catalogue, turn_station(turn)) : NULL;
     if (station == NULL) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
-    turn->query = residents_query_station(turn, station->id);
+    turn->query = turn_query_station(turn, station->id);
     *out = (struct announcer){turn->store, station, turn->lang, residents_make_desk(turn)->now,
                               turn->arena};
     return true;

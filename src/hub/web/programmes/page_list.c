@@ -386,7 +386,6 @@ enum counter_next programmes_show_list(struct turn *turn)
     place_begin_head(&page.place, &html, NULL, NULL, html_say(&html, MSG_EDITOR_TITLE));
     put_tools(&page, &html);
     html_write(&html, "</div>\n");
-    editor_put_stations(&page.place, &html, COUNTER_CONTENT);
     editor_put_unpublished(&page.place, &html);
     programme_put_plans(&page, &html);
     json_t *marks = updates_read_marks(turn, page.adoption.station);

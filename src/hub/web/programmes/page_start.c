@@ -84,7 +84,8 @@ static void put_form(const struct programme_page *page, struct html *html,
     html_write(html, "</div><footer>");
     if (can_add) {
         enum msg label = page->row != NULL ? MSG_PROGRAMMES_RESTART_DO : MSG_PROGRAMMES_ADD;
-        html_button(html, (struct web_button){html_say(html, label), .classes = "primary"});
+        html_button(html,
+                    (struct web_button){html_say_at_station(html, label), .classes = "primary"});
     }
     if (start->questions.n > 0) {
         enum msg label = start->is_answered ? MSG_PROGRAMMES_REDO : MSG_PROGRAMMES_NEXT;

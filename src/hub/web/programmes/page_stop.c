@@ -71,7 +71,7 @@ static void put_question(const struct programme_page *page, struct html *html, c
     put_edits(page, html, edits);
     html_write(html, "</div><footer>");
     programme_begin_form(page, html, "stop", programme_stamp_change(page, after));
-    html_submit(html, html_say(html, MSG_PROGRAMMES_STOP_DO), "primary");
+    html_submit(html, html_say_at_station(html, MSG_PROGRAMMES_STOP_DO), "primary");
     html_button(html, (struct web_button){html_say(html, MSG_PROGRAMMES_KEEP),
                                           .href = programme_list_address(page, "show=all")});
     html_write(html, "</footer></div>\n");

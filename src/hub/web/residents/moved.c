@@ -5,6 +5,7 @@
 #include "features/register/pages.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
+#include "hub/web/station.h"
 
 /* Takes the next step from *rest. */
 static const char *take_step(struct turn *turn, const char **rest)
@@ -25,7 +26,7 @@ static const char *add_filter(struct turn *turn, const char *path, const char *n
 static enum counter_next go(struct turn *turn, const char *path)
 {
     return turn_go(turn, arena_printf(turn->arena, COUNTER_LEDGER "/%s%s", path,
-                                      residents_query_station(turn, residents_find_station(turn))));
+                                      turn_query_station(turn, turn_station(turn))));
 }
 
 enum counter_next residents_go_to_files(struct turn *turn)

@@ -17,6 +17,7 @@
 #include "hub/web/sessions/session.h"
 #include "hub/web/shell/booking_tag.h"
 #include "hub/web/shell/poster_button.h"
+#include "hub/web/station.h"
 #include "service/staff_api/participants.h"
 
 /* Paper has empty lines for people who come without a booking. */
@@ -370,8 +371,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     }
     const struct session_plan *plan = &list.session.plan;
     const struct series *series = plan->series;
-    const char *query =
-        series->station[0] != '\0' ? residents_query_station(turn, series->station) : "";
+    const char *query = series->station[0] != '\0' ? turn_query_station(turn, series->station) : "";
     frame_begin(turn, &html, text_get(turn->lang, MSG_PARTICIPANTS_LIST), "participants");
     const char *where = series->is_confidential ? NULL : text_in(plan->where, turn->lang);
     html_write(&html,

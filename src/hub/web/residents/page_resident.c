@@ -11,6 +11,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
+#include "hub/web/station.h"
 
 static const struct person *person_of(const struct resident_page *page)
 {
@@ -289,7 +290,7 @@ enum counter_next residents_show_one(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     page.path = arena_printf(turn->arena, "/resident/%s", person_of(&page)->id);
-    page.query = residents_query_station(turn, resident->call.station);
+    page.query = turn_query_station(turn, resident->call.station);
     page.has_looked = resident->care.has_file && care_has_looked(&resident->call, &resident->care);
     if (must_record_look(&page)) {
         return resident_record_look(&page);

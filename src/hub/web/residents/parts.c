@@ -17,29 +17,6 @@ struct desk *residents_make_desk(struct turn *turn)
     return desk;
 }
 
-const char *residents_find_station(struct turn *turn)
-{
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    const char *ids[] = {turn->member.station, turn->station, turn->session->station};
-    size_t n = turn->member.station[0] != '\0' ? 1 : sizeof ids / sizeof ids[0];
-    for (size_t i = 0; catalogue != NULL && i < n; i++) {
-        const struct station *station = catalogue_find_station(catalogue, ids[i]);
-        if (station != NULL) {
-            return station->id;
-        }
-    }
-    return n > 1 && catalogue != NULL && catalogue->stations_len > 0 ? catalogue->stations[0].id
-                                                                     : "";
-}
-
-const char *residents_query_station(const struct turn *turn, const char *station)
-{
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    bool chooses =
-        turn->member.station[0] == '\0' && catalogue != NULL && catalogue->stations_len > 1;
-    return chooses ? arena_printf(turn->arena, "?station=%s", station) : "";
-}
-
 struct markup residents_markup_link(struct html *html, const char *classes, const char *link,
                                     const char *label)
 {

@@ -9,10 +9,6 @@
 
 /* In the turn's arena. What is described in its `access` is recorded before the page is sent. */
 struct desk *residents_make_desk(struct turn *turn);
-/* The member's station, or else the one that they have chosen; "": there is no content. */
-const char *residents_find_station(struct turn *turn);
-/* "?station=…" for a member who has a choice, and else "". */
-const char *residents_query_station(const struct turn *turn, const char *station);
 /* `link` follows COUNTER_ROOT, and may have a query. */
 struct markup residents_markup_link(struct html *html, const char *classes, const char *link,
                                     const char *label);

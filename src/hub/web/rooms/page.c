@@ -5,6 +5,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/rooms/rooms.h"
+#include "hub/web/station.h"
 #include "service/staff_api/participants.h"
 #include "service/staff_api/room_hours.h"
 #include "service/web_form/phone_in.h"
@@ -234,7 +235,7 @@ enum counter_next rooms_show(struct turn *turn)
     const char *title = text_get(turn->lang, MSG_ROOM_HOURS_TITLE),
                *typed = turn_query(turn, "day");
     struct rooms_page page = {.turn = turn,
-                              .station = residents_find_station(turn),
+                              .station = turn_station(turn),
                               .resident = turn_query(turn, "resident"),
                               .days = turn_query(turn, "week") != NULL ? WEEK_DAYS : 1,
                               .from_s = DAY_S,
@@ -243,7 +244,7 @@ enum counter_next rooms_show(struct turn *turn)
     page.carried = arena_printf(
         turn->arena, "station=%s%s%s", page.station, page.resident != NULL ? "&resident=" : "",
         page.resident != NULL ? url_encode(turn->arena, page.resident, "") : "");
-    turn->query = residents_query_station(turn, page.station);
+    turn->query = turn_query_station(turn, page.station);
     frame_begin(turn, html, title, "room-hours");
     day_number today = day_of_instant(html->now), day = today;
     const char *problem =

@@ -39,6 +39,7 @@
 #include "hub/web/routes/paused.h"
 #include "hub/web/search/search.h"
 #include "hub/web/setup/setup.h"
+#include "hub/web/station.h"
 #include "hub/web/timetable/timetable.h"
 #include "hub/web/today/today.h"
 #include "hub/web/updates/updates.h"
@@ -326,6 +327,7 @@ static enum counter_next dispatch_warden(struct turn *turn)
 static enum counter_next dispatch(struct turn *turn)
 {
     counter_find_place(turn);
+    station_follow_request(turn);
     if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
         return dispatch_warden(turn);
     }

@@ -12,6 +12,7 @@
 #include "hub/web/page_studio.h"
 #include "hub/web/programmes/programmes.h"
 #include "hub/web/search/reading.h"
+#include "hub/web/station.h"
 #include "service/search/search.h"
 
 enum { ROWS_MAX = 3 };
@@ -127,8 +128,7 @@ bool search_put_advice(struct turn *turn, struct html *html, const char *typed)
 bool search_put_content(struct turn *turn, struct html *html, const char *typed)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    const char *station =
-        turn->member.station[0] != '\0' ? turn->member.station : place_find_station(turn);
+    const char *station = turn_station(turn);
     if (catalogue == NULL || catalogue_find_station(catalogue, station) == NULL) {
         return false;
     }

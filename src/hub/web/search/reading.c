@@ -8,6 +8,7 @@
 #include "features/publishing/publication.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
+#include "hub/web/station.h"
 
 static bool has_text(const struct catalogue *catalogue, const struct search_item *item)
 {
@@ -104,8 +105,7 @@ static enum counter_next show_item(struct turn *turn, const struct station *stat
 enum counter_next reading_show(struct turn *turn, const char *name)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    const char *id =
-        turn->member.station[0] != '\0' ? turn->member.station : place_find_station(turn);
+    const char *id = turn_station(turn);
     const struct station *station =
         catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
     if (station == NULL) {

@@ -10,6 +10,7 @@
 #include "hub/web/editor/editor.h"
 #include "hub/web/frame.h"
 #include "hub/web/setup/setup.h"
+#include "hub/web/station.h"
 #include "hub/web/usage.h"
 
 enum { REMINDER_DAYS = 14 };
@@ -108,7 +109,7 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
         return;
     }
     bool is_new = html->now <= revision_find_setup(html->store) + (instant)REMINDER_DAYS * DAY_S;
-    station = station[0] != '\0' ? station : navigation_find_station(turn);
+    station = station[0] != '\0' ? station : turn_station(turn);
     for (size_t i = 0; i < STEPS; i++) {
         if ((is_new || steps[i].is_done == has_places) && !steps[i].is_done(html, station)) {
             left[n++] = steps[i];
@@ -147,9 +148,6 @@ enum counter_next setup_show_done(struct turn *turn)
         catalogue_find_station(store_catalogue(turn->store), turn->station);
     if (station == NULL || !admin_may(&turn->member, station->id)) {
         return turn_go(turn, "");
-    }
-    if (!turn->request->is_by_itself) {
-        (void)str_copy(turn->session->station, sizeof turn->session->station, station->id);
     }
     frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "column setup-done");
     html_begin_head(&html, html_say(&html, MSG_SETUP_DONE, station->name));

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/pages/page.h"
+#include "core/staff/station_choice.h"
 #include "features/contacts/contact.h"
 #include "features/residents/pages.h"
 #include "features/rota/pages.h"
@@ -65,6 +66,17 @@ void html_form_with(struct html *html, const char *path, const char *classes,
                " autocomplete=\"off\"%a>",
                ENCODED(path), classes, more);
     html_hidden(html, "token", html->token);
+    if (html->station != NULL) {
+        html_hidden(html, "here", html->station);
+    }
+}
+
+const char *html_say_at_station(struct html *html, enum msg label)
+{
+    return html->station != NULL
+               ? station_name_on_button(store_catalogue(html->store), html->station,
+                                        html_say(html, label), html->lang, html->arena)
+               : html_say(html, label);
 }
 
 void html_form(struct html *html, const char *path, const char *classes)

@@ -84,6 +84,7 @@ async function refresh() {
   const isLive = document.querySelector("main [data-live]");
   const address = new URL(isLive ? location.href : root + "/more", location.href);
   address.searchParams.set("lang", lang);
+  if (document.body.dataset.station) address.searchParams.set("here", document.body.dataset.station);
   isBehind = false;
   isRefreshing = true;
   try {

@@ -17,6 +17,7 @@
 #include "hub/web/counter_private.h"
 #include "hub/web/outline/input_choices.h"
 #include "hub/web/page_studio.h"
+#include "hub/web/station.h"
 
 /* STATION/PATH taken apart, in the arena. */
 struct address {
@@ -70,6 +71,8 @@ static struct sitting *enter_station(struct turn *turn, struct address address, 
         counter_refuse(turn, 403, may ? MSG_COUNTER_STUDIO_NOT_YOURS : MSG_STUDIO_WHO_MAY);
         return NULL;
     }
+    (void)str_copy(turn->station, sizeof turn->station, arena_strdup(turn->arena, address.station));
+    station_remember(turn);
     struct sitting *sitting = sitting_find(&turn->session->sittings, address.station);
     if (sitting == NULL) {
         pthread_mutex_lock(&turn->counter->mutex);
@@ -116,23 +119,6 @@ static enum counter_next go_on(struct turn *turn, struct sitting *sitting, const
 
 /* ---- pages ---- */
 
-/* Returns "" if the member has several stations to choose from. */
-static const char *find_only_station(const struct turn *turn)
-{
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    return turn->member.station[0] == '\0' && catalogue != NULL && catalogue->stations_len == 1
-               ? arena_strdup(turn->arena, catalogue->stations[0].id)
-               : turn->member.station;
-}
-
-static void show_stations(struct turn *turn)
-{
-    struct html html;
-    counter_begin_page(turn, &html);
-    page_stations(&html);
-    counter_answer_page(turn->answer, 200, html_end(&html));
-}
-
 /* A link is a touch, too: what the studio said of the last one is over, and it notes the menu. */
 static void arrive(struct turn *turn, struct sitting *sitting, const char *path)
 {
@@ -159,7 +145,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
         .outline = studio_outline(&page),
         .path = page.path,
         .station = sitting->station,
-        .names_station = find_only_station(turn)[0] == '\0',
+        .names_station = turn_chooses_station(turn),
         .turn = turn_of(sitting, turn->arena),
         .draft = page.input.kind != STUDIO_NO_INPUT || draft.fields[0] != '\0' ? &draft : NULL,
         .is_outdated = sitting->is_outdated};
@@ -205,11 +191,7 @@ enum counter_next editing_show(struct turn *turn)
     const char *at = turn->request->path + strlen(COUNTER_STUDIO);
     struct address address = address_of(at + (at[0] == '/'), turn->arena);
     if (address.station[0] == '\0') {
-        address = (struct address){find_only_station(turn), "home"};
-    }
-    if (address.station[0] == '\0' && publication_may(turn->store, &turn->member, "")) {
-        show_stations(turn);
-        return COUNTER_ANSWERS;
+        address = (struct address){turn_station(turn), "home"};
     }
     struct sitting *sitting = enter(turn, address);
     if (sitting == NULL) {

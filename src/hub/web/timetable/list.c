@@ -10,6 +10,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/station.h"
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
 
@@ -422,12 +423,12 @@ enum counter_next timetable_answer(struct turn *turn, enum timetable_sheet sheet
     const struct desk *desk = residents_make_desk(turn);
     const char *title = text_get(turn->lang, MSG_PARTICIPANTS_TITLE);
     struct timetable page = {.turn = turn,
-                             .station = residents_find_station(turn),
+                             .station = turn_station(turn),
                              .catalogue = store_catalogue(turn->store),
                              .sheet = sheet,
                              .opened = session,
                              .sent = sent};
-    turn->query = residents_query_station(turn, page.station);
+    turn->query = turn_query_station(turn, page.station);
     frame_begin(turn, &page.html, title, "timetable");
     html_begin_head(&page.html, title);
     residents_put_button(&page.html, "end", arena_printf(turn->arena, "/poster%s", turn->query),
@@ -474,5 +475,5 @@ enum counter_next timetable_show(struct turn *turn)
 enum counter_next timetable_redirect(struct turn *turn)
 {
     return turn_go(turn, arena_printf(turn->arena, "/sessions%s",
-                                      residents_query_station(turn, residents_find_station(turn))));
+                                      turn_query_station(turn, turn_station(turn))));
 }

@@ -14,6 +14,7 @@
 #include "features/booking/session_off.h"
 #include "hub/form/form.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/station.h"
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
 
@@ -311,7 +312,7 @@ enum counter_next timetable_take_move(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     move.station = move.session.plan.series->station;
-    move.station = move.station[0] != '\0' ? move.station : residents_find_station(turn);
+    move.station = move.station[0] != '\0' ? move.station : turn_station(turn);
     move.catalogue = store_catalogue(turn->store);
     read_form(&move);
     make_plan(&move);

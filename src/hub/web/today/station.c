@@ -1,4 +1,5 @@
 /* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
+#include "hub/web/station.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/presence.h"
@@ -79,12 +80,10 @@ static const char *say_staffing(const struct html *html, const struct station *s
 void today_put_duty(const struct turn *turn, struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
-    const char *station =
-        turn->member.station[0] != '\0' ? turn->member.station : turn->session->station;
+    const char *station = turn_station(turn);
     const char *now = NULL, *next = NULL, *closures = NULL;
     struct markup link = {0};
     if (catalogue != NULL && catalogue->stations_len > 0) {
-        station = station[0] != '\0' ? station : catalogue->stations[0].id;
         const char *names = name_duties(html, station, html->now);
         instant relief = find_relief(html, station, names);
         const struct station *found = catalogue_find_station(catalogue, station);

@@ -15,6 +15,7 @@
 #include "hub/web/phone/phone.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/setup/setup.h"
+#include "hub/web/station.h"
 #include "hub/web/usage.h"
 
 /* Only those who can set up a channel are warned. */
@@ -22,8 +23,7 @@ static void put_unreachable(const struct turn *turn, struct html *html, struct h
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const char *warning = html_say(html, MSG_WEB_UNREACHABLE);
-    bool names_stations =
-        turn->member.station[0] == '\0' && catalogue != NULL && catalogue->stations_len > 1;
+    bool names_stations = turn_chooses_station(turn);
     struct markup links = MARKUP("");
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
@@ -72,13 +72,6 @@ static void put_withheld(struct html *html, enum msg title, const char *id)
     html_card_end(html);
 }
 
-/* Returns the station that the navigation names, or "" if there is none. */
-static const char *find_station(const struct turn *turn)
-{
-    struct chain_question question;
-    return chain_page_ask(turn, &question) ? question.station : "";
-}
-
 enum counter_next today_show(struct turn *turn)
 {
     if (phone_has_today(turn)) {
@@ -91,7 +84,7 @@ enum counter_next today_show(struct turn *turn)
         return requests_show_list(turn);
     }
     json_t *overview = counter_ask_desk(turn, "overview", "", "");
-    const char *station = find_station(turn);
+    const char *station = turn_station(turn);
     unsigned uses = usage_find(store_catalogue(turn->store), station);
     frame_begin(turn, &html, NULL, "today");
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);

@@ -1,0 +1,22 @@
+/* Staff of all stations work in one station at a time. hub/web/station.h decides which one. */
+#ifndef CORE_STAFF_STATION_CHOICE_H
+#define CORE_STAFF_STATION_CHOICE_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+/* Whether the member has several stations to choose from. The catalogue may be NULL. */
+bool station_choice_is_offered(const struct catalogue *catalogue, const struct member *member);
+
+/* Returns the station that counts when nobody has chosen one, or NULL if there is none. A station
+ * is as old as its first kiosk or its first poster, which the wizard makes. The order of the ids
+ * says nothing, because the wizard's ids are hashes. */
+const struct station *station_find_oldest(struct store *store, const struct catalogue *catalogue);
+
+/* Returns the label of a button with the name of the station that it changes. A station of "" means
+ * all of them. */
+const char *station_name_on_button(const struct catalogue *catalogue, const char *station,
+                                   const char *label, enum lang lang, struct arena *arena);
+
+#endif
