@@ -127,3 +127,12 @@ bool member_has_grid(const struct member *member, const char *grid)
     }
     return false;
 }
+
+bool member_may_publish(const struct member *member)
+{
+    bool has_tick = member->role == MEMBER_GREETER || member->role == MEMBER_OFFICER;
+    return has_tick && member->editing != EDITING_BY_ROLE
+               ? member->editing == EDITING_ALLOWED
+               : member_may(member->role, RIGHT_EDIT,
+                            &(struct right_matter){.is_of_station = true});
+}

@@ -39,7 +39,7 @@ enum right {
     RIGHT_HAND_OVER,  /* all of somebody's matters at once */
     RIGHT_MACHINE,    /* the terminal itself: tests, out of use and back */
     RIGHT_THINGS,     /* counts and moves what is lent, forgives who kept it too long */
-    RIGHT_EDIT,       /* the daily keys of content: menus, notices, hours */
+    RIGHT_EDIT,       /* reports, imports, boards, and the default of member_may_publish */
     RIGHT_CARE,       /* care files, and who is visited */
     RIGHT_ADMINISTER, /* accounts, kiosks and the log of who saw what */
     RIGHT_COUNT
@@ -77,6 +77,9 @@ enum {
     MEMBER_BADGE_SIZE = 33,
 };
 
+/* An account's tick for changing screens and events. The numbers are stored. */
+enum member_editing { EDITING_BY_ROLE, EDITING_ALLOWED, EDITING_DENIED };
+
 /* What a node knows of one; nothing of it opens anything without badge and PIN
  * (core/crypto/member.h). */
 struct member {
@@ -87,12 +90,15 @@ struct member {
     char badge[MEMBER_BADGE_SIZE]; /* hash of the badge's code (core/crypto/badge.h) */
     enum member_role role;
     bool is_active;
+    enum member_editing editing;
     unsigned char sign_public[HASH_SIZE];
     unsigned char box_public[HASH_SIZE];
     unsigned char salt[MEMBER_SALT_SIZE];
     unsigned char secret[MEMBER_SECRET_SIZE];
 };
 
+/* Whether the member may change screens and events. A manager always may, and a warden never. */
+bool member_may_publish(const struct member *member);
 /* Whether the member looks after this grid; "" is nobody's. */
 bool member_has_grid(const struct member *member, const char *grid);
 

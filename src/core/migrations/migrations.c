@@ -600,6 +600,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_51_calls},
     {format_52_additions},
     {format_53_whereabouts},
+    {format_54_editing},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -33,6 +33,9 @@ static void put_member(const struct member *member, struct buf *out)
     put_text(out, "role", member_role_word(member->role));
     put_text(out, "station", member->station);
     put_text(out, "grids", member->grids);
+    if (member->editing != EDITING_BY_ROLE) {
+        put_int(out, "editing", member->editing);
+    }
     put_text(out, "badge", member->badge);
     put_hex(out, "sign_key", member->sign_public, sizeof member->sign_public);
     put_hex(out, "box_key", member->box_public, sizeof member->box_public);
@@ -47,6 +50,13 @@ void member_put_body(const struct member *member, struct buf *out)
     put_member(member, out);
     put_int(out, "narrows", 1);
     buf_putc(out, '}');
+}
+
+/* A number of a later release gives no right. */
+static enum member_editing read_editing(int64_t number)
+{
+    return number == EDITING_BY_ROLE || number == EDITING_ALLOWED ? (enum member_editing)number
+                                                                  : EDITING_DENIED;
 }
 
 /* False: not in the form. *out may be written in part. */
@@ -68,6 +78,7 @@ static bool take_member(const struct json_t *json, struct member *out)
         return false;
     }
     out->role = (enum member_role)member_role_parse(role);
+    out->editing = read_editing(row_int(json, "editing"));
     return hex_decode(sign_key, out->sign_public, sizeof out->sign_public) &&
            hex_decode(box_key, out->box_public, sizeof out->box_public) &&
            hex_decode(salt, out->salt, sizeof out->salt) &&
@@ -82,15 +93,16 @@ static void write_row(struct store *store, const struct member *member)
     bool is_known = member_find_any(store, member->id, &before);
     db_run(store->db,
            "INSERT INTO member(id, station, name, role, grids, badge, sign_key, box_key, salt,"
-           " secret, is_active) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)"
+           " secret, is_active, editing) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)"
            " ON CONFLICT(id) DO UPDATE SET station = excluded.station, name = excluded.name,"
            " role = excluded.role, grids = excluded.grids, badge = excluded.badge,"
            " sign_key = excluded.sign_key, box_key = excluded.box_key, salt = excluded.salt,"
-           " secret = excluded.secret, is_active = excluded.is_active",
-           "ssssssbbbbi", member->id, member->station, member->name, member_role_word(member->role),
-           member->grids, member->badge, member->sign_public, sizeof member->sign_public,
-           member->box_public, sizeof member->box_public, member->salt, sizeof member->salt,
-           member->secret, sizeof member->secret, (int64_t)member->is_active);
+           " secret = excluded.secret, is_active = excluded.is_active, editing = excluded.editing",
+           "ssssssbbbbii", member->id, member->station, member->name,
+           member_role_word(member->role), member->grids, member->badge, member->sign_public,
+           sizeof member->sign_public, member->box_public, sizeof member->box_public, member->salt,
+           sizeof member->salt, member->secret, sizeof member->secret, (int64_t)member->is_active,
+           (int64_t)member->editing);
     if (!is_known || before.is_active != member->is_active ||
         !str_equal(before.name, member->name) || former_post_differs(&before, member)) {
         former_post_update_catalogue(store, is_known && !before.is_active);
@@ -110,7 +122,8 @@ static void read_row(struct query *query, struct member *out)
 {
     int role = member_role_parse(query_text(query, 3));
     *out = (struct member){.role = role >= 0 ? (enum member_role)role : MEMBER_GREETER,
-                           .is_active = role >= 0 && query_int(query, 10) != 0};
+                           .is_active = role >= 0 && query_int(query, 10) != 0,
+                           .editing = read_editing(query_int(query, 11))};
     str_copy(out->id, sizeof out->id, query_text(query, 0));
     str_copy(out->station, sizeof out->station, query_text(query, 1));
     str_copy(out->name, sizeof out->name, query_text(query, 2));
@@ -123,8 +136,8 @@ static void read_row(struct query *query, struct member *out)
 }
 
 #define MEMBER_COLUMNS                                                                             \
-    "SELECT id, station, name, role, grids, badge, sign_key, box_key, salt, secret, is_active"     \
-    " FROM member"
+    "SELECT id, station, name, role, grids, badge, sign_key, box_key, salt, secret, is_active,"    \
+    " editing FROM member"
 
 static bool read_one(struct query *query, struct member *out)
 {
@@ -499,7 +512,8 @@ static const struct replica_row rows[] = {
     {0},
 };
 static const struct derived_row derived[] = {
-    {"member", "id, station, name, role, grids, badge, sign_key, box_key, salt, secret, is_active"},
+    {"member", "id, station, name, role, grids, badge, sign_key, box_key, salt, secret, is_active,"
+               " editing"},
     {"member_key", "member, sign_key, until, is_ended"},
     {0},
 };

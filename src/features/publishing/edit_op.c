@@ -16,7 +16,7 @@ bool publication_may(struct store *store, const struct member *member, const cha
         (station[0] == '\0' &&
          db_int(store->db, 0, "SELECT 1 FROM kiosk WHERE state = 'active' AND station <> ?1", "s",
                 member->station) == 0);
-    return member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = is_theirs});
+    return is_theirs && member_may_publish(member);
 }
 
 bool edit_is_shared(const json_t *copy, const struct edit *edit)

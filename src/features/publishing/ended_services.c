@@ -20,7 +20,7 @@ static void remind(struct ledger_call *call)
 {
     for (size_t i = 0; i < call->catalogue->services_len; i++) {
         const char *label = describe(call, &call->catalogue->services[i]);
-        if (label != NULL && ledger_may(call, RIGHT_EDIT, "")) {
+        if (label != NULL && member_may_publish(call->member)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = "ended",
                                                    .icon = "calendar",
@@ -35,7 +35,7 @@ static void remind(struct ledger_call *call)
 static bool show(struct ledger_call *call)
 {
     size_t n = 0;
-    if (!ledger_may(call, RIGHT_EDIT, "") || call->args[0][0] != '\0') {
+    if (!member_may_publish(call->member) || call->args[0][0] != '\0') {
         return false;
     }
     ledger_title(call, LT(call, MSG_ENDED_TITLE), NULL);

@@ -136,7 +136,7 @@ static void remind(struct ledger_call *call)
 {
     struct warning warnings[WARNINGS_MAX];
     const char *others[WARNINGS_MAX];
-    size_t n = ledger_may(call, RIGHT_EDIT, "") ? list_warnings(call, warnings) : 0;
+    size_t n = member_may_publish(call->member) ? list_warnings(call, warnings) : 0;
     for (size_t i = 1; i < n; i++) {
         others[i - 1] = warnings[i].label;
     }
@@ -155,7 +155,7 @@ static void remind(struct ledger_call *call)
 static bool show(struct ledger_call *call)
 {
     struct warning warnings[WARNINGS_MAX];
-    if (!ledger_may(call, RIGHT_EDIT, "") || call->args[0][0] != '\0') {
+    if (!member_may_publish(call->member) || call->args[0][0] != '\0') {
         return false;
     }
     size_t n = list_warnings(call, warnings);

@@ -174,7 +174,7 @@ static void test_rights(void)
     follow(&all);
     CHECK(says(&all, "/counter/studio/demo/review\"><span>S · zhao"));
     go(&all, "/studio");
-    CHECK(says(&all, "href=\"/counter/studio/east/home\""));
+    CHECK(all.status == 200 && says(&all, "href=\"/counter/ledger/at/east?to=/studio\""));
     go(&all, "/studio/east/");
     CHECK(all.status == 200 && says(&all, "EAST"));
     close_browser(&li);

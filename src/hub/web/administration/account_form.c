@@ -53,6 +53,22 @@ static bool take_grids(const struct turn *turn, const char *fields, struct membe
     return true;
 }
 
+/* Each role has a tick of its own, so that the default follows the role without a script. A form
+ * without the ticks leaves the account's as it is. */
+static void take_editing(const struct turn *turn, const char *fields, struct member *wanted)
+{
+    size_t ignored = 0;
+    if (form_find(fields, "has_edits", &ignored)) {
+        const char *name = arena_printf(turn->arena, "edits.%s", member_role_word(wanted->role));
+        bool is_ticked = form_find(fields, name, &ignored) != NULL;
+        wanted->editing = is_ticked ? EDITING_ALLOWED : EDITING_DENIED;
+        if (member_may_publish(wanted) ==
+            member_may_publish(&(struct member){.role = wanted->role})) {
+            wanted->editing = EDITING_BY_ROLE;
+        }
+    }
+}
+
 /* False: the grids do not fit. */
 static bool read_fields(const struct turn *turn, const char *fields, struct account_form *form)
 {
@@ -69,6 +85,7 @@ static bool read_fields(const struct turn *turn, const char *fields, struct acco
     if (form->has_role) {
         wanted->role = (enum member_role)member_role_parse(word);
     }
+    take_editing(turn, fields, wanted);
     return take_grids(turn, wanted->role == MEMBER_WARDEN ? "" : fields, wanted);
 }
 
@@ -115,6 +132,26 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
                html_some(html, "<p class=\"hint\">%s</p>", has_hint ? html_say(html, hint) : NULL));
 }
 
+/* The stylesheet shows the tick of the chosen role. */
+static void put_editing(struct html *html, const struct account_form *form)
+{
+    html_hidden(html, "has_edits", "1");
+    for (enum member_role role = MEMBER_GREETER; role <= MEMBER_OFFICER; role++) {
+        const char *word = member_role_word(role);
+        const struct member account = {.role = role, .editing = form->wanted.editing};
+        html_write(
+            html,
+            "<fieldset class=\"edits %s\"><legend>%s <small>%s</small></legend><div class=\"choices\">",
+            word, html_say(html, MSG_ADMIN_EDITS_TITLE), html_say_word(html, "counter_role", word));
+        html_choose(html, (struct web_choice){html_say(html, MSG_ADMIN_EDITS),
+                                              arena_printf(html->arena, "edits.%s", word),
+                                              .is_tick = true,
+                                              .is_chosen = member_may_publish(&account)});
+        html_write(html, "</div><p class=\"hint\">%s</p></fieldset>\n",
+                   html_say(html, MSG_ADMIN_EDITS_HINT));
+    }
+}
+
 static void put_station(const struct turn *turn, struct html *html, const struct account_form *form)
 {
     const char **stations = NULL;
@@ -149,8 +186,9 @@ static void put_grids(const struct turn *turn, struct html *html, const struct a
     if (!markup_is_empty(choices)) {
         html_write(html,
                    "<fieldset><legend>%s <small>%s</small></legend>"
-                   "<div class=\"choices\">%s</div></fieldset>\n",
-                   html_say(html, MSG_ADMIN_GRIDS), html_say(html, MSG_ADMIN_GRIDS_HINT), choices);
+                   "<div class=\"choices\">%s</div><p class=\"hint\">%s</p></fieldset>\n",
+                   html_say(html, MSG_ADMIN_GRIDS), html_say(html, MSG_ADMIN_GRIDS_HINT), choices,
+                   html_say(html, MSG_ADMIN_GRIDS_LINE));
     }
 }
 
@@ -171,6 +209,9 @@ static void put_form(const struct turn *turn, struct html *html, const struct ac
     }
     put_roles(turn, html, form);
     if (form->stored == NULL || form->stored->role != MEMBER_WARDEN) {
+        if (!is_own(turn, form)) {
+            put_editing(html, form);
+        }
         put_grids(turn, html, form);
     }
     admin_end_form(turn, html,

@@ -20,8 +20,8 @@ void admin_make_version(const struct env *env, enum account_action action,
         return;
     }
     if (action == ACCOUNT_CHANGE) {
-        buf_printf(&text, "%s\n%d\n%s\n%s", account->name, (int)account->role, account->station,
-                   account->grids);
+        buf_printf(&text, "%s\n%d\n%s\n%s\n%d", account->name, (int)account->role, account->station,
+                   account->grids, (int)account->editing);
     } else {
         buf_printf(&text, "%s %d", account->badge, account->is_active);
     }

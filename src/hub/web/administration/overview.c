@@ -74,9 +74,15 @@ static struct markup markup_charge(const struct turn *turn, struct html *html,
          at += strcspn(at, " ")) {
         names[n++] = name_grid(turn, arena_strndup(turn->arena, at, strcspn(at, " ")));
     }
-    return n > 0 ? html_format(html, "%s", text_join(turn->arena, html->lang, names, n))
-                 : html_format(html, "<span class=\"muted\">%s</span>",
-                               html_say(html, MSG_ADMIN_NO_GRID));
+    struct markup charge =
+        n > 0 ? html_format(html, "%s", text_join(turn->arena, html->lang, names, n))
+              : html_format(html, "<span class=\"muted\">%s</span>",
+                            html_say(html, MSG_ADMIN_NO_GRID));
+    bool may = member_may_publish(account);
+    return may == member_may_publish(&(struct member){.role = account->role})
+               ? charge
+               : html_format(html, "%s <span class=\"tag\">%s</span>", charge,
+                             html_say(html, may ? MSG_ADMIN_EDITS : MSG_ADMIN_EDITS_NOT));
 }
 
 static struct markup markup_use(const struct turn *turn, struct html *html,

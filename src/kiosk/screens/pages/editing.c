@@ -95,8 +95,8 @@ void editing_load(struct app *app)
     const char *ref = app_location(app)->ref;
     if (app->editing != NULL) {
         studio_follow(app->editing->studio, &world);
-    } else if (world.store != NULL && staff_may(app, RIGHT_EDIT, false) &&
-               app_can_send(app, OP_EDIT)) {
+    } else if (world.store != NULL && clerk_is_in(&app->visit.staff.clerk) &&
+               member_may_publish(member) && app_can_send(app, OP_EDIT)) {
         app->editing = xalloc(sizeof *app->editing);
         studio_open(&world, member, app->setup.station, &app->editing->studio);
     } else {

@@ -13,7 +13,8 @@ struct studio_page arrange_page(const struct canvas *canvas)
 
 static void put_closed(const struct canvas *canvas, struct column *column)
 {
-    bool may = staff_may(canvas->app, RIGHT_EDIT, false);
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    bool may = clerk_is_in(clerk) && member_may_publish(&clerk->member);
     column_title(column, T(canvas, MSG_STUDIO_TITLE), NULL);
     column_banner(column,
                   &(struct banner){TONE_BLUE, "info",
