@@ -102,7 +102,7 @@ static struct markup make_switch(struct html *html, const struct navigation *nav
         html_write(html,
                    "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" LEDGER_AT_STATION
                    "%s?to=%s\" data-part=\"at.%s\"%a>%s</a></li>",
-                   station->id, page != NULL ? page->path : "", station->id,
+                   station->id, ENCODED(page != NULL ? page->path : ""), station->id,
                    html_attribute(html, "aria-current", is_chosen ? "true" : NULL), station->name);
     }
     html_write(html, "</ul></details>");
