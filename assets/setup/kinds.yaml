@@ -20,7 +20,7 @@ kinds:
       thu: {open: "8:30-17:30", staffed: "8:30-17:30"}
       fri: {open: "8:30-17:30", staffed: "8:30-17:30"}
       shifted_as_monday: true
-    always: [menus.demo-resident, overviews.portrait, overviews.nine-tables, reports.by-grid, care.demo-care]
+    always: [menus.demo-resident, overviews.portrait, overviews.nine-tables, reports.street-monthly, reports.by-grid, care.demo-care]
     rows: [services.law-advice, series.micro-class, reports, requests.steward-call, services.lend-a-hand,
            services.mediation, services.policy-answer, requests.praise, lendables.umbrellas, facilities]
     without: [amenities.phone-charge, amenities.wifi, amenities.medkit]
@@ -37,7 +37,7 @@ kinds:
       sat: {open: "7:00-21:00"}
       sun: {open: "7:00-21:00"}
       holidays: {open: "7:00-21:00"}
-    always: [menus.demo-rider]
+    always: [menus.demo-rider, reports.rest-stop-monthly]
     rows: [facilities, lendables.raincoats, lendables.power-banks, lendables.pumps, reports, requests.rider-voice]
     without: [amenities.toilet, amenities.wifi, amenities.medkit]
     essentials: {water: amenities.water, toilet: amenities.toilet, charging: amenities.phone-charge, wifi: amenities.wifi, medkit: amenities.medkit}
@@ -52,7 +52,7 @@ kinds:
       wed: {open: "8:00-18:00", staffed: "9:00-12:00"}
       thu: {open: "8:00-18:00"}
       fri: {open: "8:00-18:00", staffed: "9:00-12:00"}
-    always: [menus.demo-resident]
+    always: [menus.demo-resident, reports.street-monthly]
     rows: [requests.appointment, reports, pages.policies, lendables.umbrellas, requests.praise]
     relays: true
     home:

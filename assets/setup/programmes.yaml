@@ -24,7 +24,7 @@ reword: {一楼服务台: 服务台, ground-floor desk: desk, 志愿银发管家
 first_menu: {id: first, audience: resident, items: [{id: tickets, size: bar, icon: ticket, name: 查进度, target: tickets}]}
 
 # Every new station gets these. Its home screen depends on its kind (kinds.yaml).
-always: [emergency, escalation, hardships, reports/street-monthly]
+always: [emergency, escalation, hardships]
 
 # A programme asks these about its first object, or about the objects that its `about` names. A service
 # stands for the event or form that it opens. A question applies to the sections in `of`, if the example
@@ -176,7 +176,7 @@ groups:
       - {takes: [pages/shelters, pages/together]}
       - {takes: [roster/demo-roster, requests/post-offer], name: {zh: 网格队伍和六个一, en: The area team}, line: {zh: 岗位、培训和例行工作, en: "Roles, training and routine tasks"}}
       - {each: {sensors: [smoke-detector, sos-button, door-sensor]}, line: {zh: 设备要另外买，再登记, en: The devices are bought and registered separately}}
-      - each: {overviews: [portrait, nine-tables, contest, four-lists, year], reports: [by-grid]}
+      - each: {overviews: [portrait, nine-tables, contest, four-lists, year], reports: [street-monthly, rest-stop-monthly, by-grid]}
 
 # An entry here changes the examples with its ids, and any other id is a new object, which may be `like`
 # another. A key may be a path, whose steps are keys, ids of entries, places from 0, or + for a new
@@ -547,5 +547,13 @@ content:
     kinds.blue-watch.with: services/curtain-watch
   reports:
     - {id: street-monthly, line: ""}
+    - id: rest-stop-monthly
+      name: {zh: 驿站服务月报, en: Rest stop report}
+      columns:
+        - {name: {zh: 本期, en: This period}}
+        - {name: {zh: 上期, en: Previous period}, span: before}
+        - {name: {zh: 本年累计, en: Year to date}, span: year-so-far}
+      rows: [{figure: check-ins}, {figure: loans}, {figure: hand-outs}, {figure: filed}, {figure: settled}, {figure: satisfied}]
+      signs: [{zh: 填报人, en: Filled in by}, {zh: 单位（盖章）, en: Stamp}]
   texts:
     - {id: search, text: {zh: "路灯\n垃圾\n几点开门\n留言", en: "street light\nlitter\nopening hours\nmessage"}}

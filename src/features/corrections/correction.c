@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "core/store/records/counted_changes.h"
 #include "features/booking/check_in_undo.h"
 #include "features/lending/hand_out.h"
 #include "features/riders/amenity.h"
@@ -121,6 +122,9 @@ static void undo_entry(struct application *a, int64_t correction, const struct e
            " number = ?6, n = ?7 WHERE op = ?1",
            "iiissii", correction, entry->op, entry->at, entry->station, entry->item, entry->number,
            entry->n);
+    if (entry->kind != OP_CHECK_IN && is_hub(a->store)) {
+        counted_changes_mark_day(a->store, entry->station, day_of_instant(entry->at));
+    }
     if (entry->kind == OP_HAND_OUT) {
         hand_out_take_back(a, entry->op);
     } else if (entry->kind == OP_PRESENT) {

@@ -1,6 +1,6 @@
 /* Tells whether the records that the statistics count have changed, for one station and month. A
  * reader that keeps sums compares the stamp instead of counting again. The records are requests,
- * event records, check-ins and manual entries. Hub only. */
+ * event records, check-ins, loans, hand-outs and manual entries. Hub only. */
 #ifndef CORE_STORE_RECORDS_COUNTED_CHANGES_H
 #define CORE_STORE_RECORDS_COUNTED_CHANGES_H
 

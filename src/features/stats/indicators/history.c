@@ -38,6 +38,23 @@ static void mark_new_request(struct application *a)
     }
 }
 
+/* A check-in, loan or hand-out counts on the day of its op. */
+static void mark_service(struct application *a)
+{
+    char station[KIOSK_ID_SIZE];
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT k.station FROM presence p JOIN kiosk k ON k.id = p.kiosk WHERE p.op = ?1"
+                 " UNION ALL SELECT station FROM loan WHERE op = ?1"
+                 " UNION ALL SELECT station FROM hand_out WHERE op = ?1",
+                 "i", a->n);
+    if (query_next(query)) {
+        str_copy(station, sizeof station, query_text(query, 0));
+        query_end(query);
+        counted_changes_mark_day(a->store, station, day_of_instant(a->judged_at));
+    }
+}
+
 void history_record(struct application *a)
 {
     struct date date;
@@ -52,6 +69,8 @@ void history_record(struct application *a)
                " FROM request r WHERE op = ?1 ON CONFLICT DO NOTHING",
                "i", a->n);
         mark_new_request(a);
+    } else if (a->kind == OP_PRESENT || a->kind == OP_LEND || a->kind == OP_HAND_OUT) {
+        mark_service(a);
     } else if (a->kind == OP_SUPPLEMENT || a->kind == OP_SUPPLEMENT_DROP) {
         counted_changes_mark_station(a->store, a->body.station);
     } else if ((a->kind == OP_RECAP || a->kind == OP_RECAP_DROP) &&

@@ -7,23 +7,38 @@
 #define BUILT_IN "_key"
 
 static const struct {
+    enum msg name;
     enum measure measure;
     bool takes_entries;          /* Manual entries count. Rates leave them out. */
     enum key_figure part, whole; /* of a rate */
 } keys[KEY_FIGURES] = {
-    [KEY_FILED] = {.measure = MEASURE_FILED, .takes_entries = true},
-    [KEY_SETTLED] = {.measure = MEASURE_SETTLED, .takes_entries = true},
-    [KEY_DUE] = {.measure = MEASURE_DUE},
-    [KEY_IN_TIME] = {.measure = MEASURE_SETTLED_IN_TIME},
-    [KEY_LATE] = {.measure = MEASURE_LATE},
-    [KEY_DELAYED] = {.measure = MEASURE_DELAYED},
-    [KEY_RATED] = {.measure = MEASURE_RATED},
-    [KEY_SATISFIED] = {.measure = MEASURE_SATISFIED},
-    [KEY_EVENTS] = {.measure = MEASURE_EVENTS, .takes_entries = true},
-    [KEY_ATTENDANCE] = {.measure = MEASURE_ATTENDANCE, .takes_entries = true},
-    [KEY_ON_TIME_RATE] = {MEASURE_SETTLED_IN_TIME, false, KEY_IN_TIME, KEY_DUE},
-    [KEY_SATISFACTION] = {MEASURE_SATISFIED, false, KEY_SATISFIED, KEY_RATED},
+    [KEY_FILED] = {MSG_TREND_FILED, MEASURE_FILED, .takes_entries = true},
+    [KEY_SETTLED] = {MSG_TREND_SETTLED, MEASURE_SETTLED, .takes_entries = true},
+    [KEY_DUE] = {MSG_TREND_DUE, .measure = MEASURE_DUE},
+    [KEY_IN_TIME] = {MSG_TREND_IN_TIME, .measure = MEASURE_SETTLED_IN_TIME},
+    [KEY_LATE] = {MSG_TREND_LATE, .measure = MEASURE_LATE},
+    [KEY_DELAYED] = {MSG_TREND_POSTPONED, .measure = MEASURE_DELAYED},
+    [KEY_RATED] = {MSG_TREND_RATED, .measure = MEASURE_RATED},
+    [KEY_SATISFIED] = {MSG_TREND_SATISFIED, .measure = MEASURE_SATISFIED},
+    [KEY_EVENTS] = {MSG_TREND_EVENTS, MEASURE_EVENTS, .takes_entries = true},
+    [KEY_ATTENDANCE] = {MSG_TREND_ATTENDANCE, MEASURE_ATTENDANCE, .takes_entries = true},
+    [KEY_CHECK_INS] = {MSG_TREND_CHECK_INS, MEASURE_CHECK_INS, .takes_entries = true},
+    [KEY_LOANS] = {MSG_TREND_LOANS, MEASURE_LOANS, .takes_entries = true},
+    [KEY_HAND_OUTS] = {MSG_TREND_HAND_OUTS, MEASURE_HAND_OUTS, .takes_entries = true},
+    [KEY_SERVICES] = {MSG_TREND_SERVICES, .measure = MEASURE_COUNT},
+    [KEY_ON_TIME_RATE] = {MSG_TREND_ON_TIME_RATE, MEASURE_SETTLED_IN_TIME, false, KEY_IN_TIME,
+                          KEY_DUE},
+    [KEY_SATISFACTION] = {MSG_TREND_SATISFACTION, MEASURE_SATISFIED, false, KEY_SATISFIED,
+                          KEY_RATED},
 };
+
+const enum key_figure key_service_parts[KEY_SERVICE_PARTS] = {KEY_CHECK_INS, KEY_ATTENDANCE,
+                                                              KEY_FILED, KEY_LOANS, KEY_HAND_OUTS};
+
+enum msg key_name(enum key_figure key)
+{
+    return keys[key].name;
+}
 
 bool key_figures_may(const struct member *member)
 {
@@ -124,19 +139,33 @@ struct region key_station_region(const struct key_station *station, size_t index
     return IN_GRID(index <= station->grids.n ? station->grids.all[index - 1]->id : "");
 }
 
+static void add_amount(struct amount *sum, struct amount more)
+{
+    sum->n += more.n;
+    sum->noted += more.noted;
+    sum->is_known = sum->is_known || more.is_known;
+    sum->is_supplemented = sum->is_supplemented || more.is_supplemented;
+}
+
 /* The rows are freed after each period, because a street's year has several hundred thousand. */
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out)
 {
     struct arena arena = {0};
     struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
-    for (enum key_figure key = 0; key < KEY_SUMS; key++) {
+    for (enum key_figure key = 0; key < KEY_SERVICES; key++) {
         struct figure figure = keys[key].takes_entries && station->figures[key] != NULL
                                    ? *station->figures[key]
                                    : build_in(keys[key].measure, false);
         for (size_t i = 0; i < key_station_count_regions(station); i++) {
             out[i].of[key] = count_amount(count, &figure, months, key_station_region(station, i));
             out[i].of[key].attention = ATTENTION_NONE;
+        }
+    }
+    for (size_t i = 0; i < key_station_count_regions(station); i++) {
+        out[i].of[KEY_SERVICES] = (struct amount){0};
+        for (size_t part = 0; part < KEY_SERVICE_PARTS; part++) {
+            add_amount(&out[i].of[KEY_SERVICES], out[i].of[key_service_parts[part]]);
         }
     }
     arena_wipe(&arena);
@@ -146,11 +175,7 @@ void key_station_count(const struct key_station *station, struct months months,
 void key_sums_add(struct key_sums *total, const struct key_sums *more)
 {
     for (enum key_figure key = 0; key < KEY_SUMS; key++) {
-        struct amount *sum = &total->of[key];
-        sum->n += more->of[key].n;
-        sum->noted += more->of[key].noted;
-        sum->is_known = sum->is_known || more->of[key].is_known;
-        sum->is_supplemented = sum->is_supplemented || more->of[key].is_supplemented;
+        add_amount(&total->of[key], more->of[key]);
     }
 }
 

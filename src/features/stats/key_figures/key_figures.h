@@ -1,10 +1,11 @@
-/* The key figures of a station: requests, the on-time rate, satisfaction and attendance. They are
+/* The key figures of a station: services, requests, the on-time rate and satisfaction. They are
  * counted by features/stats/indicators/count.h, so they equal the tables and the reports. A rate is
  * kept as its two sums, so that stations and months can be added. Hub only; it only reads. */
 #ifndef FEATURES_STATS_KEY_FIGURES_KEY_FIGURES_H
 #define FEATURES_STATS_KEY_FIGURES_KEY_FIGURES_H
 
 #include "core/domain/member.h"
+#include "core/i18n/text.h"
 #include "features/stats/indicators/count.h"
 
 enum key_figure {
@@ -18,11 +19,18 @@ enum key_figure {
     KEY_SATISFIED,
     KEY_EVENTS,
     KEY_ATTENDANCE,
-    KEY_SUMS, /* The rates follow, which are made of the sums. */
+    KEY_CHECK_INS,
+    KEY_LOANS,
+    KEY_HAND_OUTS,
+    KEY_SERVICES, /* 服务人次, the sum of key_service_parts. It counts services, not people. */
+    KEY_SUMS,     /* The rates follow, which are made of the sums. */
     KEY_ON_TIME_RATE = KEY_SUMS,
     KEY_SATISFACTION,
     KEY_FIGURES
 };
+
+enum { KEY_SERVICE_PARTS = 5 };
+extern const enum key_figure key_service_parts[KEY_SERVICE_PARTS];
 
 struct key_sums {
     struct amount of[KEY_SUMS];
@@ -59,6 +67,8 @@ void key_sums_add(struct key_sums *total, const struct key_sums *more);
  * several stations, which has no colour. */
 struct amount key_amount(const struct key_station *station, const struct key_sums *sums,
                          enum key_figure key);
+/* The usual name of a figure, for which the content may have another. */
+enum msg key_name(enum key_figure key);
 /* As amount_number. */
 const char *key_number(enum key_figure key, struct amount amount, struct arena *arena);
 

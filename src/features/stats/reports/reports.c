@@ -71,13 +71,30 @@ static void offer_files(struct ledger_call *call)
 
 /* ---- lists ---- */
 
+/* The report of all stations is made by the page of the key figures. */
+static void offer_summary(struct ledger_call *call, const struct paper_order *order)
+{
+    ledger_heading(call, LT(call, MSG_PAPER_FORMS));
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_ROW,
+                                     .id = "paper.summary",
+                                     .icon = "chart",
+                                     .label = LT(call, MSG_TREND_REPORT),
+                                     .line = LT(call, MSG_TREND_REPORT_LINE),
+                                     .go = LP(call, LEDGER_TO_WEB "/figures?period=%s&station=",
+                                              months_word(order->months, call->arena))});
+}
+
 static bool show_all(struct ledger_call *call, const struct paper_order *order)
 {
     const struct catalogue *catalogue = call->catalogue;
     ledger_title(call, LT(call, MSG_PAPER_TITLE), months_of(call, order));
     call->page.up = "";
     offer_months(call, order);
-    for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+    if (call->is_browser) {
+        offer_summary(call, order);
+    }
+    for (size_t i = 0, n = call->is_browser; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
         const struct report *report = &catalogue_reports(catalogue)[i];
         if (catalogue_is_for(report->station, call->station)) {
             if (n++ == 0) {

@@ -6,15 +6,13 @@ enum { NOTABLE_FALL_PERMILLE = 10 };
 
 static const struct card {
     enum key_figure key;
-    enum msg name;
     enum msg base; /* Its arguments follow; only that of a rate has the second. */
     enum key_figure first, second;
 } cards[] = {
-    {KEY_FILED, MSG_TREND_FILED, MSG_TREND_FILED_BASE, KEY_SETTLED, KEY_SETTLED},
-    {KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE, MSG_TREND_ON_TIME_BASE, KEY_DUE, KEY_LATE},
-    {KEY_SATISFACTION, MSG_TREND_SATISFACTION, MSG_TREND_SATISFACTION_BASE, KEY_RATED,
-     KEY_SATISFIED},
-    {KEY_ATTENDANCE, MSG_TREND_ATTENDANCE, MSG_TREND_ATTENDANCE_BASE, KEY_EVENTS, KEY_EVENTS},
+    {KEY_FILED, MSG_TREND_FILED_BASE, KEY_SETTLED, KEY_SETTLED},
+    {KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_BASE, KEY_DUE, KEY_LATE},
+    {KEY_SATISFACTION, MSG_TREND_SATISFACTION_BASE, KEY_RATED, KEY_SATISFIED},
+    {KEY_ATTENDANCE, MSG_TREND_ATTENDANCE_BASE, KEY_EVENTS, KEY_EVENTS},
 };
 
 static struct markup markup_before(const struct figures_page *page, enum key_figure key)
@@ -54,7 +52,7 @@ static void put_card(const struct figures_page *page, const struct card *card)
 {
     struct html *html = page->html;
     const struct key_row *row = &page->summary->chosen;
-    const char *name = figures_name(page, card->key, card->name);
+    const char *name = figures_name(page, card->key);
     const char *link = figures_detail_link(page, row, card->key);
     struct markup title =
         link != NULL ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link, name)
@@ -68,8 +66,27 @@ static void put_card(const struct figures_page *page, const struct card *card)
     html_card_end(html);
 }
 
+static void put_services(const struct figures_page *page)
+{
+    struct html *html = page->html;
+    const struct key_sums *sums = &page->summary->chosen.sums;
+    html_card_begin(html, (struct web_card){.id = "services", .classes = "services"});
+    html_write(html, "<div><h2>%s</h2><p><span class=\"number\">%s</span> %s</p></div><dl>",
+               figures_name(page, KEY_SERVICES), figures_number(page, sums, KEY_SERVICES),
+               markup_before(page, KEY_SERVICES));
+    for (size_t i = 0; i < KEY_SERVICE_PARTS; i++) {
+        html_write(html, "<div>");
+        html_fact(html, figures_name(page, key_service_parts[i]),
+                  figures_number(page, sums, key_service_parts[i]));
+        html_write(html, "</div>");
+    }
+    html_write(html, "</dl><p class=\"small\">%s</p>", html_say(html, MSG_TREND_SERVICES_NOTE));
+    html_card_end(html);
+}
+
 void figures_put_cards(const struct figures_page *page)
 {
+    put_services(page);
     html_write(page->html, "<div class=\"cols four\">\n");
     for (size_t i = 0; i < sizeof cards / sizeof cards[0]; i++) {
         put_card(page, &cards[i]);

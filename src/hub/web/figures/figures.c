@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "features/stats/indicators/total_name.h"
+#include "features/stats/key_figures/report.h"
 #include "hub/web/figures/view.h"
 #include "hub/web/frame.h"
 #include "hub/web/requests/rows.h"
@@ -108,15 +109,18 @@ static void put_printing(const struct figures_page *page)
             has_form || catalogue_is_for(catalogue_reports(catalogue)[i].station, station->id);
     }
     html_write(html, "<div class=\"line end\">");
-    html_button(html, (struct web_button){html_say(html, MSG_TREND_PRINT), "print",
-                                          has_form ? "print" : "print primary",
-                                          .more = ATTRIBUTES(" hidden")});
+    html_button(html, (struct web_button){html_say(html, MSG_TREND_PRINT), NULL, "print plain",
+                                          .more = ATTRIBUTES(" type=\"button\" hidden")});
     if (has_form) {
         const char *path =
             arena_printf(html->arena, REPORTS_WORD "/%s", months_word(page->months, html->arena));
-        html_button(html, (struct web_button){html_say(html, MSG_TREND_REPORTS), "doc", "primary",
+        html_button(html, (struct web_button){html_say(html, MSG_TREND_REPORTS), NULL, "plain",
                                               .href = figures_ledger_link(page, station, path)});
     }
+    /* It is part of the form, so the file is of the period that the menu shows. */
+    html_button(html, (struct web_button){
+                          html_say(html, MSG_TREND_DOWNLOAD), "doc", "primary",
+                          .more = ATTRIBUTES(" formaction=\"" COUNTER_ROOT "/figures.xlsx\"")});
     html_write(html, "</div>");
 }
 
@@ -128,9 +132,9 @@ static void put_head(const struct figures_page *page)
     html_write(html, "<form class=\"line\" action=\"" COUNTER_ROOT "/figures\">");
     put_periods(page);
     put_places(page);
-    html_submit(html, html_say(html, MSG_TREND_SHOW), "");
+    html_button(html, (struct web_button){.label = html_say(html, MSG_TREND_SHOW)});
     put_printing(page);
-    html_write(html, "</div>\n");
+    html_write(html, "</form></div>\n");
 }
 
 static void put_overdue(const struct figures_page *page)
@@ -228,14 +232,47 @@ static const char *write_query(const struct turn *turn, const struct figures_pag
                : query;
 }
 
+static bool refuses(struct turn *turn)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const char *own = turn->member.station;
+    if (key_figures_may(&turn->member) && catalogue != NULL &&
+        (own[0] == '\0' || catalogue_find_station(catalogue, own) != NULL)) {
+        return false;
+    }
+    counter_refuse(turn, 403, MSG_TREND_NO_RIGHT);
+    return true;
+}
+
+/* Unlike the page, a file cannot say that it is of another period than was asked for. */
+enum counter_next figures_export(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    struct key_question question = {.store = turn->store, .now = env->wall(env->ctx)};
+    bool is_usual_period = false;
+    if (refuses(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    if (!read_question(turn, &question, &is_usual_period)) {
+        counter_refuse(turn, 400, MSG_COUNTER_BAD_ADDRESS);
+        return COUNTER_ANSWERS;
+    }
+    const struct key_summary *summary = summarise(turn, &question, is_usual_period);
+    if (summary == NULL) {
+        counter_refuse(turn, 503, MSG_FIGURES_FAILED);
+        return COUNTER_ANSWERS;
+    }
+    key_report_make(&question, summary, turn->lang, &turn->job->paper_arena, &turn->job->paper);
+    turn->job->format = FORMAT_XLSX;
+    return COUNTER_WRITES;
+}
+
 enum counter_next figures_show(struct turn *turn)
 {
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const char *own = turn->member.station;
-    if (!key_figures_may(&turn->member) || catalogue == NULL ||
-        (own[0] != '\0' && catalogue_find_station(catalogue, own) == NULL)) {
-        counter_refuse(turn, 403, MSG_TREND_NO_RIGHT);
+    if (refuses(turn)) {
         return COUNTER_ANSWERS;
     }
     struct html html;

@@ -7,5 +7,7 @@
 
 /* The query may have `period` (features/stats/indicators/months.h), `station` and `grid`. */
 turn_handler figures_show;
+/* The same choice as an Excel file for the street office. */
+turn_handler figures_export;
 
 #endif

@@ -2,57 +2,32 @@
 #include "features/stats/indicators/total_name.h"
 #include "hub/web/figures/view.h"
 
-struct column {
-    enum { OF_PERIOD, OF_BEFORE, OVERDUE_NOW } source;
-    enum key_figure key;
-    enum msg name; /* The column of the period before is named after that. */
-};
+/* In the place of a key figure: the requests that are overdue now. */
+#define OVERDUE_NOW KEY_FIGURES
 
 struct table {
     const char *classes, *caption;
     enum msg first; /* the name of the first column */
-    const struct column *columns;
+    const enum key_figure *columns;
     size_t n;
 };
 
 #define COLUMNS(list) (list), sizeof(list) / sizeof((list)[0])
 
-static const struct column grid_columns[] = {
-    {OF_PERIOD, KEY_DUE, MSG_TREND_DUE},
-    {OF_PERIOD, KEY_LATE, MSG_TREND_LATE},
-    {OF_PERIOD, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
-};
+static const enum key_figure grid_columns[] = {KEY_DUE, KEY_LATE, KEY_ON_TIME_RATE};
 
-static const struct column station_columns[] = {
-    {OF_PERIOD, KEY_FILED, MSG_TREND_FILED},
-    {OF_PERIOD, KEY_DUE, MSG_TREND_DUE},
-    {OF_PERIOD, KEY_LATE, MSG_TREND_LATE},
-    {OF_PERIOD, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
-    {OF_BEFORE, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
-    {OVERDUE_NOW, KEY_LATE, MSG_TREND_OVERDUE_NOW},
-    {OF_PERIOD, KEY_RATED, MSG_TREND_RATED},
-    {OF_PERIOD, KEY_SATISFACTION, MSG_TREND_SATISFACTION},
-    {OF_PERIOD, KEY_ATTENDANCE, MSG_TREND_ATTENDANCE},
-};
+static const enum key_figure station_columns[] = {
+    KEY_SERVICES, KEY_CHECK_INS, KEY_LOANS,        KEY_HAND_OUTS,    KEY_EVENTS, KEY_ATTENDANCE,
+    KEY_FILED,    KEY_SETTLED,   KEY_ON_TIME_RATE, KEY_SATISFACTION, OVERDUE_NOW};
 
-static const struct column month_columns[] = {
-    {OF_PERIOD, KEY_FILED, MSG_TREND_FILED},
-    {OF_PERIOD, KEY_DUE, MSG_TREND_DUE},
-    {OF_PERIOD, KEY_IN_TIME, MSG_TREND_IN_TIME},
-    {OF_PERIOD, KEY_LATE, MSG_TREND_LATE},
-    {OF_PERIOD, KEY_DELAYED, MSG_TREND_POSTPONED},
-    {OF_PERIOD, KEY_ON_TIME_RATE, MSG_TREND_ON_TIME_RATE},
-    {OF_PERIOD, KEY_RATED, MSG_TREND_RATED},
-    {OF_PERIOD, KEY_SATISFACTION, MSG_TREND_SATISFACTION},
-    {OF_PERIOD, KEY_ATTENDANCE, MSG_TREND_ATTENDANCE},
-};
+static const enum key_figure month_columns[] = {
+    KEY_FILED,        KEY_DUE,   KEY_IN_TIME,      KEY_LATE,       KEY_DELAYED,
+    KEY_ON_TIME_RATE, KEY_RATED, KEY_SATISFACTION, KEY_ATTENDANCE, KEY_SERVICES};
 
-static const char *name_column(const struct figures_page *page, const struct column *column)
+static const char *name_column(const struct figures_page *page, enum key_figure key)
 {
-    const struct html *html = page->html;
-    return column->source == OF_BEFORE
-               ? text_fmt(html->arena, html->lang, MSG_TREND_RATE_BEFORE, figures_before_word(page))
-               : figures_name(page, column->key, column->name);
+    return key == OVERDUE_NOW ? text_get(page->html->lang, MSG_TREND_OVERDUE_NOW)
+                              : figures_name(page, key);
 }
 
 static void begin_table(const struct figures_page *page, const struct table *table)
@@ -60,31 +35,29 @@ static void begin_table(const struct figures_page *page, const struct table *tab
     struct html *html = page->html;
     size_t mark = html_mark(html);
     for (size_t i = 0; i < table->n; i++) {
-        html_write(html, "%s", markup_column(html, "right", name_column(page, &table->columns[i])));
+        html_write(html, "%s", markup_column(html, "right", name_column(page, table->columns[i])));
     }
     html_table_begin(html, (struct web_table){table->classes, table->caption, &table->first, 1,
                                               html_cut(html, mark)});
 }
 
-static void put_cell(const struct figures_page *page, const struct column *column,
+static void put_cell(const struct figures_page *page, enum key_figure key,
                      const struct key_row *row)
 {
     struct html *html = page->html;
     struct markup number;
-    if (column->source == OVERDUE_NOW) {
+    if (key == OVERDUE_NOW) {
         size_t n = figures_find_overdue(page, row).n;
         number = n > 0 ? html_format(html, "<a href=\"%s\"><b class=\"red\">%d</b></a>",
                                      figures_overdue_link(page, row), n)
                        : MARKUP("0");
-    } else if (column->source == OF_BEFORE) {
-        number = figures_markup_number(page, NULL, &row->before, column->key);
     } else {
-        bool has_late = column->key == KEY_LATE && row->sums.of[KEY_LATE].n > 0;
+        bool has_late = key == KEY_LATE && row->sums.of[KEY_LATE].n > 0;
         number =
             figures_markup_link(html, has_late ? figures_detail_link(page, row, KEY_LATE) : NULL,
-                                figures_markup_number(page, row->station, &row->sums, column->key));
+                                figures_markup_number(page, row->station, &row->sums, key));
     }
-    html_write(html, "<td class=\"right\" data-label=\"%s\">%s</td>", name_column(page, column),
+    html_write(html, "<td class=\"right\" data-label=\"%s\">%s</td>", name_column(page, key),
                number);
 }
 
@@ -96,7 +69,7 @@ static void put_row(const struct figures_page *page, const struct table *table, 
     html_write(html, "<tr><th scope=\"row\">%s</th>",
                figures_markup_link(html, link, html_format(html, "%s", name)));
     for (size_t i = 0; i < table->n; i++) {
-        put_cell(page, &table->columns[i], row);
+        put_cell(page, table->columns[i], row);
     }
     html_write(html, "</tr>\n");
 }

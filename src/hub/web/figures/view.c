@@ -2,12 +2,13 @@
 
 #include "features/stats/indicators/view.h"
 
-const char *figures_name(const struct figures_page *page, enum key_figure key, enum msg usual)
+const char *figures_name(const struct figures_page *page, enum key_figure key)
 {
     const struct key_station *station = page->summary->chosen.station;
     bool is_part_of_rate = key == KEY_DUE || key == KEY_LATE || key == KEY_DELAYED;
     const struct figure *own = station != NULL && !is_part_of_rate ? station->figures[key] : NULL;
-    return own != NULL ? text_in(own->name, page->html->lang) : text_get(page->html->lang, usual);
+    return own != NULL ? text_in(own->name, page->html->lang)
+                       : text_get(page->html->lang, key_name(key));
 }
 
 const char *figures_number(const struct figures_page *page, const struct key_sums *sums,

@@ -16,7 +16,7 @@ struct figures_page {
 
 /* view.c: the name that the station's tables and reports give this figure, or else the usual one.
  */
-const char *figures_name(const struct figures_page *page, enum key_figure key, enum msg usual);
+const char *figures_name(const struct figures_page *page, enum key_figure key);
 /* … the number without its unit, and with * if it includes manual entries. */
 const char *figures_number(const struct figures_page *page, const struct key_sums *sums,
                            enum key_figure key);
@@ -42,7 +42,7 @@ struct request_overdue figures_find_overdue(const struct figures_page *page,
                                             const struct key_row *row);
 const char *figures_overdue_link(const struct figures_page *page, const struct key_row *row);
 
-/* cards.c: the four key figures. */
+/* cards.c: the services with their parts, and four key figures. */
 void figures_put_cards(const struct figures_page *page);
 
 /* charts.c: the twelve months of one figure as a line. */

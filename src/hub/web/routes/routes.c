@@ -170,6 +170,7 @@ static const struct route {
 
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
+    {"/figures.xlsx", figures_export, NULL, NAV_FIGURES, 0},
 
     /* The content editor */
     {COUNTER_CONTENT, programmes_show_list, NULL, NAV_CONTENT, 0},

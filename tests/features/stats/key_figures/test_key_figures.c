@@ -11,6 +11,9 @@ static const char *const ids[KEY_FIGURES] = {[KEY_FILED] = "filed",
                                              [KEY_DELAYED] = "in-time_delayed",
                                              [KEY_EVENTS] = "events",
                                              [KEY_ATTENDANCE] = "attendance",
+                                             [KEY_CHECK_INS] = "check-ins",
+                                             [KEY_LOANS] = "loans",
+                                             [KEY_HAND_OUTS] = "hand-outs",
                                              [KEY_ON_TIME_RATE] = "in-time",
                                              [KEY_SATISFACTION] = "satisfied"};
 

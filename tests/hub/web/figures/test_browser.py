@@ -7,12 +7,18 @@ import pathlib
 import re
 import shutil
 import subprocess
+import sys
 
-from pages import Clerk, PageTest
+from pages import TESTS, Clerk, PageTest
 
 import ending  # pages knows where these are
 from clocks import BEIJING
-from stage import BIN, ROOT, Hub
+from stage import BIN, ROOT, Hub, wait_until
+
+sys.path.append(str(TESTS / "system/recount"))
+
+import printed  # noqa: E402
+import summary  # noqa: E402
 
 STATION = """station:
   id: s{n}
@@ -50,6 +56,7 @@ class FiguresTest(PageTest):
         self.assertIn("<i>梧桐", browser.text())
         self.check_widths(browser, "figures-street")
         self.check_printing(browser, "figures-street", pages=2)
+        self.check_download(browser)
 
         browser.follow(".stations a[href$='station=demo']")
         browser.click("#months summary")
@@ -69,6 +76,24 @@ class FiguresTest(PageTest):
         browser.switch_language()
         self.assertIn("2026 by area", browser.text())
         self.check_widths(browser, "figures-english")
+
+    def check_download(self, browser):
+        """The file is of the period in the menu, although the page still shows another."""
+        folder = pathlib.Path(self.stage.folder)
+        browser.ask("Page.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
+        browser.run("document.querySelector('[name=period]').value = '2026-q4'")
+        browser.click(".head .primary")
+        path, = wait_until(lambda: list(folder.glob("全部驿站 工作情况汇总表 2026*.xlsx")), "the file")
+        heads = next(row for row in printed.xlsx_rows(path) if row[0] == "指标")[2:]
+        self.assertEqual(len(heads), 31)
+        columns = [0, *(next(i for i, head in enumerate(heads) if head.startswith(name))
+                        for name in ("梧桐里", "临河"))]
+        got = [{label.split()[0]: cells[i].n for label, cells in printed.read_xlsx(path)}
+               for i in columns]
+        days = datetime.date(2026, 10, 1), datetime.date(2026, 12, 31)
+        now = int(self.stage.clocks.now().timestamp())
+        self.assertEqual(got, summary.count_columns(folder, ("demo", "riverside"), now, days))
+        self.assertTrue(all(got[1].values()) and got[2]["服务人次"], got)
 
     def begin_street(self):
         folder = pathlib.Path(self.stage.folder)

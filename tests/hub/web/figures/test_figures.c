@@ -147,12 +147,12 @@ static void end(struct scene *scene)
     stop(&scene->home);
 }
 
-/* The text from the first `from` in <main> to the next `to`, with one space for each run of tags.
+/* The text from the first `from` in `part` to the next `to`, with one space for each run of tags.
  */
-static const char *text_of(struct scene *scene, const struct browser *browser, const char *from,
-                           const char *to)
+static const char *text_after(struct scene *scene, const char *part, const char *from,
+                              const char *to)
 {
-    const char *main = strstr(browser->html, "<main"), *at = main ? strstr(main, from) : NULL;
+    const char *at = part != NULL ? strstr(part, from) : NULL;
     const char *stop_at = at != NULL ? strstr(at, to) : NULL;
     if (stop_at == NULL) {
         return "(missing)";
@@ -175,16 +175,17 @@ static const char *card(struct scene *scene, const struct browser *browser, cons
 {
     /* A card has a chart only if two months have numbers. */
     const char *from = arena_printf(&scene->arena, ">%s", name);
-    const char *at = strstr(browser->html, from);
+    const char *cards = strstr(browser->html, "cols four");
+    const char *at = cards != NULL ? strstr(cards, from) : NULL;
     const char *chart = at != NULL ? strstr(at, "<svg class=\"chart\"") : NULL;
     bool has_chart = chart != NULL && chart < strstr(at, "</section>");
-    return text_of(scene, browser, from, has_chart ? "<svg class=\"chart\"" : "</section>");
+    return text_after(scene, cards, from, has_chart ? "<svg class=\"chart\"" : "</section>");
 }
 
 /* `name` ends with the tag that follows it. */
 static const char *row(struct scene *scene, const struct browser *browser, const char *name)
 {
-    return text_of(scene, browser, name, "</tr>");
+    return text_after(scene, strstr(browser->html, "<main"), name, "</tr>");
 }
 
 static void test_station(struct scene *scene)
@@ -199,8 +200,8 @@ static void test_station(struct scene *scene)
     CHECK_STR(row(scene, head, "East</a>"), "2 0 100.0%");
     CHECK_STR(row(scene, head, "&lt;i&gt;West</a>"), "3 2 黄 33.3%");
     CHECK_STR(row(scene, head, "全社区</th>"), "5 2 黄 60.0%");
-    CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 3 2 1 60.0% 3 66.7% 0");
-    CHECK_STR(row(scene, head, "2025年12月</th>"), "— — — — — — — — —");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 3 2 1 60.0% 3 66.7% 0 5");
+    CHECK_STR(row(scene, head, "2025年12月</th>"), "— — — — — — — — — —");
     CHECK(says(head, "到今天还有 1 件超时没办好</b>，最早的一件是 2026年11月24日受理的"));
     /* Five requests fill the 220 pixels of the bars. */
     CHECK(says(head, "class=\"in-time\" x=\"93.2%\" y=\"110\" width=\"5.2%\" height=\"132\""));
@@ -234,12 +235,12 @@ static void test_street(struct scene *scene)
     struct browser *street = &scene->street;
     look(street, "/figures");
     /* The average of the two rates would be 80 %. */
-    CHECK_STR(row(scene, street, "全街道</th>"), "6 6 2 66.7% — 1 4 75.0% 0");
-    CHECK_STR(row(scene, street, "station=demo\">S"), "5 5 2 黄 60.0% — 1 3 66.7% 0");
-    CHECK_STR(row(scene, street, "&lt;b&gt;2</a>"), "1 1 0 100.0% — 0 1 100.0% 0");
-    CHECK_STR(row(scene, street, "&lt;b&gt;3</a>"), "0 0 0 — — 0 0 — 0");
-    CHECK_STR(row(scene, street, "&lt;b&gt;30</a>"), "— — — — — 0 — — —");
-    CHECK_STR(row(scene, street, "2026年11月</th>"), "6 6 4 2 1 66.7% 4 75.0% 0");
+    CHECK_STR(row(scene, street, "全部驿站</th>"), "6 0 0 0 0 0 6 5 66.7% 75.0% 1");
+    CHECK_STR(row(scene, street, "station=demo\">S"), "5 0 0 0 0 0 5 4 黄 60.0% 66.7% 1");
+    CHECK_STR(row(scene, street, "&lt;b&gt;2</a>"), "1 0 0 0 0 0 1 1 100.0% 100.0% 0");
+    CHECK_STR(row(scene, street, "&lt;b&gt;3</a>"), "0 0 0 0 0 0 0 0 — — 0");
+    CHECK_STR(row(scene, street, "&lt;b&gt;30</a>"), "— — — — — — — — — — 0");
+    CHECK_STR(row(scene, street, "2026年11月</th>"), "6 6 4 2 1 66.7% 4 75.0% 0 6");
     look(street, "/figures?station=s30&period=2026-11");
     CHECK_STR(card(scene, street, "按时办好率"), "— 上月 — 这段时间还没有记录");
     CHECK(says(street, "还没有到期的事"));
@@ -282,11 +283,15 @@ static void test_rights_and_bad_addresses(struct scene *scene)
         look(&scene->head, arena_printf(&scene->arena, "/figures?%s", wrong[i]));
         CHECK(says(&scene->head, "时间或站点看不了"));
         CHECK_STR(card(scene, &scene->head, "来件"), "5 上月 — 同期办好 4 件");
+        look(&scene->head, arena_printf(&scene->arena, "/figures.xlsx?%s", wrong[i]));
+        CHECK_INT(scene->head.status, 400);
     }
     look(&scene->head, "/figures?period=2000");
     CHECK(says(&scene->head, "<option value=\"2000\" selected>"));
     struct browser clerk;
     open_browser(scene, &clerk, "demo", "li", MEMBER_GREETER);
+    look(&clerk, "/figures.xlsx");
+    CHECK_INT(clerk.status, 403);
     look(&clerk, "/figures");
     CHECK_INT(clerk.status, 403);
     CHECK(strstr(clerk.html, "/counter/figures") == NULL);
@@ -340,7 +345,7 @@ static void test_later_changes_show(struct scene *scene)
     struct world *world = &scene->home.world;
     act(scene, OP_REDO, scene->rated, ",\"by\":\"wang\",\"note\":\"N\"");
     look(head, "/figures");
-    CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 2 3 1 40.0% 3 66.7% 0");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 2 3 1 40.0% 3 66.7% 0 5");
 
     /* The kiosk has been offline since it took this request on 29 November. */
     char ticket[TICKET_SIZE];
@@ -349,11 +354,11 @@ static void test_later_changes_show(struct scene *scene)
     wait_for(scene, 5 * (int64_t)DAY_S);
     world_settle(world);
     look(head, "/figures");
-    CHECK_STR(row(scene, head, "2026年11月</th>"), "6 6 2 4 1 33.3% 3 66.7% 0");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "6 6 2 4 1 33.3% 3 66.7% 0 6");
 
     add_entry(scene, "2026-11-26", "2026-11-26", "");
     look(head, "/figures");
-    CHECK_STR(row(scene, head, "2026年11月</th>"), "16* 6 2 4 1 33.3% 3 66.7% 0");
+    CHECK_STR(row(scene, head, "2026年11月</th>"), "16* 6 2 4 1 33.3% 3 66.7% 0 16*");
     add_entry(scene, "2026-07-01", "2026-09-30", ",\"batch\":\"0123456789abcdef\"");
     look(head, "/figures?period=2026-q4");
     CHECK_STR(card(scene, head, "来件"), "16* 上季 10* 同期办好 3 件");
