@@ -251,7 +251,7 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
     }
     const struct request_kind *form = contact_find_form(call, holder->ticket, holder->person);
     const struct field *door = form != NULL ? ask_phone_or_door(call, holder, form) : NULL;
-    const char *then = is_missing && call->is_browser
+    const char *then = (is_missing || holder->is_request) && call->is_browser
                            ? call->page.up
                            : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
     if (door != NULL) {
@@ -305,7 +305,7 @@ static bool show(struct ledger_call *call)
                                             : LEDGER_TO_WEB "/shelf";
     holder.changes = json_object();
     if (str_equal(call->args[1], "saved")) {
-        add_exit(call, OUTLINE_MAIN, MSG_HELP_NOTED);
+        add_exit(call, OUTLINE_MAIN, call->is_browser ? MSG_NAV_BACK : MSG_HELP_NOTED);
     } else {
         show_form(call, &holder);
     }

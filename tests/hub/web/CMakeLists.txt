@@ -20,7 +20,7 @@ yizhan_test(test_counter_twins SOURCES test_twin_pages.c browser.c LINKS store_f
 yizhan_test(test_counter_warden SOURCES test_warden.c browser.c LINKS store_fixture hub)
 
 # In a real browser.
-foreach(name IN ITEMS admin alarm_chain alarm_link alerts care_follow crash page day drafts facts guide hall intake intake_browser jobs ledger ledger_tables life link merging neighbours new_address officer own_day posts proxy rebook records requests residents routes sessions setup sheet shelf staying_up studio today trouble warden)
+foreach(name IN ITEMS admin alarm_chain alarm_link alerts care_follow crash page day drafts facts guide hall intake intake_browser jobs ledger ledger_tables life link merging neighbours new_address officer own_day phone_fit posts proxy rebook records requests residents routes sessions setup sheet shelf staying_up studio today trouble warden)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -30,6 +30,7 @@ foreach(name IN ITEMS admin alarm_chain alarm_link alerts care_follow crash page
   yizhan_test_seconds(30 counter_${name})
 endforeach()
 yizhan_test_seconds(100 counter_day counter_page)
+set_tests_properties(counter_phone_fit PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_long_programs(counter-visitor)
 yizhan_long_tests(test_counter_jot test_counter_logins test_counter_requests test_counter_setup
   test_counter_programmes test_counter_stead test_counter_twins test_counter_warden)

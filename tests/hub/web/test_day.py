@@ -168,7 +168,7 @@ class DayTest(PageTest):
         self.sign_in(browser, self.head)
         browser.go("/requests")
         browser.click("#results a.open")
-        browser.wait_for(".contact form")
+        browser.click(".reasons > summary")
         self.show(browser, "why")
         browser.click(".contact [name=why][value='2'] ~ button")
         browser.wait_for(".tel")

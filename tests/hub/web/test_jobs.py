@@ -100,6 +100,7 @@ class JobsTest(PageTest):
         self.browser.type(text)
 
     def enter(self, step):
+        self.browser.click("#job summary")
         self.browser.follow("#job a[href$='/job_%s']" % step)
 
     def send(self):
@@ -126,7 +127,8 @@ class JobsTest(PageTest):
 
     def decline_and_pass_elsewhere(self, ticket):
         browser = self.browser
-        browser.follow("#job footer button")
+        browser.click("#job summary")
+        browser.follow("#job [value=job_remind] ~ button")
         self.assertIn("催过 1 次", browser.text())
         self.enter("decline")
         self.fill("note", REASON)
@@ -138,12 +140,14 @@ class JobsTest(PageTest):
             self.assertIn("对方退回了", browser.text())
             self.check("back" + path[1:9])
         self.open("/matter/" + ticket)
-        browser.follow("#job a[href$='/transfer']")
+        browser.follow(".actions a[href$='/transfer']")
         browser.click("[value='job:']")
         self.fill("desk", OFFICE)
         self.fill("words", WORDS)
         self.send()
-        self.enter("accept")
+        self.assertEqual(browser.value("document.querySelector('.actions .primary').innerText"),
+                         "记下对方接单了")
+        browser.follow(".actions .primary")
         browser.click("[name=until]")
         self.send()
         self.assertIn(OFFICE + "在办", browser.text())

@@ -107,6 +107,27 @@ static void test_noted(void)
     end(&home, &li);
 }
 
+/* The second button files the request and takes it, once however often the form is sent. */
+static void test_noted_and_taken(void)
+{
+    static struct counter_world home;
+    struct browser li;
+    begin(&home, &li);
+    CHECK(says(&li, "name=\"take\" value=\"1\">记下来，我来办"));
+    post(&li, "/jot", "turn=1&what=lamp&phone=&take=1");
+    post(&li, "/jot", "turn=1&what=lamp&phone=&take=1");
+    follow(&li);
+    CHECK(says(&li, "记下了") && says(&li, ">已接单<"));
+    post(&li, "/jot", "turn=2&what=tap&phone=");
+    follow(&li);
+    CHECK(says(&li, "记下了") && says(&li, ">待接单<"));
+    CHECK_INT(jots(&home), 2);
+    CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM request WHERE kind = 'jot'"
+                                              " AND state = 'taken' AND owner = 'li'"),
+              1);
+    end(&home, &li);
+}
+
 /* What is not right is said, and what was typed stays. */
 static void test_not_noted(void)
 {
@@ -368,6 +389,7 @@ int main(void)
 {
     test_text_only();
     ON_SQLITE(test_noted());
+    test_noted_and_taken();
     test_not_noted();
     test_danger_is_led_elsewhere();
     test_form_is_withdrawn();

@@ -69,7 +69,7 @@ class Browser(Chromium):
         self.wait("document.querySelector(%s)" % json.dumps(selector))
 
     def text(self):
-        return self.value("document.body.innerText")
+        return self.value("document.body.innerText.replace(/(\\d)\\u00a0/g, '$1 ')")
 
     def click(self, selector):
         """Clicks with the mouse, so an element that is covered or out of sight is not clicked."""

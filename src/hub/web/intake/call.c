@@ -219,6 +219,12 @@ static void submit(struct counter_job *job, struct store *store)
             stead_submit(store, job->counter->env, job->kind, &jot->op, jot->ticket, jot->body.data,
                          jot->box != NULL ? &jot->envelope : NULL, &job->verdict);
     }
+    /* The request stays filed if the taking is refused, and its page then shows it as waiting. */
+    if (job->status == OK && job->verdict.code == VERDICT_ACCEPTED && job->said.len > 0) {
+        struct verdict taking;
+        job->status =
+            desk_submit(store, job->counter->env, OP_TAKE, &job->op, job->said.data, NULL, &taking);
+    }
 }
 
 /* After a refusal the form is shown again from its draft. */
@@ -244,6 +250,26 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     }
 }
 
+bool intake_may_take(const struct intake *intake)
+{
+    const struct phone_in *call = &intake->call;
+    return call->kind != NULL && !call->is_finding && call->member != NULL &&
+           member_may(call->member->role, RIGHT_TAKE,
+                      &(struct right_matter){.is_of_station = true,
+                                             .is_waiting = true,
+                                             .is_confidential = call->kind->is_confidential});
+}
+
+static void sign_taking(struct turn *turn)
+{
+    struct buf body = {0};
+    buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->jot.ticket);
+    put_text(&body, "by", turn->member.id);
+    buf_putc(&body, '}');
+    signed_whole(turn, OP_TAKE, body.data);
+    buf_fini(&body);
+}
+
 bool intake_send(struct intake *intake)
 {
     static const struct job_steps steps = {.change = submit, .finish = finish};
@@ -257,6 +283,10 @@ bool intake_send(struct intake *intake)
         job->status = OK;
         jot_fini(&job->jot);
         return false;
+    }
+    if (job->status == OK && intake_may_take(intake) &&
+        intake_value(intake, INTAKE_TAKE)[0] != '\0') {
+        sign_taking(turn);
     }
     job->steps = &steps;
     job->kind = OP_FILE;

@@ -10,6 +10,8 @@ struct turn;
 
 #define INTAKE_NOTE_PATH "/jot"
 #define INTAKE_FOUND_PATH "/new/found"
+/* The name of the button that files a request and takes it for the member. */
+#define INTAKE_TAKE "take"
 
 struct intake_staff {
     struct turn *turn;
@@ -30,6 +32,7 @@ bool intake_begin(struct turn *turn, struct intake *out);
 void intake_find_values(struct intake *intake, const char *path);
 /* Finds what was entered into the form at `path`, which is no longer offered. False: nothing. */
 bool intake_find_stranded(struct intake *intake, const char *path);
+bool intake_may_take(const struct intake *intake);
 /* Hands a request's op to the writer. False: the form has errors, and must be shown again. */
 bool intake_send(struct intake *intake);
 

@@ -126,8 +126,11 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
         intake_put_sharer(intake);
     }
     intake_put_readers(intake);
-    html_write(html, "</div><footer>%s<p class=\"small grow text\">%s %s</p></footer></form>\n",
+    struct web_button take = {html_say(html, MSG_INTAKE_AND_TAKE), .name = INTAKE_TAKE,
+                              .value = "1"};
+    html_write(html, "</div><footer>%s%s<p class=\"small grow text\">%s %s</p></footer></form>\n",
                markup_button(html, (struct web_button){button, .classes = "primary main"}),
+               intake_may_take(intake) ? markup_button(html, take) : MARKUP(""),
                html_say(html, MSG_STAFF_ASK_ALOUD), intake_say_consent(intake));
 }
 

@@ -11,6 +11,6 @@ struct markup request_format_amend_link(const struct turn *turn, struct html *ht
     }
     const char *href = html_address(
         html->arena, COUNTER_ROOT COUNTER_LEDGER "/" CONTACT_PATH "%s/" AMENDMENT_STEP, ticket);
-    return markup_button(
-        html, (struct web_button){html_say(html, label), "pencil", "little amend", .href = href});
+    return markup_button(html, (struct web_button){html_say(html, label), "pencil",
+                                                   "plain little amend", .href = href});
 }

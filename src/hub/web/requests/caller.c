@@ -50,7 +50,7 @@ static void put_form(const struct request_view *view, enum op_kind kind, enum ms
 static void put_folded_form(const struct request_view *view, enum op_kind kind, enum msg summary,
                             enum msg label)
 {
-    html_write(view->html, "<details><summary class=\"btn\">%s</summary>",
+    html_write(view->html, "<details><summary class=\"btn plain wraps\">%s</summary>",
                html_say(view->html, summary));
     put_form(view, kind, label);
     html_write(view->html, "</details>");

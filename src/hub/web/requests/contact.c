@@ -100,18 +100,24 @@ static void put_reason(const struct request_view *view, int why)
     html_submit(html, html_say(html, open_why(why)), "little wraps");
 }
 
+/* The reasons are folded, unless the resident is to be rung now. */
 static void put_reasons(const struct request_view *view)
 {
     struct html *html = view->html;
-    html_write(html, "<p>%s</p><div class=\"line\">", html_say(html, MSG_COUNTER_WHY));
-    if (view->summary.needs_call_back || row_int(view->details, "is_to_ring") != 0) {
+    struct web_draft draft = request_view_draft(view, "open", "");
+    const char *note = draft_field(&draft, "note", html->arena);
+    bool is_to_ring = view->summary.needs_call_back || row_int(view->details, "is_to_ring") != 0;
+    html_write(html,
+               "<details class=\"reasons\"%a><summary class=\"btn wraps\">%s%s</summary>"
+               "<div class=\"stack close\"><p>%s</p><div class=\"line\">",
+               html_flag(is_to_ring || note[0] != '\0', "open"), markup_icon(html, "phone"),
+               html_say(html, MSG_STAFF_OPEN), html_say(html, MSG_COUNTER_WHY));
+    if (is_to_ring) {
         put_reason(view, OPEN_WHY_TO_RING);
     }
     for (int why = 1; why < OPEN_WHY_TO_RING; why++) {
         put_reason(view, why);
     }
-    struct web_draft draft = request_view_draft(view, "open", "");
-    const char *note = draft_field(&draft, "note", html->arena);
     html_write(html, "</div><details class=\"fold\"%a><summary>%s%s</summary>",
                html_flag(note[0] != '\0', "open"), html_say(html, MSG_COUNTER_OFF_OWN),
                markup_icon_as(html, "down", "i caret"));
@@ -121,7 +127,8 @@ static void put_reasons(const struct request_view *view)
                                         .more = html_attributes(html, " maxlength=\"%d\" required",
                                                                 REQUEST_WORDS_CHARACTERS)});
     html_submit(html, html_say(html, MSG_STAFF_OPEN), "little wraps");
-    html_write(html, "</details><p class=\"small\">%s</p>", html_say(html, MSG_COUNTER_ON_RECORD));
+    html_write(html, "</details><p class=\"small\">%s</p></div></details>",
+               html_say(html, MSG_COUNTER_ON_RECORD));
 }
 
 static void put_opening(const struct request_view *view)

@@ -155,42 +155,47 @@ static void put_news(const struct request_view *view)
     }
 }
 
-static void put_link(const struct request_view *view, enum op_kind kind, const char *label,
+/* `classes` NULL: it is an item of the menu. */
+static void put_move(const struct request_view *view, enum op_kind kind, const char *label,
                      const char *classes)
 {
     struct html *html = view->html;
-    const char *href = html_address(html->arena, COUNTER_ROOT "/matter/%s/%s", view->summary.ticket,
-                                    op_kind_word(kind));
-    html_button(html, (struct web_button){label, .classes = classes, .href = href});
+    if (kind != OP_JOB_REMIND && kind != OP_JOB_RECALL) {
+        const char *href = html_address(html->arena, COUNTER_ROOT "/matter/%s/%s",
+                                        view->summary.ticket, op_kind_word(kind));
+        if (classes != NULL) {
+            html_button(html, (struct web_button){label, .classes = classes, .href = href});
+        } else {
+            html_write(html, "<li><a href=\"%s\">%s</a></li>", href, label);
+        }
+        return;
+    }
+    html_write(html, "%s", classes == NULL ? MARKUP("<li>") : MARKUP(""));
+    request_view_begin_form(view, kind, "");
+    html_hidden(html, "job", view->job->id);
+    if (classes != NULL) {
+        html_submit(html, label, classes);
+    } else {
+        html_write(html, "<button>%s</button></form></li>", label);
+    }
 }
 
 /* Staff enter the steps of a party that only answers the telephone. */
-static void put_entries(const struct request_view *view)
-{
-    static const enum op_kind kinds[] = {OP_JOB_ACCEPT, OP_JOB_TIME, OP_JOB_FINISH, OP_JOB_DECLINE};
-    struct html *html = view->html;
-    if (!request_job_allows(view, OP_JOB_DECLINE)) {
-        return;
-    }
-    html_write(html, "<p class=\"line\"><span class=\"small\">%s</span>",
-               html_say(html, MSG_PASSED_BY_PHONE));
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        if (request_job_allows(view, kinds[i])) {
-            put_link(view, kinds[i], html_say_word(html, "staff_move", op_kind_word(kinds[i])),
-                     "little");
-        }
-    }
-    html_write(html, "</p>");
-}
+static const struct {
+    enum op_kind kind;
+    enum msg label;
+} job_moves[] = {
+    {OP_JOB_ACCEPT, MSG_PASSED_NOTE_ACCEPTED}, {OP_JOB_FINISH, MSG_PASSED_NOTE_FINISHED},
+    {OP_JOB_TIME, MSG_PASSED_NOTE_TIME},       {OP_JOB_DECLINE, MSG_PASSED_NOTE_DECLINED},
+    {OP_JOB_REMIND, MSG_PASSED_REMIND},        {OP_JOB_RECALL, MSG_PASSED_RECALL},
+};
 
-static void put_button(const struct request_view *view, enum op_kind kind, enum msg label,
-                       const char *icon)
+void request_put_job_step(const struct request_view *view)
 {
+    bool is_accepted = view->job != NULL && view->job->state == JOB_ACCEPTED;
+    enum op_kind kind = job_moves[is_accepted].kind;
     if (request_job_allows(view, kind)) {
-        request_view_begin_form(view, kind, "");
-        html_hidden(view->html, "job", view->job->id);
-        html_button(view->html, (struct web_button){html_say(view->html, label), .icon = icon});
-        html_write(view->html, "</form>");
+        put_move(view, kind, html_say(view->html, job_moves[is_accepted].label), "primary");
     }
 }
 
@@ -199,16 +204,29 @@ static void put_job_actions(const struct request_view *view)
     struct html *html = view->html;
     const struct partner *partner =
         catalogue_recall_partner(store_catalogue(html->store), view->job->party);
-    put_button(view, OP_JOB_REMIND, MSG_PASSED_REMIND, "bell");
     if (partner != NULL && partner->phone[0] != '\0') {
         html_button(
             html, (struct web_button){text_phone_written(html->arena, partner->phone), "phone",
                                       .href = html_address(html->arena, "tel:%s", partner->phone)});
     }
-    if (request_job_allows(view, OP_JOB_PASS)) {
-        put_link(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), "end");
+    job_slip_put_link(view);
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < sizeof job_moves / sizeof job_moves[0]; i++) {
+        if (request_job_allows(view, job_moves[i].kind)) {
+            put_move(view, job_moves[i].kind, html_say(html, job_moves[i].label), NULL);
+        }
     }
-    put_button(view, OP_JOB_RECALL, MSG_PASSED_RECALL, "undo");
+    if (request_job_allows(view, OP_JOB_PASS)) {
+        put_move(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), NULL);
+    }
+    struct markup items = html_cut(html, mark);
+    if (!markup_is_empty(items)) {
+        html_write(html,
+                   "<details class=\"menu end\"><summary class=\"btn\">%s%s</summary><ul>%s</ul>"
+                   "</details>",
+                   html_say(html, MSG_PASSED_FOLLOW), markup_icon_as(html, "down", "i caret"),
+                   items);
+    }
 }
 
 /* A system learns from the transfer that it has lost the request. */
@@ -216,7 +234,7 @@ static void put_system_actions(const struct request_view *view)
 {
     struct html *html = view->html;
     if (request_view_allows(view, OP_TRANSFER)) {
-        put_link(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), "end");
+        put_move(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), "end");
         request_view_begin_form(view, OP_TRANSFER, "");
         html_hidden(html, "to", view->turn->member.id);
         html_hidden(html, "why", text_number(html->arena, REQUEST_WHY_ASSIGNED));
@@ -242,8 +260,7 @@ void request_put_job(const struct request_view *view)
     put_clock(view);
     if (view->job != NULL) {
         put_news(view);
-        job_slip_put_offer(view);
-        put_entries(view);
+        job_slip_put_reach(view);
     }
     html_write(html, "</div><footer>");
     (view->job != NULL ? put_job_actions : put_system_actions)(view);

@@ -13,6 +13,8 @@
 bool request_job_allows(const struct request_view *view, enum op_kind kind);
 /* … a typed text of the job, or "" if the member may not read it. */
 const char *request_job_read(const struct request_view *view, const char *stored);
+/* … the page's main button, which records the party's next step. */
+void request_put_job_step(const struct request_view *view);
 /* … the card of who has the request, and that of what they can see. */
 void request_put_job(const struct request_view *view);
 void request_put_job_shown(const struct request_view *view);

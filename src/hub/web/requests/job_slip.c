@@ -39,7 +39,7 @@ static void put_reach(struct html *html, const struct job *job)
                                             : html_say(html, MSG_PASSED_REACH_NONE));
 }
 
-void job_slip_put_offer(const struct request_view *view)
+void job_slip_put_reach(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct job *job = view->job;
@@ -49,11 +49,15 @@ void job_slip_put_offer(const struct request_view *view)
             put_reach(html, job);
         }
     }
+}
+
+void job_slip_put_link(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct job *job = view->job;
     if (job->state != JOB_FINISHED && may_hand_out(view->turn, job)) {
         const char *href = html_address(html->arena, COUNTER_ROOT JOB_SLIP_PATH "%s", job->ticket);
-        html_write(html, "<p>%s</p>",
-                   markup_button(html, (struct web_button){html_say(html, MSG_JOB_PAGE_SLIP),
-                                                           "print", .href = href}));
+        html_button(html, (struct web_button){html_say(html, MSG_JOB_PAGE_SLIP), .href = href});
     }
 }
 

@@ -8,8 +8,9 @@
 
 /* The ticket's number follows the path. */
 turn_handler job_slip_show;
-/* Leads there from the card of the request's current job. */
-void job_slip_put_offer(const struct request_view *view);
+/* For the card of the request's current job: whether its party has been told, and the link. */
+void job_slip_put_reach(const struct request_view *view);
+void job_slip_put_link(const struct request_view *view);
 struct job_sheet;
 /* Offers to pick a listed place, if the sheet has none or could have a more exact one. */
 void job_slip_put_place_offer(const struct turn *turn, struct html *html, const char *ticket,

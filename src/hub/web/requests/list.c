@@ -227,8 +227,10 @@ static void put_filters(const struct list_page *page)
 {
     struct html *html = page->html;
     enum request_tab tab = page->choice->tab;
-    html_write(html, "<form class=\"filters\" action=\"" COUNTER_ROOT
-                     "/requests\" autocomplete=\"off\">");
+    html_write(html,
+               "<form class=\"filters%s\" action=\"" COUNTER_ROOT
+               "/requests\" autocomplete=\"off\">",
+               page->choice->is_filtered ? "" : " unset");
     html_hidden(html, "view", request_tab_word(tab));
     if (page->choice->words[0] != '\0') {
         put_words(page);

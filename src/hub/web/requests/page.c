@@ -46,12 +46,11 @@ static void put_move_link(const struct request_view *view, enum op_kind kind, co
         html_button(html, (struct web_button){label, kind == OP_DONE ? "check" : NULL, classes,
                                               .href = href});
     } else {
-        html_write(html, "<li%a><a href=\"%s\">%s</a></li>",
-                   html_attribute(html, "class", kind == OP_DELAY ? "instead" : NULL), href, label);
+        html_write(html, "<li><a href=\"%s\">%s</a></li>", href, label);
     }
 }
 
-static void put_menu(const struct request_view *view)
+static void put_menu(const struct request_view *view, enum op_kind main_move)
 {
     struct html *html = view->html;
     const char *ticket = view->summary.ticket;
@@ -62,7 +61,7 @@ static void put_menu(const struct request_view *view)
         request_view_put_button(view, OP_WORK, "", NULL, html_say(html, MSG_STAFF_MOVE_WORK));
         html_write(html, "</li>");
     }
-    if (view->description->step_path[0] != '\0') {
+    if (main_move != OP_DONE) {
         put_move_link(view, OP_DONE, NULL);
     }
     if (request_view_allows(view, OP_TAKE) && !request_view_allows(view, OP_DONE) &&
@@ -74,6 +73,10 @@ static void put_menu(const struct request_view *view)
     }
     put_move_link(view, OP_AGREE, NULL);
     put_move_link(view, OP_DELAY, NULL);
+    if (view->summary.status.passed != PASSED_NO &&
+        view->summary.status.passed != PASSED_FINISHED) {
+        put_move_link(view, OP_TRANSFER, NULL);
+    }
     if (row_int(view->details, "is_need") != 0 && request_view_allows(view, OP_DONE)) {
         html_write(
             html, "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" CLERK_TO_NEED "%s\">%s</a></li>",
@@ -93,24 +96,28 @@ static void put_menu(const struct request_view *view)
     html_write(html, "</ul></details>");
 }
 
+/* The main button is the next step. While an outside party has the work, that is a step of its
+ * job. */
 static void put_actions(const struct request_view *view)
 {
     const struct staff_description *all = view->description;
+    bool has_step = all->step_path[0] != '\0';
+    enum op_kind main_move = has_step ? OP_KIND_COUNT : all->main_move;
     html_write(view->html, "<div class=\"line end actions\">");
-    if (view->summary.status.passed != PASSED_FINISHED) {
+    put_menu(view, main_move);
+    if (view->summary.status.passed == PASSED_NO) {
         put_move_link(view, OP_TRANSFER, "");
     }
-    put_move_link(view, OP_DELAY, "beside");
     put_move_link(view, OP_REDO, "");
-    put_menu(view);
-    if (all->step_path[0] == '\0') {
-        put_move_link(view, OP_DONE, all->main_move == OP_DONE ? "primary" : "");
-    } else {
+    if (has_step) {
         request_put_step_button(view);
-    }
-    if (request_view_allows(view, OP_TAKE)) {
+    } else if (main_move == OP_TAKE) {
         request_view_put_button(view, OP_TAKE, "", "primary",
                                 text_get(view->html->lang, MSG_STAFF_MOVE_TAKE));
+    } else if (main_move == OP_DONE) {
+        put_move_link(view, OP_DONE, "primary");
+    } else {
+        request_put_job_step(view);
     }
     html_write(view->html, "</div>");
 }
@@ -133,11 +140,14 @@ static void put_head(const struct request_view *view)
         "<div class=\"head\" id=\"matter\" data-live><div class=\"grow text\">"
         "<p class=\"crumb\"><a href=\"" COUNTER_ROOT "/requests\">%s</a> / %s"
         " <span class=\"whole\">%s</span></p>"
-        "<div class=\"line\"><h1>%s</h1><span class=\"tag state%s\">%s</span>%s%s</div></div>",
+        "<div class=\"line\"><h1>%s</h1><span class=\"tag state%s\">%s</span>%s%s</div>%s</div>",
         html_say(html, MSG_WEB_NAV_REQUESTS), summary->kind, number, summary->what, tone,
         request_say(html->lang, &summary->status, TOLD_STAFF),
         html_some(html, "<span class=\"tag red\">%s</span>", reopened),
-        summary->needs_call_back ? request_row_format_rating(html, summary) : MARKUP(""));
+        summary->needs_call_back ? request_row_format_rating(html, summary) : MARKUP(""),
+        summary->where[0] != '\0' ? html_format(html, "<p class=\"where\">%s %s</p>",
+                                                markup_icon(html, "pin"), summary->where)
+                                  : MARKUP(""));
     put_actions(view);
     html_write(html, "</div>\n");
 }
@@ -246,18 +256,15 @@ static void put_answers(const struct request_view *view)
     struct html *html = view->html;
     json_t *open = request_view_list_open_answers(view);
     json_t *personal = request_view_pick_answers(view, false);
-    bool needs_place = view->person == NULL && json_array_size(open) == 0;
-    const char *place = needs_place ? view->summary.where : "";
     struct markup link = request_is_open(view->summary.status.state)
                              ? request_format_amend_link(view->turn, html, view->summary.ticket,
                                                          MSG_AMEND_TITLE_WITH_PHONE)
                              : MARKUP("");
     size_t mark = html_mark(html);
-    if (json_array_size(open) + json_array_size(personal) > 0 || place[0] != '\0') {
+    if (json_array_size(open) + json_array_size(personal) > 0) {
         html_write(html, "<dl class=\"facts across said-by\">");
         page_put_answers(html, open);
         page_put_answers(html, personal);
-        put_line(html, MSG_REQUESTS_WHERE, place);
         html_write(html, "</dl>");
     }
     struct markup answers = html_cut(html, mark);
@@ -390,8 +397,8 @@ static void put_page(const struct request_view *view)
         html_notice(html, "warn", html_say(html, MSG_PHONE_VISIT_CONFIRM));
     }
     html_write(html, "<div class=\"split\"><div class=\"stack\">\n");
-    request_put_job(view);
     put_facts(view);
+    request_put_job(view);
     regroup_put_card(view);
     photos_put_card(view->turn, html, view->summary.ticket);
     request_put_photo_form(view);

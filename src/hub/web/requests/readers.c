@@ -24,9 +24,9 @@ static void put_button(const struct request_view *view, const char *result, enum
 {
     bool is_yes = str_equal(result, CONSENT_YES);
     if (agreement_may_note(view->turn->member.role, is_yes, &view->rights)) {
-        html_button(view->html,
-                    (struct web_button){html_say(view->html, label), .classes = "little wraps",
-                                        .name = "result", .value = result});
+        html_button(view->html, (struct web_button){html_say(view->html, label),
+                                                    .classes = "plain little wraps",
+                                                    .name = "result", .value = result});
     }
 }
 

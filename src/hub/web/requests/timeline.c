@@ -221,7 +221,7 @@ void request_put_photo_form(const struct request_view *view)
         !request_view_allows(view, OP_REQUEST_NOTE)) {
         return;
     }
-    html_write(html, "<details class=\"add-photos\"%a><summary class=\"btn\">%s%s</summary>",
+    html_write(html, "<details class=\"add-photos\"%a><summary class=\"btn plain\">%s%s</summary>",
                html_flag(turn_query(view->turn, "photo") != NULL, "open"),
                markup_icon(html, "camera"), html_say(html, MSG_PHOTOS_ADD_TO));
     request_view_begin_form(view, OP_PHOTO, "stack close");

@@ -123,3 +123,42 @@ function showPrintButtons() {
   }
 }
 showPrintButtons();
+
+/* A row of tabs that is wider than a phone shows its current tab, and marks the ends that hide more.
+   A tap on a mark scrolls the row. */
+function markTabEnds(tabs) {
+  tabs.classList.toggle("more-before", tabs.scrollLeft > 8);
+  tabs.classList.toggle("more-after", tabs.scrollLeft + tabs.clientWidth < tabs.scrollWidth - 8);
+}
+function showCurrentTabs() {
+  for (const tabs of document.querySelectorAll(".tabs:not(.more-before):not(.more-after)")) {
+    const current = tabs.querySelector("[aria-current], [aria-pressed]");
+    const beyond = current ? current.getBoundingClientRect().right + 48 - tabs.getBoundingClientRect().right : 0;
+    if (beyond > 0) tabs.scrollLeft += beyond;
+    markTabEnds(tabs);
+    tabs.onscroll = () => markTabEnds(tabs);
+    tabs.onclick = event => {
+      if (event.target === tabs) tabs.scrollLeft += (event.clientX > innerWidth / 2 ? 0.7 : -0.7) * tabs.clientWidth;
+    };
+  }
+}
+
+/* A line must not end between a number and its unit. Only such a space is replaced, so that the
+   browser's search still finds the others. */
+function keepUnits() {
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();
+  for (let text; (text = texts.nextNode());) {
+    for (const {index} of text.data.matchAll(/\d [件位人次场份个天条户分岁元]/g)) {
+      range.setStart(text, index);
+      range.setEnd(text, index + 3);
+      const boxes = [...range.getClientRects()];
+      if (boxes.some(box => box.top > boxes[0].top + 4)) text.replaceData(index + 1, 1, "\u00a0");
+    }
+  }
+}
+
+function fitToScreen() {
+  showCurrentTabs();
+  keepUnits();
+}
+addEventListener("DOMContentLoaded", fitToScreen);

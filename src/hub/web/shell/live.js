@@ -57,6 +57,7 @@ function replaceRegion(region, fresh) {
   const name = region.contains(document.activeElement) && nameOf(document.activeElement);
   essences.set(region.id, essenceOf(fresh));
   region.replaceWith(fresh);
+  fitToScreen();
   const same = name && [...fresh.querySelectorAll("a, button")].find(one => nameOf(one) === name);
   if (same) same.focus({preventScroll: true});
 }

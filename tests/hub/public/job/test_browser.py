@@ -121,6 +121,7 @@ class BrowserTest(JobTest, FormTest):
             self.sign_in(self.browser, self.head)
         self.open_request()
         self.assertIn("对方到现在还没接单", self.browser.text())
+        self.browser.click("#job summary")
         self.browser.follow("#job form:has([value=job_recall]) button")
         self.assert_ended(link, "不用再按这张单去办了")
 
