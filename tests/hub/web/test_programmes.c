@@ -241,7 +241,7 @@ static bool is_public(const json_t *bare, const char *name, const char *other_ki
 {
     const char *kind = arena_strndup(&arena, name, strcspn(name, "/"));
     return json_object_get(bare, name) == NULL &&
-           !key_list_has("figure overview sensor help origin", kind) &&
+           !key_list_has("figure overview report sensor help origin", kind) &&
            !key_list_has(other_kinds, kind);
 }
 
