@@ -83,9 +83,10 @@ def drop_links(value, ids):
 
 def list_differences(updated, new):
     """Today's wizard may give the station a programme that cannot be unticked. Its objects and the
-    links to them are not compared."""
+    links to them are not compared. An older station keeps the report that every kind once got."""
     had, has = list_programmes(updated), list_programmes(new)
     added = set().union(*has.values()) - set().union(*(has.get(key, ()) for key in had))
+    added |= had.get("always", set()) - set().union(*has.values())
     updated, new = (drop_links(select_told(one), added) for one in (updated, new))
     lines = []
     for name in sorted(updated.keys() | new.keys()):
