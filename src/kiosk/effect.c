@@ -21,7 +21,7 @@ static void do_print(struct shell *shell, enum paper paper, int64_t job)
 {
     enum status status = paper == PAPER_SLIP
                              ? paper_print(&shell->app, shell->render, shell->printer, job)
-                             : paper_print_test(&shell->app, shell->printer, job);
+                             : paper_print_sample(&shell->app, shell->render, shell->printer, job);
     if (status == OK) {
         return;
     }

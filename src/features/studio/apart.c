@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/str.h"
 #include "features/studio/pages.h"
 
 static struct outline list_warnings(const struct studio *trial, enum lang lang, struct arena *arena)
@@ -61,4 +62,33 @@ bool apart_begin_sending(struct studio *studio, const char *body)
     studio->is_sent_apart = true;
     buf_puts(&studio->body, body);
     return true;
+}
+
+static bool is_known(const char *warning, struct object_sentences known, struct outline standing)
+{
+    bool is = false;
+    for (size_t i = 0; i < known.n; i++) {
+        is = is || str_equal(known.all[i], warning);
+    }
+    for (size_t i = 0; i < standing.n; i++) {
+        is = is || str_equal(standing.parts[i].label, warning);
+    }
+    return is;
+}
+
+const char *apart_send_unless_warned(struct studio *studio, struct store *store,
+                                     const json_t *after, struct object_sentences known,
+                                     enum lang lang, struct arena *arena)
+{
+    struct apart_review review = apart_review_change(studio, store, after, lang, arena);
+    struct outline standing = {0}; /* The review says these without any change. */
+    if (review.warnings.n > 0) {
+        standing = apart_review_change(studio, store, studio->base, lang, arena).warnings;
+    }
+    for (size_t i = 0; i < review.warnings.n; i++) {
+        if (!is_known(review.warnings.parts[i].label, known, standing)) {
+            return NULL;
+        }
+    }
+    return review.body != NULL && apart_begin_sending(studio, review.body) ? review.body : NULL;
 }

@@ -1,18 +1,21 @@
-/* A notice is still read on later days, so the review offers dates for words such as 明天. */
+/* The days of the draft's notices. A notice is still read on later days, so the review offers dates
+ * for words such as 明天, and warns if it ends too soon. */
+#include "features/studio/notice_dates.h"
+
 #include "base/str.h"
 #include "core/content/catalogue/notices.h"
 #include "features/studio/pages.h"
 
 static const char *const text_keys[] = {"title", "body"};
 
-/* Returns the day that 今天 means in this text. A published 明天 keeps the meaning that it had. */
-static day_number find_day_meant(const struct studio *studio, const struct thing *text,
-                                 struct arena *arena)
+/* Returns the day that 今天 means in this text. A text that is as it was published keeps its
+ * meaning, and any other counts from the day on which it is written or first shown. */
+static day_number find_day_meant(const struct studio *studio, const struct thing *text)
 {
     const json_t *published = copy_object(studio->base, text->kind, text->id);
-    const char *was = json_text(json_object_get(published, text->key), LANG_ZH);
-    day_number from = json_day(json_object_get(copy_holder(studio->copy, text), "from"));
-    if (notices_write_dates(was, from, LANG_ZH, arena) != NULL) {
+    const json_t *notice = copy_holder(studio->copy, text);
+    day_number from = json_day(json_object_get(notice, "from"));
+    if (json_equal(json_object_get(published, text->key), json_object_get(notice, text->key))) {
         return from;
     }
     day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
@@ -24,7 +27,7 @@ static json_t *make_dated(const struct studio *studio, const struct thing *text,
                           struct arena *arena)
 {
     const json_t *notice = copy_object(studio->copy, text->kind, text->id);
-    day_number day = find_day_meant(studio, text, arena);
+    day_number day = find_day_meant(studio, text);
     const char *words[LANG_COUNT];
     bool differs = false;
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -33,8 +36,9 @@ static json_t *make_dated(const struct studio *studio, const struct thing *text,
         words[lang] = dated != NULL ? dated : typed;
         differs = differs || dated != NULL;
     }
-    bool is_read_later = json_day(json_object_get(notice, "until")) > day;
-    return differs && is_read_later ? json_make_text(words[LANG_ZH], words[LANG_EN]) : NULL;
+    bool has_other_days = json_day(json_object_get(notice, "until")) > day ||
+                          json_day(json_object_get(notice, "from")) < day;
+    return differs && has_other_days ? json_make_text(words[LANG_ZH], words[LANG_EN]) : NULL;
 }
 
 /* If a text becomes too long, the review says so and leads to it. */
@@ -78,6 +82,41 @@ static void put_offer(struct maker *maker, const char *id)
     }
 }
 
+static void put_end_warning(struct maker *maker, const char *id)
+{
+    const struct studio *studio = maker->studio;
+    const json_t *notice = copy_object(studio->copy, "notice", id);
+    day_number until = json_day(json_object_get(notice, "until"));
+    if (until == 0 || notice_has_effect(notice)) {
+        return;
+    }
+    const char *warning =
+        notices_warn_of_later_day(json_text(json_object_get(notice, "title"), LANG_ZH),
+                                  json_text(json_object_get(notice, "body"), LANG_ZH),
+                                  studio_today(studio), until, maker->lang, maker->arena);
+    if (warning == NULL && studio->last > until) {
+        warning = TF(maker, MSG_NOTICE_DATES_ENDS_SOONER, words_of_day(&maker->wording, until));
+    }
+    if (warning != NULL) {
+        maker_put_note(maker, OUTLINE_CAUTION, warning,
+                       maker_keep(maker, json_text(json_object_get(notice, "title"), maker->lang)));
+    }
+}
+
+const json_t *notice_dates_find_only(const struct studio *studio)
+{
+    const char *id = NULL;
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct thing thing = edit_at(studio->edits, i).thing;
+        if (thing_kind(&thing) != CONTENT_NOTICE || (id != NULL && !str_equal(id, thing.id))) {
+            return NULL;
+        }
+        id = thing.id;
+    }
+    const json_t *notice = id != NULL ? copy_object(studio->copy, "notice", id) : NULL;
+    return studio->first == 0 && studio->last == 0 && !notice_has_effect(notice) ? notice : NULL;
+}
+
 void notice_dates_put_offers(struct maker *maker)
 {
     const char *last = "";
@@ -85,6 +124,7 @@ void notice_dates_put_offers(struct maker *maker)
         struct thing thing = edit_at(maker->studio->edits, i).thing;
         if (thing_kind(&thing) == CONTENT_NOTICE && !str_equal(thing.id, last)) {
             put_offer(maker, thing.id);
+            put_end_warning(maker, thing.id);
             last = thing.id;
         }
     }

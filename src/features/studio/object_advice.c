@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/groups.h"
+#include "core/content/catalogue/notices.h"
 #include "core/content/diff/offer.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
@@ -204,5 +205,14 @@ size_t objects_advise(const struct wording *wording, const json_t *after, const 
     check_promises(&advisor, json_object_get(earlier, "urgencies"),
                    json_object_get(object, "urgencies"));
     check_when(&advisor, earlier, object);
+    if (thing_kind(thing) == CONTENT_NOTICE && !notice_has_effect(object)) {
+        const char *warning = notices_warn_of_later_day(
+            json_text(json_object_get(object, "title"), LANG_ZH),
+            json_text(json_object_get(object, "body"), LANG_ZH), wording->today,
+            json_day(json_object_get(object, "until")), wording->lang, wording->arena);
+        if (warning != NULL) {
+            warn(&advisor, "until", warning);
+        }
+    }
     return advisor.n;
 }

@@ -16,6 +16,7 @@
 #include "features/studio/fold.h"
 #include "features/studio/impact.h"
 #include "features/studio/new_promises.h"
+#include "features/studio/notice_dates.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -276,22 +277,48 @@ bool studio_make_where(struct maker *maker)
     return studio->member.station[0] == '\0';
 }
 
+/* Returns the first or last day that the review shows, or 0 for now or for good. */
+static day_number find_day(const struct studio *studio, bool is_last)
+{
+    const json_t *notice = notice_dates_find_only(studio);
+    day_number day = notice != NULL ? json_day(json_object_get(notice, is_last ? "until" : "from"))
+                     : is_last      ? studio->last
+                                    : studio->first;
+    return is_last || day > studio_today(studio) ? day : 0;
+}
+
 static void choose_day(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
     bool is_last = str_equal(doing->place.thing.kind, "last");
+    const json_t *notice = notice_dates_find_only(studio);
+    doing->next = STUDIO_REVIEW;
+    if (notice != NULL) {
+        /* A notice always has a last day. */
+        if (deed->number != 0 || (!is_last && find_day(studio, false) != 0)) {
+            json_t *after = json_copy(studio->copy);
+            json_t *day = json_make_day(deed->number != 0 ? deed->number : studio_today(studio));
+            (void)copy_set(
+                after,
+                &(struct thing){"notice", json_word(notice, "id"), "", is_last ? "until" : "from"},
+                day);
+            json_decref(day);
+            (void)studio_step(studio, after, STEP_LENIENT, doing->lang);
+        }
+        return;
+    }
     studio_set_days(studio, is_last ? studio->first : deed->number,
                     is_last ? deed->number : studio->last);
     studio->is_unkept = true;
-    doing->next = STUDIO_REVIEW;
 }
 
 bool studio_make_when(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     bool is_last = str_equal(maker->place.thing.kind, "last");
-    day_number today = studio_today(studio), day = is_last ? studio->last : studio->first;
-    day_number start = studio->first > today ? studio->first : today;
+    day_number today = studio_today(studio), day = find_day(studio, is_last);
+    day_number start = find_day(studio, false) != 0 ? find_day(studio, false) : today;
+    bool is_of_notice = is_last && notice_dates_find_only(studio) != NULL;
     json_t *chosen = day != 0 ? json_make_day(day) : NULL;
     struct days days = {.shown = day,
                         .least = is_last ? start : today + 1,
@@ -299,12 +326,15 @@ bool studio_make_when(struct maker *maker)
                         .deed = {.run = choose_day}};
     maker->page.up = STUDIO_REVIEW;
     maker->page.title = T(maker, is_last ? MSG_STUDIO_LAST : MSG_STUDIO_FIRST);
-    maker->page.line = T(maker, is_last ? MSG_STUDIO_LAST_LINE : MSG_STUDIO_FIRST_LINE);
-    maker_put(maker, (struct outline_part){
-                         .kind = OUTLINE_TOOL,
-                         .id = "none",
-                         .label = T(maker, is_last ? MSG_STUDIO_FOR_GOOD : MSG_STUDIO_NOW),
-                         .deed = DEED(maker, .run = choose_day)});
+    maker->page.line = T(maker, is_of_notice ? MSG_KEY_HINT_NOTICE_UNTIL
+                                : is_last    ? MSG_STUDIO_LAST_LINE
+                                             : MSG_STUDIO_FIRST_LINE);
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                           .id = "none",
+                                           .label = T(maker, is_of_notice ? MSG_LIVE_HOME_LEAVE
+                                                             : is_last    ? MSG_STUDIO_FOR_GOOD
+                                                                          : MSG_STUDIO_NOW),
+                                           .deed = DEED(maker, .run = choose_day)});
     if (is_last) {
         maker_put_day_tool(maker, &days, "week", MSG_STUDIO_FOR_WEEK, start + 6);
     } else {
@@ -336,7 +366,7 @@ static enum msg name_open_end(const struct studio *studio)
 static void put_plan(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
-    bool is_later = studio->first > studio_today(studio);
+    day_number first = find_day(studio, false), last = find_day(studio, true);
     maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
     struct outline_part whom = make_whom(maker);
     const char *go = studio->member.station[0] == '\0' ? "where" : NULL;
@@ -358,21 +388,19 @@ static void put_plan(struct maker *maker)
     if (timetable_is_edited(studio)) {
         return; /* The dates were asked for at the top. */
     }
-    maker_put(maker,
-              (struct outline_part){.kind = OUTLINE_ROW,
-                                    .id = "first",
-                                    .icon = "calendar",
-                                    .label = T(maker, MSG_STUDIO_FIRST),
-                                    .line = is_later ? words_of_day(&maker->wording, studio->first)
-                                                     : T(maker, MSG_STUDIO_NOW),
-                                    .go = "when/first"});
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "first",
+                                           .icon = "calendar",
+                                           .label = T(maker, MSG_STUDIO_FIRST),
+                                           .line = first != 0 ? words_of_day(&maker->wording, first)
+                                                              : T(maker, MSG_STUDIO_NOW),
+                                           .go = "when/first"});
     maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "last",
                                            .icon = "undo",
                                            .label = T(maker, MSG_STUDIO_LAST),
-                                           .line = studio->last != 0
-                                                       ? words_of_day(&maker->wording, studio->last)
-                                                       : T(maker, name_open_end(studio)),
+                                           .line = last != 0 ? words_of_day(&maker->wording, last)
+                                                             : T(maker, name_open_end(studio)),
                                            .go = "when/last"});
 }
 

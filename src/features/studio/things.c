@@ -44,11 +44,11 @@ static bool take_down_notice(struct doing *doing, const struct thing *notice)
     }
     json_t *after = json_copy(studio->base);
     (void)copy_set(after, notice, NULL);
-    struct apart_review review =
-        apart_review_change(studio, studio->back->world.store, after, doing->lang, doing->arena);
+    const char *body =
+        apart_send_unless_warned(studio, studio->back->world.store, after,
+                                 (struct object_sentences){0}, doing->lang, doing->arena);
     json_decref(after);
-    return review.body != NULL && review.warnings.n == 0 &&
-           apart_begin_sending(studio, review.body);
+    return body != NULL;
 }
 
 static void delete_it(struct doing *doing, const struct studio_deed *deed)

@@ -163,7 +163,7 @@ struct banner notice_banner(const struct canvas *canvas, const struct notice *no
     bool is_news = notice->kind == NOTICE_NEWS;
     return (struct banner){is_news ? TONE_BLUE : TONE_YELLOW, is_news ? "bell" : "alert",
                            notice_title(canvas, notice),
-                           canvas_text(canvas, notice->is_sudden ? notice->title : notice->body)};
+                           notices_say_body(notice, canvas->lang, canvas->arena)};
 }
 
 const char *button_words(const struct canvas *canvas, const char *full, const char *brief)

@@ -46,7 +46,7 @@ static enum screen_id screen_of(enum content_kind kind)
                    {CONTENT_ROOM, SCREEN_ROOM},      {CONTENT_PAGE, SCREEN_PAGE},
                    {CONTENT_LENDABLE, SCREEN_THING}, {CONTENT_SUPPLY, SCREEN_SUPPLY},
                    {CONTENT_QUEUE, SCREEN_QUEUES},   {CONTENT_REQUEST, SCREEN_REQUEST},
-                   {CONTENT_LOOK, SCREEN_ATTRACT},   {CONTENT_NOTICE, SCREEN_ATTRACT}};
+                   {CONTENT_LOOK, SCREEN_ATTRACT},   {CONTENT_NOTICE, SCREEN_NOTICES}};
     for (size_t i = 0; i < sizeof screens / sizeof screens[0]; i++) {
         if (screens[i].kind == kind) {
             return screens[i].screen;
@@ -355,6 +355,9 @@ static void show_object(struct scene *scene)
     const struct request_kind *request = input->kind == CONTENT_REQUEST
                                              ? catalogue_find_request(&scene->catalogue, input->id)
                                              : NULL;
+    if (input->kind == CONTENT_NOTICE) {
+        show_pages(scene); /* The home screen comes first. */
+    }
     if (session != NULL) {
         show_screen(scene, SCREEN_SESSION, session->id);
     }
@@ -362,7 +365,7 @@ static void show_object(struct scene *scene)
         show_screen(scene, screen_of(input->kind), input->id);
     }
     if (input->kind == CONTENT_NOTICE) {
-        show_screen(scene, SCREEN_NOTICES, input->id);
+        show_screen(scene, SCREEN_ATTRACT, input->id);
     } else if (input->kind == CONTENT_LOOK) {
         app_home(&scene->app);
         show_pages(scene);

@@ -196,6 +196,50 @@ static void test_a_notice_stays_true(struct office *office)
     CHECK(editor_can(officer, "publish") && !editor_can(officer, "dates.*"));
 }
 
+/* She corrects yesterday's notice, whose last day is today. */
+static void test_a_correction_counts_from_today(struct office *office)
+{
+    struct editor *officer = &office->officer;
+    editor_do(officer, "drop-all @new/notice =明天停电 week review publish");
+    const char *id = arena_strdup(
+        &office->arena, notices_find_shown(store_catalogue(office->world.hub.store), "demo",
+                                           day_of_instant(office->world.clock.wall), 0)
+                            ->id);
+    station_wait(&office->world, 1);
+    editor_do(officer,
+              arena_printf(&office->arena, "@key/notice/%s/_/title =改到明天停电 review", id));
+    CHECK(editor_reads(officer, "改到12月24日停电"));
+    /* The review's last day is the notice's own. */
+    editor_do(officer, "dates.* last day.2026-12-23");
+    CHECK(editor_reads(officer, "公告里写着12月24日，可是过了12月23日它就撤下了"));
+    editor_do(officer, "last day.2026-12-31");
+    CHECK(!editor_reads(officer, "它就撤下了"));
+    editor_do(officer, "publish");
+    const struct catalogue *catalogue = store_catalogue(office->world.hub.store);
+    day_number until = 0;
+    for (size_t i = 0; i < catalogue->notices_len; i++) {
+        until = strcmp(catalogue->notices[i].id, id) == 0 ? catalogue->notices[i].until : until;
+    }
+    CHECK_INT(until, day_of_date((struct date){2026, 12, 31}));
+}
+
+static void test_days_that_a_text_names(struct office *office)
+{
+    static const struct {
+        const char *text;
+        bool is_later;
+    } cases[] = {{"1月15日停水", true},     {"1 月 15 号停水", true}, {"改到15日", true},
+                 {"大后天停水", true},      {"周五停水", true},       {"No water on 15 Jan", true},
+                 {"1月14日停水", false},    {"后天停水", false},      {"15号楼停水", false},
+                 {"去年12月15日起", false}, {"每周五理发", false},    {"5日已经修好", false}};
+    day_number today = day_of_date((struct date){2027, 1, 12});
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *warning =
+            notices_warn_of_later_day(cases[i].text, "", today, today + 2, LANG_ZH, &office->arena);
+        CHECK_STR(warning != NULL ? cases[i].text : "", cases[i].is_later ? cases[i].text : "");
+    }
+}
+
 int main(void)
 {
     static struct office office;
@@ -208,6 +252,8 @@ int main(void)
     test_seasons_are_offered_the_change(&office);
     test_dates_replace_words_for_days(&office);
     test_a_notice_stays_true(&office);
+    test_a_correction_counts_from_today(&office);
+    test_days_that_a_text_names(&office);
     office_close(&office);
     test_a_later_closure_hides_no_earlier_notice();
     return check_done();

@@ -76,16 +76,12 @@ class HomeClicks(PageTest):
 
     def post_a_notice(self, browser, kiosk):
         browser.open(self.page + "/counter")
-        browser.follow("#duty [href$='/new/notice']")
-        browser.click("#zh")
-        browser.type("后天上午停水")
-        for selector in ".write button", "[data-part=week]", "[data-part=review]":
-            browser.follow(selector)
-        self.look(browser, "review")
-        browser.follow("[data-part^='dates.']")
-        pressed = self.find_box(browser, "publish")
-        browser.follow("[data-part=publish]")
-        self.check_apart(pressed, self.find_box(browser, "back"))
+        browser.follow("#duty [href*='/content/notice']")
+        for name, typed in ("title", "后天上午停水"), ("until", "1月14日"):
+            browser.click(f"[name='f.{name}']")
+            browser.type(typed)
+        self.look(browser, "notice")
+        browser.follow("#editor [value=post]")
         kiosk.wait(lambda tree: "1月14日上午停水" in tree.text(), "the notice")
         self.assertIn("1月12日发布", kiosk.tap("home.notices").text())
         browser.wait_for(".notice.good")

@@ -66,18 +66,14 @@ class StudioTest(PageTest):
 
     def write_notice(self):
         browser = self.browser
-        self.press("notices", "new")
-        self.write("周五停水")
-        self.press("week", "key.body")
-        self.paste("#en", ENGLISH)
-        self.write(PARAGRAPH * 12)  # more than any other form may have
-        self.assertIn("3120", browser.value("document.querySelector('.notice.bad').innerText"))
-        self.assertEqual(browser.value("[zh.value, en.value]"), [PARAGRAPH * 12, ENGLISH])
-        self.check_page(browser, "studio-long")
-        self.paste("#zh", PASTED)
-        browser.wait("document.querySelector('main .count').innerText === '%d / 600'" % len(MEANT))
-        browser.follow(".write button")
-        self.show(browser, "studio-notice")
+        browser.go("/content/notice")
+        browser.run("""document.querySelectorAll('#editor details').forEach(one => one.open = true);
+            document.querySelector('#editor [value=post]').value = 'save'""")  # as up to 0.7
+        for name, text in (("title", "周五停水"), ("until", "12月31日"), ("body.en", ENGLISH),
+                           ("body", PASTED)):
+            self.paste('[name="f.%s"]' % name, text)
+        self.check_page(browser, "studio-notice")
+        browser.follow("#editor [value=save]")
 
     def test_from_draft_to_terminals_and_back(self):
         self.begin(count=1)

@@ -76,7 +76,7 @@ class InstalledTest(StageTest):
             # These are more requests than the hub has threads for pages.
             waiting = [pool.submit(head.get, path) for path in 3 * pictures]
             self.assertEqual(self.hub.get("/healthz")[0], 200)
-            colleague.fill(colleague.get("/counter/studio/demo/new/notice"), "zh", zh="周五停水")
+            colleague.fill(colleague.get("/counter/studio/demo/new/season"), "zh", zh="周五停水")
             self.assertIn("周五停水", colleague.get("/counter/studio/demo/review").body.decode())
             for path in "/counter/pulse?after=0", "/counter":
                 self.assertEqual(head.get(path).status, 200)

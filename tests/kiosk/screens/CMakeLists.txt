@@ -49,6 +49,12 @@ add_test(NAME screens_both_columns COMMAND run_screens --print ${PROJECT_SOURCE_
 add_test(NAME screens_evening COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/evening.script)
 
+foreach(look zh-normal en-large)
+  add_test(NAME screens_notices_${look} COMMAND run_screens --print --look ${look}
+    ${PROJECT_SOURCE_DIR}/kiosk-config ${CMAKE_CURRENT_SOURCE_DIR}/demo/notices.script)
+  yizhan_long_tests(screens_notices_${look})
+endforeach()
+
 add_test(NAME screens_legal_advice COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/legal-advice.script)
 

@@ -86,7 +86,8 @@ class LookTest(StageTest):
                            until="2026-11-24", series="small")
         self.assertEqual([phone.get(path).status for path in (logo, poster)], [404, 404])
         self.publish()
-        self.assertRegex(self.staff.get(LOOK).body.decode(), "来开小桌会</a> <[^>]*>正在显示")
+        self.assertRegex(self.staff.get("/counter/content/notice").body.decode(),
+                         "来开小桌会</a> <[^>]*>正在显示")
 
         notices = phone.get("/S/demo/notices").body.decode()
         self.assertIn("--deep:#0b4a90", notices)

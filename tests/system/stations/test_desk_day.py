@@ -28,15 +28,14 @@ class DeskDay(test_programmes.StationTest):
         return [name for name in self.read_objects() if name.startswith("notice/")]
 
     def a_notice_goes_at_once_and_without_the_draft(self):
-        page = submit(self.client, self.open_studio("new/notice"), 'name="zh"', {"zh": "上午停水"})
-        expect(submit(self.client, page, 'data-part="week"'), "还在草稿里")
-        self.manager.publish(self.open_studio("review"))
+        submit(self.client, self.open("content/notice"), 'id="editor"',
+               {"f.title": "上午停水", "f.until": "2027-01-19", "do": "post"})
         notice, = self.list_notices()
         tile = self.open_studio(f"thing/menu/{self.own.id}-resident/about")
         expect(submit(self.client, tile, 'data-part="delete"'), "还没生效")
         expected = self.read_objects()
         del expected[notice]
-        submit(self.client, self.open_studio("thing/" + notice), 'data-part="delete"')
+        submit(self.client, self.open("content/notice"), 'class="retire"', {"do": "post"})
         self.assertEqual(self.read_objects(), expected)
         submit(self.client, expect(self.open_studio("review"), "驿站设施"), 'data-part="drop-all"')
 
@@ -52,7 +51,7 @@ class DeskDay(test_programmes.StationTest):
     def the_search_finds_more_than_records(self):
         self.assertRegex(search(self.client, "高龄津贴"), "现成的项目.*/counter/programmes/")
         for typed in "失物招领", "捡到钥匙", "lost and found":
-            self.assertIn("/new/notice", search(self.client, typed))
+            self.assertIn("/content/notice", search(self.client, typed))
         greeter = Client(self.hub.port)
         greeter.sign_in(self.hub.ctl("staff", "add", "--id", "sun", "--name", "孙", "--role",
                                      "greeter",
@@ -64,7 +63,7 @@ class DeskDay(test_programmes.StationTest):
         for typed in "高龄津贴", "失物招领":
             page = search(greeter, typed)
             self.assertIn("没有找到", page)
-            self.assertNotRegex(page, "/programmes/|/new/notice")
+            self.assertNotRegex(page, "/programmes/|/content/notice")
 
     def a_note_is_found_and_completed(self):
         self.own.start_kiosk()

@@ -3,11 +3,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/str.h"
+#include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/i18n/text.h"
 
-enum { RANKS = 6 };
+enum { RANKS = 8, WEEK_DAYS = 7 };
 
 /* Whether a notice of today ends before the closure begins. The home screen may show only one
  * notice, and the closure's then has its turn afterwards. */
@@ -24,19 +26,27 @@ static bool can_wait(const struct catalogue *catalogue, const char *station,
     return false;
 }
 
+bool notices_is_important(const struct notice *notice)
+{
+    return notice->kind == NOTICE_CHANGE && notice->closure == NULL && !notice->is_sudden;
+}
+
 static int rank_of(const struct catalogue *catalogue, const char *station,
                    const struct notice *notice, day_number today)
 {
     if (notice->closure != NULL) {
-        return can_wait(catalogue, station, notice->closure, today) ? 5 : 0;
+        return can_wait(catalogue, station, notice->closure, today) ? 7 : 0;
     }
     if (notice->is_sudden) {
         return 0;
     }
-    if (notice->until <= today + 1) {
-        return 1;
+    if (notices_is_important(notice)) {
+        return notice->until <= today + WEEK_DAYS ? 1 : 2;
     }
-    return notice->from == today ? 2 : notice->kind == NOTICE_NEWS ? 4 : 3;
+    if (notice->until <= today + 1) {
+        return 3;
+    }
+    return notice->from == today ? 4 : notice->kind == NOTICE_NEWS ? 6 : 5;
 }
 
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,
@@ -93,6 +103,113 @@ const char *notices_write_dates(const char *text, day_number today, enum lang la
     return done != NULL ? arena_printf(arena, "%s%s", done, rest) : NULL;
 }
 
+/* ---- days that a text names ---- */
+
+static const char *drop_spaces(const char *text, struct arena *arena)
+{
+    char *kept = arena_strdup(arena, text), *to = kept;
+    for (const char *at = text; *at != '\0'; at++) {
+        bool is_unbroken = str_starts(at, "\u00a0");
+        *to = *at;
+        to += *at != ' ' && !is_unbroken;
+        at += is_unbroken;
+    }
+    *to = '\0';
+    return kept;
+}
+
+static bool is_digit(char letter)
+{
+    return letter >= '0' && letter <= '9';
+}
+
+/* 5日 is not found in 15日, and neither 15日 in 2月15日 nor 周五 in 每周五. */
+static bool has_word(const char *text, const char *word, enum lang lang)
+{
+    size_t len = strlen(word);
+    for (const char *at = strstr(text, word); at != NULL; at = strstr(at + 1, word)) {
+        bool is_part = (at > text && is_digit(at[-1]) && is_digit(word[0])) ||
+                       (is_digit(at[len]) && is_digit(word[len - 1]));
+        for (const char *before = text_get(lang, MSG_NOTICE_DATES_NOT_AFTER); *before != '\0';) {
+            size_t n = strcspn(before, "|");
+            is_part = is_part || ((size_t)(at - text) >= n && strncasecmp(at - n, before, n) == 0);
+            before += n + (before[n] == '|');
+        }
+        if (!is_part) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A weekday or a day without its month can only mean one that is near. */
+static bool names_day(const char *text, day_number day, day_number today, enum lang lang,
+                      struct arena *arena)
+{
+    enum { WITHOUT_MONTH_DAYS = 20 };
+    struct date date = date_of_day(day);
+    instant at = instant_of_day(day, 0);
+    const char *number = text_number(arena, date.day);
+    const char *all = arena_printf(
+        arena, "%s|%s|%s|%s", text_date(arena, lang, at),
+        text_fmt(arena, lang, MSG_NOTICE_DATES_SPELLINGS, text_number(arena, date.month), number),
+        day <= today + WITHOUT_MONTH_DAYS
+            ? text_fmt(arena, lang, MSG_NOTICE_DATES_DAY_ALONE, number)
+            : "",
+        day < today + WEEK_DAYS && lang == LANG_ZH ? text_weekday(lang, at) : "");
+    for (all = drop_spaces(all, arena); *all != '\0';) {
+        size_t len = strcspn(all, "|");
+        if (len > 0 && has_word(text, arena_strndup(arena, all, len), lang)) {
+            return true;
+        }
+        all += len + (all[len] == '|');
+    }
+    return false;
+}
+
+const char *notices_warn_of_later_day(const char *title, const char *body, day_number today,
+                                      day_number last, enum lang lang, struct arena *arena)
+{
+    enum { AHEAD_DAYS = 120 };
+    const char *text = arena_printf(arena, "%s\n%s", title, body);
+    const char *dated = notices_write_dates(text, today, LANG_ZH, arena);
+    text = drop_spaces(dated != NULL ? dated : text, arena);
+    for (day_number day = today + AHEAD_DAYS; last >= today && day > last; day--) {
+        if (names_day(text, day, today, LANG_ZH, arena) ||
+            names_day(text, day, today, LANG_EN, arena)) {
+            return text_fmt(arena, lang, MSG_NOTICE_DATES_NAMES_LATER,
+                            text_date(arena, lang, instant_of_day(day, 0)),
+                            text_date(arena, lang, instant_of_day(last, 0)));
+        }
+    }
+    return NULL;
+}
+
+/* ---- what a reader is told ---- */
+
+bool notices_is_untranslated(struct text text, enum lang lang)
+{
+    const char *words = text_in(text, lang);
+    bool is_same = lang != LANG_ZH && str_equal(words, text_in(text, LANG_ZH));
+    for (size_t at = 0, len = strlen(words), bytes = 0; is_same && at < len; at += bytes) {
+        if (utf8_is_chinese(utf8_next(words + at, len - at, &bytes))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *notices_say_body(const struct notice *notice, enum lang lang, struct arena *arena)
+{
+    const char *body = text_in(notice->is_sudden ? notice->title : notice->body, lang);
+    if (!notices_is_untranslated(notice->title, lang) &&
+        !notices_is_untranslated(notice->body, lang)) {
+        return body;
+    }
+    return arena_printf(arena, "%s%s%s", text_get(lang, MSG_NOTICES_ONLY_CHINESE),
+                        body[0] != '\0' ? "\n" : "", body);
+}
+
 const char *notices_say_posted(const struct notice *notice, enum lang lang, struct arena *arena)
 {
     return notice->is_sudden || notice->closure != NULL
@@ -109,5 +226,8 @@ const char *notices_say_title(const struct notice *notice, day_number today, enu
         notice->from < today && (notices_write_dates(title, today, LANG_ZH, arena) != NULL ||
                                  notices_write_dates(title, today, LANG_EN, arena) != NULL);
     const char *posted = is_outdated ? notices_say_posted(notice, lang, arena) : NULL;
-    return posted != NULL ? text_fmt(arena, lang, MSG_NOTICE_DATES_TITLE, posted, title) : title;
+    title = posted != NULL ? text_fmt(arena, lang, MSG_NOTICE_DATES_TITLE, posted, title) : title;
+    return notices_is_untranslated(notice->title, lang)
+               ? text_fmt(arena, lang, MSG_NOTICES_IN_CHINESE, title)
+               : title;
 }

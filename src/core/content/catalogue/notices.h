@@ -5,10 +5,21 @@
 #include "core/content/catalogue/catalogue.h"
 
 /* Returns the notice at this position, or NULL after the last. Closures and sudden cancellations
- * come first, then notices that end by tomorrow, today's new ones, changes, and older news last. */
+ * come first, then important notices, those that end by tomorrow, today's new ones, and the rest.
+ */
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,
                                         day_number today, size_t position);
 
+/* Whether it has a strip of its own on the home screen. */
+bool notices_is_important(const struct notice *notice);
+/* Whether a reader of English would get this text in Chinese. */
+bool notices_is_untranslated(struct text text, enum lang lang);
+/* Returns the body, after a line that says so if any of the notice is untranslated. */
+const char *notices_say_body(const struct notice *notice, enum lang lang, struct arena *arena);
+
+/* Returns a warning if these texts name a day after the notice's last one, or else NULL. */
+const char *notices_warn_of_later_day(const char *title, const char *body, day_number today,
+                                      day_number last, enum lang lang, struct arena *arena);
 /* Returns the text with a date in place of each word such as 明天, or NULL if it has no such word.
  */
 const char *notices_write_dates(const char *text, day_number today, enum lang lang,

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/notices.h"
 #include "features/emergency/content.h"
 #include "features/riders/essentials.h"
 #include "hub/public/station/station.h"
@@ -139,6 +140,9 @@ static void put_section(struct station_visit *page, const struct page_section *s
         catalogue_find_offered(page->catalogue, section->request, page->visit.station->id);
     const char *form = station_path_of_form(page, kind);
     begin_body(html, section->heading);
+    if (notices_is_untranslated(section->body, html->lang)) {
+        html_write(html, "<p class=\"muted\">%s</p>", SAY(page, MSG_NOTICES_ONLY_CHINESE));
+    }
     put_paragraph(html, SAY_TEXT(page, section->body));
     html_write(html, "</div>");
     if (kind != NULL && form != NULL) {
@@ -174,7 +178,11 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
         }
     }
     for (size_t i = 0; i < guide->sections_len; i++) {
+        /* A kiosk's code for one section leads here. */
+        html_write(&page->visit.html, "<div id=\"part-%s\">",
+                   text_number(page->visit.html.arena, (int64_t)i + 1));
         put_section(page, &guide->sections[i]);
+        html_write(&page->visit.html, "</div>");
     }
     if (!text_is_empty(guide->card.bring) || !text_is_empty(guide->card.where)) {
         station_put_facts(page,
@@ -182,5 +190,6 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
     }
     if (!is_emergency) {
         html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_MORE_THERE));
+        station_put_week(page);
     }
 }

@@ -51,7 +51,7 @@ enum route_next station_show_notices(struct station_visit *page)
         html_notice(&page->visit.html, "", SAY(page, MSG_NOTICES_NONE));
     }
     for (size_t i = 0; (notice = find_notice(page, i)) != NULL; i++) {
-        struct text body = notice->is_sudden ? notice->title : notice->body;
+        const char *body = notices_say_body(notice, html->lang, html->arena);
         html_write(html,
                    "<article class=\"card\" id=\"notice-%s\"><div class=\"body stack close\">"
                    "<h2%a>%s</h2>%s%s%s</div></article>\n",

@@ -74,6 +74,9 @@ static bool find(struct turn *turn, struct editor_place *place)
     if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
         aim_at_look(place);
     }
+    if (place->kind == CONTENT_NOTICE && place->page == EDITOR_LIST) {
+        place->page = EDITOR_NEW; /* The current notices are listed above the form. */
+    }
     const struct studio *studio = place->sitting->studio;
     place->is_found = place->id[0] != '\0' && objects_find(studio, place->kind, place->id,
                                                            turn->lang, turn->arena, &place->entry);

@@ -346,6 +346,12 @@ struct choices sheet_choices(const struct sheet *sheet, struct level level, cons
     const struct rule *one = rule->item != NULL ? rule->item : rule;
     for (size_t i = 0; i < one->words.len; i++) {
         const char *word = one->words.list[i];
+        /* A notice that only says “closed” cancels nothing, so a new one is not offered that. */
+        if (sheet->kind == CONTENT_NOTICE && str_equal(word, "closed") &&
+            !str_equal(json_word(level.seen, rule->key), word) &&
+            !str_equal(sheet_value(sheet, level, rule->key), word)) {
+            continue;
+        }
         add(sheet, &choices,
             (struct choice){word, .label = sheet_fit_words(
                                       sheet, level, content_key_word(&key, sheet->lang, word))});

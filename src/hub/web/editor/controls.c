@@ -377,8 +377,10 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);
     }
     if (control == CONTROL_TEXT) {
-        box.note = box.is_required || !is_front ? say_most(sheet, rule, LANG_ZH)
-                                                : text_get(sheet->lang, MSG_EDITOR_OPTIONAL);
+        /* The end of a notice's long title goes into its body. */
+        box.note = box.is_required && sheet->kind == CONTENT_NOTICE ? NULL
+                   : box.is_required || !is_front                   ? say_most(sheet, rule, LANG_ZH)
+                                                  : text_get(sheet->lang, MSG_EDITOR_OPTIONAL);
     }
     for (size_t i = 0; i < sheet->problems_len; i++) {
         box.is_wrong = box.is_wrong || concerns(&sheet->problems[i], box.path, true);

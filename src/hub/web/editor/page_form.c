@@ -103,11 +103,16 @@ static struct sheet *open_sheet(const struct editor_place *place, const char *se
         sheet->seen = get_original(place, sheet->shape);
         json_t *typed = json_copy(sheet->values);
         sheet_fill(sheet);
+        if (sheet->kind == CONTENT_NOTICE && sent[0] == '\0') {
+            sheet_fill_outage(sheet);
+        }
         json_object_update(sheet->values, typed);
         json_decref(typed);
     }
     if (sheet->kind == CONTENT_SERIES) {
         sheet_settle_event(sheet);
+    } else if (sheet->kind == CONTENT_NOTICE) {
+        sheet_settle_notice(sheet);
     }
     return sheet;
 }
@@ -131,6 +136,9 @@ static void catch_up(const struct editor_place *place, struct sheet *sheet)
 static struct object_change read_change(const struct editor_place *place, struct sheet *sheet,
                                         json_t **object)
 {
+    if (sheet->kind == CONTENT_NOTICE) {
+        sheet_settle_outage(sheet, true);
+    }
     *object = sheet_read(sheet);
     struct object_change change = {.kind = place->kind,
                                    .id = sheet->is_new ? NULL : place->id,
@@ -211,16 +219,21 @@ static void put_reach(const struct editor_place *place, struct sheet *sheet, str
     }
     if (sheet->is_new && place->turn->member.station[0] == '\0' &&
         store_catalogue(html->store)->stations_len > 1 && find_section(place)->scope == SCOPE_ANY &&
-        place->kind != CONTENT_TEXT && place->kind != CONTENT_NOTICE) {
+        place->kind != CONTENT_TEXT) {
         html_write(html, "<div class=\"body\">");
         sheet_put_tick(sheet, html, SHARED, false, text_get(html->lang, MSG_EDITOR_SHARE));
         html_write(html, "</div>\n");
     }
 }
 
-static struct markup make_buttons(struct html *html, bool is_main)
+static struct markup make_buttons(const struct sheet *sheet, struct html *html, bool is_main)
 {
     const struct attributes form = ATTRIBUTES(" form=\"" FORM_ID "\"");
+    if (sheet->kind == CONTENT_NOTICE) {
+        const struct web_button post = {html_say(html, MSG_NOTICE_FORM_POST), "send", "primary",
+                                        .name = "do", .value = EDITOR_POST};
+        return is_main ? MARKUP("") : markup_button(html, post);
+    }
     const struct web_button save = {html_say(html, MSG_EDITOR_SAVE), .name = "do", .value = "save",
                                     .more = form};
     const struct web_button publish = {html_say(html, MSG_EDITOR_PUBLISH),
@@ -279,6 +292,15 @@ static void put_scope(const struct editor_place *place, const struct sheet *shee
     html_write(html, "<p class=\"small\">%s</p></div>\n", html_say(html, line));
 }
 
+static void put_fields(const struct editor_place *place, struct sheet *sheet, struct html *html)
+{
+    (sheet->kind == CONTENT_NOTICE ? sheet_put_notice : sheet_put_front)(sheet, html);
+    put_reach(place, sheet, html);
+    if (sheet->kind != CONTENT_NOTICE) {
+        sheet_put_folded(sheet, html);
+    }
+}
+
 static void put_form(const struct editor_place *place, struct sheet *sheet, struct html *html,
                      struct web_draft draft)
 {
@@ -312,16 +334,15 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     if (!sheet->is_new && objects_can_split(sheet->studio, place->kind, place->id)) {
         put_scope(place, sheet, html);
     }
-    sheet_put_front(sheet, html);
-    put_reach(place, sheet, html);
-    sheet_put_folded(sheet, html);
+    put_fields(place, sheet, html);
     const struct web_button retire = {html_say(html, MSG_EDITOR_RETIRE), "trash", "plain",
                                       .href = place_address(place, EDITOR_RETIRE, place->id)};
     html_write(html, "<footer>%s<span class=\"grow\"></span>%s</footer></form>\n",
-               !sheet->is_new && place->entry.may_retire && place->kind != CONTENT_LOOK
+               !sheet->is_new && place->entry.may_retire && place->kind != CONTENT_LOOK &&
+                       place->kind != CONTENT_NOTICE
                    ? markup_button(html, retire)
                    : MARKUP(""),
-               make_buttons(html, false));
+               make_buttons(sheet, html, false));
 }
 
 /* A problem that has no field to be shown beside is shown here. */
@@ -361,13 +382,18 @@ static void put_notices(const struct sheet *sheet, struct html *html, const stru
     }
 }
 
+static bool lists_notices(const struct editor_place *place)
+{
+    return place->kind == CONTENT_NOTICE && place->page == EDITOR_NEW;
+}
+
 static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
 {
     const char *event = place->kind == CONTENT_SERIES && !sheet->is_new ? place->id : "";
     bool is_look = place->kind == CONTENT_LOOK;
-    place_begin_head(place, html, is_look ? NULL : place_link(place, EDITOR_LIST, ""),
-                     place->kind == CONTENT_NOTICE ? html_say(html, MSG_EDITOR_KIND_LOOK)
-                                                   : place_kind_title(place),
+    place_begin_head(place, html,
+                     is_look || lists_notices(place) ? NULL : place_link(place, EDITOR_LIST, ""),
+                     place_kind_title(place),
                      is_look ? place_kind_title(place)
                      : place->page == EDITOR_COPY && place->is_found
                          ? text_fmt(html->arena, html->lang, MSG_EDITOR_COPY_OF, place->entry.name)
@@ -378,7 +404,8 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                "<div class=\"line\"><button form=\"" FORM_ID
                "\" name=\"do\" value=\"check\" hidden></button>"
                "%s%s</div></div>\n",
-               poster_markup_button(html, sheet->station, event, NULL), make_buttons(html, true));
+               poster_markup_button(html, sheet->station, event, NULL),
+               make_buttons(sheet, html, true));
     bool is_for_all =
         sheet->is_new
             ? find_section(place)->scope == SCOPE_ALL || place->kind == CONTENT_TEXT
@@ -410,10 +437,18 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     put_head(place, sheet, &html);
     if (place->kind == CONTENT_LOOK) {
         editor_put_unpublished(place, &html);
+        form = html_format(
+            &html,
+            "<div class=\"stack station-look\">%s<p>%s <a href=\"" COUNTER_ROOT COUNTER_CONTENT
+            "/notice?station=%s\">%s</a></p></div>",
+            form, html_say(&html, MSG_NOTICE_FORM_POSTERS), sheet->station,
+            html_say(&html, MSG_EDITOR_NEW_NOTICE));
+    } else if (lists_notices(place)) {
+        editor_put_unpublished(place, &html);
         mark = html_mark(&html);
-        editor_put_posters(*place, &html);
-        struct markup posters = html_cut(&html, mark);
-        form = html_format(&html, "<div class=\"stack station-look\">%s%s</div>", form, posters);
+        editor_put_notices(place, &html);
+        struct markup notices = html_cut(&html, mark);
+        form = html_format(&html, "<div class=\"stack\">%s%s</div>", notices, form);
     }
     put_notices(sheet, &html, draft);
     html_write(
@@ -474,10 +509,11 @@ enum counter_next editor_show_form(const struct editor_place *place)
     sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
     /* A new object's warnings wait until it is sent, as its errors do. */
     sheet->warnings_len = sheet->is_new && checked == NULL ? 0 : sheet->warnings_len;
-    sheet->focus = sheet->problems_len > 0 ? sheet->problems[0].path
-                   : sheet->is_new && !is_typed && place->kind != CONTENT_LOOK
-                       ? ""
-                       : turn_query(turn, "focus");
+    sheet->focus =
+        sheet->problems_len > 0 ? sheet->problems[0].path
+        : sheet->is_new && !is_typed && place->kind != CONTENT_LOOK && !lists_notices(place)
+            ? ""
+            : turn_query(turn, "focus");
     enum counter_next next = put_page(place, sheet, &draft, &subject);
     json_decref(content);
     close_sheet(sheet);
@@ -506,7 +542,7 @@ enum counter_next editor_follow_form(const struct editor_place *place)
 
 /* ---- the form arrives ---- */
 
-enum saving { SAVING_REFUSED, SAVING_WARNED, SAVING_UNCHANGED, SAVING_DONE };
+enum saving { SAVING_REFUSED, SAVING_WARNED, SAVING_UNCHANGED, SAVING_DONE, SAVING_POSTED };
 
 /* A warning stops the saving once, unless the page that was sent has shown it. */
 static bool has_new_warning(const struct editor_place *place, const struct sheet *sheet)
@@ -520,13 +556,33 @@ static bool has_new_warning(const struct editor_place *place, const struct sheet
     return false;
 }
 
+static bool is_to_post(const struct editor_place *place)
+{
+    const struct turn *turn = place->turn;
+    return place->kind == CONTENT_NOTICE &&
+           str_equal(form_take_pasted(turn->request->form, "do", false, turn->arena), EDITOR_POST);
+}
+
+static bool post(const struct editor_place *place, struct sheet *sheet, json_t *content)
+{
+    const char *known[SHEET_WARNINGS_MAX];
+    sheet_keep_outage_english(sheet, content, place->id);
+    for (size_t i = 0; i < sheet->warnings_len; i++) {
+        known[i] = sheet->warnings[i].text;
+    }
+    return editor_post_notice(place, content,
+                              (struct object_sentences){known, sheet->warnings_len});
+}
+
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet)
 {
     json_t *object = NULL;
     (void)try_sheet(place, sheet, &object);
+    bool is_stopped = sheet->problems_len > 0 || has_new_warning(place, sheet);
+    bool is_posted = !is_stopped && is_to_post(place) && post(place, sheet, object);
     json_decref(object);
-    if (sheet->problems_len > 0 || has_new_warning(place, sheet)) {
-        return sheet->problems_len > 0 ? SAVING_REFUSED : SAVING_WARNED;
+    if (is_stopped || is_posted) {
+        return is_posted ? SAVING_POSTED : sheet->problems_len > 0 ? SAVING_REFUSED : SAVING_WARNED;
     }
     struct object_change change = read_change(place, sheet, &object);
     struct object_result result =
@@ -565,7 +621,8 @@ enum counter_next editor_take_form(const struct editor_place *place)
     const char *command = form_take_pasted(form, "do", false, turn->arena);
     struct web_draft draft = find_draft(place);
     struct sheet *sheet = open_sheet(place, form);
-    bool is_to_review = str_equal(command, "publish");
+    /* A notice that cannot be posted at once goes into the draft. */
+    bool is_to_review = str_equal(command, "publish") || is_to_post(place);
     enum saving saving = SAVING_REFUSED;
     size_t file_len = 0;
     (void)form_find(form, PICTURES_FILE_FIELD, &file_len);
@@ -585,10 +642,13 @@ enum counter_next editor_take_form(const struct editor_place *place)
     close_sheet(sheet);
     if (saving == SAVING_UNCHANGED) {
         counter_discard_draft(turn, draft.key);
+        if (is_to_post(place) && (!place->is_found || place->entry.state == OBJECT_PUBLISHED)) {
+            return turn_go(turn, place_link(place, EDITOR_LIST, ""));
+        }
         return place_go_on(place, is_to_review);
     }
     counter_keep_draft(turn, &draft);
-    if (saving != SAVING_DONE) {
+    if (saving != SAVING_DONE && saving != SAVING_POSTED) {
         return turn_go(turn, counter_add_query(turn->arena, draft.link, query));
     }
     /* The form's draft is erased in the transaction that stores the step. If that fails, the step
@@ -596,5 +656,5 @@ enum counter_next editor_take_form(const struct editor_place *place)
     turn->job->uses_kept = true;
     (void)str_copy(turn->job->onward, sizeof turn->job->onward,
                    counter_add_query(turn->arena, draft.link, UNSTORED "=1"));
-    return place_go_on(place, is_to_review);
+    return saving == SAVING_POSTED ? editor_go_to_outcome(place) : place_go_on(place, is_to_review);
 }

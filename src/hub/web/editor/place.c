@@ -48,10 +48,6 @@ const char *place_start(const struct editor_place *place)
 
 const char *place_link(const struct editor_place *place, enum editor_page page, const char *id)
 {
-    /* Posters are listed with the station's look. */
-    if (place->kind == CONTENT_NOTICE && page == EDITOR_LIST && place->page != EDITOR_LIST) {
-        return add_station(place, COUNTER_CONTENT "/look");
-    }
     return add_station(place,
                        arena_printf(place->turn->arena, COUNTER_CONTENT "/%s%s%s%s%s",
                                     content_kind_word(place->kind), page != EDITOR_LIST ? "/" : "",

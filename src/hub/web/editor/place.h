@@ -57,7 +57,15 @@ enum counter_next editor_follow_form(const struct editor_place *place);
 enum counter_next editor_show_retire(const struct editor_place *place);
 enum counter_next editor_take_retire(const struct editor_place *place);
 
-/* ---- posters.c ---- */
-void editor_put_posters(struct editor_place place, struct html *html);
+/* ---- notices.c ---- */
+/* The value of the field "do" that publishes a notice, or its removal, at once. */
+#define EDITOR_POST "post"
+void editor_put_notices(const struct editor_place *place, struct html *html);
+/* Makes the request publish what `content` changes of the draft's content, apart from the draft.
+ * Returns false if the change needs the review page, whose `known` warnings do not count. */
+bool editor_post_notice(const struct editor_place *place, const json_t *content,
+                        struct object_sentences known);
+/* Goes on to the page that shows how the publication has fared, and takes it back. */
+enum counter_next editor_go_to_outcome(const struct editor_place *place);
 
 #endif

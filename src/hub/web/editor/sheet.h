@@ -147,6 +147,23 @@ bool sheet_lacks_rooms(const struct sheet *sheet, const struct rule *rule);
 bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct level level,
                              const struct rule *rule);
 
+/* ---- notice_form.c and outage.c: the fields of a notice that are not simply keys ---- */
+/* Writes an outage's keys, turns words such as 明天 into dates, and shortens a long title. */
+void sheet_settle_notice(struct sheet *sheet);
+/* Bars divide the message's words. Returns the length of the one that the text begins with, or 0.
+ */
+size_t sheet_measure_word(const char *text, enum lang lang, enum msg words);
+/* The field that says which supply is cut. It is empty for any other notice. */
+#define SHEET_OUTAGE "outage"
+/* Fills an outage's fields, if they would write exactly the notice that the form began with. */
+void sheet_fill_outage(struct sheet *sheet);
+/* Writes the keys from those fields. With `adds_problems`, it says which of them are wrong. */
+void sheet_settle_outage(struct sheet *sheet, bool adds_problems);
+/* English that stays while its Chinese changes is dropped as outdated, but an outage's is right. */
+void sheet_keep_outage_english(struct sheet *sheet, json_t *content, const char *id);
+void sheet_put_outage(struct sheet *sheet, struct html *html);
+void sheet_put_notice(struct sheet *sheet, struct html *html);
+
 /* ---- reword.c ---- */
 /* Says plainly what is wrong with a field that is empty or too long. Else returns NULL. */
 const char *sheet_say_plainly(const struct sheet *sheet, const char *path);

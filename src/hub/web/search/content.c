@@ -138,8 +138,8 @@ bool search_put_content(struct turn *turn, struct html *html, const char *typed)
         html_write(
             html,
             "<li><span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a><small>%s</small></span></li>",
-            studio_link(html->arena, station, "new/notice"), html_say(html, MSG_STUDIO_NEW_NOTICE),
-            html_say(html, MSG_FIND_ALSO_LOST_LINE));
+            html_address(html->arena, COUNTER_ROOT COUNTER_CONTENT "/notice?station=%s", station),
+            html_say(html, MSG_STUDIO_NEW_NOTICE), html_say(html, MSG_FIND_ALSO_LOST_LINE));
         return wrap_rows(html, mark, MSG_STUDIO_NOTICES);
     }
     put_items(html, content_index_find(turn), station, typed, may_edit);

@@ -163,19 +163,19 @@ static const char *next_step(const char **at, struct arena *arena)
     return arena_strndup(arena, step, len);
 }
 
-/* A kiosk edits hours, holidays, amenities and gifts on the studio's pages, and a browser in the
- * content editor. Returns the editor's address for such a page, or NULL. */
+/* A kiosk edits hours, holidays, amenities, gifts and notices on the studio's pages, and a browser
+ * in the content editor. Returns the editor's address for such a page, or NULL. */
 static const char *find_form(struct address address, struct arena *arena)
 {
-    const uint64_t moved = KIND(STATION) | KIND(CALENDAR) | KIND(AMENITY) | KIND(GIFT);
+    const uint64_t moved =
+        KIND(STATION) | KIND(CALENDAR) | KIND(AMENITY) | KIND(GIFT) | KIND(NOTICE);
     const char *page = next_step(&address.path, arena), *word = next_step(&address.path, arena);
     const char *id = next_step(&address.path, arena);
     enum content_kind kind = thing_kind(&(struct thing){.kind = word});
     /* The review page leads from a problem of any object to "thing". */
-    bool is_of_form =
-        (moved >> kind & 1U) != 0
-            ? key_list_has("thing key list new", page)
-            : str_equal(page, "thing") && editable_find(kind) != NULL && kind != CONTENT_NOTICE;
+    bool is_of_form = (moved >> kind & 1U) != 0
+                          ? key_list_has("thing key list new", page)
+                          : str_equal(page, "thing") && editable_find(kind) != NULL;
     if (!is_of_form) {
         return NULL;
     }

@@ -115,8 +115,8 @@ void today_put_duty(const struct turn *turn, struct html *html)
                 html_say(html, MSG_CLOSURE_TITLE), station, html_say(html, MSG_LIVE_HOME_OPEN),
                 station, html_say(html, MSG_EDITOR_ACTIVITIES));
             link = html_format(html,
-                               "%s · <a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_STUDIO
-                               "/%s/new/notice\">%s</a>",
+                               "%s · <a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
+                               "/notice?station=%s\">%s</a>",
                                link, station, html_say(html, MSG_TODAY_LINK_NOTICE));
         }
         if (relief != 0) {

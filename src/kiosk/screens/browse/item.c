@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/disguise.h"
+#include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/services.h"
 #include "features/lending/content.h"
 #include "features/riders/content.h"
@@ -15,6 +16,7 @@
 #include "kiosk/layout/sentences.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/browse/handout.h"
 #include "kiosk/screens/browse/policy.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/riders/riders.h"
@@ -402,51 +404,123 @@ static void put_grids(const struct canvas *canvas, struct column *column)
     }
 }
 
-/* Sections that lead to other pages are rows, above what is only read. */
-static void put_leads(const struct canvas *canvas, struct column *column, const struct page *page)
+/* The location's arg is the section that is shown alone, counted from 1, or else 0. */
+static const struct page_section *section_of(const struct app *app)
 {
-    struct row *rows = arena_array(canvas->arena, page->sections_len, sizeof *rows);
-    size_t n = 0;
-    for (size_t i = 0; i < page->sections_len; i++) {
-        const struct page_section *section = &page->sections[i];
-        const struct page *to = catalogue_find_page(canvas->app->setup.catalogue, section->ref);
-        if (to) {
-            rows[n++] = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", to->id),
-                                             .action = {ACT_GO, SCREEN_PAGE, to->id}},
-                                     .icon = to->icon,
-                                     .title = canvas_text(canvas, section->heading),
-                                     .line = canvas_text(canvas, to->line),
-                                     .end = ROW_CHEVRON};
-        }
-    }
-    if (n > 0) {
-        column_rows(column, rows, n);
-    }
+    const struct page *page = page_of(app);
+    size_t number = (size_t)app_location(app)->arg;
+    return page != NULL && number > 0 && number <= page->sections_len ? &page->sections[number - 1]
+                                                                      : NULL;
 }
 
-static void put_passage(const struct canvas *canvas, struct column *column,
-                        const struct page_section *section)
+/* A page whose sections lead to other pages is a list of subjects, and each of them opens. */
+static bool is_index(const struct app *app, const struct page *page)
+{
+    bool is = false;
+    for (size_t i = 0; i < page->sections_len; i++) {
+        is = is || catalogue_find_page(app->setup.catalogue, page->sections[i].ref) != NULL;
+    }
+    return is;
+}
+
+/* Returns how many rows it has made for the section's form: one or none. */
+static size_t make_ask_row(const struct canvas *canvas, const struct page_section *section,
+                           struct row *row)
 {
     const struct request_kind *kind = catalogue_find_offered(
         canvas->app->setup.catalogue, section->request, canvas->app->setup.station);
-    column_card(canvas, column, canvas_text(canvas, section->heading),
-                canvas_text(canvas, section->body));
     if (kind == NULL || kind->visitors == 0) {
-        return;
+        return 0;
     }
-    struct row *row = arena_array(canvas->arena, 1, sizeof *row);
     *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "ask.%s", kind->id),
                                 .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
                         .icon = kind->icon,
                         .title = canvas_text(canvas, kind->name),
                         .line = promise_text_line(canvas, kind, canvas_text(canvas, kind->line)),
                         .end = ROW_CHEVRON};
-    column_rows(column, row, 1);
+    return 1;
+}
+
+/* Returns the first sentence without its full stop, or the beginning of a long one. */
+static const char *say_beginning(const struct canvas *canvas, const char *text)
+{
+    enum { BEGINNING_BYTES = 84 };
+    size_t len = strcspn(text, "\n");
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *stop = strstr(text, text_get(lang, MSG_ITEM_FULL_STOP));
+        len = stop != NULL && (size_t)(stop - text) < len ? (size_t)(stop - text) : len;
+    }
+    return len <= BEGINNING_BYTES ? arena_strndup(canvas->arena, text, len)
+                                  : arena_printf(canvas->arena, "%.*s\u2026",
+                                                 (int)sentences_len(text, BEGINNING_BYTES), text);
+}
+
+static void put_index(const struct canvas *canvas, struct column *column, const struct page *page)
+{
+    struct row *rows = arena_array(canvas->arena, 2 * page->sections_len, sizeof *rows);
+    size_t n = 0;
+    for (size_t i = 0; i < page->sections_len; i++) {
+        const struct page_section *section = &page->sections[i];
+        const struct page *to = catalogue_find_page(canvas->app->setup.catalogue, section->ref);
+        struct row *row = &rows[n++];
+        *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "section.%zu", i + 1),
+                                    .action = {ACT_CHOOSE, (int64_t)i + 1, NULL}},
+                            .icon = "doc",
+                            .title = canvas_text(canvas, section->heading),
+                            .line = say_beginning(canvas, canvas_text(canvas, section->body)),
+                            .end = ROW_CHEVRON};
+        if (to != NULL) {
+            row->tap = (struct tap){.id = arena_printf(canvas->arena, "item.%s", to->id),
+                                    .action = {ACT_GO, SCREEN_PAGE, to->id}};
+            row->icon = to->icon;
+            row->line = canvas_text(canvas, to->line);
+        }
+    }
+    for (size_t i = 0; i < page->sections_len; i++) {
+        if (catalogue_find_page(canvas->app->setup.catalogue, page->sections[i].ref) == NULL) {
+            n += make_ask_row(canvas, &page->sections[i], &rows[n]);
+        }
+    }
+    column_rows(column, rows, n);
+}
+
+static void put_passage(const struct canvas *canvas, struct column *column,
+                        const struct page_section *section)
+{
+    const char *body = canvas_text(canvas, section->body);
+    if (notices_is_untranslated(section->body, canvas->lang)) {
+        body = arena_printf(canvas->arena, "%s\n%s", T(canvas, MSG_NOTICES_ONLY_CHINESE), body);
+    }
+    column_card(canvas, column, canvas_text(canvas, section->heading), body);
+    struct row *row = arena_array(canvas->arena, 1, sizeof *row);
+    if (make_ask_row(canvas, section, row) > 0) {
+        column_rows(column, row, 1);
+    }
+}
+
+static struct button make_share_button(const struct canvas *canvas)
+{
+    return (struct button){.tap = {.id = "page.share", .action = {.kind = ACT_MORE}},
+                           .label = T(canvas, MSG_SHARE_TO_PHONE),
+                           .icon = "send"};
+}
+
+/* The bottom bar has room for two of printing, sharing and a card's questions. */
+static bool shares_in_body(const struct app *app)
+{
+    return section_of(app) == NULL && page_of(app)->card.questions_len > 0 &&
+           app->printer != PRINTER_NONE;
 }
 
 static void body_page(const struct canvas *canvas, struct column *column)
 {
     const struct page *page = page_of(canvas->app);
+    const struct banner desk = handout_tell_desk(canvas);
+    if (section_of(canvas->app) != NULL) {
+        put_passage(canvas, column, section_of(canvas->app));
+        column_banner(column, &desk);
+        return;
+    }
     if (page->lists == PAGE_LIST_AMENITIES) {
         put_amenities(canvas, column);
     } else if (page->lists == PAGE_LIST_GRIDS) {
@@ -459,15 +533,26 @@ static void body_page(const struct canvas *canvas, struct column *column)
         put_grids(canvas, column);
     }
     column_photo(column, "page.picture");
-    put_leads(canvas, column, page);
+    bool has_index = is_index(canvas->app, page);
+    if (has_index) {
+        put_index(canvas, column, page);
+    }
     lately_put(canvas, column, RECAP_LATELY);
-    for (size_t i = 0; i < page->sections_len; i++) {
-        if (!catalogue_find_page(canvas->app->setup.catalogue, page->sections[i].ref)) {
-            put_passage(canvas, column, &page->sections[i]);
-        }
+    for (size_t i = 0; !has_index && i < page->sections_len; i++) {
+        put_passage(canvas, column, &page->sections[i]);
     }
     if (page->card.questions_len > 0) {
         policy_put_facts(canvas, column, page);
+    }
+    if (shares_in_body(canvas->app)) {
+        struct button share = make_share_button(canvas);
+        column_rows(
+            column,
+            &(struct row){share.tap, .icon = share.icon, .title = share.label, .end = ROW_CHEVRON},
+            1);
+    }
+    if (!has_index && page->lists == PAGE_LIST_NONE) {
+        column_banner_if_room(column, &desk);
     }
 }
 
@@ -482,15 +567,25 @@ static void view_page(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     const struct page *page = page_of(app);
-    if (!page) {
+    const struct page_section *section = section_of(app);
+    if (!page || (section == NULL && app_location(app)->arg != 0)) {
         chrome_gone(canvas, rest);
         return;
     }
-    struct button buttons[] = {print_page_button(canvas, "policy.print", MSG_PLAN_PRINT),
-                               policy_start_button(canvas, page)};
-    size_t n = page->card.questions_len == 0 ? 0 : app->printer != PRINTER_NONE ? 2 : 1;
-    buttons[0].kind = BUTTON_OUTLINE;
-    chrome_bottom(canvas, &rest, buttons + 2 - n, n);
+    struct button buttons[2];
+    size_t n = 0;
+    bool asks = section == NULL && page->card.questions_len > 0;
+    if (!shares_in_body(app)) {
+        buttons[n++] = make_share_button(canvas);
+    }
+    if (app->printer != PRINTER_NONE) {
+        buttons[n] = print_page_button(canvas, "policy.print", MSG_PLAN_PRINT);
+        buttons[n++].kind = section != NULL ? BUTTON_FILLED : BUTTON_OUTLINE;
+    }
+    if (asks) {
+        buttons[n++] = policy_start_button(canvas, page);
+    }
+    chrome_bottom(canvas, &rest, buttons, n);
     const char *name = menu_title(canvas, MENU_PAGE, page->id, canvas_text(canvas, page->name));
     chrome_hero(canvas, &rest,
                 &(struct page_hero){
@@ -498,8 +593,36 @@ static void view_page(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.page", name, body_page);
 }
 
-const struct screen screen_page = {.name = "page",
-                                   .prints = policy_fill_slip,
-                                   .load = load_page,
-                                   .view = view_page,
-                                   .act = policy_act};
+static bool act_page(struct app *app, const struct action *action, struct effects *effects)
+{
+    const struct page *page = page_of(app);
+    if (page == NULL || (action->kind != ACT_CHOOSE && action->kind != ACT_MORE)) {
+        return policy_act(app, action, effects);
+    }
+    app_drop_page_slip(app, effects);
+    if (action->kind == ACT_MORE) {
+        handout_share_page(app, page->id, app_location(app)->arg);
+    } else {
+        app_go(app, SCREEN_PAGE, page->id);
+        app_location_mutable(app)->arg = (int)action->arg;
+    }
+    return true;
+}
+
+static bool print_page(const struct app *app, struct arena *arena, struct slip_data *out)
+{
+    const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};
+    const struct location *location = app_location(app);
+    const struct page *page = page_of(app);
+    if (page == NULL ||
+        !handout_fill_slip(&canvas, handout_of_page(&canvas, page->id, location->arg), out)) {
+        return false;
+    }
+    if (location->arg == 0 && page->card.questions_len > 0) {
+        policy_fill_outlook(&canvas, page, out);
+    }
+    return true;
+}
+
+const struct screen screen_page = {
+    .name = "page", .prints = print_page, .load = load_page, .view = view_page, .act = act_page};

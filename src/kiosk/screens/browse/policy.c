@@ -1,5 +1,7 @@
 #include "kiosk/screens/browse/policy.h"
 
+#include "kiosk/screens/browse/handout.h"
+
 /* A card's questions, one a page, and the outlook that they end in. The desk decides, so no outlook
  * refuses or promises, and each tells what to bring. Answers make no op: all that is kept of them
  * is how far one has come, in the trail, so that 返回 takes the last one back. */
@@ -204,70 +206,39 @@ bool policy_act(struct app *app, const struct action *action, struct effects *ef
         return true;
     }
     /* What waits for paper is not to come out in front of the next visitor. */
-    if (action->kind == ACT_BACK || action->kind == ACT_HOME) {
+    if (action->kind == ACT_BACK || action->kind == ACT_HOME || action->kind == ACT_GO) {
         app_drop_page_slip(app, effects);
     }
     return false;
 }
 
+void policy_fill_outlook(const struct canvas *canvas, const struct page *page,
+                         struct slip_data *out)
+{
+    enum outlook outlook = progress_of(canvas->app).outlook;
+    /* Not the question's `otherwise`: it would tell whoever finds the slip what was answered. */
+    out->uses_title = T(canvas, outlooks[outlook].next);
+    out->uses[0] = T(canvas, outlooks[outlook].line);
+    out->uses[1] = arena_printf(canvas->arena, "%s %s", T(canvas, MSG_POLICY_CHECKED_ON),
+                                checked_words(canvas, page));
+}
+
 static bool prints(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
     struct progress progress = progress_of(app);
-    if (!progress.page || !station) {
+    const struct handout *whole =
+        progress.page != NULL ? handout_of_page(&canvas, progress.page->id, 0) : NULL;
+    if (whole == NULL) {
         return false;
     }
-    const struct policy_card *card = &progress.page->card;
-    *out = (struct slip_data){
-        .station = slip_place_words(arena, canvas.lang, station->name),
-        .title = slip_place_words(arena, canvas.lang, progress.page->name),
-        .remark = T(&canvas, outlooks[progress.outlook].title),
-        .where = {T(&canvas, MSG_POLICY_WHERE), slip_place_words(arena, canvas.lang, card->where)},
-        .bring = {T(&canvas, MSG_FIELD_BRING), canvas_text(&canvas, card->bring)},
-        .phone = {T(&canvas, MSG_SLIP_PHONE), slip_phone_words(&canvas)},
-        /* Not the question's `otherwise`: it would tell whoever finds the slip what was answered.
-         */
-        .uses_title = T(&canvas, outlooks[progress.outlook].next),
-        .uses = {T(&canvas, outlooks[progress.outlook].line),
-                 arena_printf(arena, "%s %s", T(&canvas, MSG_POLICY_CHECKED_ON),
-                              checked_words(&canvas, progress.page))},
-        .printed_at = slip_printed_at(&canvas),
-    };
-    return true;
-}
-
-static const char *say_needed(const struct canvas *canvas, const struct policy_question *question)
-{
-    const char *names = NULL;
-    for (size_t i = 0; i < question->answers_len; i++) {
-        const char *name = canvas_text(canvas, question->answers[i].name);
-        if (!question->answers[i].is_unlikely) {
-            names = names == NULL ? name : arena_printf(canvas->arena, "%s / %s", names, name);
-        }
-    }
-    return TF(canvas, MSG_POLICY_NEEDED, names != NULL ? names : T(canvas, MSG_POLICY_YES));
-}
-
-bool policy_fill_slip(const struct app *app, struct arena *arena, struct slip_data *out)
-{
-    const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};
-    const struct page *page = progress_of(app).page;
-    if (page == NULL || !prints(app, arena, out)) {
+    struct handout brief = *whole;
+    brief.n = 0;
+    if (!handout_fill_slip(&canvas, &brief, out)) {
         return false;
     }
-    out->remark = NULL; /* Nothing was answered, so there is no outlook. */
-    size_t n = 0;
-    for (size_t i = 0; i < page->sections_len && n < SLIP_ASKED_MAX; i++) {
-        out->asked[n++] = (struct slip_field){canvas_text(&canvas, page->sections[i].heading),
-                                              canvas_text(&canvas, page->sections[i].body)};
-    }
-    for (size_t i = 0; i < page->card.questions_len && n < SLIP_ASKED_MAX; i++) {
-        const struct policy_question *question = &page->card.questions[i];
-        out->asked[n++] = (struct slip_field){canvas_text(&canvas, question->label),
-                                              say_needed(&canvas, question)};
-    }
+    out->remark = T(&canvas, outlooks[progress.outlook].title);
+    policy_fill_outlook(&canvas, progress.page, out);
     return true;
 }
 

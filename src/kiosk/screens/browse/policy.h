@@ -8,8 +8,9 @@
 struct button policy_start_button(const struct canvas *canvas, const struct page *page);
 /* What to bring, where to go, and when the card was last checked. */
 void policy_put_facts(const struct canvas *canvas, struct column *column, const struct page *page);
-/* The slip of a card's own page: its conditions, the papers and the place. */
-bool policy_fill_slip(const struct app *app, struct arena *arena, struct slip_data *out);
+/* Adds to a card's slip what to do next, and when the card was last checked. */
+void policy_fill_outlook(const struct canvas *canvas, const struct page *page,
+                         struct slip_data *out);
 /* Handles the print button. */
 bool policy_act(struct app *app, const struct action *action, struct effects *effects);
 

@@ -5,15 +5,13 @@
 #include "base/str.h"
 #include "core/content/catalogue/notices.h"
 #include "kiosk/layout/sentences.h"
+#include "kiosk/screens/browse/handout.h"
+#include "kiosk/screens/browse/policy.h"
 
-/* What the station has to say today: news, changes, what falls out; and each of them as a code
- * that holds its very text, for the residents' group chat. That needs no server. */
+/* What the station has to say today: news, changes, what falls out. Each can be printed, or shared
+ * in the residents' group chat. */
 
-/* Version 14 at level M, 73 modules: about 120 characters of Chinese. A denser code an old phone
- * does not read from a glass. */
-enum { CODE_BYTES_MAX = 362 };
-/* Of a panel 1080 wide. */
-enum { BUTTON_GAP = 12, CODE_PANEL = 660 };
+enum { BUTTON_GAP = 12 }; /* of a panel 1080 wide */
 
 /* A notice that neither this column nor the next holds, with below_px for its button, fills this
  * one and goes on in the next, under its title again. Puts all but its last part, which is left in
@@ -40,10 +38,36 @@ static void put_first_parts(const struct canvas *canvas, struct column *column,
     }
 }
 
-static int put_button(const struct ui *ui, struct box box, const struct button *button)
+/* They stand at the right, and one below the other where the line is too short. */
+static int put_buttons(const struct ui *ui, struct box box, const struct button *buttons, size_t n)
 {
-    int width = widget_button_width(ui, button);
-    return widget_button(ui, box_cut_right(&box, width < box.w ? width : box.w), button);
+    int gap = style_px(ui->style, BUTTON_GAP), height = 0;
+    struct box line = {box.x, box.y, box.w, 0};
+    for (size_t i = 0; i < n; i++) {
+        int width = widget_button_width(ui, &buttons[i]);
+        if (i > 0 && width > line.w) {
+            line = (struct box){box.x, box.y + height + gap, box.w, 0};
+        }
+        struct box at = box_cut_right(&line, width < line.w ? width : line.w);
+        height = line.y - box.y + widget_button(ui, at, &buttons[i]);
+        line.w -= gap;
+    }
+    return height;
+}
+
+static struct button make_print_button(const struct canvas *canvas, const struct notice *notice,
+                                       const char *title)
+{
+    struct button button = print_page_button(
+        canvas, arena_printf(canvas->arena, "print.%s", notice->id), MSG_PLAN_PRINT);
+    if (!str_equal(app_location(canvas->app)->filter, notice->id)) {
+        button.label = T(canvas, MSG_PLAN_PRINT);
+    }
+    button.tap.action.ref = notice->id;
+    button.tap.about = title;
+    button.kind = BUTTON_OUTLINE;
+    button.size = BUTTON_INLINE;
+    return button;
 }
 
 /* top_y: where the first notice begins. The right column of its page begins there too. */
@@ -52,7 +76,7 @@ static void put_notice(const struct canvas *canvas, struct column *column,
 {
     struct banner banner = notice_banner(canvas, notice);
     const char *posted = notices_say_posted(notice, canvas->lang, canvas->arena);
-    if (posted != NULL && !str_starts(banner.title, posted)) {
+    if (posted != NULL && strstr(banner.title, posted) == NULL) {
         banner.line = arena_printf(canvas->arena, "%s%s%s", posted,
                                    banner.line[0] != '\0' ? " · " : "", banner.line);
     }
@@ -62,8 +86,10 @@ static void put_notice(const struct canvas *canvas, struct column *column,
                             .label = T(canvas, MSG_SHARE_OFFER),
                             .icon = "send",
                             .size = BUTTON_INLINE};
+    const struct button buttons[] = {button, make_print_button(canvas, notice, banner.title)};
+    size_t n = canvas->app->printer != PRINTER_NONE ? 2 : 1;
     int gap = style_px(&canvas->app->style, BUTTON_GAP);
-    int below = gap + column_height(column, put_button, &button);
+    int below = gap + column_height(column, put_buttons, buttons, n);
     column_space(column);
     put_first_parts(canvas, column, &banner, below);
     int both = column_height(column, widget_banner, &banner) + below;
@@ -76,7 +102,7 @@ static void put_notice(const struct canvas *canvas, struct column *column,
     }
     column_put(column, widget_banner, &banner);
     column_gap(column, gap);
-    column_put(column, put_button, &button);
+    column_put(column, put_buttons, buttons, n);
 }
 
 static const struct notice *notice_of(const struct app *app)
@@ -118,64 +144,21 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.notices", T(canvas, MSG_NOTICES_TITLE), body);
 }
 
-const struct screen screen_notices = {.name = "notices", .view = view};
-
-/* ---- one of them for the group chat ---- */
-
-/* It is read on another day and far from here, so it says whose it is, and has no “tomorrow”. */
-static const char *message_of(const struct canvas *canvas, const struct notice *notice)
+/* The location's filter is the notice whose slip was asked for last. */
+static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
-    const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    const struct station *station = catalogue_find_station(catalogue, canvas->app->setup.station);
-    struct banner banner = notice_banner(canvas, notice);
-    struct session_plan plan;
-    if (notice->is_sudden && catalogue_find_session(catalogue, notice->sessions[0], &plan)) {
-        banner.title = TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->name),
-                          arena_printf(canvas->arena, "%s %s",
-                                       text_day(canvas->arena, canvas->lang, plan.starts_at),
-                                       text_clock(canvas->arena, plan.starts_at)));
+    if (action->kind == ACT_REPRINT && action->ref != NULL) {
+        struct location *location = app_location_mutable(app);
+        (void)str_copy(location->filter, sizeof location->filter, action->ref);
     }
-    const char *head =
-        TF(canvas, MSG_SHARE_HEAD, station ? canvas_text(canvas, station->name) : "", banner.title);
-    return banner.line[0] != '\0' ? arena_printf(canvas->arena, "%s\n%s", head, banner.line) : head;
+    return policy_act(app, action, effects);
 }
 
-static int put_code(const struct ui *ui, struct box box, const struct qr_panel *panel)
+static bool prints(const struct app *app, struct arena *arena, struct slip_data *out)
 {
-    box.h = panel->most_px;
-    return widget_qr_panel(ui, box, panel);
+    const struct canvas canvas = {.app = app, .arena = arena, .lang = app->visit.lang};
+    return handout_fill_slip(&canvas, handout_of_notice(&canvas, app_location(app)->filter), out);
 }
 
-static void body_share(const struct canvas *canvas, struct column *column)
-{
-    const struct notice *notice = notice_of(canvas->app);
-    const char *message = message_of(canvas, notice);
-    bool is_cut = strlen(message) > CODE_BYTES_MAX;
-    if (is_cut) {
-        const char *tail = T(canvas, MSG_SHARE_REST);
-        size_t len = sentences_len(message, CODE_BYTES_MAX - strlen(tail));
-        message = arena_printf(canvas->arena, "%.*s%s", (int)len, message, tail);
-    }
-    column_title(column, T(canvas, MSG_SHARE_OFFER), notice_title(canvas, notice));
-    column_space(column);
-    int most = style_px(&canvas->app->style, CODE_PANEL), room = column_room(column);
-    struct qr_panel panel = {.payload = message,
-                             .caption = T(canvas, MSG_SHARE_SCAN),
-                             .line = T(canvas, is_cut ? MSG_SHARE_TOO_LONG : MSG_SHARE_HOW),
-                             .most_px = room < most ? room : most};
-    column_put(column, put_code, &panel);
-}
-
-static void view_share(const struct app *app, struct canvas *canvas)
-{
-    struct box rest = chrome_begin(canvas);
-    if (!notice_of(app)) {
-        chrome_gone(canvas, rest);
-        return;
-    }
-    chrome_bottom(canvas, &rest, NULL, 0);
-    chrome_column(canvas, rest, "list.share", T(canvas, MSG_SHARE_OFFER), body_share);
-}
-
-/* Somebody looks for their phone here, and for its scanner. */
-const struct screen screen_share = {.name = "share", .is_entering = true, .view = view_share};
+const struct screen screen_notices = {
+    .name = "notices", .prints = prints, .view = view, .act = act};

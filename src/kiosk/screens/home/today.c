@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/notices.h"
 #include "core/domain/calendar.h"
 #include "features/riders/content.h"
 #include "kiosk/app/scan.h"
@@ -157,11 +158,24 @@ static size_t session_rows(const struct canvas *canvas, struct row *rows, size_t
     return n;
 }
 
-/* The notice that matters most, and how many there are. */
+static const struct notice *find_important(const struct app *app)
+{
+    const struct notice *notice = notice_shown(app, 0);
+    for (size_t i = 1; notice != NULL && !notices_is_important(notice); i++) {
+        notice = notice_shown(app, i);
+    }
+    return notice;
+}
+
+/* The notice that matters most, and how many there are. Beside an important one, which has its own
+ * strip, only a closure, a sudden cancellation or a second important notice gets a row. */
 static size_t notice_rows(const struct canvas *canvas, struct row *row)
 {
+    const struct notice *important = find_important(canvas->app);
     const struct notice *notice = notice_shown(canvas->app, 0);
-    if (!notice) {
+    notice = notice == important ? notice_shown(canvas->app, 1) : notice;
+    if (!notice || (important != NULL && !notice->is_sudden && notice->closure == NULL &&
+                    !notices_is_important(notice))) {
         return 0;
     }
     size_t n = 1;
@@ -169,7 +183,8 @@ static size_t notice_rows(const struct canvas *canvas, struct row *row)
         n++;
     }
     *row = (struct row){
-        .tap = {.id = "home.notices", .action = {ACT_GO, SCREEN_NOTICES, ""}},
+        .tap = {.id = important != NULL ? "home.other_notices" : "home.notices",
+                .action = {ACT_GO, SCREEN_NOTICES, ""}},
         .icon = notice->kind == NOTICE_NEWS ? "bell" : "alert",
         .title = notice_title(canvas, notice),
         .end = row_end_of(canvas),
@@ -271,7 +286,7 @@ struct today {
     struct row rows[SESSIONS + 1];
     size_t n;
     struct strip strip;          /* title NULL: none */
-    const struct summary *hours; /* in brief */
+    const struct summary *hours; /* in brief; NULL: only an important notice has room */
     bool is_offline;             /* A banner takes the place of the card's errands. */
 };
 
@@ -348,7 +363,8 @@ static struct today today_of(const struct canvas *canvas, const struct wish *wis
     if (wish->thing_rows > 0) {
         put_things(canvas, &today, wish->thing_rows);
     }
-    bool lacks_notice = wish->notices > 0 && notice_shown(canvas->app, 0) == NULL;
+    struct row notice;
+    bool lacks_notice = wish->notices > 0 && notice_rows(canvas, &notice) == 0;
     bool lacks_things = wish->thing_rows > 0 && today.n_cells == 0;
     int sessions = wish->sessions == 0 && (lacks_notice || lacks_things) ? 1 : wish->sessions;
     today.n = session_rows(canvas, today.rows, (size_t)sessions);
@@ -400,14 +416,39 @@ static const char *find_hours_id(const struct canvas *canvas)
     return is_read(canvas) ? NULL : "home.hours";
 }
 
-/* One below the other, with the hours last. They get spare_px first, and the rows get half of the
- * rest. Returns the height used. */
+/* Returns its height with the gap below it, or 0 if no notice is important. */
+static int view_important(const struct canvas *canvas, const struct ui *ui, struct box box)
+{
+    const struct notice *notice = find_important(canvas->app);
+    if (notice == NULL) {
+        return 0;
+    }
+    struct style style = *ui->style;
+    struct ui amber = *ui;
+    amber.style = &style;
+    bool is_on_amber = canvas->app->visit.visitor == VISITOR_RIDER;
+    style.accent.dark = is_on_amber ? style.yellow.ink : style.yellow.tint;
+    style.accent.on_head = is_on_amber ? style.yellow.tint : style.yellow.ink;
+    struct strip strip = {.icon = "alert", .title = notice_title(canvas, notice)};
+    if (!is_read(canvas)) {
+        strip.tap =
+            (struct tap){.id = "home.notices", .action = {ACT_GO, SCREEN_NOTICES, notice->id}};
+    }
+    return card_strip(&amber, box, &strip) + style.gap_px;
+}
+
+/* One below the other, with an important notice first and the hours last. They get spare_px first,
+ * and the rows get half of the rest. Returns the height used. */
 static int view_parts(const struct canvas *canvas, const struct ui *ui, struct box box,
                       const struct today *today, int spare_px)
 {
     int gap = ui->style->gap_px;
     struct ui quiet = widget_dry(ui);
     struct box at = {box.x, box.y, box.w, 0};
+    at.y += view_important(canvas, ui, at);
+    if (today->hours == NULL) {
+        return at.y - gap - box.y;
+    }
     struct summary hours = *today->hours;
     int hours_px = summary_put(&quiet, at, &hours) + spare_px;
     if (spare_px > 0) {
@@ -479,11 +520,13 @@ static struct today pick(const struct canvas *canvas, struct box box, int room_p
     *hours = hours_summarise(canvas, HOURS_BRIEF, find_hours_id(canvas));
     /* Only an upright field can take height from the tiles. Any other may have the hours alone. */
     bool can_grow = app->style.orientation == PORTRAIT && !chrome_is_low(canvas);
-    for (size_t i = 0; i < (can_grow ? n : n + 2); i++) {
+    /* An important notice stays longer than all else, and takes no height from the tiles. */
+    size_t tries = find_important(app) != NULL ? n + (can_grow ? 2 : 3) : can_grow ? n : n + 2;
+    for (size_t i = 0; i < tries; i++) {
         today = i < n    ? today_of(canvas, &wishes[i])
                 : i == n ? make_least(canvas)
                          : (struct today){0};
-        today.hours = hours;
+        today.hours = i < n + 2 ? hours : NULL;
         *height = view_parts(canvas, &quiet, box, &today, 0);
         if (*height <= room_px) {
             break;
@@ -543,7 +586,7 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
      * one: the tiles lead to all. */
     bool is_left_out = (is_wide || is_low) && height > room;
     int spare = room > height ? room - height : 0;
-    if (!is_wide) {
+    if (!is_wide && today.hours != NULL) {
         struct summary hours = hours_fit(
             canvas, (struct box){.w = box.w, .h = summary_put(&quiet, box, today.hours) + spare},
             find_hours_id(canvas));
@@ -564,8 +607,9 @@ bool today_button(const struct canvas *canvas, struct button *out)
     bool is_down = today_is_down(canvas), is_rider = app->visit.visitor == VISITOR_RIDER;
     bool has_news = app->model.agenda.n > 0 || notice_shown(app, 0);
     *out = (struct button){.tap = {.id = "home.today", .action = {ACT_PAGE, !is_down, NULL}},
-                           .label = T(canvas, is_down    ? MSG_HOME_TODAY_UP
-                                              : is_rider ? MSG_HOME_THINGS_DOWN
+                           .label = T(canvas, is_down ? MSG_HOME_TODAY_UP
+                                              : is_rider && find_important(app) == NULL
+                                                  ? MSG_HOME_THINGS_DOWN
                                               : has_news ? MSG_HOME_TODAY_DOWN
                                                          : MSG_HOURS_OPENING),
                            .icon = is_down    ? "back"

@@ -1,6 +1,6 @@
 /* Home's field under the greeting: what is on today or next, the notice that matters most, what
  * comes tomorrow; for riders first the things that stand ready. As much of it as there is room for.
- * The hours and the phone come last, and are the last to be left out.
+ * The hours and the phone come last. Only the strip of an important notice stays longer than they.
  */
 #ifndef KIOSK_SCREENS_HOME_TODAY_H
 #define KIOSK_SCREENS_HOME_TODAY_H

@@ -1,0 +1,137 @@
+/* The list of notices above the form for a new one, and their publishing without the draft. */
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/catalogue/ended.h"
+#include "core/content/diff/edit.h"
+#include "features/studio/apart.h"
+#include "features/studio/object_batch.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/frame.h"
+#include "hub/web/page_studio.h"
+#include "hub/web/pictures/pictures.h"
+
+static struct markup make_state(struct html *html, const struct object_entry *entry,
+                                day_number from, bool is_over)
+{
+    enum msg state = entry->state == OBJECT_NEW         ? MSG_EDITOR_IS_NEW
+                     : entry->state == OBJECT_CHANGED   ? MSG_EDITOR_IS_CHANGED
+                     : day_of_instant(html->now) < from ? MSG_STATION_LOOK_WAITS
+                     : is_over                          ? MSG_STATION_LOOK_OVER
+                                                        : MSG_STATION_LOOK_SHOWN;
+    return html_format(html, "<span class=\"%s\">%s</span>",
+                       entry->state != OBJECT_PUBLISHED  ? "tag yellow"
+                       : state == MSG_STATION_LOOK_SHOWN ? "tag green"
+                                                         : "tag",
+                       html_say(html, state));
+}
+
+static void put_take_down(const struct editor_place *place, struct html *html, const char *id,
+                          const char *title)
+{
+    html_form(html, arena_printf(html->arena, COUNTER_CONTENT "/notice/retire/%s", id), "retire");
+    html_hidden(html, "station", place->sitting->station);
+    html_button(html, (struct web_button){
+                          html_say(html, MSG_STATION_LOOK_TAKE_DOWN), .classes = "little",
+                          .name = "do", .value = EDITOR_POST,
+                          .after = html_some(html, "<span class=\"unseen\"> %s</span>", title)});
+    html_write(html, "</form>");
+}
+
+static void put_notice(const struct editor_place *place, struct html *html,
+                       const struct object_entry *entry, bool is_over)
+{
+    const json_t *content = objects_content(place->sitting->studio);
+    const json_t *notice = copy_object(content, "notice", entry->id);
+    const json_t *photo = copy_object(content, "photo", json_word(notice, "photo"));
+    day_number from = json_day(json_object_get(notice, "from"));
+    day_number until = json_day(json_object_get(notice, "until"));
+    const char *title = json_text(json_object_get(notice, "title"), html->lang);
+    struct markup name = entry->may_edit
+                             ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>",
+                                           place_address(place, EDITOR_EDIT, entry->id), title)
+                             : html_format(html, "%s", title);
+    html_write(html, "<li>%s<span class=\"grow\">%s %s<small>%s</small></span>%s",
+               html_some(html,
+                         "<img src=\"" COUNTER_ROOT PICTURES_UPLOAD
+                         "/%s\" alt=\"\" loading=\"lazy\">",
+                         json_word(photo, "picture")),
+               name, make_state(html, entry, from, is_over),
+               html_say(html, MSG_NOTICE_FORM_DAYS,
+                        text_date(html->arena, html->lang, instant_of_day(from, 0)),
+                        text_date(html->arena, html->lang, instant_of_day(until, 0))),
+               html_some(html, "<span class=\"btn little edits\" aria-hidden=\"true\">%s</span>",
+                         entry->may_edit ? html_say(html, MSG_PROGRAMMES_CHANGE) : NULL));
+    /* A closure is ended on its own page. */
+    if (entry->may_retire && json_object_get(notice, "closure") == NULL) {
+        put_take_down(place, html, entry->id, title);
+    }
+    html_write(html, "</li>\n");
+}
+
+void editor_put_notices(const struct editor_place *place, struct html *html)
+{
+    const struct object_entry *all = NULL;
+    size_t n = objects_list(place->sitting->studio, CONTENT_NOTICE, html->lang, html->arena, &all);
+    struct markup rows[2];
+    int64_t counts[2] = {0};
+    for (int is_over = 0; is_over <= 1; is_over++) {
+        size_t mark = html_mark(html);
+        for (size_t i = n; i-- > 0;) { /* The newest comes first. */
+            if (is_over == (all[i].state == OBJECT_PUBLISHED &&
+                            ended_is_object(store_catalogue(html->store), CONTENT_NOTICE, all[i].id,
+                                            html->now))) {
+                put_notice(place, html, &all[i], is_over);
+                counts[is_over]++;
+            }
+        }
+        rows[is_over] = html_cut(html, mark);
+    }
+    if (n == 0) {
+        return;
+    }
+    html_card_begin(html, (struct web_card){html_say(html, MSG_NOTICE_FORM_CURRENT),
+                                            .classes = "content-list current-notices"});
+    if (counts[0] > 0) {
+        html_write(html, "<ul class=\"rows\">\n%s</ul>", rows[0]);
+    }
+    if (counts[1] > 0) {
+        html_write(html,
+                   "<details class=\"fold\"><summary>%s%s</summary><ul class=\"rows\">\n%s</ul>"
+                   "</details>",
+                   html_say(html, MSG_NOTICE_FORM_ENDED, text_number(html->arena, counts[1])),
+                   markup_icon_as(html, "down", "i caret"), rows[1]);
+    }
+    html_card_end(html);
+}
+
+bool editor_post_notice(const struct editor_place *place, const json_t *content,
+                        struct object_sentences known)
+{
+    struct turn *turn = place->turn;
+    struct studio *studio = place->sitting->studio;
+    if (place->is_found && place->entry.state != OBJECT_PUBLISHED) {
+        return false; /* The draft has changed it already. */
+    }
+    json_t *edits = edits_between(store_mechanisms(turn->store), objects_content(studio), content);
+    json_t *after = json_copy((json_t *)objects_published_content(studio));
+    json_t *unfit = edits_apply(after, edits);
+    const char *body =
+        json_array_size(edits) > 0 && json_array_size(unfit) == 0
+            ? apart_send_unless_warned(studio, turn->store, after, known, turn->lang, turn->arena)
+            : NULL;
+    json_decref(unfit);
+    json_decref(after);
+    json_decref(edits);
+    if (body != NULL) {
+        place->sitting->steps++;
+        place->sitting->form = hash_text(HASH_BEGIN, turn->request->form);
+        signed_whole(turn, OP_EDIT, body);
+    }
+    return body != NULL;
+}
+
+enum counter_next editor_go_to_outcome(const struct editor_place *place)
+{
+    return editing_go_to(place->turn, place->sitting,
+                         studio_link(place->turn->arena, place->sitting->station, STUDIO_AFTER));
+}

@@ -1,0 +1,277 @@
+/* The notice of a cut in water, power, heating or gas is written in both languages from a day,
+ * hours and a place. It is stored as an ordinary notice, which kiosks of every release can show. */
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/notices.h"
+#include "core/content/diff/copy.h"
+#include "core/content/load/check.h"
+#include "hub/html/moment_field.h"
+#include "hub/web/editor/sheet.h"
+#include "hub/web/shell/html.h"
+
+#define DIGITS "0123456789"
+#define DASH "\u2013"
+#define DAY SHEET_OUTAGE "_day"
+#define STARTS SHEET_OUTAGE "_starts"
+#define ENDS SHEET_OUTAGE "_ends"
+#define PLACE SHEET_OUTAGE "_place"
+
+static const char *const supplies[] = {"water", "power", "heating", "gas"};
+
+struct outage {
+    const char *supply, *place;
+    day_number day;
+    int32_t starts_s, ends_s;
+};
+
+/* ---- the place in English ---- */
+
+/* Translates 3号楼, 1至5号楼 or 1、3号楼, and moves *text past it. Returns NULL for other texts. */
+static const char *take_buildings(const char **text, struct arena *arena)
+{
+    const char *at = *text, *numbers = "";
+    for (size_t len; (len = strspn(at, DIGITS)) > 0;) {
+        bool is_first = at == *text;
+        numbers = arena_printf(arena, "%s%.*s", numbers, (int)len, at);
+        at += len;
+        size_t noun = sheet_measure_word(at, LANG_ZH, MSG_OUTAGE_TEXT_BUILDINGS);
+        size_t to = sheet_measure_word(at, LANG_ZH, MSG_OUTAGE_TEXT_TO);
+        size_t between = to > 0 ? to : sheet_measure_word(at, LANG_ZH, MSG_OUTAGE_TEXT_AND);
+        if (noun > 0) {
+            *text = at + noun;
+            return text_fmt(arena, LANG_EN,
+                            is_first ? MSG_OUTAGE_TEXT_BUILDING : MSG_OUTAGE_TEXT_SEVERAL, numbers);
+        }
+        numbers = arena_printf(arena, "%s%s", numbers, to > 0 ? DASH : ", ");
+        at += between;
+    }
+    return NULL;
+}
+
+static const char *take_estate(const char **text, const struct catalogue *catalogue)
+{
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        struct text name = catalogue->estates[i].name;
+        if (!text_is_empty(name) && str_starts(*text, text_in(name, LANG_ZH))) {
+            *text += strlen(text_in(name, LANG_ZH));
+            return text_in(name, LANG_EN);
+        }
+    }
+    return NULL;
+}
+
+/* Estates and buildings are translated, and all else stays as it was typed. */
+static const char *translate_place(const struct sheet *sheet, const char *place)
+{
+    const char *english = "", *space = "";
+    for (const char *at = place; *at != '\0';) {
+        const char *known = take_estate(&at, store_catalogue(sheet->store));
+        known = known != NULL ? known : take_buildings(&at, sheet->arena);
+        size_t len = strspn(at, DIGITS);
+        if (known != NULL) {
+            bool is_apart = english[0] == '\0' || english[strlen(english) - 1] == ' ';
+            english = arena_printf(sheet->arena, "%s%s%s", english, is_apart ? "" : " ", known);
+        } else {
+            len = len > 0 ? len : 1;
+            english = arena_printf(sheet->arena, "%s%s%.*s", english, *at == ' ' ? "" : space,
+                                   (int)len, at);
+            at += len;
+        }
+        space = known != NULL ? " " : "";
+    }
+    return english;
+}
+
+/* ---- the words ---- */
+
+static const char *say_title(const struct sheet *sheet, const struct outage *outage, enum lang lang,
+                             const char *place)
+{
+    struct arena *arena = sheet->arena;
+    const char *what = text_word(lang, "outage", outage->supply);
+    const char *date = text_date(arena, lang, instant_of_day(outage->day, 0));
+    const char *hours = arena_printf(arena, "%d:%02d" DASH "%d:%02d", outage->starts_s / HOUR_S,
+                                     outage->starts_s % HOUR_S / MINUTE_S, outage->ends_s / HOUR_S,
+                                     outage->ends_s % HOUR_S / MINUTE_S);
+    const char *whole =
+        text_fmt(arena, lang, MSG_OUTAGE_TEXT_TITLE_WITH_PLACE, what, date, hours, place);
+    return utf8_count(whole) <= (size_t)rule_most(rule_find(sheet->shape, "title"), lang)
+               ? whole
+               : text_fmt(arena, lang, MSG_OUTAGE_TEXT_TITLE, what, date, hours);
+}
+
+/* The caller owns the result, which has the texts by the paths of their fields. */
+static json_t *make_texts(const struct sheet *sheet, const struct outage *outage)
+{
+    json_t *texts = json_object();
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *place = lang == LANG_ZH ? outage->place : translate_place(sheet, outage->place);
+        values_set(texts, lang == LANG_ZH ? "title" : "title.en",
+                   say_title(sheet, outage, lang, place));
+        values_set(texts, lang == LANG_ZH ? "body" : "body.en",
+                   arena_printf(sheet->arena, "%s\n%s",
+                                text_fmt(sheet->arena, lang, MSG_OUTAGE_TEXT_WHERE, place),
+                                text_word(lang, "outage_advice", outage->supply)));
+    }
+    return texts;
+}
+
+/* ---- the fields ---- */
+
+void sheet_fill_outage(struct sheet *sheet)
+{
+    const char *title = values_get(sheet->values, "title");
+    const char *body = values_get(sheet->values, "body"), *dash = strstr(title, DASH);
+    const char *where = text_fmt(sheet->arena, LANG_ZH, MSG_OUTAGE_TEXT_WHERE, "");
+    if (dash == NULL || !str_starts(body, where)) {
+        return;
+    }
+    const char *starts = dash, *ends = dash + strlen(DASH), *place = body + strlen(where);
+    while (starts > title && starts[-1] != ' ') {
+        starts--;
+    }
+    starts = arena_strndup(sheet->arena, starts, (size_t)(dash - starts));
+    ends = arena_strndup(sheet->arena, ends, strcspn(ends, " "));
+    struct outage outage = {.place = arena_strndup(sheet->arena, place, strcspn(place, "\n")),
+                            .day = json_day(json_object_get(sheet->seen, "until"))};
+    bool has_hours = moment_read_time(starts, LANG_ZH, sheet->arena, &outage.starts_s) == NULL &&
+                     moment_read_time(ends, LANG_ZH, sheet->arena, &outage.ends_s) == NULL;
+    for (size_t i = 0; has_hours && i < sizeof supplies / sizeof supplies[0]; i++) {
+        outage.supply = supplies[i];
+        json_t *texts = make_texts(sheet, &outage);
+        if (str_equal(values_get(texts, "title"), title) &&
+            str_equal(values_get(texts, "body"), body) &&
+            str_equal(values_get(texts, "body.en"), values_get(sheet->values, "body.en")) &&
+            str_equal(values_get(sheet->values, "kind"), "change") && outage.day >= sheet->today) {
+            values_set(sheet->values, SHEET_OUTAGE, outage.supply);
+            values_set(sheet->values, DAY, moment_write_day(outage.day, sheet->arena));
+            values_set(sheet->values, STARTS, starts);
+            values_set(sheet->values, ENDS, ends);
+            values_set(sheet->values, PLACE, outage.place);
+        }
+        json_decref(texts);
+    }
+}
+
+/* Returns the problem of this field, or NULL. The start must be read before the end. */
+static const char *read_field(const struct sheet *sheet, const char *path, struct outage *outage)
+{
+    const char *typed = values_get(sheet->values, path), *problem = NULL;
+    if (typed[0] == '\0') {
+        return text_get(sheet->lang, MSG_LEDGER_MISSING);
+    }
+    if (str_equal(path, DAY)) {
+        const char *dated = notices_write_dates(typed, sheet->today, sheet->lang, sheet->arena);
+        problem = moment_read_day(dated != NULL ? dated : typed, moment_look_ahead(sheet->today),
+                                  sheet->lang, sheet->arena, &outage->day);
+        return problem == NULL && outage->day < sheet->today
+                   ? text_get(sheet->lang, MSG_OUTAGE_FORM_IS_PAST)
+                   : problem;
+    }
+    if (str_equal(path, STARTS)) {
+        return moment_read_time(typed, sheet->lang, sheet->arena, &outage->starts_s);
+    }
+    if (str_equal(path, ENDS)) {
+        problem = moment_read_time(typed, sheet->lang, sheet->arena, &outage->ends_s);
+        return problem == NULL && outage->ends_s <= outage->starts_s
+                   ? text_get(sheet->lang, MSG_OUTAGE_FORM_ENDS_EARLY)
+                   : problem;
+    }
+    outage->place = typed;
+    return NULL;
+}
+
+void sheet_settle_outage(struct sheet *sheet, bool adds_problems)
+{
+    static const char *const paths[] = {DAY, STARTS, ENDS, PLACE};
+    struct outage outage = {values_get(sheet->values, SHEET_OUTAGE), .place = ""};
+    if (text_word(LANG_ZH, "outage", outage.supply) == NULL) {
+        values_set(sheet->values, SHEET_OUTAGE, "");
+        return;
+    }
+    bool is_whole = true;
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        const char *problem = read_field(sheet, paths[i], &outage);
+        is_whole = is_whole && problem == NULL;
+        if (problem != NULL && adds_problems) {
+            sheet_add_problem(sheet, paths[i], problem);
+        }
+    }
+    if (!is_whole) {
+        return;
+    }
+    json_object_update_new(sheet->values, make_texts(sheet, &outage));
+    values_set(sheet->values, "kind", "change");
+    values_set(sheet->values, "until", moment_write_day(outage.day, sheet->arena));
+    day_number from = json_day(json_object_get(sheet->seen, "from"));
+    values_set(
+        sheet->values, "from",
+        moment_write_day(from != 0 && from <= outage.day ? from : sheet->today, sheet->arena));
+}
+
+void sheet_keep_outage_english(struct sheet *sheet, json_t *content, const char *id)
+{
+    static const char *const keys[] = {"title", "body"};
+    if (sheet->is_new || values_get(sheet->values, SHEET_OUTAGE)[0] == '\0') {
+        return;
+    }
+    json_t *notice = sheet_read(sheet);
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        (void)copy_set(content, &(struct thing){"notice", id, "", keys[i]},
+                       json_object_get(notice, keys[i]));
+    }
+    json_decref(notice);
+}
+
+static void put_field(struct sheet *sheet, struct html *html, const char *path, enum msg label,
+                      struct attributes more)
+{
+    html_write(html, "<div class=\"key-cell\">");
+    html_input(html,
+               (struct web_field){
+                   html_say(html, label), arena_printf(sheet->arena, VALUES_PREFIX "%s", path),
+                   values_get(sheet->values, path),
+                   .more = html_attributes(html, "%a%a", more, sheet_take_focus(sheet, path))});
+    sheet_put_problems(sheet, html, path, false);
+    html_write(html, "</div>");
+}
+
+/* The keys' own fields are hidden, so their problems are repeated here once the rest is right. */
+static void put_hidden_problems(struct sheet *sheet, struct html *html)
+{
+    if (sheet->problems_len > 0 && !str_starts(sheet->problems[0].path, SHEET_OUTAGE)) {
+        html_write(html, "<p class=\"error\">%s</p>", sheet->problems[0].text);
+    }
+}
+
+void sheet_put_outage(struct sheet *sheet, struct html *html)
+{
+    const size_t n = sizeof supplies / sizeof supplies[0];
+    const char *chosen = values_get(sheet->values, SHEET_OUTAGE);
+    html_write(html, "<div class=\"body\"><fieldset><legend>%s</legend><div class=\"choices\">",
+               html_say(html, MSG_NOTICE_FORM_ABOUT));
+    for (size_t i = 0; i <= n; i++) {
+        const char *value = i < n ? supplies[i] : "";
+        html_choose(html, (struct web_choice){i < n ? html_say_word(html, "outage", value)
+                                                    : html_say(html, MSG_NOTICE_FORM_OTHER),
+                                              VALUES_PREFIX SHEET_OUTAGE, value,
+                                              .is_chosen = str_equal(chosen, value)});
+    }
+    html_write(html,
+               "</div></fieldset><div class=\"outage\" data-on=\"" VALUES_PREFIX SHEET_OUTAGE
+               "\" data-words=\"-\" data-unless%a><div class=\"key-row\">",
+               html_flag(chosen[0] == '\0', "hidden"));
+    put_field(sheet, html, DAY, MSG_OUTAGE_FORM_DAY, html_moment(html, MOMENT_DAY));
+    put_field(sheet, html, STARTS, MSG_OUTAGE_FORM_STARTS, html_moment(html, MOMENT_TIME));
+    put_field(sheet, html, ENDS, MSG_OUTAGE_FORM_ENDS, html_moment(html, MOMENT_TIME));
+    html_write(html, "</div>");
+    put_field(sheet, html, PLACE, MSG_OUTAGE_FORM_PLACE,
+              html_attribute(html, "placeholder", html_say(html, MSG_OUTAGE_FORM_PLACE_EXAMPLE)));
+    if (chosen[0] != '\0') {
+        put_hidden_problems(sheet, html);
+    }
+    html_write(html, "<p class=\"small\">%s</p></div></div>\n",
+               html_say(html, MSG_OUTAGE_FORM_LINE));
+}

@@ -1,0 +1,325 @@
+#include "kiosk/screens/browse/handout.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/notices.h"
+#include "core/content/catalogue/on_offer.h"
+#include "core/content/catalogue/station_periods.h"
+#include "features/riders/content.h"
+#include "kiosk/layout/sentences.h"
+#include "service/public/station_pages.h"
+#include "service/public/switch.h"
+
+/* Version 14 at level M, 73 modules: about 120 characters of Chinese. An old phone cannot read a
+ * denser code from a screen. */
+enum { CODE_BYTES_MAX = 362 };
+enum { CODE_PANEL = 660 }; /* of a panel 1080 wide */
+
+static const struct station *station_of(const struct app *app)
+{
+    return catalogue_find_station(app->setup.catalogue, app->setup.station);
+}
+
+/* ---- what it says ---- */
+
+static void add_part(struct handout *handout, const char *label, const char *text)
+{
+    if (handout->n < SLIP_ASKED_MAX && text[0] != '\0') {
+        handout->parts[handout->n++] = (struct slip_field){label, text};
+    }
+}
+
+/* The paths are those of hub/public/station. */
+static const char *find_link(const struct canvas *canvas, enum station_page page, const char *rest)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    const struct station *station = station_of(canvas->app);
+    const char *home = station != NULL && station_page_is_offered(station, page) &&
+                               public_switch_reaches_tickets(setup->store)
+                           ? station_page_link_home(setup->store, setup->station, canvas->arena)
+                           : NULL;
+    return home != NULL
+               ? arena_printf(canvas->arena, "%s/%s%s", home, station_page_word(page), rest)
+               : NULL;
+}
+
+static const char *say_needed(const struct canvas *canvas, const struct policy_question *question)
+{
+    const char *names = NULL;
+    for (size_t i = 0; i < question->answers_len; i++) {
+        const char *name = canvas_text(canvas, question->answers[i].name);
+        if (!question->answers[i].is_unlikely) {
+            names = names == NULL ? name : arena_printf(canvas->arena, "%s / %s", names, name);
+        }
+    }
+    return TF(canvas, MSG_POLICY_NEEDED, names != NULL ? names : T(canvas, MSG_POLICY_YES));
+}
+
+static void add_list(const struct canvas *canvas, const struct page *page, struct handout *handout)
+{
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const char *station = canvas->app->setup.station;
+    for (size_t i = 0; page->lists == PAGE_LIST_GRIDS && i < catalogue->grids_len; i++) {
+        const struct grid *grid = &catalogue->grids[i];
+        const char *reach[] = {canvas_text(canvas, grid->steward),
+                               canvas_text(canvas, grid->steward_hours), grid->steward_phone};
+        if (catalogue_is_for(grid->station, station)) {
+            add_part(handout, canvas_text(canvas, grid->name),
+                     text_join(canvas->arena, canvas->lang, reach, reach[2][0] != '\0' ? 3 : 2));
+        }
+    }
+    for (size_t i = 0;
+         page->lists == PAGE_LIST_AMENITIES && i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
+        const char *name = canvas_text(canvas, amenity->name);
+        const char *line = amenity->broken_until >= day_of_instant(canvas->app->setup.now)
+                               ? T(canvas, MSG_AMENITY_BROKEN)
+                               : canvas_text(canvas, amenity->line);
+        if (catalogue_is_for(amenity->station, station)) {
+            add_part(handout, line[0] != '\0' ? name : NULL, line[0] != '\0' ? line : name);
+        }
+    }
+}
+
+const struct handout *handout_of_page(const struct canvas *canvas, const char *id, int section)
+{
+    const struct page *page = catalogue_find_page(canvas->app->setup.catalogue, id);
+    if (page == NULL || section < 0 || (size_t)section > page->sections_len) {
+        return NULL;
+    }
+    struct handout *handout = arena_alloc(canvas->arena, sizeof *handout);
+    *handout =
+        (struct handout){.name = section > 0 ? page->sections[section - 1].heading : page->name,
+                         .link = find_link(canvas, STATION_PAGE_SERVICES,
+                                           arena_printf(canvas->arena, "/page/%s%s%s", id,
+                                                        section > 0 ? "#part-" : "",
+                                                        section > 0 ? TN(canvas, section) : ""))};
+    handout->title = canvas_text(canvas, handout->name);
+    if (section > 0) {
+        add_part(handout, NULL, canvas_text(canvas, page->sections[section - 1].body));
+        return handout;
+    }
+    add_list(canvas, page, handout);
+    for (size_t i = 0; i < page->sections_len; i++) {
+        add_part(handout, canvas_text(canvas, page->sections[i].heading),
+                 canvas_text(canvas, page->sections[i].body));
+    }
+    for (size_t i = 0; i < page->card.questions_len; i++) {
+        const struct policy_question *question = &page->card.questions[i];
+        add_part(handout, canvas_text(canvas, question->label), say_needed(canvas, question));
+    }
+    handout->where = page->card.where;
+    handout->bring = page->card.bring;
+    return handout;
+}
+
+/* It is read on another day, so it has no “tomorrow”. */
+const struct handout *handout_of_notice(const struct canvas *canvas, const char *id)
+{
+    const struct notice *notice = notice_shown(canvas->app, 0);
+    for (size_t i = 1; notice != NULL && !str_equal(notice->id, id); i++) {
+        notice = notice_shown(canvas->app, i);
+    }
+    if (notice == NULL) {
+        return NULL;
+    }
+    struct handout *handout = arena_alloc(canvas->arena, sizeof *handout);
+    struct banner banner = notice_banner(canvas, notice);
+    struct session_plan plan;
+    if (notice->is_sudden &&
+        catalogue_find_session(canvas->app->setup.catalogue, notice->sessions[0], &plan)) {
+        banner.title = TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->name),
+                          arena_printf(canvas->arena, "%s %s",
+                                       text_day(canvas->arena, canvas->lang, plan.starts_at),
+                                       text_clock(canvas->arena, plan.starts_at)));
+    }
+    *handout = (struct handout){.title = banner.title,
+                                .is_notice = true,
+                                .link = find_link(canvas, STATION_PAGE_NOTICES,
+                                                  arena_printf(canvas->arena, "#notice-%s", id))};
+    add_part(handout, NULL, banner.line);
+    return handout;
+}
+
+static const char *say_desk_hours(const struct canvas *canvas)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    const struct station *station = station_of(canvas->app);
+    return station == NULL
+               ? ""
+               : on_offer_add_duties(setup->catalogue, station, setup->now,
+                                     station_say_kind(station, OPENING_STAFFED, setup->now,
+                                                      canvas->lang, canvas->arena),
+                                     canvas->lang, canvas->arena);
+}
+
+struct banner handout_tell_desk(const struct canvas *canvas)
+{
+    const char *hours = say_desk_hours(canvas), *phone = desk_phone(canvas->app).number;
+    return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_SHARE_DESK_KNOWS),
+                           hours[0] != '\0' ? TF(canvas, MSG_SHARE_DESK_LINE, hours, phone)
+                                            : TF(canvas, MSG_OPENING_PHONE, phone)};
+}
+
+/* ---- on paper ---- */
+
+/* A slip cuts an answer after so many lines, so a long text becomes several. */
+static void fill_parts(const struct canvas *canvas, const struct handout *handout,
+                       struct slip_data *out)
+{
+    enum { PIECE_BYTES = 300, KEPT_FREE = 2 };
+    enum { TITLE_MOST = 44 }; /* characters that a slip's title surely holds */
+    size_t n = 0;
+    if (handout->is_notice && utf8_count(handout->title) > TITLE_MOST) {
+        out->title = T(canvas, MSG_NOTICES_TITLE);
+        out->asked[n++] = (struct slip_field){NULL, handout->title};
+    }
+    for (size_t i = 0; i < handout->n; i++) {
+        struct slip_field part = handout->parts[i];
+        while (part.text[0] != '\0' && n < SLIP_ASKED_MAX - KEPT_FREE) {
+            size_t len = strlen(part.text) > PIECE_BYTES ? sentences_len(part.text, PIECE_BYTES)
+                                                         : strlen(part.text);
+            out->asked[n++] =
+                (struct slip_field){part.label, arena_strndup(canvas->arena, part.text, len)};
+            part = (struct slip_field){NULL, part.text + len + strspn(part.text + len, " \n")};
+        }
+        if (part.text[0] != '\0') {
+            out->asked[n++] = (struct slip_field){NULL, T(canvas, MSG_SHARE_REST)};
+            break;
+        }
+    }
+    out->asked[n] = (struct slip_field){T(canvas, MSG_SHARE_DESK_HOURS), say_desk_hours(canvas)};
+}
+
+bool handout_fill_slip(const struct canvas *canvas, const struct handout *handout,
+                       struct slip_data *out)
+{
+    const struct station *station = station_of(canvas->app);
+    struct arena *arena = canvas->arena;
+    if (handout == NULL || station == NULL) {
+        return false;
+    }
+    bool has_place = !text_is_empty(handout->where);
+    *out = (struct slip_data){
+        .station = slip_place_words(arena, canvas->lang, station->name),
+        .title = handout->is_notice ? handout->title
+                                    : slip_place_words(arena, canvas->lang, handout->name),
+        .where = {T(canvas, MSG_POLICY_WHERE),
+                  slip_place_words(arena, canvas->lang, handout->where)},
+        .bring = {T(canvas, MSG_FIELD_BRING), canvas_text(canvas, handout->bring)},
+        .phone = {T(canvas, MSG_SLIP_PHONE), slip_phone_words(canvas)},
+        .uses_title = has_place ? NULL : T(canvas, MSG_SHARE_DESK_KNOWS),
+        .printed_at = slip_printed_at(canvas),
+    };
+    if (handout->link != NULL && strlen(handout->link) <= SLIP_QR_MAX) {
+        out->link = (struct slip_field){T(canvas, MSG_SHARE_ON_PHONE), handout->link};
+    }
+    fill_parts(canvas, handout, out);
+    return true;
+}
+
+/* ---- on a phone ---- */
+
+/* The location's arg is 0 for a notice, and else one more than the page's section. */
+void handout_share_page(struct app *app, const char *id, int section)
+{
+    app_go(app, SCREEN_SHARE, id);
+    app_location_mutable(app)->arg = section + 1;
+}
+
+static const struct handout *find_shared(const struct canvas *canvas)
+{
+    const struct location *location = app_location(canvas->app);
+    return location->arg > 0 ? handout_of_page(canvas, location->ref, location->arg - 1)
+                             : handout_of_notice(canvas, location->ref);
+}
+
+static const char *join_line(const struct canvas *canvas, const char *text, struct slip_field line)
+{
+    return line.text[0] == '\0'
+               ? text
+               : arena_printf(canvas->arena, "%s\n%s", text,
+                              line.label != NULL
+                                  ? TF(canvas, MSG_NOTICE_DATES_TITLE, line.label, line.text)
+                                  : line.text);
+}
+
+/* It is read far from here, so it says whose it is. */
+static const char *say_whole(const struct canvas *canvas, const struct handout *handout)
+{
+    const struct station *station = station_of(canvas->app);
+    const char *text =
+        TF(canvas, MSG_SHARE_HEAD, station != NULL ? canvas_text(canvas, station->name) : "",
+           handout->title);
+    const struct slip_field facts[] = {
+        {T(canvas, MSG_POLICY_WHERE), canvas_text(canvas, handout->where)},
+        {T(canvas, MSG_FIELD_BRING), canvas_text(canvas, handout->bring)}};
+    text = join_line(canvas, join_line(canvas, text, facts[0]), facts[1]);
+    for (size_t i = 0; i < handout->n; i++) {
+        text = join_line(canvas, text, handout->parts[i]);
+    }
+    if (handout->is_notice) {
+        return text;
+    }
+    const char *with_desk =
+        join_line(canvas, text, (struct slip_field){NULL, handout_tell_desk(canvas).line});
+    return strlen(with_desk) <= CODE_BYTES_MAX ? with_desk : text;
+}
+
+static int put_code(const struct ui *ui, struct box box, const struct qr_panel *panel)
+{
+    box.h = panel->most_px;
+    return widget_qr_panel(ui, box, panel);
+}
+
+static const char *say_heading(const struct canvas *canvas)
+{
+    return T(canvas, app_location(canvas->app)->arg > 0 ? MSG_SHARE_TO_PHONE : MSG_SHARE_OFFER);
+}
+
+/* Without pages for phones the code holds the text itself, which needs no server. A notice is for
+ * pasting into a chat, so it has a link only if its text does not fit. */
+static void body_share(const struct canvas *canvas, struct column *column)
+{
+    const struct handout *handout = find_shared(canvas);
+    if (handout == NULL) {
+        return;
+    }
+    const char *payload = say_whole(canvas, handout);
+    bool is_long = strlen(payload) > CODE_BYTES_MAX;
+    enum msg how = handout->is_notice ? MSG_SHARE_HOW : MSG_SHARE_PAGE_HOW;
+    if (handout->link != NULL && (is_long || !handout->is_notice)) {
+        payload = handout->link;
+        how = MSG_SHARE_LINK_HOW;
+    } else if (is_long) {
+        const char *tail = T(canvas, MSG_SHARE_REST);
+        size_t len = sentences_len(payload, CODE_BYTES_MAX - strlen(tail));
+        payload = arena_printf(canvas->arena, "%.*s%s", (int)len, payload, tail);
+        how = handout->is_notice ? MSG_SHARE_TOO_LONG : MSG_SHARE_PAGE_TOO_LONG;
+    }
+    column_title(column, say_heading(canvas), handout->title);
+    column_space(column);
+    int most = style_px(&canvas->app->style, CODE_PANEL), room = column_room(column);
+    struct qr_panel panel = {.payload = payload,
+                             .caption = T(canvas, MSG_SHARE_SCAN),
+                             .line = T(canvas, how),
+                             .most_px = room < most ? room : most};
+    column_put(column, put_code, &panel);
+}
+
+static void view_share(const struct app *app, struct canvas *canvas)
+{
+    (void)app;
+    struct box rest = chrome_begin(canvas);
+    if (find_shared(canvas) == NULL) {
+        chrome_gone(canvas, rest);
+        return;
+    }
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.share", say_heading(canvas), body_share);
+}
+
+/* The visitor needs time here to find their phone and its scanner. */
+const struct screen screen_share = {.name = "share", .is_entering = true, .view = view_share};

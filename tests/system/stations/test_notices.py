@@ -1,0 +1,83 @@
+"""A manager posts, corrects and takes back notices, and visitors take a notice or a page away."""
+
+import ending
+import stations
+from stage import wait_until
+from system.stations import test_programmes
+from system.upgrade.users import expect, read_form, submit
+
+FORM = 'id="editor"'
+WATER = {"outage": "water", "outage_day": "1月15日", "outage_starts": "8:00",
+         "outage_ends": "16:00", "outage_place": "1至5号楼"}
+
+
+class Notices(test_programmes.StationTest):
+    def post(self, page, **typed):
+        return submit(self.client, page, FORM,
+                      {"do": "post", **{"f." + key: value for key, value in typed.items()}})
+
+    def read_notices(self):
+        return [body for name, body in self.read_objects().items() if name.startswith("notice/")]
+
+    def open_notice(self, notice):
+        return self.open("content/notice/edit/" + notice["id"])
+
+    def take_back(self, page):
+        submit(self.client, page, 'data-part="back"')
+
+    def a_long_sentence_is_taken_and_its_days_are_checked(self):
+        sentence = "大后天上午八点到下午四点北区大门口修路，请大家从东门绕行，给您添麻烦了"
+        page = self.post(self.open("content/notice"), title=sentence, until="1月14日")
+        expect(page, "公告里写着1月15日，可是过了1月14日它就撤下了")
+        self.assertEqual(self.read_notices(), [])
+        outcome = self.post(page, until="1月15日")
+        notice, = self.read_notices()
+        self.assertEqual((notice["title"], notice["body"], notice["until"]),
+                         ("1月15日上午八点到下午四点北区大门口修路", "请大家从东门绕行，给您添麻烦了", "2027-01-15"))
+        self.kiosk.wait(lambda tree: "修路" in tree.text(), "the notice")
+        self.assertIn("Notice in Chinese", self.kiosk.tap("nav.lang").text())
+        self.assertIn("written only in Chinese", self.kiosk.tap("home.notices").text())
+        self.kiosk.end_visit()
+        self.take_back(outcome)
+        self.assertEqual(self.read_notices(), [])
+
+    def an_outage_is_posted_and_corrected(self):
+        page = self.post(self.open("content/notice"), **{**WATER, "outage_ends": "7:00"})
+        self.post(expect(page, "结束要比开始晚"), outage_ends="16:00")
+        notice, = self.read_notices()
+        self.assertEqual(notice["title"], {"zh": "1月15日 8:00–16:00 1至5号楼停水",
+                                           "en": "No water 15 Jan 8:00–16:00: buildings 1–5"})
+        expect(self.open("content/notice"), "1至5号楼停水</a>")
+        page = self.open_notice(notice)
+        self.assertEqual(read_form(page, FORM)[1]["f.outage_place"], "1至5号楼")
+        outcome = self.post(page, outage_day="1月16日", outage_ends="12:00", outage_place="1到5号楼")
+        corrected, = self.read_notices()
+        self.assertEqual((corrected["until"], corrected["title"]["en"], corrected["body"]["en"]),
+                         ("2027-01-16", "No water 16 Jan 8:00–12:00: buildings 1–5",
+                          notice["body"]["en"]))
+        self.take_back(outcome)
+        self.assertEqual(self.read_notices(), [notice])
+        return notice["id"]
+
+    def print_slip(self, control):
+        before = len(self.kiosk.slips())
+        self.kiosk.tap(control)
+        wait_until(lambda: sum(slip.is_cut for slip in self.kiosk.slips()) > before, "the slip")
+        return self.kiosk.slips()[-1]
+
+    def test_notices(self):
+        self.begin(stations.CENTRE)
+        self.kiosk = self.own.start_kiosk()
+        self.a_long_sentence_is_taken_and_its_days_are_checked()
+        notice = self.an_outage_is_posted_and_corrected()
+
+        self.kiosk.wait(lambda tree: "1月15日 8:00–16:00" in tree.text(), "the outage")
+        self.assertIn("请提前储水", self.kiosk.tap("home.notices").text())
+        self.assertTrue(self.print_slip("print." + notice).height_dots)
+        self.sign_in(self.kiosk, self.own.badge, self.own.pin)
+        self.kiosk.tap("staff.machine")
+        self.assertEqual(len(self.print_slip("try.printer").qr_texts()), 1)
+
+
+if __name__ == "__main__":
+    ending.main()
