@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/groups.h"
+#include "core/content/catalogue/namesakes.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/world.h"
 
@@ -91,8 +93,30 @@ static void test_namesakes_share_a_filter(void)
     free(world);
 }
 
+static void test_a_link_counts_before_a_name(void)
+{
+    struct arena arena = {0};
+    struct service service = {.id = "cut",
+                              .name = {"理发", ""},
+                              .action = SERVICE_ACTION_SERIES,
+                              .action_ref = "tuesday",
+                              .settles = ""};
+    const struct catalogue catalogue = {.services = &service, .services_len = 1};
+    const struct groupable *const things[] = {
+        &(struct groupable){.kind = CONTENT_SERVICE, .id = "cut", .name = service.name},
+        &(struct groupable){.kind = CONTENT_SERIES, .id = "tuesday", .name = {"周二理发", ""}},
+        &(struct groupable){.kind = CONTENT_SERIES, .id = "thursday", .name = service.name}};
+    const bool *is_paired = namesakes_pair(&catalogue, "demo", things, 3, &arena);
+    CHECK(is_paired[1] && !is_paired[2]);
+    service.action = SERVICE_ACTION_NONE;
+    is_paired = namesakes_pair(&catalogue, "demo", things, 3, &arena);
+    CHECK(!is_paired[1] && is_paired[2]);
+    arena_fini(&arena);
+}
+
 int main(void)
 {
+    test_a_link_counts_before_a_name();
     test_both_targets_list_everything();
     test_namesakes_share_a_filter();
     return check_done();

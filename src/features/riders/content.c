@@ -14,6 +14,7 @@ static void read_amenity(struct reader *reader, const json_t *row, void *out)
     amenity->name = read_text(reader, row, "name");
     amenity->line = read_text(reader, row, "line");
     amenity->found_by = read_text(reader, row, "found_by");
+    amenity->essential = essentials_read(reader, row);
     amenity->things = read_string(reader, row, "things");
     amenity->broken_until = read_day(reader, row, "broken_until");
     amenity->use = (struct amenity_use){

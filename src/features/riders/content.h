@@ -8,7 +8,8 @@
 struct amenity {
     const char *id, *station, *icon;
     struct text name, line, found_by;
-    const char *things; /* how the codes on its things begin (core/domain/code.h), or "" */
+    enum essential essential; /* ESSENTIAL_COUNT: it is none of them */
+    const char *things;       /* how the codes on its things begin (core/domain/code.h), or "" */
     struct amenity_use use;
     day_number broken_until; /* of no use until this day is over; 0: staff have said nothing */
 };

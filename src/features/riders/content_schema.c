@@ -1,9 +1,11 @@
 /* The content keys of amenities, and of gifts for riders who check in. */
 #include "core/content/load/schema_rules.h"
-#include "features/riders/content.h"
+#include "features/riders/essentials.h"
 
+VOCABULARY(essential, ESSENTIAL_OR_OTHER_LIST);
 static const struct rule amenity_rules[] = {
     ID,
+    VALUE_OF("essential", OPTIONAL, essential),
     ICON(REQUIRED),
     TEXT("name", REQUIRED, TILE),
     TEXT("line", REQUIRED, LINE),

@@ -1,6 +1,7 @@
 #include "features/riders/essentials.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue_read.h"
 #include "core/i18n/text.h"
 
 #define X(name, word) {word, "none." word, MSG_KEY_WORD_LACKS_##name},
@@ -26,21 +27,25 @@ struct text essentials_get_name(enum essential essential)
     return (struct text){text_get(LANG_ZH, name), text_get(LANG_EN, name)};
 }
 
-bool essentials_have_icon(const char *icon)
+enum essential essentials_read(struct reader *reader, const json_t *amenity)
 {
-    for (int i = 0; i < ESSENTIAL_COUNT; i++) {
-        if (str_equal(icons[i], icon)) {
-            return true;
-        }
+#define X(name, word) word,
+    static const char *const words[] = {ESSENTIAL_OR_OTHER_LIST(X)};
+#undef X
+    const char *icon = read_string(reader, amenity, "icon");
+    int by_icon = 0;
+    while (by_icon < ESSENTIAL_COUNT && !str_equal(icons[by_icon], icon)) {
+        by_icon++;
     }
-    return false;
+    return (enum essential)read_word(reader, amenity, "essential",
+                                     (struct words){words, ESSENTIAL_COUNT + 1}, by_icon);
 }
 
-static bool has_amenity(const struct catalogue *catalogue, const char *station, const char *icon)
+static bool has_amenity(const struct catalogue *catalogue, const char *station, enum essential one)
 {
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
         const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
-        if (catalogue_is_for(amenity->station, station) && str_equal(amenity->icon, icon)) {
+        if (catalogue_is_for(amenity->station, station) && amenity->essential == one) {
             return true;
         }
     }
@@ -53,7 +58,7 @@ size_t essentials_list_lacking(const struct catalogue *catalogue, const char *st
     const struct station *station = catalogue_find_station(catalogue, station_id);
     size_t n = 0;
     for (enum essential one = 0; station != NULL && one < ESSENTIAL_COUNT; one++) {
-        if ((station->lacks >> one & 1U) != 0 && !has_amenity(catalogue, station_id, icons[one])) {
+        if ((station->lacks >> one & 1U) != 0 && !has_amenity(catalogue, station_id, one)) {
             out[n++] = (struct lacking_amenity){essentials[one].id, icons[one],
                                                 essentials_get_name(one), station->nearest[one]};
         }

@@ -8,8 +8,12 @@
 /* Returns the word that content files use, such as "toilet". */
 const char *essentials_get_word(enum essential essential);
 struct text essentials_get_name(enum essential essential);
-/* An amenity is recognised by its icon, because stations choose their own ids and names. */
-bool essentials_have_icon(const char *icon);
+/* The words of an amenity's key `essential`. The last one has the value ESSENTIAL_COUNT. */
+#define ESSENTIAL_OR_OTHER_LIST(X) ESSENTIAL_LIST(X) X(OTHER, "other")
+struct json_t;
+struct reader;
+/* Reads which essential an amenity is. One that does not say so is recognised by its icon. */
+enum essential essentials_read(struct reader *reader, const struct json_t *amenity);
 
 struct lacking_amenity {
     const char *id; /* such as "none.toilet", which cannot be the id of any content */

@@ -30,6 +30,15 @@ class Essentials(test_programmes.StationTest):
         self.assertIn("往东 100 米的公厕", self.tap("amenity.none.toilet").text())
         self.assertIn("往东 100 米的公厕", self.tap("nav.back", "menu.about").text())
 
+        # She adds a toilet with the usual icon, and something else with that of Wi-Fi.
+        for fields in ({"f.essential": "toilet", "f.name": "卫生间", "f.icon": "wrench"},
+                       {"f.essential": "other", "f.name": "对讲机", "f.icon": "wifi"}):
+            self.manager.publish(self.client.fill(self.open("content/amenity/new"), "f.name",
+                                                  do="publish", **{"f.line": "进门左手"}, **fields))
+        self.tap("nav.end")
+        self.kiosk.wait(lambda tree: tree.ids("amenity.none.") == ["amenity.none.wifi"]
+                        and "卫生间" in tree.text(), "a toilet, and still no Wi-Fi")
+
     def search(self, letters):
         self.tap("home.search", *("key." + letter for letter in letters))
         tree = self.kiosk.settled()

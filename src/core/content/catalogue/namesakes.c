@@ -1,6 +1,8 @@
 #include "core/content/catalogue/namesakes.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/groups.h"
+#include "core/content/catalogue/services.h"
 
 static const char *find_activity(const struct catalogue *catalogue, enum content_kind kind,
                                  const char *id)
@@ -33,4 +35,75 @@ instant namesakes_find_start(const struct catalogue *catalogue, const char *stat
         }
     }
     return 0;
+}
+
+/* What a service opens directly. The kind is CONTENT_KIND_COUNT if that is no single thing, or a
+ * form with one of its questions answered. */
+static struct group_member find_opened(const struct catalogue *catalogue,
+                                       const struct service *service, const char *station)
+{
+    const struct request_kind *form = services_find_form(catalogue, service, station);
+    enum content_kind kind = service->ways_len > 0 || service->settles[0] != '\0'
+                                 ? CONTENT_KIND_COUNT
+                             : form != NULL                             ? CONTENT_REQUEST
+                             : service->action == SERVICE_ACTION_SERIES ? CONTENT_SERIES
+                             : service->action == SERVICE_ACTION_PAGE   ? CONTENT_PAGE
+                                                                        : CONTENT_KIND_COUNT;
+    return (struct group_member){kind, form != NULL ? form->id : service->action_ref};
+}
+
+/* Whether the service may stand for a thing of its name that it does not open directly. */
+static bool may_go_by_name(const struct service *service, const struct groupable *thing)
+{
+    for (size_t i = 0; thing->kind == CONTENT_SERIES && i < service->ways_len; i++) {
+        for (size_t k = 0; k < service->ways[i].series_len; k++) {
+            if (str_equal(service->ways[i].series[k], thing->id)) {
+                return true;
+            }
+        }
+    }
+    return service->action == SERVICE_ACTION_ROOMS
+               ? thing->kind == CONTENT_ROOM
+               : service->action == SERVICE_ACTION_NONE && service->ways_len == 0 &&
+                     thing->kind != CONTENT_REQUEST;
+}
+
+const bool *namesakes_pair(const struct catalogue *catalogue, const char *station,
+                           const struct groupable *const *things, size_t n, struct arena *arena)
+{
+    bool *is_paired = arena_array(arena, n + 1, sizeof *is_paired);
+    struct opener {
+        const struct service *service;
+        struct group_member opened;
+        size_t at;
+    } *all = arena_array(arena, n + 1, sizeof *all), *end = all;
+    for (size_t i = 0; i < n; i++) {
+        const struct service *service = things[i] != NULL && things[i]->kind == CONTENT_SERVICE
+                                            ? catalogue_find_service(catalogue, things[i]->id)
+                                            : NULL;
+        if (service != NULL) {
+            *end++ = (struct opener){service, find_opened(catalogue, service, station), i};
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        const struct groupable *thing = things[i];
+        size_t openers = 0, last = 0;
+        for (struct opener *one = all; thing != NULL && thing->kind != CONTENT_SERVICE && one < end;
+             one++) {
+            bool opens = one->opened.kind == thing->kind && str_equal(one->opened.id, thing->id);
+            bool has_name = str_equal(one->service->name.zh, thing->name.zh);
+            openers += opens;
+            last = opens ? one->at : last;
+            if (opens ? has_name || str_equal(one->service->id, thing->id)
+                      : has_name && may_go_by_name(one->service, thing)) {
+                is_paired[i] = true;
+                is_paired[one->at] |= thing->kind == CONTENT_REQUEST;
+            }
+        }
+        if (openers == 1 && thing != NULL) {
+            is_paired[i] = true;
+            is_paired[last] |= thing->kind == CONTENT_REQUEST;
+        }
+    }
+    return is_paired;
 }

@@ -1,4 +1,4 @@
-/* A search lists results with one name only once, unless they are different activities. */
+/* A list or a search shows one offer only once, even if the content has two objects for it. */
 #ifndef CORE_CONTENT_CATALOGUE_NAMESAKES_H
 #define CORE_CONTENT_CATALOGUE_NAMESAKES_H
 
@@ -11,5 +11,15 @@ bool namesakes_differ(const struct catalogue *catalogue, enum content_kind kind,
  * visitors can tell them apart. Otherwise returns 0. */
 instant namesakes_find_start(const struct catalogue *catalogue, const char *station, const char *id,
                              instant now);
+
+/* Pairs the services among `things` with the forms, events and pages that they stand for. Returns
+ * n flags in the arena, which are set for each such thing, and for each service that stands for a
+ * form. A list leaves out those things, or else those services instead of their forms. An entry of
+ * `things` may be NULL.
+ *
+ * A service stands for what it opens, if it is the only one to open that, or else has its id or
+ * name. Only a service that opens nothing is paired by its name alone. */
+const bool *namesakes_pair(const struct catalogue *catalogue, const char *station,
+                           const struct groupable *const *things, size_t n, struct arena *arena);
 
 #endif

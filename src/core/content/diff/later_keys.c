@@ -46,6 +46,7 @@ static const struct later_key keys[] = {
     /* Release bcb53ca8 ends here. */
     {"series", "meals"},
     {"series", "question"},
+    {"amenity", "essential"},
 };
 
 size_t later_keys_count(void)

@@ -86,7 +86,7 @@ static const struct key_form forms[] = {
      .explains = true},
     {"sensor", .front = "name | silent_hours life_hours | events", .defaults = "events=+",
      .explains = true},
-    {"amenity", .front = "name line | icon broken_until", .defaults = "icon=wrench",
+    {"amenity", .front = "essential | name line | icon broken_until", .defaults = "icon=wrench",
      .explains = true},
     {"gift", .front = "name line | icon | from until | weekdays closes", .defaults = "icon=gift",
      .explains = true},

@@ -100,26 +100,14 @@ static void put_search_form(struct station_visit *page, const char *typed)
     html_write(html, "</div>");
 }
 
-/* A service stands for the form or event of its name. */
-static bool is_shown_by_service(const struct groupable *const *things, size_t n,
-                                const struct groupable *thing)
-{
-    for (size_t i = 0; thing->kind != CONTENT_SERVICE && i < n; i++) {
-        if (things[i]->kind == CONTENT_SERVICE && str_equal(things[i]->name.zh, thing->name.zh)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void put_group(struct station_visit *page, struct text name,
-                      const struct groupable *const *things, size_t n)
+                      const struct groupable *const *things, size_t n, const bool *is_paired)
 {
     size_t listed = 0;
     for (size_t i = 0; i < n; i++) {
         const struct groupable *thing = things[i];
         const char *path = station_path_of(page, thing->kind, thing->id);
-        if (path == NULL || is_shown_by_service(things, n, thing)) {
+        if (path == NULL || (is_paired != NULL && is_paired[i] && thing->kind != CONTENT_SERVICE)) {
             continue;
         }
         struct text line =
@@ -168,7 +156,9 @@ static void put_category(struct station_visit *page, const struct category *cate
             things[n++] = thing;
         }
     }
-    put_group(page, category->name, things, n);
+    put_group(page, category->name, things, n,
+              namesakes_pair(page->catalogue, page->visit.station->id, things, n,
+                             page->visit.html.arena));
 }
 
 /* Lists the groups of all home screens, but only the first of each name. */
@@ -192,7 +182,7 @@ static void put_tile_groups(struct station_visit *page)
                 const struct groupable *held[GROUP_HOLDS_MAX];
                 shown[n++] = tile;
                 put_group(page, tile->name, held,
-                          groups_list_held(page->catalogue, tile, station, now, held));
+                          groups_list_held(page->catalogue, tile, station, now, held), NULL);
             }
         }
     }

@@ -286,11 +286,14 @@ static void put_choice(const struct box *box)
     enum control control = sheet_control(box->rule);
     /* The entries of a list have less room. */
     bool is_in_list = strpbrk(box->level.path, "0123456789") != NULL;
+    /* This key is optional only because released content lacks it. */
+    bool is_asked =
+        box->is_required || (box->sheet->is_new && str_equal(box->rule->key, "essential"));
     if (box->rule->type == VALUE_ICON) {
         put_icons(box, choices);
     } else if (control == CONTROL_CHOICES) {
         put_selects(box, choices);
-    } else if (control == CONTROL_TICKS || (box->rule->type == VALUE_WORD && box->is_required &&
+    } else if (control == CONTROL_TICKS || (box->rule->type == VALUE_WORD && is_asked &&
                                             choices.n <= CHIPS_MOST && !is_in_list)) {
         put_chips(box, choices);
     } else {

@@ -124,46 +124,21 @@ static bool passes_filter(const struct listing *listing, const struct entry *ent
            (listing->namesake != NULL && is_in(entry, listing->namesake->id));
 }
 
-/* A request shares a tile with its only service. Among several, it takes that of its id or name. */
-static bool shares_tile(const struct listing *listing, const struct entry *entry)
+static const bool *pair_entries(const struct canvas *canvas, const struct listing *listing)
 {
-    size_t others = 0, partners = 0;
-    for (size_t i = 0; entry->form != NULL && i < listing->n; i++) {
-        const struct entry *other = &listing->entries[i];
-        if (other == entry || other->form != entry->form || !passes_filter(listing, other)) {
-            continue;
-        }
-        bool is_partner = (other->service == NULL) != (entry->service == NULL);
-        if (is_partner && (str_equal(other->thing->id, entry->thing->id) ||
-                           str_equal(other->thing->name.zh, entry->thing->name.zh))) {
-            return true;
-        }
-        others++;
-        partners += is_partner;
+    const struct app_setup *setup = &canvas->app->setup;
+    const struct groupable **things = arena_array(canvas->arena, listing->n + 1, sizeof(void *));
+    for (size_t i = 0; i < listing->n; i++) {
+        things[i] = passes_filter(listing, &listing->entries[i]) ? listing->entries[i].thing : NULL;
     }
-    return others == 1 && partners == 1;
+    return namesakes_pair(setup->catalogue, setup->station, things, listing->n, canvas->arena);
 }
 
-/* A service stands for an event or a page of its own name. */
-static bool is_shown_by_service(const struct listing *listing, const struct entry *entry)
+/* Of a service and its form, the list has the one whose sort comes first. */
+static bool is_listed(const struct listing *listing, const struct entry *entry, bool is_paired)
 {
-    for (const struct entry *other = listing->entries; other < listing->entries + listing->n;
-         other++) {
-        if (other->service != NULL && str_equal(other->thing->name.zh, entry->thing->name.zh) &&
-            passes_filter(listing, other)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_listed(const struct listing *listing, const struct entry *entry)
-{
-    if (!is_service_or_form(entry)) {
-        return passes_filter(listing, entry) && !is_shown_by_service(listing, entry);
-    }
     return passes_filter(listing, entry) &&
-           (comes_first(listing, entry) || !shares_tile(listing, entry));
+           (!is_paired || (is_service_or_form(entry) && comes_first(listing, entry)));
 }
 
 static bool has_entries(const struct listing *listing, const char *category)
@@ -377,12 +352,13 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
                          .line = T(canvas, MSG_SIGHTING_LINE),
                          .end = ROW_CHEVRON};
     }
+    const bool *is_paired = pair_entries(canvas, listing);
     int *ranks = arena_array(canvas->arena, listing->n + 1, sizeof *ranks);
     for (size_t i = 0; i < listing->n; i++) {
         const struct entry *entry = &listing->entries[i];
-        ranks[i] = listing->tile != NULL       ? 0
-                   : is_listed(listing, entry) ? rank_of(canvas->app, listing, entry)
-                                               : RANKS;
+        ranks[i] = listing->tile != NULL                     ? 0
+                   : is_listed(listing, entry, is_paired[i]) ? rank_of(canvas->app, listing, entry)
+                                                             : RANKS;
     }
     for (int turn = 0; turn < RANKS; turn++) {
         for (size_t i = 0; i < listing->n; i++) {
