@@ -115,6 +115,42 @@ static void test_the_way_between_the_pages_stays(const struct size *size)
     finish(world);
 }
 
+static void test_nothing_is_hidden_unnamed(const struct size *size)
+{
+    struct world *world = begin(size);
+    const struct draw_cmd *more = shown(world, "home.more");
+    const struct menu *menu =
+        catalogue_find_menu(world->app.setup.catalogue, world->app.setup.station, VISITOR_RESIDENT);
+    size_t hidden = 0;
+    for (size_t i = 0; more != NULL && menu != NULL && i < menu->items_len; i++) {
+        if (shown(world, menu->items[i].id) == NULL) {
+            hidden++;
+            CHECK(strstr(more->node.name, menu->items[i].name.zh) != NULL);
+        }
+    }
+    CHECK(hidden > 0);
+    CHECK(world_tap(world, "我是长者") && world->app.visit.visitor == VISITOR_ELDER);
+    finish(world);
+}
+
+static void test_an_errand_ends_in_large_type(void)
+{
+    static const char *const steps[] = {"#home.more", "#visitor.rider", "#rider.present",
+                                        "#present.done"};
+    struct world *world = begin(&sizes[0]);
+    CHECK(world_tap(world, "#home.search"));
+    CHECK_INT(typing_mode(&world->app), PAD_INK);
+    CHECK(world_tap(world, "#nav.home"));
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        CHECK(world_tap(world, steps[i]));
+    }
+    CHECK(world->app.visit.visitor == VISITOR_RESIDENT && !world->app.visit.rider.is_checked_in);
+    CHECK_INT(world->app.style.type_scale, SCALE_LARGE);
+    CHECK(world_tap(world, "#nav.end"));
+    CHECK_INT(world->app.style.type_scale, SCALE_NORMAL);
+    finish(world);
+}
+
 /* The session that home tells of for tomorrow. */
 static void read_tomorrow(struct world *world, char session[CONTENT_ID_SIZE])
 {
@@ -212,7 +248,9 @@ int main(void)
         test_keys_begin_on_the_first_page(&sizes[i]);
         test_the_way_between_the_pages_stays(&sizes[i]);
         test_large_type_shows_the_seniors_menu_at_once(&sizes[i]);
+        test_nothing_is_hidden_unnamed(&sizes[i]);
     }
+    test_an_errand_ends_in_large_type();
     test_requests_do_not_begin_with_hazards();
     test_tomorrow_takes_place();
     test_long_notice_is_seen_from_afar();

@@ -9,10 +9,13 @@
 #include "core/content/diff/offer.h"
 #include "features/studio/group_choices.h"
 #include "features/studio/home.h"
+#include "features/studio/home_draft.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
 #define STEP_INSTEAD "instead"
+/* The id of the second button, which only puts the tile into the draft. */
+#define GROUP_LOOK "look"
 
 static bool is_at_once(const struct place *place)
 {
@@ -117,7 +120,8 @@ static void finish(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
     json_t *answers = keep_answers(studio, &doing->place, doing->arena);
-    const struct studio view = make_view(studio, &doing->place);
+    bool publishes = is_at_once(&doing->place) && json_object_get(answers, GROUP_LOOK) == NULL;
+    const struct studio view = publishes ? make_view(studio, &doing->place) : *studio;
     struct thing tile = thing_of_holder(&doing->place.thing);
     size_t n = json_array_size(json_object_get(answers, KEY_HOLDS));
     if (deed != NULL) {
@@ -133,13 +137,14 @@ static void finish(struct doing *doing, const struct studio_deed *deed)
                        : TF(doing, MSG_GROUP_TOO_MANY, TN(doing, GROUP_HOLDS_MAX), TN(doing, n)));
     } else if (lacks_room) {
         studio_say(studio, OUTLINE_WRONG, T(doing, MSG_GROUP_INSTEAD));
-    } else if (is_at_once(&doing->place)) {
+    } else if (publishes) {
         home_propose(doing, &tile, apply_answers(doing, &view, answers, &tile));
     } else if (studio_step(studio, apply_answers(doing, &view, answers, &tile), STEP_STRICT,
                            doing->lang)) {
-        doing->next = json_array_size(studio->edits) > 0
-                          ? STUDIO_REVIEW
-                          : path_make(doing->arena, "tiles", &tile, "");
+        doing->next = home_path(studio, &tile, doing->arena);
+        if (json_array_size(studio->edits) > 0 && !str_starts(doing->next, "home/")) {
+            doing->next = STUDIO_REVIEW;
+        }
     }
 }
 
@@ -171,13 +176,14 @@ void studio_choose(struct studio *studio, const char *path, const char *const *i
     const struct place place = place_of_path(path, &arena);
     json_t *answers = keep_answers(studio, &place, &arena), *holds = json_array();
     json_object_del(answers, STEP_INSTEAD);
+    json_object_del(answers, GROUP_LOOK);
     for (size_t i = 0; i < n; i++) {
         size_t len = strcspn(ids[i], ".");
         const char *word = arena_strndup(&arena, ids[i], len),
                    *id = ids[i] + len + (ids[i][len] == '.');
         json_t *entry = json_pack("{s:s}", word, id);
-        if (str_equal(word, STEP_INSTEAD)) {
-            json_object_set_new(answers, STEP_INSTEAD, json_string(id));
+        if (str_equal(word, STEP_INSTEAD) || str_equal(word, GROUP_LOOK)) {
+            json_object_set_new(answers, word, json_string(id));
         } else if (groups_parse_member(entry).id != NULL) {
             json_array_append(holds, entry);
         }
@@ -221,6 +227,11 @@ static void ask_name(struct maker *maker, const struct studio *view, const json_
         put_tiles(maker, view);
     }
     group_put_all(maker, &view->catalogue, answers);
+    if (is_at_once(&maker->place)) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = GROUP_LOOK,
+                                               .label = T(maker, MSG_LIVE_HOME_LOOK_FIRST)});
+    }
     maker_put(maker,
               (struct outline_part){
                   .kind = OUTLINE_MAIN,
@@ -260,6 +271,9 @@ bool studio_make_group(struct maker *maker)
                                : is_new          ? "add"
                                                  : "thing",
                                &tile, "");
+    if (str_starts(home_path(maker->studio, &tile, maker->arena), "home/")) {
+        maker->page.up = path_make(maker->arena, "home", &tile, "");
+    }
     if (!thing_has_tiles(&tile) ||
         (is_at_once(place) && tiles_find_catalogue_in_force(maker->studio) == NULL)) {
         return false;

@@ -64,18 +64,6 @@ struct candidates {
     size_t n;
 };
 
-/* Services come first in the catalogue. One stands for the form, event or page that it opens. */
-static bool is_repeated(const struct candidates *list, const struct groupable *thing)
-{
-    for (size_t i = 0; thing->kind != CONTENT_SERVICE && i < list->n; i++) {
-        const struct groupable *other = list->all[i].thing;
-        if (other->kind == CONTENT_SERVICE && str_equal(other->name.zh, thing->name.zh)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static struct candidates list_candidates(const struct maker *maker,
                                          const struct catalogue *catalogue, const json_t *answers)
 {
@@ -86,11 +74,18 @@ static struct candidates list_candidates(const struct maker *maker,
     struct candidates list = {
         catalogue, answers, arena_array(maker->arena, catalogue->groupables_len, sizeof *list.all),
         0};
-    for (size_t i = 0; i < catalogue->groupables_len; i++) {
+    size_t n = catalogue->groupables_len;
+    const struct groupable **offered = arena_array(maker->arena, n + 1, sizeof(void *));
+    for (size_t i = 0; i < n; i++) {
+        const struct groupable *thing = &catalogue->groupables[i];
+        offered[i] =
+            groups_is_offered(catalogue, thing, studio->station, studio->now) ? thing : NULL;
+    }
+    const bool *is_paired = namesakes_pair(catalogue, studio->station, offered, n, maker->arena);
+    for (size_t i = 0; i < n; i++) {
         const struct groupable *thing = &catalogue->groupables[i];
         if (!is_held(answers, thing) && !is_held(tile, thing) &&
-            (!groups_is_offered(catalogue, thing, studio->station, studio->now) ||
-             is_repeated(&list, thing))) {
+            (offered[i] == NULL || (is_paired[i] && thing->kind != CONTENT_SERVICE))) {
             continue;
         }
         struct candidate one = {thing, .is_likely =
@@ -216,14 +211,13 @@ const char *group_choose_icon(const struct catalogue *catalogue, const json_t *m
     return icon != NULL ? icon : "star";
 }
 
-void group_put_link(struct maker *maker, const char *when)
+void group_put_link(struct maker *maker)
 {
-    const struct thing menu = {maker->place.thing.kind, maker->place.thing.id, "", when};
-    maker_put(maker, (struct outline_part){
-                         .kind = OUTLINE_ROW,
-                         .id = "compose",
-                         .icon = "plus",
-                         .label = T(maker, when[0] != '\0' ? MSG_STUDIO_ADD : MSG_GROUP_NEW),
-                         .line = T(maker, MSG_GROUP_LINE),
-                         .go = path_make(maker->arena, "group", &menu, "")});
+    const struct thing menu = {maker->place.thing.kind, maker->place.thing.id, "", ""};
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "compose",
+                                           .icon = "plus",
+                                           .label = T(maker, MSG_GROUP_NEW),
+                                           .line = T(maker, MSG_GROUP_LINE),
+                                           .go = path_make(maker->arena, "group", &menu, "")});
 }

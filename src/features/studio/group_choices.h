@@ -10,8 +10,8 @@
 #define GROUP_AT_ONCE "now"
 #define GROUP_TAB_LIKELY "likely"
 
-/* Leads to a new tile on the page's menu. `when` is GROUP_AT_ONCE or "". */
-void group_put_link(struct maker *maker, const char *when);
+/* Leads to a new tile on the page's menu. */
+void group_put_link(struct maker *maker);
 
 /* Returns the length of the list if it lacks the thing. */
 size_t group_find_held(const json_t *holds, const char *kind, const char *id);

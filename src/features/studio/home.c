@@ -1,22 +1,15 @@
-/* The home screen as it is in force. Adding, hiding, showing, renaming and moving a tile affect
- * nobody's records, so each is published at once, apart from the draft. Only the hub shows these
- * pages. */
+/* Changes of tiles affect nobody's records, so they are published without the review page, and
+ * apart from the rest of the draft. The editor's page is in home_page.c. */
 #include "features/studio/home.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/ended.h"
-#include "features/studio/group_choices.h"
+#include "features/studio/draft_content.h"
+#include "features/studio/home_draft.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
-
-static const char *make_path(struct arena *arena, const struct menu *menu, const char *item)
-{
-    return path_make(arena, "home",
-                     &(struct thing){menu->from != 0 ? "season" : "menu", menu->id, item, ""}, "");
-}
 
 /* ---- publishing ---- */
 
@@ -34,7 +27,11 @@ static const char *describe_change(const struct studio *studio, enum lang lang, 
         }
     }
     struct wording wording = {studio->features, studio->base, lang, studio_today(studio), arena};
-    return words_of_edit(&wording, &edit).what;
+    const char *what = words_of_edit(&wording, &edit).what;
+    return studio->home.is_of_draft && edits_count(edits) > 1
+               ? text_fmt(arena, lang, MSG_STUDIO_AND_MORE, what,
+                          text_number(arena, (int64_t)edits_count(edits)))
+               : what;
 }
 
 static bool has_problem(struct content_problems problems, const struct content_problem *problem)
@@ -47,23 +44,26 @@ static bool has_problem(struct content_problems problems, const struct content_p
     return false;
 }
 
-/* Adds the problems that the change would cause, and the planned changes that it would spoil. */
-static void put_warnings(struct maker *maker)
+bool home_put_warnings(struct maker *maker, json_t *edits)
 {
     const struct studio *own = maker->studio;
     struct studio trial = *own;
-    trial.edits = own->home.edits;
+    trial.edits = edits;
     trial.copy = json_copy(own->base);
     trial.first = trial.last = 0;
     json_decref(edits_apply(trial.copy, trial.edits));
-    struct content_problems after = edits_check(own->features, trial.copy, trial.edits,
-                                                studio_today(own), maker->lang, maker->arena);
+    struct content_problems after = json_equal(edits, own->edits)
+                                        ? own->problems[maker->lang]
+                                        : edits_check(own->features, trial.copy, trial.edits,
+                                                      studio_today(own), maker->lang, maker->arena);
     struct content_problems before = after.n > 0
                                          ? edits_check(own->features, own->base, trial.edits,
                                                        studio_today(own), maker->lang, maker->arena)
                                          : after;
+    bool has_error = false;
     for (size_t i = 0; i < after.n; i++) {
         if (!has_problem(before, &after.all[i])) {
+            has_error = has_error || i < after.errors;
             maker_put_note(maker, i < after.errors ? OUTLINE_WRONG : OUTLINE_CAUTION,
                            after.all[i].text, NULL);
         }
@@ -73,6 +73,7 @@ static void put_warnings(struct maker *maker)
     plans_put_conflicts(maker);
     maker->studio = own;
     json_decref(trial.copy);
+    return has_error;
 }
 
 static void await_answer(const struct doing *doing)
@@ -108,8 +109,8 @@ static void propose_copy(struct doing *doing, const struct thing *tile, json_t *
     json_decref(studio->home.edits);
     studio->home.edits = edits_between(studio->features, studio->base, after);
     json_decref(after);
-    put_warnings(&unseen);
-    if (unseen.page.n > 0 && unseen.parts[0].tone == OUTLINE_WRONG) {
+    studio->home.is_of_draft = false;
+    if (home_put_warnings(&unseen, studio->home.edits)) {
         studio_say(studio, OUTLINE_WRONG, unseen.parts[0].label);
         return;
     }
@@ -127,6 +128,19 @@ void home_propose(struct doing *doing, const struct thing *tile, json_t *after)
     propose_copy(doing, tile, after);
     json_decref(change->first_edits);
     change->first_edits = json_incref(change->edits);
+}
+
+void home_publish_draft(struct doing *doing, const struct studio_deed *deed)
+{
+    struct home_change *change = &doing->studio->home;
+    json_decref(change->edits);
+    json_decref(change->first_edits);
+    change->edits = home_list_edits(doing->studio);
+    change->first_edits = json_incref(change->edits);
+    change->is_of_draft = true;
+    struct thing menu = thing_of_object(&doing->place.thing);
+    doing->next = path_make(doing->arena, "home", &menu, "");
+    publish(doing, deed);
 }
 
 /* Returns a studio whose draft is the change just published. It borrows everything from `own`. */
@@ -161,8 +175,25 @@ static void take_back(struct doing *doing, const struct studio_deed *deed)
     await_answer(doing);
 }
 
+/* The published edits leave the draft, and no undo brings them back into it. */
+static void forget_published(struct studio *studio)
+{
+    json_t *rest = studio_draft(studio);
+    for (size_t i = json_array_size(rest); i-- > 0;) {
+        struct edit edit = edit_at(rest, i);
+        if (home_has_menu(studio, &edit.thing)) {
+            json_array_remove(rest, i);
+        }
+    }
+    studio_begin_anew(studio);
+    studio_step_to(studio, rest);
+}
+
 bool home_report(struct studio *studio, enum lang lang)
 {
+    if (studio->home.is_of_draft && studio->sending == OP_EDIT) {
+        forget_published(studio);
+    }
     for (size_t i = 0; i < studio->records_n; i++) {
         const struct publication *one = &studio->records[i].publication;
         if (str_equal(one->id, studio->sent) && one->left_out > 0) {
@@ -179,7 +210,7 @@ bool home_report(struct studio *studio, enum lang lang)
     return true;
 }
 
-/* ---- the four changes ---- */
+/* ---- the released changes, each of which is published at once ---- */
 
 void home_move(struct doing *doing, const struct thing *tile, const char *onto)
 {
@@ -227,84 +258,72 @@ bool studio_make_rename(struct maker *maker)
     maker->wording.copy = maker->studio->base;
     maker->page.title = TF(maker, MSG_STUDIO_KEY_OF, words_of_holder(&maker->wording, &tile),
                            content_key_label(&maker->key, maker->lang));
-    maker->page.line = T(maker, MSG_LIVE_HOME_LINE);
     maker_put_news(maker);
     values_put_input(maker, json_object_get(json, "name"));
     maker->write = write_name;
     return true;
 }
 
-/* ---- the page ---- */
-
-static void put_action(struct maker *maker, enum outline_part_kind kind, const char *id,
-                       enum msg label, struct studio_deed deed)
+static void put_former(struct maker *maker, const char *id, enum msg label, const char *go,
+                       struct studio_deed deed)
 {
     maker_put(maker,
-              (struct outline_part){.kind = kind,
-                                    .state = deed.run != NULL ? OUTLINE_PLAIN : OUTLINE_DISABLED,
+              (struct outline_part){.kind = OUTLINE_TOOL,
+                                    .column = HOME_FORMER,
                                     .id = id,
                                     .label = T(maker, label),
-                                    .is_final = true,
-                                    .deed = maker_keep_deed(maker, deed)});
+                                    .is_final = go == NULL,
+                                    .go = go,
+                                    .deed = go == NULL ? maker_keep_deed(maker, deed) : NULL});
 }
 
-static void put_link(struct maker *maker, enum outline_part_kind kind, const char *id,
-                     enum msg label, const char *go)
+void home_put_former(struct maker *maker)
 {
-    maker_put(maker,
-              (struct outline_part){.kind = kind, .id = id, .label = T(maker, label), .go = go});
-}
-
-static bool is_on_offer(const struct maker *maker, const struct menu_item *item)
-{
-    return ended_find_offer(maker->page.catalogue, maker->studio->station, item,
-                            maker->studio->now) == TILE_ON_OFFER;
-}
-
-/* Each button has a place of its own, so that a second click never undoes the first. */
-static void put_buttons(struct maker *maker, struct thing tile)
-{
+    const struct thing tile = thing_of_holder(&maker->place.thing), menu = thing_of_object(&tile);
     const json_t *base = maker->studio->base;
-    bool shows = tiles_is_hidden(copy_holder(base, &tile), studio_today(maker->studio));
-    put_action(maker, OUTLINE_BUTTON, "hide", shows ? MSG_EDIT_HIDDEN : MSG_STUDIO_HIDE,
-               (struct studio_deed){shows ? NULL : hide, tile, NULL, -1});
-    put_link(maker, OUTLINE_BUTTON, "rename", MSG_STUDIO_RENAME,
-             path_make(maker->arena, "rename",
-                       &(struct thing){tile.kind, tile.id, tile.item, "name"}, ""));
-    size_t large = 0;
-    json_t *ids = tiles_standing(copy_object(base, tile.kind, tile.id), &large);
-    for (size_t i = 0; i < maker->page.menu->items_len; i++) {
-        const struct menu_item *item = &maker->page.menu->items[i];
-        int place = json_place(ids, strchr(item->id, '.') + 1);
-        if (place >= 0 && !is_on_offer(maker, item)) {
-            json_array_remove(ids, (size_t)place); /* A move past it would seem to do nothing. */
-        }
+    put_former(maker, "more", MSG_STUDIO_MORE, path_make(maker->arena, "tiles", &menu, ""),
+               (struct studio_deed){0});
+    if (tile.item[0] == '\0' || copy_holder(base, &tile) == NULL) {
+        return;
     }
+    bool shows = tiles_is_hidden(copy_holder(base, &tile), studio_today(maker->studio));
+    put_former(maker, shows ? "show" : "hide", shows ? MSG_STUDIO_SHOW : MSG_STUDIO_HIDE, NULL,
+               (struct studio_deed){hide, tile, NULL, shows ? 0 : -1});
+    put_former(maker, "rename", MSG_STUDIO_RENAME,
+               path_make(maker->arena, "rename",
+                         &(struct thing){tile.kind, tile.id, tile.item, "name"}, ""),
+               (struct studio_deed){0});
+    json_t *ids = tiles_list_offered(maker, base);
     int at = json_place(ids, tile.item);
     for (int to = at - 1; at >= 0 && to <= at + 1; to += 2) {
         const char *onto = to >= 0 ? json_string_value(json_array_get(ids, (size_t)to)) : NULL;
-        put_action(maker, OUTLINE_BUTTON, to < at ? "earlier" : "later",
-                   to < at ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER,
-                   (struct studio_deed){onto != NULL ? move : NULL, tile, onto, 0});
-    }
-    if (json_object_get(copy_holder(base, &tile), KEY_HOLDS) != NULL) {
-        put_link(maker, OUTLINE_BUTTON, "holds", MSG_GROUP_CHANGE,
-                 path_make(maker->arena, "group",
-                           &(struct thing){tile.kind, tile.id, tile.item, GROUP_AT_ONCE}, ""));
-    }
-    if (shows) {
-        put_action(maker, OUTLINE_BUTTON, "show", MSG_STUDIO_SHOW,
-                   (struct studio_deed){hide, tile, NULL, 0});
+        if (onto != NULL) {
+            put_former(maker, to < at ? "earlier" : "later",
+                       to < at ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER, NULL,
+                       (struct studio_deed){move, tile, onto, 0});
+        }
     }
     json_decref(ids);
 }
 
-static void put_outcome(struct maker *maker)
+/* ---- the outcome ---- */
+
+static void put_answer(struct maker *maker, const char *id, enum msg label, struct studio_deed deed)
+{
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                           .id = id,
+                                           .label = T(maker, label),
+                                           .is_final = true,
+                                           .deed = maker_keep_deed(maker, deed)});
+}
+
+void home_put_outcome(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
+    const struct thing menu = thing_of_object(&maker->place.thing);
     maker_put_news(maker);
     if (studio->home.offer == HOME_OFFERS_TAKE_BACK) {
-        put_action(maker, OUTLINE_TOOL, "back", MSG_STUDIO_UNDO,
+        put_answer(maker, "back", MSG_STUDIO_TAKE_BACK,
                    (struct studio_deed){.run = take_back, .word = studio->sent});
         put_season_offers(maker);
     } else if (studio->home.offer == HOME_OFFERS_PUBLISH) {
@@ -312,84 +331,11 @@ static void put_outcome(struct maker *maker)
             maker, OUTLINE_INFO,
             TF(maker, MSG_LIVE_HOME_ASKED, describe_change(studio, maker->lang, maker->arena)),
             NULL);
-        put_warnings(maker);
-        put_action(maker, OUTLINE_TOOL, "publish", MSG_LIVE_HOME_ANYWAY,
-                   (struct studio_deed){.run = publish});
-        put_link(maker, OUTLINE_TOOL, "leave", MSG_LIVE_HOME_LEAVE,
-                 make_path(maker->arena, maker->page.menu, ""));
-    } else if (studio->news == NULL) {
-        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_HINT), NULL);
+        (void)home_put_warnings(maker, studio->home.edits);
+        put_answer(maker, "publish", MSG_LIVE_HOME_ANYWAY, (struct studio_deed){.run = publish});
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "leave",
+                                               .label = T(maker, MSG_LIVE_HOME_LEAVE),
+                                               .go = path_make(maker->arena, "home", &menu, "")});
     }
-}
-
-/* Adds a tab for each of today's menus, and gives the page the one that its path names. */
-static void put_audiences(struct maker *maker, const struct catalogue *catalogue)
-{
-    static const struct {
-        enum visitor visitor;
-        const char *word;
-    } all[] = {{VISITOR_RESIDENT, "resident"},
-               {VISITOR_ELDER, "elder"},
-               {VISITOR_FAMILY, "family"},
-               {VISITOR_RIDER, "rider"}};
-    const char *id = maker->place.thing.id;
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        const struct menu *menu = catalogue_menu_of_day(
-            catalogue, maker->studio->station, all[i].visitor, studio_today(maker->studio));
-        if (menu == NULL || menu->visitor != all[i].visitor) {
-            continue;
-        }
-        bool is_shown = maker->page.menu == NULL && (id[0] == '\0' || str_equal(id, menu->id));
-        maker->page.menu = is_shown ? menu : maker->page.menu;
-        maker_put(maker,
-                  (struct outline_part){.kind = OUTLINE_TAB,
-                                        .state = is_shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                        .id = FORMAT(maker, "for.%s", all[i].word),
-                                        .label = text_word(maker->lang, "visitor", all[i].word),
-                                        .go = make_path(maker->arena, menu, "")});
-    }
-}
-
-bool studio_make_home(struct maker *maker)
-{
-    const struct studio *studio = maker->studio;
-    const struct catalogue *catalogue = tiles_find_catalogue_in_force(studio);
-    if (catalogue != NULL) {
-        put_audiences(maker, catalogue);
-    }
-    const struct menu *menu = maker->page.menu;
-    maker->page.up = menu == NULL && maker->place.thing.id[0] != '\0' ? "home" : STUDIO_TO_DESK;
-    if (menu == NULL) {
-        return false;
-    }
-    maker->page.path = make_path(maker->arena, menu, maker->place.thing.item);
-    maker->place = place_of_path(maker->page.path, maker->arena);
-    maker->wording.copy = studio->base;
-    struct thing whole = thing_of_object(&maker->place.thing);
-    maker->page.catalogue = catalogue;
-    maker->page.look = STUDIO_ARRANGE;
-    maker->page.title = words_of_holder(&maker->wording, &whole);
-    maker->page.line = T(maker, MSG_LIVE_HOME_LINE);
-    put_outcome(maker);
-    for (size_t i = 0; i < menu->items_len; i++) {
-        const struct menu_item *item = &menu->items[i];
-        if (is_on_offer(maker, item) && tiles_put_one(maker, item, TILE_ON_OFFER)) {
-            put_buttons(maker, maker->place.thing);
-        }
-    }
-    group_put_link(maker, GROUP_AT_ONCE);
-    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = "notices",
-                                           .icon = "bell",
-                                           .label = T(maker, MSG_STUDIO_NOTICES),
-                                           .go = "list/notice"});
-    maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = "more",
-                                           .icon = "list",
-                                           .label = T(maker, MSG_LIVE_HOME_MORE),
-                                           .line = T(maker, json_array_size(studio->edits) > 0
-                                                                ? MSG_STUDIO_OWN_DRAFT
-                                                                : MSG_LIVE_HOME_MORE_LINE),
-                                           .go = path_make(maker->arena, "tiles", &whole, "")});
-    return true;
 }

@@ -1,13 +1,23 @@
-/* A change that is made on the home screen in force, and not in the draft. Private to studio/. */
+/* Publishes changes of the home screens apart from the rest of the draft. Private to studio/. */
 #ifndef FEATURES_STUDIO_HOME_H
 #define FEATURES_STUDIO_HOME_H
 
 #include "features/studio/maker.h"
 
+/* Adds the problems that these edits would cause, and the planned changes that they would spoil.
+ * Returns whether there is an error. */
+bool home_put_warnings(struct maker *maker, json_t *edits);
+/* The deed that publishes home_list_edits. */
+void home_publish_draft(struct doing *doing, const struct studio_deed *deed);
+/* Adds what the last touch led to, and the way to take a publication back. */
+void home_put_outcome(struct maker *maker);
+
 /* Publishes this changed copy of the content in force, which it takes over. */
 void home_propose(struct doing *doing, const struct thing *tile, json_t *after);
-/* The tile goes to where the other one stands. */
+/* The tile goes to where the other one stands, at once. */
 void home_move(struct doing *doing, const struct thing *tile, const char *onto);
+/* Adds the chosen tile's buttons of releases 0.6 and 0.7, which publish at once. */
+void home_put_former(struct maker *maker);
 /* Says that the change, or its take-back, was accepted. Returns false if a part was left out, which
  * only the publication's own page explains. */
 bool home_report(struct studio *studio, enum lang lang);

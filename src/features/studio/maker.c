@@ -183,6 +183,11 @@ static void travel(struct doing *doing, const struct studio_deed *deed)
     json_decref(before);
 }
 
+const struct studio_deed *maker_find_travel(struct maker *maker, int by)
+{
+    return studio_can_travel(maker->studio, by) ? DEED(maker, .run = travel, .number = by) : NULL;
+}
+
 void maker_put_travel(struct maker *maker)
 {
     for (int by = -1; by <= 1; by += 2) {

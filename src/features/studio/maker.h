@@ -73,6 +73,8 @@ void maker_put_problems(struct maker *maker, const struct thing *object);
 void maker_put_waiting(struct maker *maker);
 /* Undo and redo. */
 void maker_put_travel(struct maker *maker);
+/* Returns the deed that undoes (-1) or redoes (1) a step, or NULL if there is no such step. */
+const struct studio_deed *maker_find_travel(struct maker *maker, int by);
 /* The main button: to 本次改动. */
 void maker_put_publish(struct maker *maker);
 

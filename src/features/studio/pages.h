@@ -9,8 +9,8 @@
 #include "features/studio/maker.h"
 
 #define STUDIO_PAGE_LIST(X)                                                                        \
-    X(home)     /* home.c: the home screen in force */                                             \
-    X(rename)   /* … a new name for one of its tiles */                                          \
+    X(home)     /* home_page.c: the editor of the home screens in a browser */                     \
+    X(rename)   /* home.c: a new name, published at once */                                        \
     X(tiles)    /* tiles.c: a menu, with one of its tiles chosen */                                \
     X(preview)  /* … as visitors see it */                                                       \
     X(add)      /* … what a new tile is for */                                                   \
@@ -57,6 +57,10 @@ bool tiles_is_hidden(const json_t *tile, day_number today);
 void tiles_hide(json_t *after, const struct thing *tile, day_number shown_from, day_number today);
 /* Adds a tile of the page's menu, and returns whether it is the chosen one. */
 bool tiles_put_one(struct maker *maker, const struct menu_item *item, enum tile_offer offer);
+/* Returns tiles_standing of the page's menu in this content, without the tiles that have ended. */
+json_t *tiles_list_offered(const struct maker *maker, const json_t *content);
+/* Warns if a season replaces the page's menu today. */
+void tiles_put_in_force(struct maker *maker);
 /* Moves the tile in this copy. Returns false if one of the two is the bar or is missing. */
 bool tiles_place(json_t *after, const struct thing *tile, const char *onto);
 /* The tile goes to where the other one stands. */

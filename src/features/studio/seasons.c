@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/i18n/phrase.h"
+#include "features/studio/home_draft.h"
 #include "features/studio/pages.h"
 
 const char *seasons_audience(const struct studio *studio, struct arena *arena)
@@ -291,7 +292,7 @@ bool studio_make_seasons(struct maker *maker)
     }
     json_t *seasons = copy_list(maker->studio->copy, "season");
     maker->page.up =
-        maker->studio->was_daily ? "daily" : path_make(maker->arena, "tiles", &usual, "");
+        maker->studio->was_daily ? "daily" : home_path(maker->studio, &usual, maker->arena);
     maker->page.title = T(maker, MSG_STUDIO_SEASONS);
     maker->page.line = T(maker, MSG_STUDIO_SEASONS_LINE);
     maker_put_travel(maker);

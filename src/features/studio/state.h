@@ -24,12 +24,13 @@ struct back_trial {
     struct studio *studio; /* owned, or NULL */
 };
 
-/* The latest change that was made on the home screen in force (home.h). */
+/* The latest change that was published from the home editor (home.h). */
 struct home_change {
     json_t *edits;       /* owned, or NULL */
     json_t *first_edits; /* likewise; they stay while the change is repeated in seasons */
     /* What the page offers for it until the next touch. */
     enum { HOME_OFFERS_NOTHING, HOME_OFFERS_PUBLISH, HOME_OFFERS_TAKE_BACK } offer;
+    bool is_of_draft;            /* The edits were collected in the draft. */
     bool is_sent;                /* The op on its way is about this change. */
     char path[STUDIO_PATH_SIZE]; /* the page that shows the answer */
 };

@@ -8,6 +8,7 @@
 #include "core/i18n/opening_words.h"
 #include "features/studio/apart.h"
 #include "features/studio/group_choices.h"
+#include "features/studio/home_draft.h"
 #include "features/studio/page_photo.h"
 #include "features/studio/pages.h"
 
@@ -133,7 +134,7 @@ static const char *up_of(struct maker *maker, const struct thing *thing)
 {
     struct thing object = thing_of_object(thing);
     if (thing_has_tiles(thing)) {
-        return path_make(maker->arena, "tiles", thing, "");
+        return home_path(maker->studio, thing, maker->arena);
     }
     if (thing->item[0] != '\0') {
         return path_make(maker->arena, "thing", &object, "");
@@ -225,8 +226,15 @@ bool studio_make_thing(struct maker *maker)
         }
     }
     put_advice(maker, &thing);
-
-    maker_put_publish(maker);
+    if (str_starts(maker->page.up, "home/")) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "look",
+                                               .icon = "eye",
+                                               .label = T(maker, MSG_LIVE_HOME_LOOK),
+                                               .go = maker->page.up});
+    } else {
+        maker_put_publish(maker);
+    }
     return true;
 }
 

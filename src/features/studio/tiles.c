@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/content/diff/offer.h"
 #include "features/studio/group_choices.h"
+#include "features/studio/home_draft.h"
 #include "features/studio/pages.h"
 
 #define WORD(name, word) word,
@@ -37,7 +38,7 @@ static bool find_menu(struct maker *maker)
     for (size_t i = 0; i < (is_season ? catalogue->seasons_len : catalogue->menus_len); i++) {
         if (thing_has_tiles(thing) && str_equal(menus[i].id, thing->id)) {
             maker->page.menu = &menus[i];
-            maker->page.up = path_make(maker->arena, "tiles", &holder, "");
+            maker->page.up = home_path(maker->studio, &holder, maker->arena);
             return true;
         }
     }
@@ -74,6 +75,20 @@ json_t *tiles_standing(const json_t *menu, size_t *large)
     return ids;
 }
 
+json_t *tiles_list_offered(const struct maker *maker, const json_t *content)
+{
+    size_t large = 0;
+    const struct menu *menu = maker->page.menu;
+    json_t *ids = tiles_standing(copy_object(content, maker->place.thing.kind, menu->id), &large);
+    for (const struct menu_item *item = menu->items; item < menu->items + menu->items_len; item++) {
+        int place = json_place(ids, strchr(item->id, '.') + 1);
+        if (place >= 0 && tiles_find_offer(maker->studio, item) == TILE_ENDED) {
+            json_array_remove(ids, (size_t)place);
+        }
+    }
+    return ids;
+}
+
 /* A size belongs to the place: whatever stands first is large. */
 bool tiles_place(json_t *after, const struct thing *tile, const char *onto)
 {
@@ -105,8 +120,8 @@ void tiles_move(struct doing *doing, const struct thing *tile, const char *onto)
         studio_say(doing->studio, OUTLINE_CAUTION, T(doing, MSG_STUDIO_BAR_STAYS));
     } else {
         (void)studio_step(doing->studio, json_incref(after), STEP_STRICT, doing->lang);
-        doing->next = path_make(doing->arena, "tiles", tile, "");
     }
+    doing->next = home_path(doing->studio, tile, doing->arena);
     json_decref(after);
 }
 
@@ -145,7 +160,7 @@ static void hide(struct doing *doing, const struct studio_deed *deed)
     json_t *after = json_copy(doing->studio->copy);
     tiles_hide(after, &deed->thing, deed->number, studio_today(doing->studio));
     (void)studio_step(doing->studio, after, STEP_STRICT, doing->lang);
-    doing->next = path_make(doing->arena, "tiles", &deed->thing, "");
+    doing->next = home_path(doing->studio, &deed->thing, doing->arena);
 }
 
 bool studio_make_hide(struct maker *maker)
@@ -302,7 +317,7 @@ bool tiles_put_one(struct maker *maker, const struct menu_item *item, enum tile_
 }
 
 /* Whoever edits the usual menu during a season would wonder why nothing changes. */
-static void put_in_force(struct maker *maker)
+void tiles_put_in_force(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     const struct menu *shown = maker->page.menu;
@@ -339,7 +354,7 @@ bool studio_make_tiles(struct maker *maker)
     maker_put_news(maker);
     maker_put_problems(maker, &menu);
     maker_put_waiting(maker);
-    put_in_force(maker);
+    tiles_put_in_force(maker);
     maker_put(maker, (struct outline_part){.kind = OUTLINE_NOTE,
                                            .id = chosen != NULL ? NULL : STUDIO_DRAG_HINT,
                                            .label = T(maker, chosen != NULL ? MSG_STUDIO_HINT_CHOSEN
@@ -446,7 +461,7 @@ static void add(struct doing *doing, const struct studio_deed *deed)
     doing->next = doing->page->up;
     if (studio_step(doing->studio, after, STEP_STRICT, doing->lang)) {
         doing->next = is_cut ? path_make(doing->arena, "quick", &thing, "")
-                             : path_make(doing->arena, "tiles", &holder, "");
+                             : home_path(doing->studio, &holder, doing->arena);
         studio_say(doing->studio, OUTLINE_CAUTION, is_cut ? T(doing, MSG_STUDIO_NAME_CUT) : NULL);
     }
     json_decref(tile);
@@ -520,7 +535,7 @@ bool studio_make_add(struct maker *maker)
     }
     maker->page.title = T(maker, MSG_STUDIO_ADD);
     const struct thing *menu = &maker->place.thing;
-    group_put_link(maker, "");
+    group_put_link(maker);
     if (tiles_are_full(maker->studio, copy_object(maker->studio->copy, menu->kind, menu->id))) {
         maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_MENU_FULL),
                        T(maker, MSG_STUDIO_MENU_FULL_LINE));
@@ -548,7 +563,7 @@ static void carry(struct doing *doing, const struct studio_deed *deed)
         (void)copy_set(after, &from, NULL);
     }
     if (studio_step(doing->studio, after, STEP_STRICT, doing->lang)) {
-        doing->next = path_make(doing->arena, "tiles", &to, "");
+        doing->next = home_path(doing->studio, &to, doing->arena);
     }
     json_decref(tile);
 }

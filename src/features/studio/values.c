@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/studio/home_draft.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -54,7 +55,8 @@ static const char *advice_of(const struct doing *doing, const json_t *value)
         before->kind == STUDIO_PHONE && was[0] != '\0' ? find_mention(doing, was) : NULL;
     return mention != NULL ? TF(doing, MSG_STUDIO_OLD_PHONE, was, mention)
            : str_starts(doing->place.thing.key, "desk.") ? T(doing, MSG_STUDIO_OLD_HOURS)
-           : str_equal(doing->place.thing.key, "greeting") && value != NULL
+           : str_equal(doing->place.thing.key, "greeting") && value != NULL &&
+                   !str_starts(doing->page->up, "home/")
                ? TF(doing, MSG_STUDIO_GREETS, json_text(value, doing->lang))
                : NULL;
 }
@@ -306,7 +308,7 @@ bool studio_make_key(struct maker *maker)
 bool studio_make_quick(struct maker *maker)
 {
     struct thing holder = thing_of_holder(&maker->place.thing);
-    maker->page.up = path_make(maker->arena, "tiles", &holder, "");
+    maker->page.up = home_path(maker->studio, &holder, maker->arena);
     return make_key(maker);
 }
 

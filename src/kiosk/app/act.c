@@ -81,6 +81,19 @@ void app_change_view(struct app *app, const struct action *action)
     }
 }
 
+static void end_visit(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (visit_asks_first(app, LEAVES_VISIT)) {
+        return;
+    }
+    if (action->arg == VISIT_END_ERRAND && app->visit.type_scale == SCALE_LARGE) {
+        visit_wipe_keeping_look(app, effects);
+    } else {
+        app_wipe(app, SCREEN_HOME, effects);
+        app->visit.idle.has_left = app->model.poster != NULL;
+    }
+}
+
 static void act_common(struct app *app, const struct action *action, struct effects *effects)
 {
     switch ((enum action_kind)action->kind) {
@@ -98,10 +111,7 @@ static void act_common(struct app *app, const struct action *action, struct effe
         }
         break;
     case ACT_END:
-        if (!visit_asks_first(app, LEAVES_VISIT)) {
-            app_wipe(app, SCREEN_HOME, effects);
-            app->visit.idle.has_left = app->model.poster != NULL;
-        }
+        end_visit(app, action, effects);
         break;
     case ACT_CALL:
         call_tap(app, effects);

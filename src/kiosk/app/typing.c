@@ -37,7 +37,10 @@ static enum pad_mode usual_mode(const struct app *app)
     if (app->visit.lang == LANG_EN) {
         return PAD_LATIN;
     }
-    return app->visit.visitor == VISITOR_ELDER ? PAD_INK : PAD_PINYIN;
+    bool writes = app->visit.visitor == VISITOR_ELDER ||
+                  (app->visit.type_scale == SCALE_LARGE && !app->visit.has_keys &&
+                   !clerk_is_in(&app->visit.staff.clerk));
+    return writes ? PAD_INK : PAD_PINYIN;
 }
 
 enum pad_mode typing_mode(const struct app *app)
@@ -351,10 +354,15 @@ static bool key_composing(struct app *app, uint32_t key, struct effects *effects
     return false;
 }
 
+static void change_mode(struct app *app, enum pad_mode mode, struct effects *effects);
+
 static bool take_key(struct app *app, uint32_t key, struct effects *effects)
 {
     if (typing_mode(app) == PAD_ADDRESS && key >= 'a' && key <= 'z') {
         app->visit.typing.has_left_address_keys = true; /* A physical keyboard needs no switch. */
+    }
+    if (typing_mode(app) == PAD_INK && !app->visit.typing.is_chosen && key >= 'a' && key <= 'z') {
+        change_mode(app, PAD_PINYIN, effects);
     }
     if (typing_mode(app) == PAD_PINYIN && key >= 'a' && key <= 'z') {
         return add_letter(app, (char)key, effects);

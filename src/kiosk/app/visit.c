@@ -159,6 +159,21 @@ static bool is_busy(const struct app *app)
             app->setup.at_ms - speaking->heard_ms < SENTENCE_MOST_MS);
 }
 
+void visit_wipe_keeping_look(struct app *app, struct effects *effects)
+{
+    struct visit *visit = &app->visit;
+    enum lang lang = visit->lang;
+    enum type_scale type_scale = visit->type_scale;
+    enum theme theme = visit->theme;
+    enum reach_mode reach = visit->reach;
+    app_wipe(app, SCREEN_HOME, effects);
+    visit->lang = lang;
+    visit->type_scale = type_scale;
+    visit->theme = theme;
+    visit->reach = reach;
+    app_restyle(app);
+}
+
 /* While an alarm from this kiosk is open, no question covers the phone numbers. What the visitor
  * entered earlier is still wiped, but the screen stays as they need it. False: the usual question
  * is asked, because the visitor has gone on to something else. */
@@ -170,19 +185,12 @@ static bool wipe_behind_alarm(struct app *app, struct effects *effects)
         (screen != SCREEN_SOS && screen != SCREEN_HOME && screen != SCREEN_RESPONSE)) {
         return false;
     }
-    enum lang lang = visit->lang;
-    enum type_scale type_scale = visit->type_scale;
-    enum theme theme = visit->theme;
-    enum reach_mode reach = visit->reach;
     visit->speaking.is_asked = visit->speaking.is_guiding = false; /* Nothing has ended. */
-    app_wipe(app, screen == SCREEN_SOS ? SCREEN_HOME : SCREEN_ATTRACT, effects);
     if (screen == SCREEN_SOS) {
-        visit->lang = lang;
-        visit->type_scale = type_scale;
-        visit->theme = theme;
-        visit->reach = reach;
-        app_restyle(app);
+        visit_wipe_keeping_look(app, effects);
         app_go(app, SCREEN_SOS, "");
+    } else {
+        app_wipe(app, SCREEN_ATTRACT, effects);
     }
     return true;
 }

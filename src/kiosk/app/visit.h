@@ -53,5 +53,10 @@ void visit_new_content(struct app *app);
 
 /* All is said, and the next one waits: it ends after IDLE_DONE_S, without a question. */
 bool visit_ends_itself(const struct app *app);
+/* The argument of ACT_END for a button that finishes an errand. It erases the visitor's details
+ * too, but large type stays, because she may have more to do. */
+enum { VISIT_END_ERRAND = 1 };
+/* Erases the visit, except for its language, type size, contrast and reach. */
+void visit_wipe_keeping_look(struct app *app, struct effects *effects);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "kiosk/app/touch.h"
 #include "kiosk/screens/former_ids.h"
 #include "lib/printer/printer.h"
 
@@ -99,6 +100,16 @@ static void put_former_steps(const struct app *app, const struct draw_list *show
     }
 }
 
+static void put_former_keys(const struct app *app, struct buf *out)
+{
+    for (int i = 0; touch_has_former_keys(app) && i < FORMER_KEYS; i++) {
+        buf_printf(out,
+                   ",{\"role\":\"key\",\"name\":\"\",\"value\":\"\",\"rect\":[%d,%d,1,1],"
+                   "\"enabled\":true,\"id\":\"key.%c\",\"same_as\":\"pad.pinyin\"}",
+                   FORMER_KEYS_X + i, FORMER_KEYS_Y, 'a' + i);
+    }
+}
+
 void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t frame,
                       struct buf *out)
 {
@@ -125,6 +136,7 @@ void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t fr
     }
     put_former_nodes(app, shown, out);
     put_former_steps(app, shown, out);
+    put_former_keys(app, out);
     buf_puts(out, "]}\n");
     if (app_is_settled(app)) {
         glance_tell(app);

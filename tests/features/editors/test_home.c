@@ -15,11 +15,35 @@ static const char *list_tiles(struct office *office)
     return station_tiles(&office->world, AT_HUB, "demo");
 }
 
+static void test_changes_wait_for_one_button(struct office *office)
+{
+    struct editor *head = &office->head;
+    editor_do(head, "@new/season =冬至 day.2026-12-21 day.2026-12-22 @home hide.about discard");
+    CHECK(!editor_can(head, "release") && editor_can(head, "hide.about"));
+    editor_do(head, "hide.rooms tile.report front name =有事找社区 details key.icon icon.gift up");
+    editor_do(head, "tile.policy delete greeting =您好 add offer.* hide.book undo");
+    CHECK(str_starts(head->path, "home/") && editor_reads(head, "隐藏“共享空间”"));
+    CHECK_STR(list_tiles(office), USUAL);
+    editor_do(head, "release");
+    CHECK(editor_reads(head, "已发布") && !editor_can(head, "release"));
+    CHECK(str_starts(list_tiles(office), "report book services request community about"));
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "report"), "有事找社区");
+
+    /* The rest of the draft still waits, and a take-back brings nothing into it. */
+    editor_do(head, "back");
+    CHECK_STR(list_tiles(office), USUAL);
+    CHECK(!editor_can(head, "release"));
+    editor_do(head, "plan");
+    CHECK(editor_reads(head, "冬至") && !editor_reads(head, "有事找社区"));
+    editor_do(head, "drop-all @tiles/menu/resident");
+}
+
+/* These are the released buttons, which publish at once. */
 static void test_the_draft_stays_apart(struct office *office)
 {
     struct editor *head = &office->head;
     editor_do(head, "tile.rooms rename =草稿里的 review first tomorrow @home tile.rooms");
-    CHECK(editor_reads(head, "共享空间") && !editor_reads(head, "草稿里的"));
+    CHECK(editor_can(head, "review") && !editor_can(head, "release"));
     editor_do(head, "hide");
     CHECK(editor_reads(head, "已发布：隐藏“共享空间”"));
     CHECK_STR(list_tiles(office), "book services report request policy community about tickets");
@@ -244,6 +268,7 @@ int main(void)
 {
     static struct office office;
     office_open(&office);
+    test_changes_wait_for_one_button(&office);
     test_the_draft_stays_apart(&office);
     test_a_warning_comes_first(&office);
     test_a_take_back_keeps_a_colleagues_name(&office);

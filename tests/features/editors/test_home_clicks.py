@@ -30,14 +30,16 @@ class HomeClicks(PageTest):
         self.sign_in(browser, own)
         self.look(browser, "today")
         self.assertIn("menu.report", kiosk.tree().ids("menu."))
-        clicks = ("#duty [href$='/home']", "[data-part='tile.report']", "[data-part=hide]")
+        clicks = ("#duty [href$='/home']", "[data-part='hide.report']", "[data-part=release]")
         characters = 0
         for selector in clicks:
+            if selector == clicks[-1]:
+                self.check_picture(browser, kiosk)
             browser.follow(selector)
             text = browser.value("document.querySelector('main').innerText")
             characters += len(re.findall("[\u4e00-\u9fff]", text))
         print(f"hide a tile: {len(clicks)} clicks, {characters} characters")
-        self.assertLessEqual(characters, 500)
+        self.assertLessEqual(characters, 700)
         self.assertIn("已发布：隐藏“反映问题”", text)
         kiosk.wait(lambda tree: tree.ids("menu.") and not tree.ids("menu.report"), "no such tile")
         self.look(browser, "hidden")
@@ -45,15 +47,28 @@ class HomeClicks(PageTest):
         browser.follow("[data-part=back]")
         kiosk.wait(lambda tree: tree.ids("menu.report"), "the tile again")
         browser.switch_language()
-        browser.follow("[data-part=rename]")
+        browser.follow("[data-part='tile.report']")
+        browser.follow("[data-part=name]")
         browser.run("en.select()")
         browser.type("Faults")
         browser.follow(".write button")
-        self.assertRegex(browser.text(), "Published: .*Faults")
         self.look(browser, "english")
+        browser.follow("[data-part=release]")
+        self.assertRegex(browser.text(), "Published: .*Faults")
         browser.switch_language()
         self.move_a_tile_on_a_phone(browser)
         self.post_a_notice(browser, kiosk)
+
+    def check_picture(self, browser, kiosk):
+        """The picture has the change and fits the window, and the kiosk is as it was."""
+        texts = browser.value("document.querySelector('#preview-texts-0').textContent")
+        self.assertEqual(("意见建议" in texts, "反映问题" in texts), (True, False))
+        self.assertIn("menu.report", kiosk.tree().ids("menu."))
+        self.look(browser, "waiting")
+        picture = "document.querySelector('.preview-look.zh.normal img')"
+        browser.wait(picture + ".naturalWidth")
+        self.assertTrue(browser.value(
+            picture + ".getBoundingClientRect().bottom + scrollY <= innerHeight"))
 
     def find_box(self, browser, part):
         return browser.value(
@@ -65,14 +80,15 @@ class HomeClicks(PageTest):
     def move_a_tile_on_a_phone(self, browser):
         browser.go("/studio")
         browser.resize((360, 640))
-        browser.follow(".tiles.many .tile:nth-child(4)")
+        self.assertIn("大字时在第 2 页", browser.value(
+            "document.querySelector('.tiles.many .slot:nth-child(5)').innerText"))
+        browser.follow(".tiles.many .slot:nth-child(4) .tile")
         for _ in range(2):
-            browser.follow("[data-part=earlier]")
-            self.assertIn("已发布", browser.text())
-            self.assertTrue(0 < self.find_box(browser, "earlier")["top"] < 560)
-        browser.follow("[data-part=more]")
-        self.assertEqual(browser.value("document.querySelector('h1').innerText"), "删格子、定日子")
-        self.look(browser, "draft")
+            browser.follow("[data-part=forward]")
+            for part in "forward", "release":
+                self.assertTrue(0 < self.find_box(browser, part)["top"] < 560)
+        browser.follow("[data-part=release]")
+        self.assertIn("已发布", browser.text())
 
     def post_a_notice(self, browser, kiosk):
         browser.open(self.page + "/counter")

@@ -50,7 +50,10 @@ class StudioTest(PageTest):
     def arrange(self):
         browser = self.browser
         browser.go("/studio")
-        self.press("more")
+        self.drag("tile.community", "tile.report")
+        self.press("discard")
+        browser.open(self.page + "/counter/studio/demo/")
+        browser.wait_for(part("preview"))
         self.drag("tile.about", "tile.report")
         self.press("tile.rooms", "later")
         self.assertEqual(browser.value("document.activeElement.dataset.part"), "later")

@@ -157,7 +157,7 @@ class PageTest(DemoBrowserTest):
         self.browser.click("#receipts .paper")
         self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
 
-    def change_home(self, today, home, rename):
+    def change_home(self, today, home, rename, publish):
         self.follow_label(today)
         self.follow_label(home)
         self.browser.follow("[data-part='tile.rooms']")
@@ -166,6 +166,8 @@ class PageTest(DemoBrowserTest):
         self.browser.run("document.querySelector('#%s').select()" % self.lang)
         self.browser.type(NEW_NAME[self.lang])
         self.browser.follow(".write button")
+        self.assertIn(publish, self.browser.text())
+        self.browser.follow("[data-part=release]")
 
     def follow_the_guide(self):
         """Returns the tab of the staff web page."""

@@ -50,6 +50,12 @@ class WritingTest(StageTest):
     def fields(self, tree):
         return [node.value for node in tree.of_role("input")]
 
+    def test_released_steps_type_pinyin_in_large_type(self):
+        kiosk = self.stage.start_kiosk(hub=None)
+        kiosk.tap("nav.large")
+        self.assertTrue(kiosk.tap("home.search").has("ink.pad"))
+        self.assertEqual(self.fields(self.keys(kiosk, "zaocan")), ["zaocan"])
+
     def test_a_text_and_a_name(self):
         self.stage.start_hub()
         kiosk = self.stage.start_kiosk()

@@ -15,9 +15,9 @@ const STEPS = [
   { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
     en: ["Handle the request as staff",
          "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Complete*. Then click its receipt."] },
-  { zh: ["改首页", "在*今天*点*改首页*，选一格*改名*。驿站机没人用时就换上。"],
+  { zh: ["改首页", "在*今天*点*改首页*，选一格*改名*，再*发布*。驿站机没人用时就换上。"],
     en: ["Change the home screen",
-         "On *Today*, click *Change home screen*. Choose a tile and *Rename* it. "
+         "On *Today*, click *Change home screen*. Choose a tile, *Rename* it and *Publish*. "
          + "The kiosk follows between visits."] },
 ];
 

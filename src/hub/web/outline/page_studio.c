@@ -81,9 +81,7 @@ static void put_input(struct html *html, const struct studio_view *view)
     }
     html_write(
         html,
-        "</div>%s<p class=\"objection\" role=\"status\" data-most=\"%d\" data-too-long=\"%s\"></p>",
-        html_some(html, "<p class=\"hint\">%s</p>",
-                  input->tile != NULL ? html_say(html, MSG_COUNTER_STUDIO_FITS) : NULL),
+        "</div><p class=\"objection\" role=\"status\" data-most=\"%d\" data-too-long=\"%s\"></p>",
         COUNTER_STUDIO_FORM_MAX, html_say(html, MSG_COUNTER_TOO_LONG));
     const struct outline_part *button = input_choices_find_button(&view->outline);
     if (button == NULL) {
@@ -91,10 +89,14 @@ static void put_input(struct html *html, const struct studio_view *view)
         return;
     }
     input_choices_put(html, &view->outline, has_draft(view) ? view->draft->fields : NULL);
-    html_write(
-        html,
-        "<div class=\"last\"><button class=\"chip large filled\">%s%s</button></div></form>\n",
-        markup_icon_as(html, "check", "icon"), button->label);
+    html_write(html, "<div class=\"last\"><button class=\"chip large filled\">%s%s</button>",
+               markup_icon_as(html, "check", "icon"), button->label);
+    if (button > view->outline.parts && button[-1].kind == OUTLINE_TOOL) {
+        html_write(html, " <button class=\"chip large\" name=\"f.%s\" value=\"%s\">%s%s</button>",
+                   button[-1].id, button[-1].id, markup_icon_as(html, "eye", "icon"),
+                   button[-1].label);
+    }
+    html_write(html, "</div></form>\n");
 }
 
 /* What has no field any more can still be copied. */
@@ -136,9 +138,7 @@ void page_studio(struct html *html, const struct studio_view *view)
     html_write(html, "<main id=\"main\" class=\"studio%s%s\">\n", is_wide ? " wide" : "",
                has_cards ? " carded" : "");
     if (str_equal(page->up, STUDIO_TO_DESK)) {
-        bool is_draft = str_starts(page->path, "tiles/");
-        page_put_top(html, is_draft ? studio_link(html->arena, view->station, "home") : NULL,
-                     html_say(html, is_draft ? MSG_LIVE_HOME_MORE : MSG_EDITOR_STUDIO),
+        page_put_top(html, NULL, html_say(html, MSG_EDITOR_STUDIO),
                      page->line != NULL
                          ? arena_printf(html->arena, "%s · %s", page->title, page->line)
                          : page->title);

@@ -1,7 +1,11 @@
 /* A menu's tiles for arranging them, and the page that previews the home screen. */
 #include "hub/web/page_studio.h"
 
+#include <jansson.h>
+#include <string.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/large_type.h"
 #include "core/pages/labels.h"
 #include "features/studio/draft_content.h"
 #include "hub/preview/card.h"
@@ -11,11 +15,48 @@
 static const char *const audiences[] = {VISITOR_LIST(WORD)};
 #undef WORD
 
-static void put_size(struct html *html, const struct studio_view *view,
-                     const struct outline_part *parts, size_t n, enum menu_size size)
+struct tile_count {
+    const struct studio_view *view;
+    size_t shown, first_page; /* visitors' tiles so far, and on the first page in large type */
+};
+
+static bool is_counted(const struct outline_part *part)
+{
+    return part->kind == OUTLINE_TILE && part->tile->size != MENU_SIZE_BAR && !part->is_resting;
+}
+
+/* The first of a tile's buttons lies in its corner, and the others under its row. */
+static void put_tile(struct html *html, struct tile_count *grid, const struct outline_part *part,
+                     size_t buttons)
+{
+    const struct studio_view *view = grid->view;
+    enum visitor colour = part->tile->has_colour ? part->tile->colour : view->page->menu->visitor;
+    const char *classes = arena_printf(html->arena, "tile %s%s", audiences[colour],
+                                       part->is_resting ? " resting" : "");
+    if (buttons == 0) {
+        part_put(html, view, part, classes);
+        return;
+    }
+    struct outline_part tile = *part;
+    if (is_counted(part) && ++grid->shown > grid->first_page) {
+        tile.tag = html_say(html, MSG_LIVE_HOME_LARGE_CUT);
+    }
+    html_write(html, "<div class=\"slot\" role=\"group\" aria-label=\"%s\">", part->label);
+    part_put(html, view, &tile, classes);
+    parts_put_buttons(html, view, part + 1, 1);
+    html_write(html, "</div>");
+    if (buttons > 1) {
+        html_write(html, "<div class=\"with-buttons\">");
+        parts_put_buttons(html, view, part + 2, buttons - 1);
+        html_write(html, "</div>");
+    }
+}
+
+static void put_size(struct html *html, struct tile_count *grid, enum menu_size size)
 {
     enum { FEW = 3 }; /* so few lie one below the other */
-    size_t count = 0;
+    const struct outline_part *parts = grid->view->page->parts;
+    size_t count = 0, n = grid->view->page->n;
     for (size_t i = 0; i < n; i++) {
         count += parts[i].kind == OUTLINE_TILE && parts[i].tile->size == size;
     }
@@ -23,33 +64,88 @@ static void put_size(struct html *html, const struct studio_view *view,
         return;
     }
     html_write(html, "<div class=\"tiles %s\">\n",
-               size == MENU_SIZE_LARGE ? "first"
+               size == MENU_SIZE_LARGE ? (count > 1 ? "first two" : "first")
                : size == MENU_SIZE_BAR ? "bar"
                : count <= FEW          ? "few"
                                        : "many");
     for (size_t i = 0; i < n; i++) {
-        const struct menu_item *tile = parts[i].tile;
-        if (parts[i].kind == OUTLINE_TILE && tile->size == size) {
-            enum visitor colour = tile->has_colour ? tile->colour : view->page->menu->visitor;
-            size_t buttons = labels_run(parts + i + 1, n - i - 1, OUTLINE_BUTTON);
-            html_write(html, "%s",
-                       buttons > 0 ? MARKUP("<div class=\"with-buttons\">") : MARKUP(""));
-            part_put(html, view, &parts[i],
-                     arena_printf(html->arena, "tile %s%s", audiences[colour],
-                                  parts[i].is_resting ? " resting" : ""));
-            parts_put_buttons(html, view, parts + i + 1, buttons);
-            html_write(html, "%s", buttons > 0 ? MARKUP("</div>") : MARKUP(""));
+        if (parts[i].kind == OUTLINE_TILE && parts[i].tile->size == size) {
+            put_tile(html, grid, &parts[i], labels_run(parts + i + 1, n - i - 1, OUTLINE_BUTTON));
         }
     }
     html_write(html, "</div>\n");
 }
 
-static void put_tiles(struct html *html, const struct studio_view *view,
-                      const struct outline_part *parts, size_t n)
+static void put_tiles(struct html *html, const struct studio_view *view, bool is_wide)
 {
-    put_size(html, view, parts, n, MENU_SIZE_LARGE);
-    put_size(html, view, parts, n, MENU_SIZE_NORMAL);
-    put_size(html, view, parts, n, MENU_SIZE_BAR);
+    size_t n = 0;
+    for (size_t i = 0; i < view->page->n; i++) {
+        n += is_counted(&view->page->parts[i]);
+    }
+    struct tile_count grid = {view, 0, large_type_count_first(n, is_wide)};
+    html_write(html, "<div class=\"glass\">\n");
+    if (view->page->menu->visitor == VISITOR_RIDER) {
+        html_write(html, "<p class=\"fixed-tile rider\"><b>%s</b> %s</p>",
+                   html_say(html, MSG_PRESENT_GO), html_say(html, MSG_LIVE_HOME_FIXED));
+    }
+    put_size(html, &grid, MENU_SIZE_LARGE);
+    put_size(html, &grid, MENU_SIZE_NORMAL);
+    put_size(html, &grid, MENU_SIZE_BAR);
+    /* A script fills it in when one tile is dropped on another. Under the path of the page `tiles`
+     * that move goes into the draft. */
+    struct studio_view draft = *view;
+    draft.path = arena_printf(html->arena, "tiles%s", strchr(view->path, '/'));
+    part_begin_form(html, &draft, "deed drag");
+    html_hidden(html, "part", "");
+    html_hidden(html, "onto", "");
+    html_write(html, "</form></div>\n");
+}
+
+static void put_picture(struct html *html, const struct studio_view *view, const json_t *content)
+{
+    const struct studio_page *page = view->page;
+    bool is_season = page->menu->until != 0;
+    struct preview_card card = {.previews = view->previews,
+                                .order = view->preview_order,
+                                .member = view->member,
+                                .request = {.station = view->station,
+                                            .copy = content,
+                                            .kind = is_season ? CONTENT_SEASON : CONTENT_MENU,
+                                            .id = page->menu->id,
+                                            .at = page->at - page->at % MINUTE_S}};
+    preview_card_put(html, &card);
+}
+
+static void put_home_editor(struct html *html, const struct studio_view *view)
+{
+    const struct outline_part *parts = view->page->parts, *end = parts + view->page->n;
+    struct preview_screen screen = preview_find_screen(html->store, view->station);
+    bool is_wide = screen.width_px > screen.height_px, needs_draft = false;
+    const struct outline_part *former = parts;
+    for (; former < end && former->column != HOME_FORMER; former++) {
+        needs_draft = needs_draft || (former->kind == OUTLINE_MAIN && former->go != NULL);
+    }
+    struct studio_view shown = *view;
+    shown.outline.n = (size_t)(former - parts);
+    html_write(html, "<div class=\"arrange in-force%s\"><div class=\"beside\">\n",
+               is_wide ? " wide-panel" : "");
+    parts_put(html, &shown, ~(1U << OUTLINE_TAB | 1U << OUTLINE_ROW));
+    html_write(html, "</div><div class=\"editing\">");
+    if (labels_run(parts, view->page->n, OUTLINE_TAB) > 1) {
+        parts_put(html, &shown, 1U << OUTLINE_TAB);
+    }
+    put_tiles(html, view, is_wide);
+    html_write(html, "</div>");
+    json_t *content = studio_make_home_content(view->studio);
+    put_picture(html, view, needs_draft ? studio_draft_content(view->studio).copy : content);
+    json_decref(content);
+    html_write(html, "<div class=\"further\">");
+    parts_put(html, &shown, 1U << OUTLINE_ROW);
+    html_write(html, "</div></div><div hidden>");
+    for (; former < end && former->column == HOME_FORMER; former++) {
+        part_put(html, view, former, "chip");
+    }
+    html_write(html, "</div>\n");
 }
 
 /* One stands above the tools, so that they keep their places under a mouse that clicks again;
@@ -70,42 +166,18 @@ static void put_notes(struct html *html, const struct studio_view *view, bool is
 
 void page_arrange(struct html *html, const struct studio_view *view)
 {
-    bool is_in_force = str_starts(view->page->path, "home/");
-    html_write(html, "<div class=\"arrange%s\"><div class=\"glass\">\n",
-               is_in_force ? " in-force" : "");
-    put_tiles(html, view, view->page->parts, view->page->n);
-    /* A script fills it in when one tile is dropped on another. */
-    part_begin_form(html, view, "deed drag");
-    html_hidden(html, "part", "");
-    html_hidden(html, "onto", "");
-    html_write(html, "</form></div><div class=\"beside\">\n");
-    if (is_in_force) {
-        parts_put(html, view, ~(1U << OUTLINE_TILE | 1U << OUTLINE_BUTTON));
-    } else {
-        parts_put(html, view, 1U << OUTLINE_TAB);
-        put_notes(html, view, true);
-        parts_put(html, view, ~(1U << OUTLINE_TAB | 1U << OUTLINE_NOTE | 1U << OUTLINE_TILE));
-        put_notes(html, view, false);
+    if (str_starts(view->page->path, "home/")) {
+        put_home_editor(html, view);
+        return;
     }
+    html_write(html, "<div class=\"arrange\">");
+    put_tiles(html, view, false);
+    html_write(html, "<div class=\"beside\">\n");
+    parts_put(html, view, 1U << OUTLINE_TAB);
+    put_notes(html, view, true);
+    parts_put(html, view, ~(1U << OUTLINE_TAB | 1U << OUTLINE_NOTE | 1U << OUTLINE_TILE));
+    put_notes(html, view, false);
     html_write(html, "</div></div>\n");
-}
-
-/* ---- the preview ---- */
-
-static void put_home(struct html *html, const struct studio_view *view)
-{
-    const struct studio_page *page = view->page;
-    struct draft_content draft = studio_draft_content(view->studio);
-    bool is_season = page->menu->until != 0;
-    struct preview_card card = {.previews = view->previews,
-                                .order = view->preview_order,
-                                .member = view->member,
-                                .request = {.station = draft.station,
-                                            .copy = draft.copy,
-                                            .kind = is_season ? CONTENT_SEASON : CONTENT_MENU,
-                                            .id = page->menu->id,
-                                            .at = page->at - page->at % MINUTE_S}};
-    preview_card_put(html, &card);
 }
 
 void page_preview(struct html *html, const struct studio_view *view)
@@ -128,5 +200,5 @@ void page_preview(struct html *html, const struct studio_view *view)
         }
     }
     html_write(html, "</div>\n");
-    put_home(html, view);
+    put_picture(html, view, studio_draft_content(view->studio).copy);
 }

@@ -65,7 +65,7 @@ const char *programme_edit_address(const struct programme_page *page,
     const char *id = json_word(object->json, "id");
     if (object->kind == CONTENT_MENU) {
         return studio_link(page->turn->arena, page->adoption.station,
-                           arena_printf(page->turn->arena, "tiles/menu/%s", id));
+                           arena_printf(page->turn->arena, "home/menu/%s", id));
     }
     place.kind = object->kind == CONTENT_JOT ? CONTENT_REQUEST : object->kind;
     return objects_may_edit_one(place.sitting->studio, place.kind, id)

@@ -81,7 +81,9 @@ static struct sitting *enter_station(struct turn *turn, struct address address, 
         pthread_mutex_unlock(&turn->counter->mutex);
         sitting =
             sitting_open(&turn->session->sittings, &world, &turn->member, address.station, serial);
-        str_copy(sitting->shown, sizeof sitting->shown, address.path);
+        /* The studio must see her arrive at the home editor, so that its pages lead back there. */
+        str_copy(sitting->shown, sizeof sitting->shown,
+                 str_starts(address.path, "home") ? "" : address.path);
     }
     sitting_follow(sitting, &world, turn->lang);
     if (with_seats) {

@@ -42,15 +42,16 @@ tabStorage.removeItem(own + "pressed");
 if (studio) {
   const buttons = [...studio.querySelectorAll("button[data-part]")];
   const findButton = part => buttons.find(button => button.dataset.part === part);
-  const again = findButton(pressed);
-  const isRefused = studio.querySelector(".notice.bad, .in-force [data-part=publish]");
-  const isHidden = pressed === "hide" && !studio.querySelector(".notice.caution");
-  if (again && (pressed === "earlier" || pressed === "later" || isHidden) && !isRefused) {
+  /* A tile's button for hiding it takes turns with that for showing it. */
+  const opposite = pressed && pressed.replace(/^(hide|show)\./, word => word === "hide." ? "show." : "hide.");
+  const again = findButton(pressed) || findButton(opposite);
+  const stays = opposite !== pressed || ["earlier", "later", "forward", "backward"].includes(pressed);
+  if (again && stays && !studio.querySelector(".notice.bad")) {
     again.focus({preventScroll: true});
     scrollBy(0, again.getBoundingClientRect().top - tabStorage.getItem(own + "pressed-top"));
   } else if (again && !again.matches(".final")) {
     again.focus();
-  } else if (!studio.querySelector(".notice.good, .notice.caution, .notice.bad")) {
+  } else if (!studio.querySelector(".notice.good, .notice.bad")) {
     /* Choosing a tile loads the page anew. Its buttons come into view, unless there is an outcome to read. */
     studio.querySelector(".with-buttons")?.scrollIntoView({block: "nearest"});
   }

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "kiosk/app/slip_state.h"
 #include "kiosk/app/speak.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
@@ -234,9 +235,10 @@ static void view_number(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    const struct button done = {.tap = {.id = "result.done", .action = {.kind = ACT_END}},
-                                .label = T(canvas, MSG_NAV_DONE),
-                                .kind = BUTTON_FILLED};
+    const struct button done = {
+        .tap = {.id = "result.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
+        .label = T(canvas, MSG_NAV_DONE),
+        .kind = BUTTON_FILLED};
     chrome_bottom(canvas, &rest, &done, 1);
     chrome_outcome(canvas, rest,
                    &(struct page_hero){.title = canvas_text(canvas, queue->name),

@@ -1,3 +1,4 @@
+#include "core/content/catalogue/large_type.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/chrome.h"
@@ -16,7 +17,7 @@
 /* Home: what there is today, and the station's menu for whoever stands there. Also the attract
  * screen, which looks like it and leads to it. */
 
-enum { LARGE_TILES = 6, LARGE_ROWS = 3, BAR_MAX = 4 };
+enum { LARGE_ROWS = 3, BAR_MAX = 4 };
 
 /* Where each kind of menu entry leads. */
 static enum screen_id target_screen(enum menu_target target)
@@ -181,16 +182,18 @@ static void view_check_in_beside(const struct canvas *canvas, struct box *box, s
  * between the two is at the same place on both. */
 struct large_page {
     struct tiles tiles;
-    size_t behind; /* on the other one; 0: there is no other one */
+    size_t behind;      /* on the other one; 0: there is no other one */
+    struct tiles later; /* of the first page: those that follow */
     bool has_who;
 };
 
 static struct large_page large_page_of(const struct app *app, const struct menu *menu,
-                                       bool is_second, size_t first_holds)
+                                       bool is_second)
 {
     struct tiles all = all_tiles(app, menu);
+    size_t first_holds = large_type_count_first(all.n, app->style.orientation == LANDSCAPE);
     struct large_page page = {.has_who = audience_can_be_chosen(app)};
-    if (all.n <= LARGE_TILES) {
+    if (all.n == first_holds) {
         page.tiles = all;
         return page;
     }
@@ -199,6 +202,8 @@ static struct large_page large_page_of(const struct app *app, const struct menu 
     page.tiles.n = most > LARGE_TILES ? LARGE_TILES : most;
     memcpy(page.tiles.items, all.items + first, page.tiles.n * sizeof all.items[0]);
     page.behind = is_second ? first_holds : all.n - first_holds;
+    page.later.n = is_second ? 0 : page.behind;
+    memcpy(page.later.items, all.items + first_holds, page.later.n * sizeof all.items[0]);
     page.has_who = page.has_who && is_second;
     return page;
 }
@@ -212,11 +217,42 @@ static bool elder_button(const struct canvas *canvas, const struct large_page *p
     *accent = style_accent(&app->style, AUDIENCE_ELDER);
     *out = (struct button){
         .tap = {.id = "visitor.elder", .action = {ACT_VISITOR, VISITOR_ELDER, NULL}},
-        .label = T(canvas, MSG_VISITOR_ELDER),
+        .label = T(canvas, MSG_HOME_ELDER),
         .icon = "elder",
         .accent = accent};
-    return page->behind > 0 && !page->has_who && app->visit.visitor != VISITOR_ELDER &&
+    return page->behind > 0 && app->visit.visitor != VISITOR_ELDER &&
            app->visit.visitor == visit_first(app) && visit_has_menu(app, VISITOR_ELDER);
+}
+
+/* The button for the other page. It names the tiles there, as many as it has room for. */
+static void view_more(const struct canvas *canvas, struct box box, const struct large_page *page)
+{
+    const struct style *style = &canvas->app->style;
+    struct button more = {.tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
+                          .label = T(canvas, MSG_NAV_FIRST_PAGE),
+                          .icon = page->later.n == 0 ? "up" : "down"};
+    const char **names = arena_array(canvas->arena, page->later.n + 1, sizeof *names);
+    for (size_t i = 0; i < page->later.n; i++) {
+        names[i] = canvas_text(canvas, page->later.items[i]->name);
+    }
+    struct ui dry = widget_dry(&canvas->ui);
+    int width = box.w - style_px(style, 2 * 20);
+    for (size_t n = page->later.n; n > 0; n--) {
+        const char *list = text_join(canvas->arena, canvas->lang, names, n);
+        struct text_block text = {
+            .utf8 = TF(canvas, n == page->later.n ? MSG_HOME_MORE : MSG_HOME_MORE_SOME, list),
+            .type = TYPE_SMALL,
+            .face = FACE_BOLD};
+        more.label = text.utf8;
+        more.size = BUTTON_INLINE;
+        more.tap.about = n < page->later.n
+                             ? text_join(canvas->arena, canvas->lang, names + n, page->later.n - n)
+                             : NULL;
+        if (widget_text(&dry, (struct box){.w = width}, &text) <= box.h) {
+            break;
+        }
+    }
+    widget_button(&canvas->ui, box, &more);
 }
 
 /* The least height in which every tile has all its words. */
@@ -241,8 +277,8 @@ static int page_least_px(const struct canvas *canvas, struct box rest,
 /* That of the higher page: what is above does not move when one goes from the one to the other. */
 static int large_least_px(const struct canvas *canvas, struct box rest, const struct menu *menu)
 {
-    struct large_page first = large_page_of(canvas->app, menu, false, LARGE_TILES);
-    struct large_page second = large_page_of(canvas->app, menu, true, LARGE_TILES);
+    struct large_page first = large_page_of(canvas->app, menu, false);
+    struct large_page second = large_page_of(canvas->app, menu, true);
     int least = page_least_px(canvas, rest, &first, false);
     int other = page_least_px(canvas, rest, &second, true);
     return other > least ? other : least;
@@ -277,11 +313,12 @@ static void view_buttons(const struct canvas *canvas, struct box row, struct but
 
 /* Takes its row off the foot of *box. The way to the other page is at the same place on both. */
 static void view_page_buttons(const struct canvas *canvas, struct box *box,
-                              const struct large_page *page, bool is_second)
+                              const struct large_page *page)
 {
     const struct style *style = &canvas->app->style;
     struct button buttons[3];
-    int n = elder_button(canvas, page, buttons);
+    /* On the second page its place stays empty. */
+    int n = elder_button(canvas, page, buttons), skipped = n > 0 && page->has_who;
     n += rider_card_button(canvas, &buttons[n]);
     n += today_button(canvas, &buttons[n]);
     if (n == 0 && page->behind == 0) {
@@ -291,19 +328,17 @@ static void view_page_buttons(const struct canvas *canvas, struct box *box,
         box_cut_bottom(box, chrome_is_low(canvas) ? style->inline_button_px : style->button_px);
     box_cut_bottom(box, style->gap_px);
     if (page->behind > 0) {
-        struct button more = {
-            .tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-            .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
-                               : TF(canvas, MSG_NAV_MORE, TN(canvas, (int64_t)page->behind)),
-            .icon = chrome_is_low(canvas) ? NULL
-                    : is_second           ? "up"
-                                          : "down",
-        };
-        int width = chrome_is_low(canvas) ? row.w * 2 / 5 : (row.w - style->gap_px) / 2;
-        struct box at = box_cut_right(&row, width);
-        box_cut_right(&row, style->gap_px);
-        view_buttons(canvas, row, buttons, n);
-        widget_button(&canvas->ui, at, &more);
+        /* The other buttons take only the width of their words. */
+        int width = 0;
+        for (int i = 0; i < n; i++) {
+            buttons[i].size = BUTTON_INLINE;
+            buttons[i].icon = buttons[i].line = NULL;
+            width += widget_button_width(&canvas->ui, &buttons[i]) + style->gap_px;
+        }
+        struct box left = box_cut_left(&row, width < row.w * 3 / 5 ? width : row.w * 3 / 5);
+        left.w -= style->gap_px;
+        view_buttons(canvas, left, buttons + skipped, n - skipped);
+        view_more(canvas, row, page);
     } else {
         view_buttons(canvas, row, buttons, n);
     }
@@ -315,7 +350,7 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
     enum { FEW = 2 };
     const struct style *style = &canvas->app->style;
     const struct tiles *tiles = &page->tiles;
-    view_page_buttons(canvas, &box, page, is_second);
+    view_page_buttons(canvas, &box, page);
     if (is_second && tiles->n <= FEW) {
         view_few(canvas, box, tiles, page->has_who);
         return;
@@ -364,30 +399,24 @@ static void view_page_low(const struct canvas *canvas, struct box box,
         return;
     }
     /* The way to the other page is at the same place on both. */
-    if (elder_button(canvas, &(struct large_page){.behind = page->behind}, &elder)) {
-        struct text_block label = {.utf8 = elder.label, .type = TYPE_BODY, .face = FACE_BOLD};
-        int share = (foot.w - gap) * 2 / 5,
-            least = widget_text_width(&canvas->ui, &label) + 2 * gap;
-        struct box at = box_cut_left(&foot, share > least ? share : least);
+    if (elder_button(canvas, page, &elder)) {
+        /* Its words may take two lines. */
+        struct box at = box_cut_left(&foot, (foot.w - gap) * 3 / 10);
         box_cut_left(&foot, gap);
         elder.icon = NULL;
+        elder.size = BUTTON_INLINE;
         if (!page->has_who) {
             widget_button(&canvas->ui, at, &elder);
         }
     }
-    widget_button(&canvas->ui, foot,
-                  &(struct button){.tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-                                   .label = is_second ? T(canvas, MSG_NAV_FIRST_PAGE)
-                                                      : TF(canvas, MSG_NAV_MORE,
-                                                           TN(canvas, (int64_t)page->behind))});
+    view_more(canvas, foot, page);
 }
 
 static void view_menu_large(const struct canvas *canvas, struct box box, const struct menu *menu)
 {
     bool is_second = canvas->app->visit.shows_more;
     bool is_low = canvas->app->style.orientation == LANDSCAPE;
-    struct large_page page =
-        large_page_of(canvas->app, menu, is_second, is_low ? LARGE_TILES - 1 : LARGE_TILES);
+    struct large_page page = large_page_of(canvas->app, menu, is_second);
     is_second = is_second && page.behind > 0;
     if (is_low) {
         view_page_low(canvas, box, &page, is_second);
@@ -470,6 +499,12 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
             .kind = canvas->app->style.type_scale == SCALE_LARGE ? BUTTON_OUTLINE : BUTTON_FILLED,
             .accent = menu_tile_of(canvas, item).accent,
         };
+        /* In large type, the usual line about scanning has no room. */
+        if (canvas->app->style.type_scale == SCALE_LARGE && item->target == MENU_TICKETS &&
+            !text_is_empty(item->line)) {
+            buttons[n - 1].line = T(canvas, MSG_HOME_SCAN);
+            buttons[n - 1].icon = NULL;
+        }
     }
     return n;
 }

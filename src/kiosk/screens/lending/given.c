@@ -129,7 +129,7 @@ static void view(const struct app *app, struct canvas *canvas)
     const struct button buttons[] = {
         {.tap = {.id = "supply.more", .action = {ACT_GO, SCREEN_SUPPLIES, ""}},
          .label = T(canvas, MSG_SUPPLY_MORE)},
-        {.tap = {.id = "result.done", .action = {.kind = ACT_END}},
+        {.tap = {.id = "result.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
          .label = T(canvas, MSG_SUPPLY_DONE),
          .kind = BUTTON_FILLED},
     };

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "features/riders/essentials.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/screens/riders/riders.h"
 
 static const struct amenity_news *news_of(const struct app *app, const struct amenity *amenity)
@@ -140,9 +141,11 @@ size_t amenities_make_cells(const struct canvas *canvas, size_t most, struct cel
     size_t len = catalogue_len(setup->catalogue, CONTENT_AMENITY), n = 0;
     size_t lacking_len = essentials_list_lacking(setup->catalogue, setup->station, lacking);
     struct cell *cells = *out = arena_array(canvas->arena, len + ESSENTIAL_COUNT, sizeof *cells);
+    bool *may_go = arena_array(canvas->arena, len + ESSENTIAL_COUNT, sizeof *may_go);
     for (size_t i = 0; i < len; i++) {
         const struct amenity *amenity = &catalogue_amenities(setup->catalogue)[i];
         if (catalogue_is_for(amenity->station, setup->station)) {
+            may_go[n] = amenity->essential == ESSENTIAL_COUNT;
             cells[n++] = make_cell(canvas, amenity);
         }
     }
@@ -154,7 +157,7 @@ size_t amenities_make_cells(const struct canvas *canvas, size_t most, struct cel
                                    .is_out = true};
     }
     for (size_t i = n; i > 0 && n > most; i--) {
-        if (!essentials_have_icon(cells[i - 1].icon)) {
+        if (may_go[i - 1]) {
             memmove(&cells[i - 1], &cells[i], (n - i) * sizeof *cells);
             n--;
         }
@@ -287,9 +290,10 @@ static void put_bottom(const struct canvas *canvas, struct box *rest, const stru
         }
     }
     if (n < 2 && app_location(canvas->app)->arg > 0) {
-        buttons[n++] = (struct button){.tap = {.id = "amenity.done", .action = {.kind = ACT_END}},
-                                       .label = T(canvas, MSG_NAV_DONE),
-                                       .kind = BUTTON_FILLED};
+        buttons[n++] = (struct button){
+            .tap = {.id = "amenity.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
+            .label = T(canvas, MSG_NAV_DONE),
+            .kind = BUTTON_FILLED};
     } else if (n < 2 && point_of(canvas->app, amenity)) {
         buttons[n++] = (struct button){
             .tap = {.id = "amenity.plan", .action = {ACT_GO, SCREEN_PLAN, amenity->id}},

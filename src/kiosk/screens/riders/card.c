@@ -7,6 +7,7 @@
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/slip_state.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/layout/chrome.h"
 #include "service/public/report_code.h"
 #include "service/public/switch.h"
@@ -221,7 +222,7 @@ static void body_made(const struct canvas *canvas, struct column *column)
 
 static struct button done_button(const struct canvas *canvas)
 {
-    return (struct button){.tap = {.id = "card.done", .action = {.kind = ACT_END}},
+    return (struct button){.tap = {.id = "card.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
                            .label = T(canvas, MSG_NAV_DONE),
                            .icon = "exit",
                            .kind = BUTTON_FILLED};

@@ -8,6 +8,7 @@
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/slip_state.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/layout/chrome.h"
 
 /* 签到: one touch, and what there is for riders today. The page ends the visit by itself. */
@@ -263,11 +264,12 @@ static void body_after_scan(const struct canvas *canvas, struct column *column)
 static void ask_whose_card(struct canvas *canvas, struct box rest)
 {
     enum msg line = line_of(canvas->app);
-    struct button buttons[] = {{.tap = {.id = "present.next", .action = {.kind = ACT_PRESENT}},
-                                .label = T(canvas, MSG_PRESENT_NEXT)},
-                               {.tap = {.id = "present.done", .action = {.kind = ACT_END}},
-                                .label = T(canvas, MSG_PRESENT_MINE),
-                                .kind = BUTTON_FILLED}};
+    struct button buttons[] = {
+        {.tap = {.id = "present.next", .action = {.kind = ACT_PRESENT}},
+         .label = T(canvas, MSG_PRESENT_NEXT)},
+        {.tap = {.id = "present.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
+         .label = T(canvas, MSG_PRESENT_MINE),
+         .kind = BUTTON_FILLED}};
     struct page_hero hero = {
         .title = T(canvas, MSG_PRESENT_WHOSE),
         .line = T(canvas, line == MSG_PRESENT_CLOSES ? name_card(outcome(canvas->app)) : line),
@@ -286,9 +288,10 @@ static void view(const struct app *app, struct canvas *canvas)
             (struct button){.tap = {.id = "present.print", .action = {.kind = ACT_REPRINT}},
                             .label = T(canvas, MSG_PRESENT_PRINT)};
     }
-    buttons[n++] = (struct button){.tap = {.id = "present.done", .action = {.kind = ACT_END}},
-                                   .label = T(canvas, MSG_NAV_DONE),
-                                   .kind = BUTTON_FILLED};
+    buttons[n++] =
+        (struct button){.tap = {.id = "present.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
+                        .label = T(canvas, MSG_NAV_DONE),
+                        .kind = BUTTON_FILLED};
     enum msg title = outcome(app);
     struct button bookings[2];
     int due = reports_find_check_ins(canvas, bookings, 2);

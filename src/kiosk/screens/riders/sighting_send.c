@@ -3,6 +3,7 @@
 #include "core/i18n/passed_words.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/riders/riders.h"
 #include "service/intent/alike.h"
@@ -301,7 +302,7 @@ static void body_joined(const struct canvas *canvas, struct column *column)
 static void view_joined(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
-    struct button done = {.tap = {.id = "result.done", .action = {.kind = ACT_END}},
+    struct button done = {.tap = {.id = "result.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
                           .label = T(canvas, MSG_NAV_DONE),
                           .kind = BUTTON_FILLED};
     struct page_hero hero = {.title = T(canvas, MSG_AMENITY_THANKS),

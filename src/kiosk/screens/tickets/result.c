@@ -8,6 +8,7 @@
 #include "core/staff/bare_number.h"
 #include "kiosk/app/call.h"
 #include "kiosk/app/slip_state.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
@@ -607,12 +608,13 @@ static void buttons_good(const struct canvas *canvas, struct box *rest)
     if (has_little_height(app) && can_reprint(app)) {
         mains[n++] = reprint_button(canvas);
     }
-    mains[n++] = (struct button){.tap = {.id = "result.done", .action = {.kind = ACT_END}},
-                                 .label = T(canvas, is_noted ? MSG_NAV_NOTED : MSG_NAV_DONE),
-                                 .icon = is_large   ? NULL
-                                         : is_noted ? "check"
-                                                    : "exit",
-                                 .kind = BUTTON_FILLED};
+    mains[n++] =
+        (struct button){.tap = {.id = "result.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
+                        .label = T(canvas, is_noted ? MSG_NAV_NOTED : MSG_NAV_DONE),
+                        .icon = is_large   ? NULL
+                                : is_noted ? "check"
+                                           : "exit",
+                        .kind = BUTTON_FILLED};
     chrome_bottom_plain(canvas, rest, mains, n);
 }
 

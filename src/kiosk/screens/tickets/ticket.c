@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/store/records/ticket_refusal.h"
+#include "kiosk/app/visit.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
@@ -506,9 +507,10 @@ static size_t add_done(const struct canvas *canvas, struct button *buttons, size
         return n;
     }
     bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk);
-    buttons[1] = (struct button){.tap = {.id = "ticket.done", .action = {.kind = ACT_END}},
-                                 .label = is_staff ? NULL : T(canvas, MSG_TICKET_SEEN),
-                                 .kind = BUTTON_FILLED};
+    buttons[1] =
+        (struct button){.tap = {.id = "ticket.done", .action = {ACT_END, VISIT_END_ERRAND, NULL}},
+                        .label = is_staff ? NULL : T(canvas, MSG_TICKET_SEEN),
+                        .kind = BUTTON_FILLED};
     return 2;
 }
 

@@ -63,14 +63,13 @@ class Core87Test(PageTest):
 
     def publish_a_menu(self, browser):
         browser.go("/studio")
-        for part in ("more", "tile.rooms", "rename"):
+        for part in ("tile.rooms", "name"):
             browser.follow("[data-part='%s']" % part)
         browser.click("#zh")
         browser.run("zh.select()")
         browser.type("借房间")
         browser.wait("document.querySelector('main .count').innerText.startsWith('3 /')")
         browser.follow(".write button")
-        browser.follow("[data-part=preview]")
         looks = (".preview-look.zh.normal img", ".preview-look.zh.large img")
         self.assertEqual(list(map(browser.shows, looks)), [True, False])
         # The hub draws the pictures, and the browser need not fetch one that is hidden.

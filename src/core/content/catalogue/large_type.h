@@ -1,0 +1,17 @@
+/* In large type, a home screen with many tiles has two pages. */
+#ifndef CORE_CONTENT_CATALOGUE_LARGE_TYPE_H
+#define CORE_CONTENT_CATALOGUE_LARGE_TYPE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum { LARGE_TILES = 6 };
+
+/* Returns how many of the tiles are on the first page. On a wide panel, the button for the second
+ * page takes the place of one. */
+static inline size_t large_type_count_first(size_t tiles, bool is_wide)
+{
+    return tiles <= LARGE_TILES ? tiles : is_wide ? LARGE_TILES - 1 : LARGE_TILES;
+}
+
+#endif
