@@ -114,9 +114,25 @@ static void test_a_link_counts_before_a_name(void)
     arena_fini(&arena);
 }
 
+/* In large type the filters follow the entries, unless the visitor has just used them. */
+static void test_filters_leave_the_first_page_to_the_entries(void)
+{
+    struct world *world = xalloc(sizeof *world);
+    memset(world, 0, sizeof *world);
+    world_open(world, "kiosk-config", &world_measure, 1080, 1920);
+    CHECK(world_tap(world, "#menu.report") && shows(world, "kind.all"));
+    CHECK(world_tap(world, "#nav.large") && !shows(world, "kind.all"));
+    CHECK(shows(world, "listing.seen") && shows(world, "item.property"));
+    CHECK(world_tap(world, "#nav.next") && world_tap(world, "#kind.health"));
+    CHECK(shows(world, "kind.all") && app_location(&world->app)->page == 0);
+    world_close(world);
+    free(world);
+}
+
 int main(void)
 {
     test_a_link_counts_before_a_name();
+    test_filters_leave_the_first_page_to_the_entries();
     test_both_targets_list_everything();
     test_namesakes_share_a_filter();
     return check_done();

@@ -211,7 +211,7 @@ static void test_cancelling_by_phone_is_offered(void)
         set_link(stage, LINK_OFFLINE);
         app_send(app, &intent, &effects);
         carry_out(stage, &app->visit.submission.intent);
-        CHECK(says(stage, text_get(LANG_ZH, MSG_BY_PHONE_RESULT)) == cases[i].is_offered);
+        CHECK(says(stage, text_get(LANG_ZH, MSG_BY_PHONE_FOOTER_BOOKING)) == cases[i].is_offered);
         CHECK(submission_slip(app, &arena, &slip));
         CHECK_STR(slip.uses[2], text_get(LANG_ZH, cases[i].is_offered ? MSG_BY_PHONE_FOOTER_BOOKING
                                                                       : MSG_SLIP_FOOTER_BOOKING));

@@ -71,6 +71,7 @@ struct ticket_step {
     instant at;              /* 0: not known */
     bool is_news;            /* history: it still matters, so a folded history shows it outside */
     bool is_reply;           /* history: staff wrote it to the visitor */
+    bool is_done;            /* history: staff have finished the work */
     bool is_own;             /* progress: the programme has named it */
     bool is_state;           /* progress: it only says what the state says */
 };
@@ -101,6 +102,9 @@ struct ticket_description {
 const struct ticket_description *ticket_describe(const struct ticket_reading *reading);
 
 /* ---- parts of it, for callers that need no more ---- */
+
+/* The name of the icon for a rating from 1 to TICKET_RATINGS. */
+const char *ticket_find_face(int rating);
 
 /* A move of the holder. `question` and `answer` belong to cancelling and withdrawing. */
 struct ticket_move {

@@ -259,6 +259,13 @@ static enum msg label_closing(const struct request_status *status)
                                               : MSG_PHONES_REFUSED_AT;
 }
 
+const char *ticket_find_face(int rating)
+{
+    static const char *const faces[TICKET_RATINGS] = {"face-1", "face-2", "face-3", "face-4",
+                                                      "face-5"};
+    return rating >= 1 && rating <= TICKET_RATINGS ? faces[rating - 1] : NULL;
+}
+
 void ticket_build_request(struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
@@ -291,7 +298,7 @@ void ticket_build_request(struct ticket_builder *b)
     }
     int32_t rating = status->noted_rating != 0 ? status->noted_rating : view->rating;
     if (b->reading->audience >= READER_SLIP && rating >= 1 && rating <= TICKET_RATINGS) {
-        ticket_add_fact(b, LINE_SUMMARY, "star",
+        ticket_add_fact(b, LINE_FACT, ticket_find_face(rating),
                         status->noted_rating != 0 ? MSG_CALLER_YOUR_RATING : MSG_PHONES_YOUR_RATING,
                         SAY(b, (enum msg)(MSG_RATING_1 + rating - 1)));
     }

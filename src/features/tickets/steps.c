@@ -106,9 +106,12 @@ void ticket_build_history(struct ticket_builder *b)
         }
         if (!str_equal(event->kind, made)) {
             steps[first--] =
-                (struct ticket_step){name_event(b, event), say_note(b, event), event->at,
+                (struct ticket_step){name_event(b, event),
+                                     say_note(b, event),
+                                     event->at,
                                      .is_news = is_news(view, event, &outdated),
-                                     .is_reply = str_equal(event->kind, "reply")};
+                                     .is_reply = str_equal(event->kind, "reply"),
+                                     .is_done = str_equal(event->kind, op_kind_word(OP_DONE))};
         }
     }
     /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */

@@ -262,6 +262,8 @@ void chrome_reading_end(const struct canvas *canvas, size_t mark)
             node->action = (struct action){0};
             node->role = ROLE_TEXT;
             node->id = "";
+        } else if (list->cmds[i].kind == DRAW_RECT) {
+            draw_make_plain(list, i);
         }
     }
 }

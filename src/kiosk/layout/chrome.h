@@ -57,8 +57,8 @@ bool chrome_has_low_tools(const struct canvas *canvas);
 bool chrome_is_low(const struct canvas *canvas);
 /* Between the header and low content: for what is only read. */
 struct box chrome_reading_room(const struct canvas *canvas);
-/* What is drawn between the two is only read while the content is low: the page offers below what
- * could be touched of it. */
+/* What is drawn between the two is only read while the content is low, and looks so: the page
+ * offers below what could be touched of it. */
 size_t chrome_reading_begin(const struct canvas *canvas);
 void chrome_reading_end(const struct canvas *canvas, size_t mark);
 /* A page's title on its own, taken off *box; where the content is low it stands above, for reading.
@@ -132,6 +132,8 @@ struct column {
     int leaving_y;         /* the same for this page's first column, once it is finished */
     bool is_head, is_over; /* not past column_content; something is higher than its room */
     int matter_page;       /* the last with something on it that would be submitted */
+    int64_t first_area;    /* what the blocks of the first page cover, in square pixels */
+    int result_page;       /* where a banner has told a result, counted from 1; 0: none has */
     bool is_informing;     /* the body says so: facts from here on only inform */
     const char *id, *name; /* of the list's node; id NULL: none */
     const char *title, *line; /* shown above, where the content is low */
@@ -142,7 +144,10 @@ typedef void column_body(const struct canvas *canvas, struct column *column);
  */
 int chrome_column(const struct canvas *canvas, struct box rest, const char *id, const char *name,
                   column_body *body);
-/* The same with a spare box at the right of rest, as wide as the column. A short page goes there.
+/* How many pages that would take. */
+int chrome_count_pages(const struct canvas *canvas, struct box rest, column_body *body);
+/* The same as chrome_column with a spare box at the right of rest, as wide as the column. A short
+ * page goes there.
  */
 void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,
                          const char *id, const char *name, column_body *body);
@@ -202,11 +207,13 @@ void column_title(struct column *column, const char *title, const char *line);
 /* The title of a list, and below it the field that leads to the search; or its button beside it,
  * where the head stands beside the list. */
 void column_title_search(struct column *column, const char *title);
+/* The same with the button wherever the title's line holds it. */
+void column_title_search_brief(struct column *column, const char *title);
 /* The same with chips at the title's right, or, where a line does not hold both, below the search.
  */
 void column_title_chips(struct column *column, const char *title, const struct chip *chips,
                         size_t n);
-/* A title with a tag at its right, or below it. */
+/* A title with a tag at its right, or below it. The tag may be NULL. */
 void column_title_tag(struct column *column, const char *title, const char *line,
                       const struct tag *tag);
 /* A heading that stays with the first of its rows. They are a group if one column holds them. */
@@ -220,6 +227,7 @@ void column_figure(struct column *column, const struct readout *figure);
 /* The same, left out where it would need another page. */
 void column_facts_if_room(struct column *column, enum facts_kind kind, const struct fact *facts,
                           size_t n);
+/* A result is a good banner with a tick. Only a body's first one looks so; others are plain. */
 void column_banner(struct column *column, const struct banner *banner);
 /* Shows this banner while there is no network. When the network returns, a banner of the same
  * height says so until the page is left. */
@@ -236,6 +244,8 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
 /* The same below its heading, from which it is not parted (question.c). */
 void column_question(struct column *column, const char *title, const struct choice *choices,
                      size_t n, int columns);
+/* The same for the steps of a scale, in one row. */
+void column_scale(struct column *column, const char *title, const struct choice *choices, size_t n);
 void column_words_asked(struct column *column, const char *title, const struct word_key *words,
                         size_t n, int columns);
 /* A timeline below its heading; a long one, and long words in it, go on on the next page. An open

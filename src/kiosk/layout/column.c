@@ -1,5 +1,7 @@
 #include "kiosk/layout/column.h"
 
+#include "base/str.h"
+
 /* Of a panel 1080 wide: a column in which things are stacked; with much room, the gap between
  * blocks. */
 enum { NARROW_PX = 760, WIDE_GAP_PX = 28 };
@@ -116,6 +118,7 @@ struct box column_take(struct column *column, int height_px)
     column->filled_y = column->y += height_px;
     int page = column_page(column);
     page -= column->tail.page > 0 && page >= column->tail.page ? 1 : 0;
+    column->first_area += page == 0 ? (int64_t)box.w * box.h : 0;
     if (column->groups.is_open) {
         note_piece(&column->groups, page, box.x);
     }
@@ -281,8 +284,14 @@ void column_figure(struct column *column, const struct readout *figure)
 void column_banner(struct column *column, const struct banner *banner)
 {
     int page = column_page(column), long_list = column->long_list;
+    bool is_result =
+        banner->tone == TONE_GOOD && banner->icon != NULL && str_equal(banner->icon, "check");
+    struct banner plain = {TONE_GREY, "info", banner->title, banner->line};
     column_space(column);
-    column_put(column, widget_banner, banner);
+    column_put(column, widget_banner, is_result && column->result_page > 0 ? &plain : banner);
+    if (is_result && column->result_page == 0) {
+        column->result_page = column_page(column) + 1;
+    }
     column->wanted_mends.yielding_list = column_page(column) > page ? long_list : 0;
 }
 

@@ -79,6 +79,14 @@ static struct layouts layouts_of(const struct canvas *canvas, struct box box, in
                             4};
 }
 
+/* Whether the layout that was chosen so far leaves half of its first page empty, and the other one
+ * shows clearly more there. */
+static bool fills_better(const struct measured *chosen, const struct column *other)
+{
+    int64_t whole = (int64_t)chosen->layout.box.w * chosen->layout.box.h;
+    return 2 * chosen->run.first_area < whole && 4 * other->first_area > 5 * chosen->run.first_area;
+}
+
 /* Chooses the first layout that needs the fewest pages, and returns their number. Before that
  * counts how soon all that is submitted was shown. A high head, such as a list's filters, stays on
  * every page even if that costs a page. */
@@ -110,6 +118,7 @@ static int choose_layout(const struct canvas *canvas, const struct layouts *ways
         /* The pages of a long grid are all at one place, beside their head. */
         wins_tie = wins_tie || (fewest > 1 && out->layout.plan == COLUMN_FLOW &&
                                 out->run.groups.is_long && layouts[i].plan == COLUMN_BESIDE);
+        wins_tie = wins_tie || (fewest > 1 && fills_better(out, run));
         bool is_fewer = pages < fewest || (pages == fewest && wins_tie);
         bool is_better = fewest == 0 || matter < soonest || (matter == soonest && is_fewer);
         if (pages == 0 || !is_better) {
@@ -324,6 +333,14 @@ int chrome_column(const struct canvas *canvas, struct box rest, const char *id, 
                   column_body *body)
 {
     return view_column(canvas, rest, (struct box){0}, id, name, body);
+}
+
+int chrome_count_pages(const struct canvas *canvas, struct box rest, column_body *body)
+{
+    const struct style *style = &canvas->app->style;
+    struct measured chosen = {0};
+    int pages = choose(canvas, box_inset(rest, style->margin_px, style->gap_px), body, &chosen);
+    return pages - (place_tail(&chosen, (struct box){0}, pages, body).page > 0 ? 1 : 0);
 }
 
 void chrome_column_spare(const struct canvas *canvas, struct box rest, struct box spare,

@@ -36,6 +36,29 @@ void column_question(struct column *column, const char *title, const struct choi
     put_question(column, title, choices, n, columns);
 }
 
+void column_scale(struct column *column, const char *title, const struct choice *choices, size_t n)
+{
+    const struct style *style = &column->canvas->app->style;
+    int heading_px =
+        column_height(column, page_section, title, NULL) + style_px(style, ANSWERS_GAP_PX);
+    column_space(column);
+    struct box box =
+        column_take(column, heading_px + column_height(column, input_scale, choices, n));
+    page_section(&column->ui, (struct box){box.x, box.y, box.w, 0}, title, NULL);
+    box_cut_top(&box, heading_px);
+    input_scale(&column->ui, box, choices, n);
+    for (size_t i = 0; i < n; i++) {
+        if (choices[i].tap.state == TAP_CHOSEN) {
+            column->matter_page = column_page(column);
+        }
+    }
+    /* A layout whose column is too narrow for a finger on each step is not chosen. */
+    if (box_column(box, 0, (int)n, style->key_gap_px).w < style->touch_px &&
+        box.w < column->whole.w) {
+        column->groups.is_torn = column->groups.is_strained = true;
+    }
+}
+
 struct titled_rows {
     const char *title;
     const struct row *rows;

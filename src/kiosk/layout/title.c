@@ -36,6 +36,10 @@ static bool put_title_beside(struct column *column, const char *title, const cha
 void column_title_tag(struct column *column, const char *title, const char *line,
                       const struct tag *tag)
 {
+    if (tag == NULL) {
+        column_title(column, title, line);
+        return;
+    }
     struct ui ui = column_measuring(column);
     struct box box, size = {0, 0, widget_tag(&ui, (struct box){0}, tag), 0};
     size.h = style_type_px(&column->canvas->app->style, TYPE_LEAD, TAG_LINE_PX);
@@ -98,6 +102,13 @@ void column_title_search(struct column *column, const char *title)
     }
     column_title(column, title, NULL);
     put_search(column);
+}
+
+void column_title_search_brief(struct column *column, const char *title)
+{
+    if (!put_title_and_search(column, title)) {
+        column_title_search(column, title);
+    }
 }
 
 void column_title_chips(struct column *column, const char *title, const struct chip *chips,

@@ -41,7 +41,7 @@ struct banner written_tell_desk(const struct canvas *canvas)
     }
     struct presence_words words =
         presence_say_now(app->setup.catalogue, station, now, canvas->lang, canvas->arena);
-    return (struct banner){words.is_there ? TONE_GOOD : TONE_YELLOW,
+    return (struct banner){words.is_there ? TONE_GREY : TONE_YELLOW,
                            words.is_there ? "user" : "clock", words.title, words.line};
 }
 
@@ -76,7 +76,7 @@ void written_put_number(const struct canvas *canvas, struct column *column)
     const struct station *station = station_of(canvas->app);
     if (station && station->text_phone[0] != '\0') {
         column_banner(column,
-                      &(struct banner){TONE_BLUE, "sms",
+                      &(struct banner){TONE_GREY, "sms",
                                        TF(canvas, MSG_CALL_TEXT_PHONE, station->text_phone), NULL});
     }
 }

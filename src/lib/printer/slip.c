@@ -104,11 +104,11 @@ static struct text_lines break_text(const struct pen *pen, const struct setting 
 {
     size_t most = (size_t)(setting->lines > 0 ? setting->lines : pen->sizes->lines);
     struct text_lines best =
-        text_layout(pen->arena, pen->measure, setting->font, text, width_px, most);
+        text_layout_clauses(pen->arena, pen->measure, setting->font, text, width_px, most);
 
     if (setting->may_join && best.n > 1) {
-        struct text_lines one =
-            text_layout(pen->arena, pen->measure, setting->font, joined(pen, text), width_px, most);
+        struct text_lines one = text_layout_clauses(pen->arena, pen->measure, setting->font,
+                                                    joined(pen, text), width_px, most);
         if (one.n < best.n && !one.is_cut) {
             return one;
         }
@@ -121,8 +121,8 @@ static struct text_lines break_text(const struct pen *pen, const struct setting 
     }
     for (int px = best.width_px - BALANCE_STEP_PX; px > 0; px -= BALANCE_STEP_PX) {
         struct text_lines lines =
-            text_layout(pen->arena, pen->measure, setting->font, text, px, most);
-        if (lines.n > best.n || lines.is_cut || lines.width_px > px) {
+            text_layout_clauses(pen->arena, pen->measure, setting->font, text, px, most);
+        if (lines.n > best.n || lines.is_cut || lines.is_torn || lines.width_px > px) {
             break;
         }
         best = lines;
@@ -378,8 +378,8 @@ static void put_fields(struct pen *pen, const struct slip_data *data)
 }
 
 /* Each question with its whole answer, because somebody goes there with this paper. A short answer
- * is on the line of its question. */
-static void put_asked(struct pen *pen, const struct slip_field *asked)
+ * is on the line of its question. Returns whether there was any. */
+static bool put_asked(struct pen *pen, const struct slip_field *asked, bool has_rule)
 {
     struct setting question = setting_of(FACE_REGULAR, pen->sizes->label, ALIGN_LEFT);
     struct setting answer = setting_of(FACE_BOLD, pen->sizes->field, ALIGN_LEFT);
@@ -391,10 +391,10 @@ static void put_asked(struct pen *pen, const struct slip_field *asked)
         if (!has_text(asked[i].text)) {
             continue;
         }
-        if (is_first) {
+        if (is_first && has_rule) {
             put_rule(pen, EDGE_DASHED);
-            is_first = false;
         }
+        is_first = false;
         int indent_px = 0;
         if (has_text(asked[i].label)) {
             int y = pen->y;
@@ -415,6 +415,7 @@ static void put_asked(struct pen *pen, const struct slip_field *asked)
         }
         put_text(pen, &answer, x + indent_px, width_px - indent_px, "slip.answer", asked[i].text);
     }
+    return !is_first;
 }
 
 static enum align align_of(const struct pen *pen)
@@ -525,8 +526,14 @@ static int lay_out(struct pen *pen, const struct slip_data *data, int height_px)
                  slip_put_plan(pen->list, pen->measure, box, pen->sizes->plan_label, data->plan) +
                  pen->sizes->gap;
     }
+    bool is_first = data->has_answers_first && put_asked(pen, data->asked, false);
+    if (is_first) {
+        put_rule(pen, EDGE_DASHED);
+    }
     put_fields(pen, data);
-    put_asked(pen, data->asked);
+    if (!is_first) {
+        put_asked(pen, data->asked, true);
+    }
     if (has_text(data->password.text)) {
         put_rule(pen, EDGE_DASHED);
         put_code(pen, "slip.password", &data->password);

@@ -1,9 +1,9 @@
 /* The printed slip. The caller resolves all texts to one language and lays them out here as a
  * display list; render paints the list off screen; the pixels come back and become the printer's
- * bytes. Order on paper: station, what, when or due, remarks, where, who comes or calls, what to
- * bring, cost, the station's phone, number, QR, what the slip is good for. What, when and the
- * number are at least 36 dots (4.5 mm) of type, and so is the station unless its name is long. The
- * other facts have 28 dots or more, and the small print 24 dots (3 mm); 203 dpi, 8 dots a
+ * bytes. Order on paper: station, what, when or due, remarks, the order, where, who comes or calls,
+ * what to bring, cost, the station's phone, number, QR, what the slip is good for. What, when and
+ * the number are at least 36 dots (4.5 mm) of type, and so is the station unless its name is long.
+ * The other facts have 28 dots or more, and the small print 24 dots (3 mm); 203 dpi, 8 dots a
  * millimetre. An ordinary receipt is at most 12 cm long on 80 mm paper. In large type nothing has
  * fewer than 32 dots (4 mm). A visitor's slip carries no name, phone number of theirs, or address;
  * an order slip, for the counter, carries them and what was asked and answered. Needs text_init().
@@ -87,6 +87,7 @@ struct slip_data {
     const struct slip_plan *plan; /* below the remark; not of a slip that is kept */
     struct draw_image logo;       /* beside the station; not of a slip that is kept */
     bool is_large;                /* for a visitor who reads large type, however long it gets */
+    bool has_answers_first;       /* They say what was ordered, so they follow the time. */
 };
 /* Has every text lie in arena, so that the slip outlives what it was made from. It shows no plan.
  */

@@ -24,9 +24,7 @@ int widget_tag(const struct ui *ui, struct box box, const struct tag *tag)
     int width = tag_width(ui, tag, &text);
     int height = ui->style->type[TYPE_SMALL].px + 2 * part_px(ui, 9);
     struct box at = {box.x + box.w - width, box.y + (box.h - height) / 2, width, height};
-    bool is_contrast = ui->style->theme == THEME_CONTRAST;
-    draw_frame(ui->list, at, ui->style->radius_tag_px, tone.tint, tone.ink,
-               is_contrast ? part_px(ui, 2) : 0, EDGE_SOLID);
+    draw_rect(ui->list, at, 0, tone.tint);
     struct box inner = box_inset(at, part_px(ui, 14), 0);
     if (part_has(tag->icon)) {
         part_icon(ui, box_cut_left(&inner, part_px(ui, 28)), part_px(ui, 28), tag->icon, tone.ink,
@@ -41,9 +39,19 @@ int widget_tag(const struct ui *ui, struct box box, const struct tag *tag)
     return width;
 }
 
+void widget_band(const struct ui *ui, struct box box, colour ground, colour bar)
+{
+    enum { BAR_PX = 8 };
+    draw_rect(ui->list, box, 0, ground);
+    draw_rect(ui->list, box_cut_left(&box, part_px(ui, BAR_PX)), 0, bar);
+}
+
 int widget_banner(const struct ui *ui, struct box box, const struct banner *banner)
 {
     struct status_colour tone = part_tone(ui, banner->tone);
+    if (banner->tone == TONE_GREY) {
+        tone = (struct status_colour){ui->style->accent.deep, ui->style->bg, ui->style->bg};
+    }
     struct pair texts = {
         .first = {.utf8 = banner->title,
                   .type = TYPE_LEAD,
@@ -59,8 +67,7 @@ int widget_banner(const struct ui *ui, struct box box, const struct banner *bann
     if (box.h < natural) {
         box.h = natural;
     }
-    draw_frame(ui->list, box, ui->style->radius_card_px, tone.tint, tone.edge, ui->style->edge_px,
-               EDGE_SOLID);
+    widget_band(ui, box, tone.tint, tone.edge);
     part_icon(ui, (struct box){box.x + pad, box.y, icon, box.h}, icon, banner->icon, tone.ink, 0);
     words_pair(ui, (struct box){box.x + text_x, box.y, text_w, box.h}, &texts);
     bool is_alert = banner->tone == TONE_RED || banner->tone == TONE_YELLOW;

@@ -31,16 +31,21 @@ static struct look button_look(const struct ui *ui, const struct button *button)
     if (button->kind == BUTTON_ALARM) {
         return part_look_filled(ui, tap, &alarm);
     }
-    bool is_filled = button->kind == BUTTON_FILLED || tap->state == TAP_CHOSEN;
-    if (is_filled && tap->state != TAP_ERROR) {
+    /* A chosen button looks like a chosen answer, because the filled one is the way on. */
+    if (button->kind == BUTTON_FILLED && tap->state != TAP_ERROR) {
         return part_look_filled(ui, tap, accent);
+    }
+    if (button->kind == BUTTON_ALARM_QUIET) {
+        alarm.deep = ui->style->red.ink;
+        alarm.tint = ui->style->red.tint;
+        accent = &alarm;
     }
     struct look look = part_look(ui, tap, accent->deep, ui->style->edge_px);
     if (tap->state != TAP_DISABLED) {
         look.ink = tap->state == TAP_ERROR ? ui->style->red.ink : accent->deep;
     }
     look.icon_fill = tap->state == TAP_DISABLED || tap->state == TAP_ERROR ? 0 : accent->mid;
-    if (part_is_pressed(ui, tap)) {
+    if (part_is_pressed(ui, tap) || button->kind == BUTTON_ALARM_QUIET) {
         look.fill = accent->tint;
         look.border = accent->deep;
     } else if (button->kind == BUTTON_LINK) {
@@ -434,6 +439,13 @@ static bool put_by_words(const struct ui *ui, struct box box, const struct butto
 void widget_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n)
 {
     int gap = ui->style->gap_px;
+    if (n > 0 && buttons[0].kind == BUTTON_ALARM_QUIET &&
+        widget_button_width(ui, buttons) < box_column(box, 0, n, gap).w) {
+        widget_button(ui, box_cut_left(&box, widget_button_width(ui, buttons)), buttons);
+        box_cut_left(&box, gap);
+        buttons++;
+        n--;
+    }
     if (n > 2 && buttons[n - 1].kind == BUTTON_ALARM) {
         int least = widget_button_width(ui, &buttons[n - 1]) - part_px(ui, 2 * (32 - 12));
         if (least > box_column(box, 0, n, gap).w) {

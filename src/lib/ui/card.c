@@ -12,14 +12,14 @@ int card_readout(const struct ui *ui, struct box box, const struct readout *read
                                .secrecy =
                                    readout->secrecy == SECRECY_ALL ? SECRECY_ALL : SECRECY_NONE,
                                .ink = st->ink2,
-                               .back = st->surface};
+                               .back = st->bg};
     struct text_block value = {.utf8 = readout->value,
                                .type = readout->type,
                                .face = FACE_BOLD,
                                .line_height = LINES_TITLE,
                                .role = ROLE_TEXT,
                                .secrecy = readout->secrecy,
-                               .back = st->surface};
+                               .back = st->bg};
     struct text_block side = {.utf8 = readout->side,
                               .type = TYPE_LEAD,
                               .face = FACE_BOLD,
@@ -28,7 +28,7 @@ int card_readout(const struct ui *ui, struct box box, const struct readout *read
                               .ink = st->accent.deep,
                               .secrecy =
                                   readout->secrecy == SECRECY_ALL ? SECRECY_ALL : SECRECY_NONE,
-                              .back = st->surface};
+                              .back = st->bg};
     int side_px = part_has(readout->side) ? widget_text_width(ui, &side) + 1 : 0;
     int least = part_px(ui, part_is_large(ui) ? 960 : 760);
     int icon = part_has(readout->icon) && box.w >= least ? part_px(ui, 84) : 0;
@@ -78,7 +78,7 @@ static int point_put(const struct ui *ui, struct box box, const char *point, siz
                                .ink = st->accent.deep,
                                .back = st->accent.tint};
     struct text_block words = {
-        .utf8 = point, .type = TYPE_BODY, .px = 34, .role = ROLE_TEXT, .back = st->surface};
+        .utf8 = point, .type = TYPE_BODY, .px = 34, .role = ROLE_TEXT, .back = st->bg};
     struct box sign = {box.x, box.y, disc, disc}, beside = box;
     box_cut_left(&beside, disc + part_px(ui, 22));
     struct ui dry = widget_dry(ui);
@@ -105,7 +105,7 @@ int card_points(const struct ui *ui, struct box box, const struct points *points
                                  .face = FACE_BOLD,
                                  .line_height = LINES_TITLE,
                                  .role = ROLE_TEXT,
-                                 .back = ui->style->surface};
+                                 .back = ui->style->bg};
     int used = widget_text(ui, in, &heading);
     in.y += used > 0 ? used + gap : 0;
     for (size_t i = 0; i < points->n; i++) {
@@ -272,15 +272,15 @@ int widget_timeline(const struct ui *ui, struct box box, const struct moment *mo
         struct box text = {when.x + when_w + 2 * gap + dot, y, 0, 0};
         text.w = box.x + box.w - pad - text.x;
         struct text_block time =
-            part_line(moment->when, TYPE_SMALL, 30, FACE_REGULAR, st->ink2, st->surface);
+            part_line(moment->when, TYPE_SMALL, 30, FACE_REGULAR, st->ink2, st->bg);
         time.align = ALIGN_RIGHT;
         bool is_next = moment->state == MOMENT_NEXT;
         struct text_block title =
             part_line(moment->title, TYPE_LEAD, 36, is_next ? FACE_REGULAR : FACE_BOLD,
-                      moment->state == MOMENT_OPEN ? st->accent.deep : st->ink, st->surface);
+                      moment->state == MOMENT_OPEN ? st->accent.deep : st->ink, st->bg);
         title.line_height = LINES_TITLE;
         struct text_block line =
-            part_line(moment->line, TYPE_SMALL, 30, FACE_REGULAR, st->ink2, st->surface);
+            part_line(moment->line, TYPE_SMALL, 30, FACE_REGULAR, st->ink2, st->bg);
         widget_text(ui, when, &time);
         int height = widget_text(ui, text, &title);
         height += widget_text(ui, (struct box){text.x, y + height, text.w, 0}, &line);

@@ -325,6 +325,14 @@ void draw_set_height(struct draw_list *list, size_t at, int h)
     cmd_settle(&list->cmds[at], clip_now(list));
 }
 
+void draw_make_plain(struct draw_list *list, size_t at)
+{
+    assert(at < list->n && list->cmds[at].kind == DRAW_RECT);
+    struct draw_cmd *cmd = &list->cmds[at];
+    cmd->rect.radius_px = cmd->rect.border_px = 0;
+    cmd_settle(cmd, cmd->seen);
+}
+
 static bool node_equal(const struct draw_node *a, const struct draw_node *b)
 {
     if (a->role != b->role || a->enabled != b->enabled || a->is_submit != b->is_submit ||

@@ -224,5 +224,7 @@ void draw_dump(const struct draw_list *list, struct buf *out);
 /* Gives an earlier rectangle or shadow its height: a card is known to its end only. at is list->n
  * from before it was appended. */
 void draw_set_height(struct draw_list *list, size_t at, int h);
+/* Takes the outline and the round corners from an earlier rectangle. */
+void draw_make_plain(struct draw_list *list, size_t at);
 
 #endif

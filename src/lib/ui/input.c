@@ -280,17 +280,15 @@ int input_stepper(const struct ui *ui, struct box box, const struct stepper *ste
     const struct style *st = ui->style;
     int pad = part_px(ui, 28), number = part_px(ui, 150);
     int button = part_max(part_px(ui, 116), st->touch_px);
-    struct pair texts = {.first = {.utf8 = stepper->label,
-                                   .type = TYPE_TILE,
-                                   .px = 42,
-                                   .face = FACE_BOLD,
-                                   .line_height = LINES_TITLE,
-                                   .back = st->surface},
-                         .second = {.utf8 = stepper->line,
-                                    .type = TYPE_BODY,
-                                    .px = 30,
-                                    .ink = st->ink2,
-                                    .back = st->surface}};
+    struct pair texts = {
+        .first = {.utf8 = stepper->label,
+                  .type = TYPE_TILE,
+                  .px = 42,
+                  .face = FACE_BOLD,
+                  .line_height = LINES_TITLE,
+                  .back = st->bg},
+        .second = {
+            .utf8 = stepper->line, .type = TYPE_BODY, .px = 30, .ink = st->ink2, .back = st->bg}};
     struct box inner = box_inset(box, pad, 0);
     int gap = part_px(ui, 20);
     if (widget_text_lines(ui, inner.w - 2 * button - number - gap, &texts.first).is_torn) {
@@ -314,7 +312,7 @@ int input_stepper(const struct ui *ui, struct box box, const struct stepper *ste
                               .line_height = LINES_TITLE,
                               .align = ALIGN_CENTRE,
                               .is_part = true,
-                              .back = st->surface};
+                              .back = st->bg};
     struct box middle = box_cut_left(&row, number);
     struct ui dry = widget_dry(ui);
     int over = widget_text(&dry, (struct box){middle.x, 0, middle.w, 0}, &text) - middle.h;

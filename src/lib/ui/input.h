@@ -37,6 +37,9 @@ int input_choices(const struct ui *ui, struct box box, const struct choice *choi
 int input_choice_columns(const struct ui *ui, struct box box, const struct choice *choices,
                          size_t n, int n_columns);
 
+/* Marks in one row, each above its label. Where a label does not fit, all are only spoken. */
+int input_scale(const struct ui *ui, struct box box, const struct choice *choices, size_t n);
+
 struct stepper {
     struct tap less, more; /* disabled at the limits; the limit stands in line */
     enum secrecy secrecy;  /* of the number */

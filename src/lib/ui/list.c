@@ -13,6 +13,7 @@ enum { LINE_TITLE, LINE_FIRST, LINE_SECOND, LINE_TAG, LINES };
  * the titles one under the other. */
 struct rows_form {
     int lead_px; /* 0: no row begins with a time, or it goes in front of the title */
+    colour back;
 };
 
 /* Where the parts of a row stand, left to right; all heights are the row's. */
@@ -109,7 +110,7 @@ static int row_lead_width(const struct ui *ui, const char *lead)
 static struct rows_form rows_form(const struct ui *ui, struct box box, const struct row *rows,
                                   size_t n)
 {
-    struct rows_form shared = {0};
+    struct rows_form shared = {.back = ui->style->surface};
     for (size_t i = 0; i < n && !row_joins_lead(ui, box); i++) {
         if (part_has(rows[i].lead)) {
             shared.lead_px = part_max(shared.lead_px, row_lead_width(ui, rows[i].lead));
@@ -259,12 +260,17 @@ static void row_texts(const struct ui *ui, const struct row_form *form, const st
     }
 }
 
+static bool is_touchable(const struct row *row)
+{
+    return row->tap.action.kind != 0 || row->tap.trait == TRAIT_LEADS;
+}
+
 static void row_paint(const struct ui *ui, const struct rows_form *shared, struct box box,
                       const struct row *row)
 {
     const struct style *st = ui->style;
     struct row_form form = row_form(ui, shared, box, row);
-    colour back = st->surface;
+    colour back = shared->back;
     if (part_is_pressed(ui, &row->tap)) {
         back = st->accent.tint;
         draw_frame(ui->list, box_inset(box, st->hair_px, st->hair_px), st->radius_field_px, back,
@@ -281,7 +287,11 @@ static void row_paint(const struct ui *ui, const struct rows_form *shared, struc
         struct box badge = form.icon;
         badge.y += (badge.h - badge.w) / 2;
         badge.h = badge.w;
-        part_badge(ui, badge, row->icon, st->accent.tint, st->accent.deep, st->accent.mid);
+        if (is_touchable(row)) {
+            part_badge(ui, badge, row->icon, st->accent.tint, st->accent.deep, st->accent.mid);
+        } else {
+            part_icon(ui, badge, badge.w * 62 / 100, row->icon, st->accent.deep, st->accent.mid);
+        }
     }
     row_texts(ui, &form, row, back);
     if (row->end == ROW_CHEVRON) {
@@ -334,7 +344,14 @@ int widget_rows(const struct ui *ui, struct box box, enum rows_ground ground,
     int y = box.y;
     struct rows_form shared = rows_form(ui, box, rows, n);
     int level = rows_level(ui, &shared, box, rows, n);
-    size_t mark = ground == ROWS_CARD ? widget_card_begin(ui, box, CARD_FLAT) : 0;
+    enum card_kind card = CARD_FLAT;
+    for (size_t i = 0; i < n; i++) {
+        card = is_touchable(&rows[i]) ? CARD_TOUCHABLE : card;
+    }
+    if (ground == ROWS_CARD && card == CARD_FLAT) {
+        shared.back = ui->style->bg;
+    }
+    size_t mark = ground == ROWS_CARD ? widget_card_begin(ui, box, card) : 0;
     for (size_t i = 0; i < n; i++) {
         struct box at = {box.x, y, box.w, 0};
         at.h = part_max(row_height(ui, &shared, at, &rows[i]), level);
@@ -363,13 +380,13 @@ static struct pair fact_texts(const struct ui *ui, enum facts_kind kind, const s
                                .face = is_beside ? FACE_BOLD : FACE_REGULAR,
                                .is_part = true,
                                .ink = is_beside ? st->accent.deep : st->ink2,
-                               .back = st->surface};
+                               .back = st->bg};
     struct text_block value = {.utf8 = fact->value,
                                .type = TYPE_LEAD,
                                .px = 36,
                                .face = is_beside ? FACE_REGULAR : FACE_BOLD,
                                .is_part = true,
-                               .back = st->surface};
+                               .back = st->bg};
     if (kind == FACTS_TIGHT) {
         label.line_height = value.line_height = LINES_TITLE;
     }

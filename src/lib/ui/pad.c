@@ -262,8 +262,7 @@ static void bar_put(const struct ui *ui, struct box box, const struct pad *pad)
         row_put(ui, box, pad, &row);
         return;
     }
-    draw_frame(ui->list, box_inset(box, -part_px(ui, 4), 0), st->radius_key_px, st->surface,
-               st->hair, st->hair_px, EDGE_SOLID);
+    draw_rect(ui->list, box_inset(box, -part_px(ui, 4), 0), 0, st->surface);
     if (pad->n_candidates == 0) {
         struct text_block wait = {.utf8 = pad->words.wait,
                                   .type = TYPE_BODY,

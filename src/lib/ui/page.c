@@ -122,7 +122,7 @@ static int header_offline(const struct ui *ui, struct box box, const struct page
     int width = widget_text_lines(ui, box.w - beside, &words).width_px;
     struct box pill = {box.x, box.y, width + beside, 0};
     pill.h = widget_text(&dry, (struct box){0, 0, box.w - beside, 0}, &words) + 2 * air_px;
-    draw_rect(ui->list, pill, st->radius_tag_px, st->offline);
+    draw_rect(ui->list, pill, 0, st->offline);
     part_plain_node(ui, pill, ROLE_ALERT, header->offline, header->offline_more);
     part_icon(ui, (struct box){pill.x + pad, pill.y, icon, pill.h}, icon,
               header->offline_icon ? header->offline_icon : "wifioff", st->on_offline, 0);
@@ -153,7 +153,7 @@ static void header_alarm(const struct ui *ui, struct box box, const struct page_
         words.px -= 2;
     }
     box.w = widget_text_lines(ui, inner.w, &words).width_px + 2 * pad;
-    draw_rect(ui->list, box, st->radius_tag_px, accent.tint);
+    draw_rect(ui->list, box, 0, accent.tint);
     widget_text(ui, inner, &words);
 }
 

@@ -228,9 +228,12 @@ size_t widget_card_begin(const struct ui *ui, struct box box, enum card_kind kin
     /* A flat card has a shadow without strength, so that the end finds the same two commands. */
     draw_shadow(ui->list, box, st->radius_card_px, part_px(ui, 6), part_px(ui, 20),
                 is_raised ? st->shadow : 0x00FFFFFF);
-    draw_frame(ui->list, box, st->radius_card_px,
-               kind == CARD_TINTED ? st->accent.tint : st->surface, is_raised ? 0 : st->hair,
-               is_raised ? 0 : st->hair_px, EDGE_SOLID);
+    if (kind == CARD_FLAT || kind == CARD_TINTED) {
+        draw_rect(ui->list, box, 0, kind == CARD_FLAT ? st->bg : st->accent.tint);
+    } else {
+        draw_frame(ui->list, box, st->radius_card_px, st->surface, is_raised ? 0 : st->tile_line,
+                   is_raised ? 0 : st->line_px, EDGE_SOLID);
+    }
     return mark;
 }
 

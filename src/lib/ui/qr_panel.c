@@ -28,7 +28,7 @@ static struct text_block panel_number(const struct ui *ui, const struct qr_panel
                                .face = FACE_BOLD,
                                .line_height = LINES_TITLE,
                                .secrecy = panel->secrecy,
-                               .back = ui->style->surface};
+                               .back = ui->style->bg};
 }
 
 static int panel_words(const struct ui *ui, struct box box, enum align align,
@@ -36,9 +36,9 @@ static int panel_words(const struct ui *ui, struct box box, enum align align,
 {
     const struct style *st = ui->style;
     struct text_block texts[] = {
-        {.utf8 = panel->caption, .type = TYPE_BODY, .ink = st->ink2, .back = st->surface},
+        {.utf8 = panel->caption, .type = TYPE_BODY, .ink = st->ink2, .back = st->bg},
         panel_number(ui, panel),
-        {.utf8 = panel->line, .type = TYPE_BODY, .back = st->surface},
+        {.utf8 = panel->line, .type = TYPE_BODY, .back = st->bg},
     };
     /* The number is copied by hand: it stays on one line, smaller if need be. */
     while (texts[1].px > NUMBER_LEAST && widget_text_width(ui, &texts[1]) > box.w) {
@@ -145,7 +145,7 @@ int widget_qr_panel(const struct ui *ui, struct box box, const struct qr_panel *
         words.x = box.x + pad;
         words.y = at.y + plan.code_px + plan.gap_px;
     }
-    draw_rect(ui->list, at, ui->style->radius_field_px, 0xFFFFFFFF);
+    draw_rect(ui->list, at, 0, 0xFFFFFFFF);
     draw_qr(ui->list, at, panel->payload);
     part_plain_node(ui, at, ROLE_QR, panel->caption, panel->payload);
     panel_words(ui, words, plan.is_stacked ? ALIGN_CENTRE : ALIGN_LEFT, panel);

@@ -60,7 +60,11 @@ int summary_put(const struct ui *ui, struct box box, const struct summary *summa
     for (size_t i = 1; i < summary->n; i++) {
         rest = part_join(ui, rest, summary->lines[i].text, NULL);
     }
-    part_surface(ui, box, style->radius_card_px, &summary->tap, &look);
+    if (summary->tap.action.kind != 0) {
+        part_surface(ui, box, style->radius_card_px, &summary->tap, &look);
+    } else {
+        draw_rect(ui->list, box, 0, look.fill);
+    }
     put_lines(ui, box, summary, &look, air);
     part_tap_node(ui, box, summary->tap.action.kind != 0 ? ROLE_BUTTON : ROLE_TEXT, &summary->tap,
                   summary->lines[0].text, rest);

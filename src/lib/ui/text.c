@@ -560,30 +560,46 @@ static bool ends_sentence(const char *text, size_t at)
     return text[at] == '.' && n == LETTERS;
 }
 
-struct text_lines text_layout_heading(struct arena *arena, const struct text_measure *measure,
-                                      struct font font, const char *utf8, int width_px,
-                                      size_t max_lines)
+/* Returns the length of the line up to its last pause, or 0. */
+static size_t find_last_pause(const struct text_line *line)
 {
-    struct text_lines lines = text_layout(arena, measure, font, utf8, width_px, max_lines);
-    if (lines.n != 2 || lines.is_cut) {
-        return lines;
-    }
-    /* The last pause inside the first line behind which the rest still fits on one. */
-    const struct text_line *first = &lines.lines[0];
+    enum { LIST_COMMA = 0x3001 };
     size_t best = 0;
-    for (size_t at = 0, step; at < first->len; at += step) {
-        uint32_t point = utf8_next(first->utf8 + at, first->len - at, &step);
+    for (size_t at = 0, step; at < line->len; at += step) {
+        uint32_t point = utf8_next(line->utf8 + at, line->len - at, &step);
         /* The digits of 14:30 and 1,000 stay together. */
-        bool is_open = point >= 0x80 || first->utf8[at + step] == ' ';
-        if ((is_pause(point) || ends_sentence(first->utf8, at)) && is_open &&
-            at + step < first->len) {
+        bool is_open = point >= 0x80 || at + step == line->len || line->utf8[at + step] == ' ';
+        if ((is_pause(point) || point == LIST_COMMA || ends_sentence(line->utf8, at)) && is_open) {
             best = at + step;
         }
     }
-    if (best == 0) {
-        return lines;
+    return best;
+}
+
+struct text_lines text_layout_clauses(struct arena *arena, const struct text_measure *measure,
+                                      struct font font, const char *utf8, int width_px,
+                                      size_t max_lines)
+{
+    enum { LINES_MOST = 6 }; /* Each line may cost one more layout of the whole text. */
+    struct text_lines lines = text_layout(arena, measure, font, utf8, width_px, max_lines);
+    size_t from = 0;
+    for (size_t i = 0; i + 1 < lines.n && lines.n <= LINES_MOST && !lines.is_cut; i++) {
+        const char *start = strstr(utf8 + from, lines.lines[i].utf8);
+        if (start == NULL) { /* Bad bytes were replaced. */
+            break;
+        }
+        size_t len = lines.lines[i].len, pause = find_last_pause(&lines.lines[i]);
+        from = (size_t)(start - utf8);
+        if (pause > 0 && pause < len && start[len] != '\n') {
+            const char *joint =
+                arena_printf(arena, "%.*s\n%s", (int)(from + pause), utf8, start + pause);
+            struct text_lines tried = text_layout(arena, measure, font, joint, width_px, max_lines);
+            if (tried.n == lines.n && !tried.is_cut) {
+                lines = tried;
+                utf8 = joint;
+            }
+        }
+        from += lines.lines[i].len;
     }
-    const char *joint = arena_printf(arena, "%.*s\n%s", (int)best, utf8, utf8 + best);
-    struct text_lines tried = text_layout(arena, measure, font, joint, width_px, max_lines);
-    return tried.n == 2 ? tried : lines;
+    return lines;
 }

@@ -46,9 +46,9 @@ struct text_lines text_layout(struct arena *arena, const struct text_measure *me
 struct text_lines text_layout_typed(struct arena *arena, const struct text_measure *measure,
                                     struct font font, const char *utf8, int width_px);
 
-/* For headings: as text_layout, but where two lines are needed it rather breaks behind punctuation,
- * if both lines then fit. */
-struct text_lines text_layout_heading(struct arena *arena, const struct text_measure *measure,
+/* As text_layout, but a line of a short text ends at its last punctuation mark if that costs no
+ * further line. */
+struct text_lines text_layout_clauses(struct arena *arena, const struct text_measure *measure,
                                       struct font font, const char *utf8, int width_px,
                                       size_t max_lines);
 

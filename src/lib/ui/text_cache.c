@@ -35,7 +35,7 @@ static uint64_t hash_request(const struct text_request *request)
 static struct text_lines break_lines(struct arena *arena, const struct text_measure *measure,
                                      const struct text_request *request)
 {
-    return (request->is_heading ? text_layout_heading : text_layout)(
+    return (request->is_heading ? text_layout_clauses : text_layout)(
         arena, measure, request->font, request->utf8, request->width_px, request->max_lines);
 }
 

@@ -1,7 +1,10 @@
 /* What screens are put together from: text, buttons, tiles, rows, cards, banners. Every function
  * appends to ui->list, adds its nodes by itself, and returns the height it used. box.h 0 means the
  * natural height. With ui->list NULL nothing is drawn and only the height is worked out. Texts come
- * in already translated; NULL or "" leaves a part out. See also page.h and input.h. */
+ * in already translated; NULL or "" leaves a part out. See also page.h and input.h.
+ *
+ * Only what can be touched has an outline or round corners. A statement stands on the page itself,
+ * or on a square band of colour. */
 #ifndef LIB_UI_WIDGET_H
 #define LIB_UI_WIDGET_H
 
@@ -68,8 +71,14 @@ struct text_lines widget_text_lines(const struct ui *ui, int width_px,
 /* Width of the text set as one line. */
 int widget_text_width(const struct ui *ui, const struct text_block *text);
 
-/* BUTTON_ON_FIELD: an outline on the dark of the accent. */
-enum button_kind { BUTTON_OUTLINE, BUTTON_FILLED, BUTTON_ALARM, BUTTON_LINK, BUTTON_ON_FIELD };
+enum button_kind {
+    BUTTON_OUTLINE,
+    BUTTON_FILLED,
+    BUTTON_ALARM,
+    BUTTON_ALARM_QUIET, /* a red outline, where nothing suggests an emergency */
+    BUTTON_LINK,
+    BUTTON_ON_FIELD /* an outline on the dark of the accent */
+};
 /* BUTTON_HUGE: the one way in. */
 enum button_size { BUTTON_BIG, BUTTON_INLINE, BUTTON_HUGE };
 struct button {
@@ -83,8 +92,8 @@ int widget_button(const struct ui *ui, struct box box, const struct button *butt
 /* The width its content asks for, padding included. */
 int widget_button_width(const struct ui *ui, const struct button *button);
 /* Buttons side by side in equal shares of box. If the last of several is an alarm's, it takes from
- * the others what it needs to keep its word on one line. One of two may have no label, and its
- * place stays empty. */
+ * the others what it needs to keep its word on one line. A quiet alarm that comes first takes no
+ * more than it needs. One of two may have no label, and its place stays empty. */
 void widget_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n);
 
 enum tile_kind { TILE_PLAIN, TILE_FILLED };
@@ -139,7 +148,8 @@ struct row {
     enum row_end end;
     const struct button *button;
 };
-/* Rows with hair lines between them: on a card of their own, or on what is there. */
+/* Rows with hair lines between them: on a card of their own, or on what is there. The card has an
+ * outline only if one of them can be touched. */
 enum rows_ground { ROWS_CARD, ROWS_BARE };
 int widget_rows(const struct ui *ui, struct box box, enum rows_ground ground,
                 const struct row *rows, size_t n);
@@ -157,13 +167,21 @@ int widget_facts(const struct ui *ui, struct box box, enum facts_kind kind,
                  const struct fact *facts, size_t n);
 
 struct banner {
-    enum tone tone; /* BLUE notice, GOOD success, YELLOW caution, RED error (role alert) */
+    enum tone
+        tone; /* GREY plain, BLUE notice, GOOD success, YELLOW caution, RED error (an alert) */
     const char *icon, *title, *line;
 };
 int widget_banner(const struct ui *ui, struct box box, const struct banner *banner);
+/* The ground of a statement that stands out: square, with a bar of the colour `bar` at its left. */
+void widget_band(const struct ui *ui, struct box box, colour ground, colour bar);
 
 /* A card around what is drawn between begin and end; bottom_y is where it ends. */
-enum card_kind { CARD_FLAT, CARD_RAISED, CARD_TINTED };
+enum card_kind {
+    CARD_FLAT,     /* a statement, whose texts stand on the style's bg */
+    CARD_TINTED,   /* a statement on the accent's tint */
+    CARD_RAISED,   /* white, over the accent's field */
+    CARD_TOUCHABLE /* white, with the outline of a tile */
+};
 size_t widget_card_begin(const struct ui *ui, struct box box, enum card_kind kind);
 void widget_card_end(const struct ui *ui, size_t mark, int bottom_y);
 

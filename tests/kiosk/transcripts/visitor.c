@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "kiosk/screens/screens.h"
 #include "lib/printer/slip.h"
+#include "lib/ui/segment.h"
 
 enum { PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2, DATES_READ = 4 };
 
@@ -200,6 +201,35 @@ void walk_tell(struct walk *walk, const char *what, const char *name, struct box
     visitor_fail(her, arena_printf(&her->paper->arena, "%s %s", what, name));
 }
 
+static bool is_letter(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* A slip's node has a whole text, and the commands after it have its lines. */
+static void check_lines(struct visitor_at_kiosk *her, struct slip_data data, bool is_large,
+                        struct arena *arena)
+{
+    struct draw_list list;
+    const char *text = "", *end = text;
+    data.is_large = is_large;
+    slip_layout(&data, SLIP_PAPER_58, &world_measure, arena, &list);
+    for (const struct draw_cmd *cmd = list.cmds; cmd < list.cmds + list.n; cmd++) {
+        if (cmd->kind == DRAW_NODE) {
+            end = text = cmd->node.name;
+        }
+        const char *start = cmd->kind == DRAW_TEXT ? strstr(end, cmd->text.utf8) : NULL;
+        if (start == NULL) {
+            continue;
+        }
+        if (start > text && ((is_letter(start[-1]) && is_letter(start[0])) ||
+                             segment_text(arena, text, strlen(text))[start - text - 1])) {
+            visitor_fail(her, arena_printf(arena, "its slip breaks a word of \"%s\"", text));
+        }
+        end = start + strlen(cmd->text.utf8);
+    }
+}
+
 static void read_slip(struct visitor_at_kiosk *her)
 {
     struct arena arena = {0};
@@ -208,6 +238,8 @@ static void read_slip(struct visitor_at_kiosk *her)
     if (!her->is_silent && submission_slip(app_of(her), &arena, &data)) {
         slip_layout(&data, SLIP_PAPER_80, &world_measure, &arena, &list);
         copy_page(her, &list, 0, paper_add_passage(her->paper, her->errand.transcript, "slip"));
+        check_lines(her, data, false, &arena);
+        check_lines(her, data, true, &arena);
     }
     arena_fini(&arena);
 }

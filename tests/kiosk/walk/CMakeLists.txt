@@ -2,7 +2,7 @@
 # NAME:WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. The first twelve walks cover every pair
 # of panel, language, type and theme. The last two add 32 inches and reach mode.
 add_executable(walk walk.c walk_alarm.c walk_help.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_groups.c walk_lone.c walk_lend.c walk_reach.c walk_riders.c
-  walk_ring.c walk_room.c walk_staff.c walk_steady.c walk_studio.c walk_transcript.c walk_visit.c)
+  walk_ring.c walk_room.c walk_staff.c walk_statements.c walk_steady.c walk_studio.c walk_transcript.c walk_visit.c)
 target_link_libraries(walk PRIVATE flags screens_world m)
 set(walks
   portrait:1080:1920:215:zh:normal:light:high portrait:1080:1920:215:en:large:contrast:high

@@ -64,6 +64,9 @@ void walk_visit(struct walk *walk);
 /* Text of less than 7:1 to what it stands on, icons and borders of less than 3:1, and texts that
  * stand on another colour than they say. */
 void walk_light(struct walk *walk, const struct draw_list *list);
+/* Statements that look like buttons and results that are said twice, from the command `first` on.
+ */
+void walk_statements(struct walk *walk, const struct draw_list *list, size_t first);
 /* By ear and by keys: pages without a title, things that sound alike or that the ring does not come
  * to, and whatever is said of the visitor. */
 void walk_ring(struct walk *walk);

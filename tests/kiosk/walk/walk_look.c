@@ -417,6 +417,7 @@ void walk_look(struct walk *walk)
     look_for_ways_out(walk, list);
     walk_look_for_help(walk, list);
     walk_light(walk, list);
+    walk_statements(walk, list, first_of(list));
     save(walk, list);
     walk_ring(walk);
 }

@@ -72,8 +72,8 @@ static bool is_banner(const struct app *app, const struct draw_list *list, struc
 {
     for (size_t i = 0; i < list->n; i++) {
         const struct draw_cmd *cmd = &list->cmds[i];
-        if (cmd->kind == DRAW_RECT && memcmp(&cmd->box, &box, sizeof box) == 0 &&
-            cmd->rect.border == app->style.blue.edge) {
+        if (cmd->kind == DRAW_RECT && memcmp(&cmd->box, &box, sizeof box) == 0 && i + 1 < list->n &&
+            cmd[1].kind == DRAW_RECT && cmd[1].rect.fill == app->style.blue.edge) {
             return true;
         }
     }

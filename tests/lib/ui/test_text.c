@@ -177,13 +177,14 @@ static void test_headings(struct arena *arena)
         {"今天 9:30 来，一起", "今天 9:30|来，一起"},
         {"ＡＢＣＤＥ，Ｆ", "ＡＢＣ|ＤＥ，Ｆ"},
         {"一，\n二", "一，|二"},
+        {"ＡＢＣ、ＤＥＦＧＨ，ＩＪＫＬＭ", "ＡＢＣ、|ＤＥＦＧＨ，|ＩＪＫＬＭ"},
         {"Hello. Do come in", "Hello.|Do come in"},
         {"Mrs. Li is in now", "Mrs. Li is|in now"},
     };
     static const struct text_measure measure = {.width_px = measure_em};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct text_lines lines =
-            text_layout_heading(arena, &measure, (struct font){0, 20}, cases[i].text, 120, 0);
+            text_layout_clauses(arena, &measure, (struct font){0, 20}, cases[i].text, 120, 0);
         const char *joined = "";
         for (size_t k = 0; k < lines.n; k++) {
             joined = arena_printf(arena, "%s%s%s", joined, k > 0 ? "|" : "", lines.lines[k].utf8);

@@ -234,6 +234,35 @@ static void test_card(struct arena *arena)
     CHECK_INT(list.cmds[1].rect.border_px, 0);
 }
 
+/* Only the way on and a real alarm are filled. */
+static void test_filled_buttons(struct arena *arena)
+{
+    static const struct text_measure measure = {.width_px = measure_em};
+    struct style style;
+    style_init(&style, THEME_LIGHT, AUDIENCE_RESIDENT, SCALE_NORMAL,
+               &(struct panel){1080, 1920, 0});
+    const struct {
+        struct button button;
+        colour fill, border;
+    } cases[] = {
+        {{.kind = BUTTON_FILLED}, style.accent.fill, 0},
+        {{.tap.state = TAP_CHOSEN}, style.accent.tint, style.accent.deep},
+        {{.kind = BUTTON_ALARM}, style.alarm, 0},
+        {{.kind = BUTTON_ALARM_QUIET}, style.red.tint, style.red.ink},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct draw_list list;
+        draw_list_begin(&list, arena, 1080, 1920);
+        struct ui ui = {.list = &list, .arena = arena, .style = &style, .measure = &measure};
+        struct button button = cases[i].button;
+        button.label = "Go";
+        widget_buttons(&ui, (struct box){0, 0, 1000, 120}, &button, 1);
+        CHECK_INT(list.cmds[0].rect.fill, cases[i].fill);
+        CHECK_INT(list.cmds[0].rect.border, cases[i].border);
+        CHECK((list.cmds[0].box.w < 500) == (button.kind == BUTTON_ALARM_QUIET));
+    }
+}
+
 static void test_style(void)
 {
     struct style full, half, wide;
@@ -310,6 +339,7 @@ int main(void)
     test_buttons_keep_words(&arena);
     test_busy_choice(&arena);
     test_card(&arena);
+    test_filled_buttons(&arena);
     test_style();
     test_contrast();
     arena_fini(&arena);

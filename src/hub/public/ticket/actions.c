@@ -1,6 +1,7 @@
 /* The forms of a ticket's page. A step that cannot be undone is folded away and asks once more. */
 #include "base/str.h"
 #include "features/requests/photos.h"
+#include "hub/html/rating.h"
 #include "hub/public/ticket/parts.h"
 
 static bool offers(const struct ticket_work *work, enum op_kind kind)
@@ -27,28 +28,6 @@ static void put_question(struct ticket_work *work, const struct question *questi
 }
 
 /* ---- requests ---- */
-
-static void put_ratings(struct ticket_work *work, bool is_required)
-{
-    static const char *const mouths[TICKET_RATINGS] = {
-        "M15 34c4-9 14-9 18 0", "M17 32c4-4 10-4 14 0", "M17 31h14", "M16 29c4 5 12 5 16 0",
-        "M14 27c3 12 17 12 20 0z"};
-    struct html *html = &work->visit.html;
-    html_write(html, "<fieldset><legend>%s</legend><div class=\"choices even\">",
-               html_say(html, MSG_TICKET_RATE));
-    for (int i = 0; i < TICKET_RATINGS; i++) {
-        struct markup face = html_format(
-            html,
-            "<svg class=\"i face\" viewBox=\"0 0 48 48\" aria-hidden=\"true\">"
-            "<circle cx=\"24\" cy=\"24\" r=\"19\"/><path d=\"M17 18v2M31 18v2%s\"/></svg>",
-            mouths[i]);
-        html_choose(html, (struct web_choice){html_say(html, MSG_RATING_1 + i), "rating",
-                                              text_number(html->arena, i + 1), "tall",
-                                              .before = face, .is_chosen = work->rating == i + 1,
-                                              .is_required = is_required});
-    }
-    html_write(html, "</div></fieldset>");
-}
 
 /* Only the reopening needs its reason, so the confirmation skips the browser's check. */
 static void put_move_button(struct html *html, enum op_kind kind, const char *classes,
@@ -91,7 +70,9 @@ static void put_verdict_form(struct ticket_work *work)
     if (may_confirm || may_rate) {
         html_write(html, "<div class=\"card stack rating\">");
         if (may_rate) { /* A visitor may have rated at a kiosk without confirming. */
-            put_ratings(work, !may_confirm);
+            html_write(html, "<fieldset><legend>%s</legend>", html_say(html, MSG_TICKET_RATE));
+            html_ratings(html, work->rating, !may_confirm);
+            html_write(html, "</fieldset>");
         }
         put_move_button(html, may_confirm ? OP_CONFIRM : OP_RATE, "full primary large",
                         may_confirm ? MSG_TICKET_CONFIRM : MSG_PHONES_RATE);

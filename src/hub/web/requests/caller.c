@@ -7,6 +7,7 @@
 #include "core/domain/number.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
+#include "hub/html/rating.h"
 #include "hub/web/requests/parts.h"
 
 static bool offers(const struct request_view *view, enum op_kind kind)
@@ -17,15 +18,13 @@ static bool offers(const struct request_view *view, enum op_kind kind)
 
 static void put_ratings(struct html *html, bool is_optional)
 {
-    html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">",
-               html_say(html, MSG_CALLER_HOW));
-    for (int rating = TICKET_RATINGS; rating >= (is_optional ? 0 : 1); rating--) {
-        const char *number = text_number(html->arena, rating);
-        const char *label =
-            rating > 0 ? html_say_word(html, "rating", number) : html_say(html, MSG_CALLER_UNSAID);
-        html_choose(html, (struct web_choice){label, "rating", number, .is_required = true});
+    html_write(html, "<fieldset><legend>%s</legend>", html_say(html, MSG_CALLER_HOW));
+    html_ratings(html, 0, true);
+    if (is_optional) {
+        html_choose(html, (struct web_choice){html_say(html, MSG_CALLER_UNSAID), "rating", "0",
+                                              .is_required = true});
     }
-    html_write(html, "</div></fieldset>");
+    html_write(html, "</fieldset>");
 }
 
 static void put_form(const struct request_view *view, enum op_kind kind, enum msg label)

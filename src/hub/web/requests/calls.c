@@ -4,6 +4,7 @@
 #include "features/notifications/advice.h"
 #include "features/requests/notes.h"
 #include "features/resident_texts/news.h"
+#include "features/tickets/description.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
 
@@ -57,7 +58,7 @@ void request_put_rating(const struct request_view *view)
     html_write(html,
                "<div class=\"body stack close\">"
                "<p><span class=\"mark%s\">%s%s</span> <span class=\"small\">%s</span></p>",
-               rating <= BAD_RATING_MAX ? " red" : "", markup_icon(html, "star"),
+               rating <= BAD_RATING_MAX ? " red" : "", markup_icon(html, ticket_find_face(rating)),
                html_say_word(html, "rating", number), html_say(html, MSG_REQUESTS_POINTS, number));
     if (view->summary.status.noted_rating != 0) {
         html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_CALLER_NOTED_HINT));

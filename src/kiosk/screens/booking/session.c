@@ -96,7 +96,7 @@ static int put_places(const struct ui *ui, struct box box, const struct canvas *
                                .type = TYPE_LEAD,
                                .face = FACE_BOLD,
                                .role = ROLE_TEXT,
-                               .back = style->surface};
+                               .back = style->bg};
     in.y += widget_text(ui, in, &title);
     in.y += pad;
     widget_card_end(ui, card, in.y);

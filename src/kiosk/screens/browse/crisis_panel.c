@@ -64,8 +64,7 @@ static int put_line(const struct painter *painter, struct box box, const struct 
     number.ink = painter->tone.ink;
     number.trait = TRAIT_ASIDE;
     label.about = TF(canvas, MSG_ALARM_LINK_CALL, line->number);
-    draw_frame(painter->ui.list, box, style->radius_card_px, style->surface, style->hair,
-               style->theme == THEME_CONTRAST ? style->hair_px : 0, EDGE_SOLID);
+    draw_rect(painter->ui.list, box, 0, style->surface);
     struct box at = {box.x + pad, box.y + pad / 2, box.w - 2 * pad, 0};
     at.y += widget_text(&painter->ui, at, &number);
     at.y += widget_text(&painter->ui, at, &label);
@@ -182,8 +181,7 @@ int crisis_panel_put(const struct ui *ui, struct box box, const struct crisis_pa
     if (ui->list != NULL) {
         painter.ui = *ui;
         painter.ui.style = &style;
-        draw_frame(ui->list, box, style.radius_panel_px, painter.tone.tint, painter.tone.ink,
-                   style.edge_px, EDGE_SOLID);
+        widget_band(&painter.ui, box, painter.tone.tint, painter.tone.ink);
         put_parts(&painter, box);
     }
     return box.h;

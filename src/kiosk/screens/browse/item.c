@@ -336,12 +336,11 @@ static int put_section(const struct ui *ui, struct box box, const char *heading,
                                              .line_height = LINES_TITLE,
                                              .role = ROLE_TEXT,
                                              .ink = style->accent.deep,
-                                             .back = style->surface});
+                                             .back = style->bg});
     in.y += style_px(style, 8);
-    in.y += widget_text(
-        ui, in,
-        &(struct text_block){
-            .utf8 = text, .type = TYPE_BODY, .role = ROLE_TEXT, .back = style->surface});
+    in.y += widget_text(ui, in,
+                        &(struct text_block){
+                            .utf8 = text, .type = TYPE_BODY, .role = ROLE_TEXT, .back = style->bg});
     in.y += pad;
     widget_card_end(ui, card, in.y);
     return in.y - box.y;

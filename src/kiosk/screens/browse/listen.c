@@ -247,7 +247,7 @@ static void view_outcome(const struct canvas *canvas, struct box rest)
 {
     const struct app *app = canvas->app;
     bool is_found = app->visit.finder.state == FINDER_FOUND;
-    struct button mains[] = {make_again_button(canvas), sos_button(canvas)};
+    struct button mains[] = {make_again_button(canvas), sos_quiet_button(canvas)};
     size_t n = listen_is_offered(app) && bar_holds_two(app) ? 2 : 1;
     struct page_hero hero = {.title = T(canvas, name_outcome(app)),
                              .icon = is_found ? "touch" : "info"};

@@ -18,6 +18,9 @@
 /* This filter shows everything, below the categories of the sort that does not come first. */
 #define OTHER_CATEGORIES "+"
 
+/* The location's arg: a tile has chosen the filter, and the visitor has not changed it. */
+enum { FILTERED_BY_TILE = 1 };
+
 struct entry {
     const struct groupable *thing;
     const struct groupable *opened; /* A service is also listed in the categories of its request. */
@@ -375,19 +378,34 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
     }
 }
 
+static const char *say_title(const struct canvas *canvas, const struct listing *listing)
+{
+    enum menu_target target = listing->has_services_first ? MENU_SERVICES : MENU_REQUESTS;
+    return listing->tile != NULL
+               ? canvas_text(canvas, listing->tile->name)
+               : menu_title(canvas, target, listing->category, T(canvas, MSG_CATALOGUE_TITLE));
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     struct listing *listing = listing_of(canvas);
-    enum menu_target target = listing->has_services_first ? MENU_SERVICES : MENU_REQUESTS;
-    if (listing->tile != NULL) {
-        column_title_search(column, canvas_text(canvas, listing->tile->name));
-    } else {
-        column_title_search(
-            column, menu_title(canvas, target, listing->category, T(canvas, MSG_CATALOGUE_TITLE)));
+    column_title_search(column, say_title(canvas, listing));
+    if (listing->tile == NULL) {
         put_kinds(canvas, listing, column);
     }
     column_content(column);
     put_entries(canvas, listing, column);
+}
+
+/* A visitor whom a tile has brought to one category needs its entries before the other filters,
+ * which in large type would take half of the first page. */
+static void body_filters_last(const struct canvas *canvas, struct column *column)
+{
+    struct listing *listing = listing_of(canvas);
+    column_title_search_brief(column, say_title(canvas, listing));
+    column_content(column);
+    put_entries(canvas, listing, column);
+    put_kinds(canvas, listing, column);
 }
 
 static void load(struct app *app)
@@ -396,6 +414,7 @@ static void load(struct app *app)
     if (location->ref[0] != '\0') {
         str_copy(location->filter, sizeof location->filter, location->ref);
         location->ref[0] = '\0';
+        location->arg = FILTERED_BY_TILE;
     }
 }
 
@@ -409,10 +428,14 @@ static void view(const struct app *app, struct canvas *canvas)
     };
     chrome_bottom(canvas, &rest, &mine, 1);
     canvas->is_beside = find_group_tile(app) == NULL;
+    bool has_filters_last = canvas->is_beside && app_location(app)->arg == FILTERED_BY_TILE &&
+                            app->style.type_scale == SCALE_LARGE &&
+                            chrome_count_pages(canvas, rest, body) > 1;
     canvas->is_one_column = !canvas->is_beside;
+    canvas->is_beside = canvas->is_beside && !has_filters_last;
     bool is_services = app_location(app)->screen == SCREEN_SERVICES;
     chrome_column(canvas, rest, is_services ? "list.services" : "list.requests",
-                  T(canvas, MSG_CATALOGUE_TITLE), body);
+                  T(canvas, MSG_CATALOGUE_TITLE), has_filters_last ? body_filters_last : body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
@@ -423,7 +446,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     }
     struct location *location = app_location_mutable(app);
     str_copy(location->filter, sizeof location->filter, action->ref);
-    location->page = 0;
+    location->arg = location->page = 0;
     return true;
 }
 

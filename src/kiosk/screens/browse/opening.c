@@ -99,7 +99,7 @@ static int put_row(const struct ui *ui, struct box box, const struct hours_row *
                                         : style->surface;
     box.h = put_cells(&dry, box, row, back);
     if (ui->list != NULL) {
-        draw_rect(ui->list, box, style->radius_key_px, back);
+        draw_rect(ui->list, box, 0, back);
         put_cells(ui, box, row, back);
         draw_node(ui->list, box,
                   &(struct draw_node){.role = ROLE_TEXT, .name = row->day, .value = row->sentence});

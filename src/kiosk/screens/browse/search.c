@@ -355,7 +355,7 @@ static bool is_weak(const struct finder *finder)
 static void put_bottom(const struct canvas *canvas, struct box *rest, const struct button *onward)
 {
     const struct finder *finder = &canvas->app->visit.finder;
-    struct button mains[] = {sos_button(canvas), *onward};
+    struct button mains[] = {sos_quiet_button(canvas), *onward};
     bool is_needed = onward->tap.action.kind == ACT_FILTER; /* It brings the list within reach. */
     if ((finder->state == FINDER_NOTHING || is_weak(finder)) && finder->crisis == CRISIS_NONE) {
         chrome_bottom(canvas, rest, mains,

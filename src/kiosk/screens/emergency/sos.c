@@ -22,6 +22,13 @@ struct button sos_button(const struct canvas *canvas)
                            .kind = BUTTON_ALARM};
 }
 
+struct button sos_quiet_button(const struct canvas *canvas)
+{
+    struct button button = sos_button(canvas);
+    button.kind = BUTTON_ALARM_QUIET;
+    return button;
+}
+
 /* ---- what is known ---- */
 
 /* A kiosk without a network does not hear that a taking by link has lapsed. */

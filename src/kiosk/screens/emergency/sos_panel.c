@@ -58,8 +58,7 @@ static int put_card(const struct painter *painter, struct box box, const struct 
     int lines_px = put_lines(&dry, inner, card, pad / 3);
     box.h = box.h > lines_px + 2 * pad ? box.h : lines_px + 2 * pad;
     if (painter->ui.list != NULL) {
-        draw_frame(painter->ui.list, box, style->radius_card_px, card->ground, card->edge,
-                   style->edge_px, EDGE_SOLID);
+        widget_band(&painter->ui, box, card->ground, card->edge != 0 ? card->edge : card->ground);
         inner.y += (box.h - lines_px) / 2;
         put_lines(&painter->ui, inner, card, pad / 3);
     }
@@ -112,7 +111,7 @@ static int put_numbers(const struct painter *painter, struct box box)
             {text_of(all[i].number, painter->sizes->number, FACE_BOLD, style->red.ink),
              text_of(what, painter->sizes->label, FACE_BOLD, style->ink)},
             style->surface,
-            style->hair};
+            0};
         struct box at = box_column(box, i, 3, style->gap_px);
         speak_together(&card.lines[1], &card.lines[0],
                        TF(painter->canvas, MSG_ALARM_LINK_CALL, all[i].number));
@@ -131,7 +130,7 @@ static int put_phone(const struct painter *painter, struct box box)
     struct card card = {{text_of(label, painter->sizes->label, FACE_REGULAR, style->ink),
                          text_of(phone.number, painter->sizes->phone, FACE_BOLD, style->ink)},
                         style->surface,
-                        style->hair};
+                        0};
     speak_together(&card.lines[0], &card.lines[1], phone.number);
     fit_width(painter, box, &card.lines[1]);
     return put_card(painter, box, &card);
@@ -168,7 +167,7 @@ static int put_address(const struct painter *painter, struct box box, const stru
         {text_of(T(canvas, MSG_SOS_ADDRESS), painter->sizes->label, FACE_REGULAR, style->ink),
          text_of(address, painter->sizes->line, FACE_BOLD, style->ink)},
         style->surface,
-        style->hair};
+        0};
     speak_together(&card.lines[0], &card.lines[1], address);
     return put_card(painter, box, &card);
 }

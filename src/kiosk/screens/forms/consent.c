@@ -68,7 +68,7 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
                                        .type = TYPE_LEAD,
                                        .face = FACE_BOLD,
                                        .role = ROLE_TEXT,
-                                       .back = style->surface};
+                                       .back = style->bg};
     }
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         if (lines[i] == NULL) {
@@ -79,7 +79,7 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
                                 .type = is_large && canvas->has_keys ? TYPE_SMALL : TYPE_BODY,
                                 .role = ROLE_TEXT,
                                 .ink = style->ink2,
-                                .back = style->surface};
+                                .back = style->bg};
     }
     return n;
 }

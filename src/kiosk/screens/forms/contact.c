@@ -171,6 +171,7 @@ static int find_ways(const struct canvas *canvas, bool is_narrow, struct button 
         buttons[n++] = (struct button){.tap = {.id = "contact.notify",
                                                .action = {ACT_GO, SCREEN_NOTIFY, ""},
                                                .state = is_own ? TAP_NORMAL : TAP_CHOSEN},
+                                       .icon = is_own ? NULL : "check",
                                        .label = is_own ? T(canvas, MSG_NOTIFY_OTHER)
                                                 : contact->way == NOTIFY_NEIGHBOUR
                                                     ? T(canvas, MSG_NOTIFY_NEIGHBOUR_BRIEF)

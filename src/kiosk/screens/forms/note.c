@@ -106,7 +106,7 @@ static int view_seconds(const struct ui *ui, struct box box, const struct canvas
                                .type = TYPE_LEAD,
                                .role = ROLE_TEXT,
                                .ink = style->ink2,
-                               .back = style->surface};
+                               .back = style->bg};
     bool is_low = style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE;
     struct text_block value = {
         .utf8 = TF(canvas, MSG_NOTE_SECONDS, TN(canvas, app->visit.note.seconds)),
@@ -116,13 +116,12 @@ static int view_seconds(const struct ui *ui, struct box box, const struct canvas
         .align = ALIGN_CENTRE,
         .role = ROLE_TEXT,
         .ink = style->accent.deep,
-        .back = style->surface};
+        .back = style->bg};
     size_t mark = widget_card_begin(ui, box, CARD_FLAT);
     struct box in = {box.x + pad, box.y + pad, box.w - 2 * pad, 0};
     in.y += widget_text(ui, in, &label);
     in.y += widget_text(ui, in, &value) + style->gap_px;
-    in.y += view_bar(ui, in, canvas, TF(canvas, MSG_NOTE_MOST, TN(canvas, NOTE_MOST_S)),
-                     style->surface);
+    in.y += view_bar(ui, in, canvas, TF(canvas, MSG_NOTE_MOST, TN(canvas, NOTE_MOST_S)), style->bg);
     in.y += pad;
     widget_card_end(ui, mark, in.y);
     return in.y - box.y;

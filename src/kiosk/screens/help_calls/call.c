@@ -165,19 +165,34 @@ static void put_refusal(const struct canvas *canvas, struct column *column)
     }
 }
 
-static void body(const struct canvas *canvas, struct column *column)
+/* The question shows that the red button is an offer, and no alarm that she has raised. */
+static void put_sos(const struct canvas *canvas, struct column *column)
 {
-    const struct style *style = &canvas->app->style;
-    struct button sos = sos_button(canvas);
+    struct button sos = sos_quiet_button(canvas);
+    sos.size = BUTTON_INLINE;
     if (!canvas->app->link.is_refused) {
-        column_space(column);
-        column_put(column, widget_button, &sos);
+        column_rows(column, &(struct row){.title = T(canvas, MSG_CALL_DANGER), .button = &sos}, 1);
     }
+}
+
+static void put_ways(const struct canvas *canvas, struct column *column)
+{
     if (!is_in_vain(canvas->app) && call_state_of(canvas->app) != CALL_COMING) {
         written_put_desk(canvas, column);
     }
     written_put_message(canvas, column);
     put_phone(canvas, column);
+}
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct style *style = &canvas->app->style;
+    struct column trial = column_trial(column);
+    put_ways(canvas, &trial);
+    put_sos(canvas, &trial);
+    bool is_sos_first = column_page(&trial) > 0;
+    (is_sos_first ? put_sos : put_ways)(canvas, column);
+    (is_sos_first ? put_ways : put_sos)(canvas, column);
     if (canvas->app->link.is_refused) {
         put_refusal(canvas, column);
         return;

@@ -201,7 +201,7 @@ static int view_plan(const struct canvas *canvas, const struct ui *ui, struct bo
         return 0;
     }
     const struct style *style = ui->style;
-    size_t card = widget_card_begin(ui, box, CARD_FLAT);
+    size_t card = widget_card_begin(ui, box, CARD_RAISED);
     int pad = style_px(style, 28), y = box.y + style_px(style, 20);
     y += widget_text(ui, (struct box){box.x + pad, y, box.w - 2 * pad, 0},
                      &(struct text_block){.utf8 = T(canvas, plan->title),

@@ -191,62 +191,71 @@ static const struct amenity *amenity_of(const struct app *app)
     return catalogue_find_amenity(app->setup.catalogue, app_location(app)->ref);
 }
 
-static void put_news(const struct canvas *canvas, struct column *column,
-                     const struct amenity *amenity)
+/* Returns what is being done about a fault, or NULL. */
+static const char *say_repair(const struct canvas *canvas, const struct amenity *amenity)
+{
+    const struct amenity_news *news = news_of(canvas->app, amenity);
+    if (news->state.is_out) {
+        instant last = instant_of_day(amenity->broken_until, 0);
+        return TF(canvas, MSG_AMENITY_OUT_UNTIL,
+                  text_day_near(canvas->arena, canvas->lang, last, canvas->app->setup.now));
+    }
+    return !news->state.is_broken    ? NULL
+           : news->ticket[0] == '\0' ? T(canvas, MSG_AMENITY_UNMENDED)
+           : amenity->use.places > 1 ? T(canvas, MSG_AMENITY_ONE_FILED)
+                                     : T(canvas, MSG_AMENITY_FILED);
+}
+
+/* The page's one statement: what came of the visitor's report, or else the amenity's state. It is
+ * always as high as its highest form, so that the buttons below it stay where they are. */
+static void put_state(const struct canvas *canvas, struct column *column,
+                      const struct amenity *amenity)
 {
     const struct app *app = canvas->app;
-    const struct amenity_news *news = news_of(app, amenity);
     const struct intent_answer *answer = &app->visit.submission.answer;
+    const char *state = amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
+    const char *repair = say_repair(canvas, amenity);
+    struct readout now = {.label = T(canvas, MSG_AMENITY_NOW),
+                          .side = repair,
+                          .value = state ? state : T(canvas, MSG_AMENITY_WORKS),
+                          .type = TYPE_TITLE};
+    enum { THANKS, UNTOLD, FAILED, LONGEST, BANNERS };
+    const struct banner banners[BANNERS] = {
+        {TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), repair ? repair : now.value},
+        {TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_UNTOLD), desk_phone(app).number},
+        {TONE_RED, "alert", T(canvas, MSG_AMENITY_FAILED), T(canvas, MSG_RESULT_FAILED_HINT)},
+        {TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), T(canvas, MSG_AMENITY_ONE_FILED)}};
+    struct readout highest = now;
+    highest.side = T(canvas, MSG_AMENITY_ONE_FILED);
+    int height = column_height(column, card_readout, &now);
+    for (int i = 0; i <= BANNERS; i++) {
+        int own = i < BANNERS ? column_height(column, widget_banner, &banners[i])
+                              : column_height(column, card_readout, &highest);
+        height = own > height ? own : height;
+    }
     bool has_said =
         app_location(app)->arg > 0 && app->visit.submission.state == SUBMISSION_ANSWERED;
+    struct box box = column_take(column, height);
     if (has_said && (answer->status != OK || answer->verdict.code == VERDICT_REFUSED)) {
-        column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_AMENITY_FAILED),
-                                               T(canvas, MSG_RESULT_FAILED_HINT)});
+        widget_banner(&column->ui, box, &banners[FAILED]);
+    } else if (news_of(app, amenity)->is_untold && !news_of(app, amenity)->state.is_out) {
+        widget_banner(&column->ui, box, &banners[UNTOLD]);
     } else if (has_said) {
-        column_banner(column,
-                      &(struct banner){TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), NULL});
-    }
-    if (news->state.is_out) {
-        const char *last = text_day_near(canvas->arena, canvas->lang,
-                                         instant_of_day(amenity->broken_until, 0), app->setup.now);
-        column_banner(column, &(struct banner){TONE_BLUE, "wrench",
-                                               TF(canvas, MSG_AMENITY_OUT_UNTIL, last), NULL});
-    } else if (news->is_untold) {
-        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_UNTOLD),
-                                               desk_phone(app).number});
-    } else if (news->state.is_broken && news->ticket[0] == '\0') {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "wrench", T(canvas, MSG_AMENITY_UNMENDED), NULL});
-    } else if (news->state.is_broken) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "wrench",
-                                       T(canvas, amenity->use.places > 1 ? MSG_AMENITY_ONE_FILED
-                                                                         : MSG_AMENITY_FILED),
-                                       NULL});
+        widget_banner(&column->ui, box, &banners[THANKS]);
+    } else {
+        card_readout(&column->ui, box, &now);
     }
 }
 
-static struct row say_row(const struct canvas *canvas, const char *how, const char *icon)
+static struct button say_button(const struct canvas *canvas, const char *how, const char *icon)
 {
     bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;
-    return (struct row){.tap = {.id = arena_printf(canvas->arena, "say.%s", how),
-                                .action = {ACT_MOVE, OP_CONDITION, how},
-                                .state = is_busy ? TAP_BUSY : TAP_NORMAL,
-                                .is_submit = true},
-                        .icon = icon,
-                        .title = text_word(canvas->lang, "amenity_say", how),
-                        .end = ROW_CHEVRON};
-}
-
-/* A report keeps its row after it was made, so that nothing else comes under the finger. */
-static struct row report_row(const struct canvas *canvas, const char *how, const char *icon,
-                             bool is_made)
-{
-    struct row made = {.tap.state = TAP_DISABLED,
-                       .icon = "check",
-                       .title = T(canvas, str_equal(how, "full") ? MSG_AMENITY_SAID_FULL
-                                                                 : MSG_AMENITY_SAID_BROKEN)};
-    return is_made ? made : say_row(canvas, how, icon);
+    return (struct button){.tap = {.id = arena_printf(canvas->arena, "say.%s", how),
+                                   .action = {ACT_MOVE, OP_CONDITION, how},
+                                   .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                                   .is_submit = true},
+                           .label = text_word(canvas->lang, "amenity_say", how),
+                           .icon = icon};
 }
 
 static bool takes_reports(const struct app *app, const struct amenity *amenity)
@@ -254,29 +263,40 @@ static bool takes_reports(const struct app *app, const struct amenity *amenity)
     return !news_of(app, amenity)->state.is_out && app_can_send(app, OP_CONDITION);
 }
 
+/* A report that was made leaves its place empty, so that nothing else comes under the finger. */
 static void put_says(const struct canvas *canvas, struct column *column,
                      const struct amenity *amenity)
 {
     const struct app *app = canvas->app;
     const struct amenity_news *news = news_of(app, amenity);
-    struct row rows[2];
-    size_t n = 0;
+    struct button buttons[2] = {0};
+    int n = 0;
     if (amenity->use.places > 0) {
-        rows[n++] = report_row(canvas, "full", "users", news->state.is_full);
+        buttons[n] = news->state.is_full ? buttons[n] : say_button(canvas, "full", "users");
+        n++;
     }
     /* Another one of several may break after the first one's report was closed. */
     bool may_report = !news->state.is_broken ||
                       (amenity->use.places > 1 && news->ticket[0] == '\0' && !news->is_untold);
     if (catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
-        rows[n++] = report_row(canvas, "broken", "wrench", !may_report);
+        buttons[n] = may_report ? say_button(canvas, "broken", "wrench") : buttons[n];
+        n++;
     }
-    if (n > 0 && takes_reports(app, amenity)) {
-        column_section(column, T(canvas, MSG_AMENITY_SAY), NULL);
-        column_rows(column, rows, n);
+    if (n == 0 || !takes_reports(app, amenity)) {
+        return;
+    }
+    const char *question = T(canvas, MSG_AMENITY_SAY);
+    int heading_px = column_height(column, page_section, question, NULL) + app->style.gap_px;
+    column_space(column);
+    struct box box = column_take(column, heading_px + app->style.button_px);
+    if (buttons[0].label != NULL || buttons[1].label != NULL) {
+        question = app_location(app)->arg > 0 ? T(canvas, MSG_AMENITY_SAY_MORE) : question;
+        page_section(&column->ui, (struct box){box.x, box.y, box.w, 0}, question, NULL);
+        widget_buttons(&column->ui, box_cut_bottom(&box, app->style.button_px), buttons, n);
     }
 }
 
-/* The buttons that end a report are in the bottom bar, away from the rows that make one. */
+/* The buttons that end a report are in the bottom bar, away from those that make one. */
 static void put_bottom(const struct canvas *canvas, struct box *rest, const struct amenity *amenity)
 {
     const struct amenity_state *state = &news_of(canvas->app, amenity)->state;
@@ -285,8 +305,7 @@ static void put_bottom(const struct canvas *canvas, struct box *rest, const stru
     size_t n = 0;
     for (size_t i = 0; i < 2 && takes_reports(canvas->app, amenity); i++) {
         if (ends[i] != NULL) {
-            struct row row = say_row(canvas, ends[i], NULL);
-            buttons[n++] = (struct button){.tap = row.tap, .label = row.title};
+            buttons[n++] = say_button(canvas, ends[i], NULL);
         }
     }
     if (n < 2 && app_location(canvas->app)->arg > 0) {
@@ -306,18 +325,9 @@ static void put_bottom(const struct canvas *canvas, struct box *rest, const stru
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct amenity *amenity = amenity_of(canvas->app);
-    const char *state = amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
     column->is_changing = true;
-    column_figure(column, &(struct readout){.label = T(canvas, MSG_AMENITY_NOW),
-                                            .value = state ? state : T(canvas, MSG_AMENITY_WORKS),
-                                            .type = TYPE_TITLE});
+    put_state(canvas, column, amenity);
     put_says(canvas, column, amenity);
-    /* The news come last, and room is kept for two of them, so nothing moves under the finger. */
-    const struct banner news = {TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), NULL};
-    int news_px = column_height(column, widget_banner, &news) + 2 * canvas->app->style.gap_px;
-    int end_y = column->y + 2 * news_px;
-    put_news(canvas, column, amenity);
-    column_gap(column, end_y > column->y ? end_y - column->y : 0);
 }
 
 static void put_lacking(const struct canvas *canvas, struct column *column)

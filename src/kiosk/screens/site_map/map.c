@@ -239,7 +239,7 @@ static void view_sign(const struct canvas *canvas, const struct plan_point *poin
     const struct style *style = &canvas->app->style;
     struct text_block word = sign_text(canvas, point);
     int pad = style_px(style, SIGN_PAD), px = style_px(style, SIGN_ICON);
-    draw_rect(canvas->ui.list, box, style->radius_tag_px, word.back);
+    draw_rect(canvas->ui.list, box, 0, word.back);
     draw_icon(canvas->ui.list, (struct box){box.x + pad, box.y + (box.h - px) / 2, px, px},
               point->kind == POINT_HERE ? "pin" : "gate", word.ink, 0);
     widget_text(&canvas->ui, (struct box){box.x + px + 2 * pad, box.y, box.w - px - 3 * pad, box.h},
@@ -261,13 +261,13 @@ static colour back_of(const struct canvas *canvas, const struct draw_node *node)
 }
 
 static void view_tag(const struct layout *layout, const struct plan_point *point, struct box box,
-                     colour back)
+                     colour back, bool is_touchable)
 {
     const struct ui *ui = &layout->canvas->ui;
     struct text_block text = tag_text(layout, point);
     text.back = back;
-    draw_frame(ui->list, box, ui->style->radius_tag_px, back, ui->style->line,
-               style_px(ui->style, 2), EDGE_SOLID);
+    draw_frame(ui->list, box, is_touchable ? ui->style->radius_tag_px : 0, back, ui->style->line,
+               is_touchable ? style_px(ui->style, 2) : 0, EDGE_SOLID);
     widget_text(ui, box_inset(box, style_px(ui->style, NUMBER_PAD), 0), &text);
 }
 
@@ -287,7 +287,7 @@ static void view_pin(const struct layout *layout, const struct plan_point *point
               0);
     draw_node(canvas->ui.list, mark->box, &node);
     if (!box_is_empty(mark->name)) {
-        view_tag(layout, point, mark->name, style->surface);
+        view_tag(layout, point, mark->name, style->surface, false);
     }
 }
 
@@ -304,11 +304,12 @@ static void view_number(const struct layout *layout, const struct plan_point *po
         labels_centre_box(targets->map, place, box.w > touch_px ? box.w : touch_px, touch_px),
         place, true};
     size_t covered = 0;
-    view_tag(layout, point, box, back_of(canvas, &node));
     for (size_t i = 0; i < layout->labels.n; i++) {
         covered += !box_is_empty(box_intersect(layout->labels.all[i].box, target.box));
     }
-    if (covered == 1 && labels_have_room(targets, &target)) {
+    bool is_target = covered == 1 && labels_have_room(targets, &target);
+    view_tag(layout, point, box, back_of(canvas, &node), is_target && node.action.kind != 0);
+    if (is_target) {
         draw_node(canvas->ui.list, target.box, &node);
         labels_add(targets, target);
     }

@@ -17,7 +17,7 @@ static int put_bar(const struct ui *ui, struct box box, const struct bar *bar)
                                      .type = TYPE_BODY,
                                      .line_height = LINES_TITLE,
                                      .is_part = true,
-                                     .back = style->surface};
+                                     .back = style->bg};
     struct text_block value = label;
     value.utf8 = bar->value;
     value.face = bar->is_number ? FACE_BOLD : FACE_REGULAR;
@@ -57,7 +57,7 @@ static int put_card(const struct ui *ui, struct box box, const char *title, cons
                                              .face = FACE_BOLD,
                                              .line_height = LINES_TITLE,
                                              .ink = style->accent.deep,
-                                             .back = style->surface});
+                                             .back = style->bg});
     for (size_t i = 0; i < n; i++) {
         in.y += style_px(style, LINE_GAP_PX);
         in.y += put_bar(ui, in, &bars[i]);

@@ -225,6 +225,11 @@ static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
     enum msg use = !ticket_qr_has_page(answer->qr)                           ? at_kiosk
                    : public_switch_reaches_tickets(canvas->app->setup.store) ? MSG_BY_PHONE_RESULT
                                                                              : MSG_RESULT_SCAN;
+    if (use == MSG_RESULT_SCAN && canvas->app->visit.submission.intent.kind == OP_BOOK) {
+        use = MSG_SLIP_FOOTER_BOOKING;
+    } else if (use == MSG_BY_PHONE_RESULT && canvas->app->visit.submission.intent.kind == OP_BOOK) {
+        use = MSG_BY_PHONE_FOOTER_BOOKING;
+    }
     use = result_find_wording(canvas->app)->is_unrated ? MSG_WORDING_SCAN : use;
     /* Code and number come first; what they are good for also stands on the slip. */
     return (struct qr_panel){

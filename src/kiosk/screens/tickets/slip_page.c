@@ -131,6 +131,7 @@ static void fill_answers(const struct canvas *canvas, const struct request_kind 
     for (size_t i = 0; i < n && i < SLIP_ASKED_MAX; i++) {
         out->asked[i] = (struct slip_field){facts[i].label, facts[i].value};
     }
+    out->has_answers_first = true;
 }
 
 static void fill_request(const struct canvas *canvas, const struct intent *intent,

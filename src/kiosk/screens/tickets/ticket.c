@@ -202,12 +202,12 @@ static void put_rating(const struct canvas *canvas, struct column *column)
             .tap = {.id = arena_printf(canvas->arena, "rating.%d", i + 1),
                     .action = {ACT_RATE, i + 1, NULL},
                     .state = is_chosen ? TAP_CHOSEN : TAP_NORMAL},
-            .kind = CHOICE_RADIO,
+            .kind = CHOICE_MARK,
+            .mark = ticket_find_face(i + 1),
             .label = T(canvas, (enum msg)(MSG_RATING_1 + i)),
         };
     }
-    bool is_large = canvas->app->visit.type_scale == SCALE_LARGE && !chrome_is_low(canvas);
-    column_question(column, T(canvas, MSG_TICKET_RATE), choices, TICKET_RATINGS, is_large ? 2 : 3);
+    column_scale(column, T(canvas, MSG_TICKET_RATE), choices, TICKET_RATINGS);
 }
 
 /* Staff's words come before the rating, unless they would push it off the first page. */
@@ -256,17 +256,17 @@ static void put_adding(const struct canvas *canvas, struct column *column)
     }
 }
 
-static void body_found(const struct canvas *canvas, struct column *column)
+/* The title and the news. The tag may be NULL. */
+static void put_top(const struct canvas *canvas, struct column *column,
+                    const struct ticket_description *told, const struct tag *tag)
 {
     const struct app *app = canvas->app;
     const struct lookup_ticket *ticket = ticket_of(app);
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
     number_show(app->visit.lookup.dates_n > 0 ? app->visit.lookup.slip : ticket->number, number);
-    const struct ticket_description *told = ticket_describe(ticket_read(canvas));
-    struct tag tag = ticket_tag(told);
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     column_title_tag(column, programme_words(canvas, title_of(app)),
-                     is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number), &tag);
+                     is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number), tag);
     column->is_informing = true; /* the title says what a move is about */
     if (sure_of(canvas) == SURE_REOPEN) {
         reopen_put_question(canvas, column);
@@ -286,6 +286,23 @@ static void body_found(const struct canvas *canvas, struct column *column)
         ticket_slip_put_news(canvas, column);
     }
     put_news_and_rating(canvas, column, told);
+}
+
+static void body_found(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(app);
+    const struct ticket_description *told = ticket_describe(ticket_read(canvas));
+    struct tag tag = ticket_tag(told);
+    /* The tag is left out where a result on the first page says the same. */
+    struct column trial = column_trial(column);
+    if (told->tone == TICKET_GOOD || !told->is_open) {
+        put_top(canvas, &trial, told, NULL);
+    }
+    put_top(canvas, column, told, trial.result_page == 1 ? NULL : &tag);
+    if (sure_of(canvas) == SURE_REOPEN) {
+        return;
+    }
     ticket_put_lines(canvas, column, told);
     if (sure_of(canvas) == SURE_NO) {
         dates_put_row(canvas, column);

@@ -7,13 +7,6 @@
 #include "features/wall/answered.h"
 #include "features/wall/content.h"
 
-/* It was answered, so if it is not among the open answers it was in no list, and is sealed. */
-static bool is_needed_place(const struct field *field)
-{
-    return field->kind == FIELD_PLACE && field->is_required &&
-           field->condition.kind == CONDITION_NONE;
-}
-
 const char *asked_find_posting(const struct canvas *canvas, const char *shown)
 {
     json_t *all = json_loads(shown, 0, NULL);
@@ -42,13 +35,9 @@ size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind,
         const json_t *pair = json_object_get(all, field->id);
         const char *question = json_string_value(json_array_get(pair, 0));
         const char *answer = json_string_value(json_array_get(pair, 1));
-        if (!pair && is_needed_place(field)) {
-            question = canvas_text(canvas, field->label);
-            answer = T(canvas, MSG_PLACE_AS_GIVEN);
-        }
         if (field->class == FIELD_CLASS_OPEN && question && answer) {
             bool is_place = field->kind == FIELD_PLACE;
-            out[n++] = (struct fact){.icon = is_place ? "pin" : "check",
+            out[n++] = (struct fact){.icon = is_place ? "pin" : "list",
                                      .label = arena_strdup(canvas->arena, question),
                                      .value = arena_strdup(canvas->arena, answer),
                                      .secrecy = is_place ? SECRECY_VALUE : SECRECY_NONE};

@@ -75,6 +75,13 @@ struct tag ticket_tag(const struct ticket_description *told)
         .label = told->state, .icon = told->icon, .tone = tone_of_ticket(told->tone)};
 }
 
+static bool is_completed(const struct canvas *canvas)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    return ticket->kind == TICKET_REQUEST && !ticket->is_state_only &&
+           request_is_completed(ticket->view.status.state);
+}
+
 void ticket_put_state_only(const struct canvas *canvas, struct column *column, const char *state)
 {
     struct banner how = {
@@ -118,7 +125,8 @@ void ticket_put_lines(const struct canvas *canvas, struct column *column,
     }
     for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
         const char *label = line->promise != NULL ? line->promise : line->label;
-        if (line->role == LINE_NOTICE) {
+        /* That a finished request was finished in time is no second result. Lateness is news. */
+        if (line->role == LINE_NOTICE && !(line->tone == TICKET_GOOD && is_completed(canvas))) {
             column_banner(column, &(struct banner){tone_of_ticket(line->tone), line->icon, label,
                                                    line->value});
         } else if (line->role == LINE_TIME || line->role == LINE_SECRET) {
@@ -165,20 +173,47 @@ static void withhold_note(const struct canvas *canvas, const char *note)
     }
 }
 
+/* Returns the part of a step's note that is shown as news, or NULL. */
+static const char *say_news(const struct canvas *canvas, const struct ticket_step *step)
+{
+    size_t shown = count_shown_bytes(canvas, step);
+    const char *words = shown > 0 ? arena_strndup(canvas->arena, step->note, shown) : NULL;
+    return shown > 0 && step->note[shown] != '\0' ? TF(canvas, MSG_TICKET_NEWS_CUT, words) : words;
+}
+
+/* A finished request says so once, together with what staff wrote about their work. */
+static void put_finished(const struct canvas *canvas, struct column *column,
+                         const struct ticket_description *told)
+{
+    const char *words = NULL;
+    for (size_t i = 0; i < told->history_n; i++) {
+        words = told->history[i].is_done ? say_news(canvas, &told->history[i]) : words;
+    }
+    if (column->result_page == 0) {
+        column_banner(column, &(struct banner){TONE_GOOD, "check", told->state, words});
+    } else if (words != NULL) {
+        column_banner(column, &(struct banner){TONE_GREY, "talk", words, NULL});
+    }
+    if (words != NULL) {
+        withhold_note(canvas, words);
+    }
+}
+
 void ticket_put_news(const struct canvas *canvas, struct column *column,
                      const struct ticket_description *told)
 {
+    if (is_completed(canvas)) {
+        put_finished(canvas, column, told);
+    }
     for (size_t i = told->history_n; i-- > 0;) {
         const struct ticket_step *step = &told->history[i];
-        size_t shown = count_shown_bytes(canvas, step);
-        if (shown == 0) {
+        const char *words = say_news(canvas, step);
+        if (words == NULL || (step->is_done && is_completed(canvas))) {
             continue;
         }
-        const char *words = arena_strndup(canvas->arena, step->note, shown);
-        words = step->note[shown] != '\0' ? TF(canvas, MSG_TICKET_NEWS_CUT, words) : words;
         words = str_starts(words, step->name) ? words
                                               : TF(canvas, MSG_REQUESTS_PAIR, step->name, words);
-        column_banner(column, &(struct banner){TONE_YELLOW, "talk", words, NULL});
+        column_banner(column, &(struct banner){TONE_BLUE, "talk", words, NULL});
         withhold_note(canvas, words);
     }
 }
@@ -214,8 +249,14 @@ void ticket_put_steps(const struct canvas *canvas, struct column *column,
     for (; n < told->history_n; n++) {
         moments[n] = make_moment(canvas, &told->history[n], MOMENT_DONE, has_days);
     }
-    if (told->is_open) {
-        moments[n++] = (struct moment){"", told->state, told->remark, .state = MOMENT_OPEN};
+    /* A booking that has its place waits for nothing but its time, which is the next step. */
+    bool is_booked = ticket_of(canvas)->kind == TICKET_BOOKING && told->tone == TICKET_GOOD &&
+                     told->remark == NULL;
+    if (told->is_open && !is_booked) {
+        bool has_next = is_completed(canvas) && told->reached < told->progress_n;
+        moments[n++] =
+            (struct moment){"", has_next ? told->progress[told->reached].name : told->state,
+                            told->remark, .state = MOMENT_OPEN};
     }
     for (size_t i = told->reached; i < told->progress_n; i++) {
         if (!told->progress[i].is_state) {

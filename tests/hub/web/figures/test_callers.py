@@ -14,7 +14,11 @@ class CallerTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         browser.open(self.page + "/counter/matter/" + done)
-        browser.click(".caller [name=rating]")
+        faces = browser.run("""[...document.querySelectorAll('.caller .faces .choice')].map(
+            one => [one.innerText.trim(), !!one.querySelector('svg'), one.offsetTop])""")
+        words = ("很差", "不好", "一般", "不错", "很好")
+        self.assertEqual(faces[:5], [[word, True, faces[0][2]] for word in words])
+        browser.click(".caller [name=rating][value='5']")
         self.show(browser, "caller")
         browser.follow(".caller .primary")
         self.show(browser, "caller-noted")

@@ -1,0 +1,147 @@
+/* Only what can be touched looks touchable, a result is said once, and no page is half empty. */
+#include "base/str.h"
+#include "kiosk/walk/walk.h"
+
+static bool holds_middle(struct box outer, struct box inner)
+{
+    return box_contains(outer, inner.x + inner.w / 2, inner.y + inner.h / 2);
+}
+
+/* A control that is switched off still looks like one. */
+static bool is_control(const struct draw_cmd *cmd)
+{
+    return cmd->kind == DRAW_NODE && !box_is_empty(cmd->seen) &&
+           (cmd->node.action.kind != 0 || cmd->node.enabled == NODE_DISABLED ||
+            cmd->node.trait == TRAIT_LEADS);
+}
+
+/* The shape belongs to a control, or it is the ground of touchable rows, of keys, or of the
+ * controls that a home page has on a card. */
+static bool is_touchable(const struct app *app, const struct draw_list *list, size_t first,
+                         struct box shape)
+{
+    bool is_home = app_location(app)->screen == SCREEN_HOME;
+    for (const struct draw_cmd *cmd = list->cmds + first; cmd < list->cmds + list->n; cmd++) {
+        if (is_control(cmd) && holds_middle(shape, cmd->box) &&
+            (is_home || cmd->node.role == ROLE_ITEM || cmd->node.role == ROLE_KEY ||
+             2 * cmd->box.w * cmd->box.h >= shape.w * shape.h)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the first words that are written on the shape, or NULL. */
+static const char *find_words(const struct draw_list *list, const struct draw_cmd *shape)
+{
+    for (const struct draw_cmd *cmd = shape + 1; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind == DRAW_TEXT && !box_is_empty(cmd->seen) &&
+            holds_middle(shape->box, cmd->box)) {
+            return cmd->text.utf8;
+        }
+    }
+    return NULL;
+}
+
+/* A disc with a number is no button's shape, and neither is a white sheet that casts a shadow. */
+static bool has_buttons_shape(const struct style *style, const struct draw_cmd *cmd)
+{
+    if (cmd->kind != DRAW_RECT || box_is_empty(cmd->seen) || cmd->box.w == cmd->box.h) {
+        return false;
+    }
+    bool has_outline = cmd->rect.border != 0 && cmd->rect.border_px > 0;
+    return cmd->rect.fill != 0 &&
+           (has_outline || (cmd->rect.radius_px > 0 && cmd->rect.fill != style->surface));
+}
+
+static void look_at_shapes(struct walk *walk, const struct draw_list *list, size_t first)
+{
+    const struct style *style = &walk->world->app.style;
+    /* A dialog's own panel comes right after the dimming. */
+    bool is_panel = first > 0;
+    for (const struct draw_cmd *cmd = list->cmds + first; cmd < list->cmds + list->n; cmd++) {
+        is_panel = is_panel && cmd->kind != DRAW_TEXT;
+        const char *words = has_buttons_shape(style, cmd) ? find_words(list, cmd) : NULL;
+        if (words != NULL && !is_panel && !is_touchable(&walk->world->app, list, first, cmd->box)) {
+            walk_tell(walk, "a statement looks like a button", words, cmd->box);
+        }
+    }
+}
+
+static bool is_on_control(const struct draw_list *list, size_t first, struct box box)
+{
+    for (const struct draw_cmd *cmd = list->cmds + first; cmd < list->cmds + list->n; cmd++) {
+        if ((is_control(cmd) || (cmd->kind == DRAW_NODE && cmd->node.role == ROLE_ITEM)) &&
+            holds_middle(cmd->box, box)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A result has a tick on a seal, a banner or a tag. The ticks of a timeline are on discs of the
+ * accent's colour, and those of a list belong to its rows. A blue one says "on time". */
+static void look_at_ticks(struct walk *walk, const struct draw_list *list, size_t first)
+{
+    const struct style *style = &walk->world->app.style;
+    int ticks = 0;
+    for (const struct draw_cmd *cmd = list->cmds + first + 1; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind != DRAW_ICON || box_is_empty(cmd->seen) ||
+            !str_equal(cmd->icon.name, "check") || is_on_control(list, first, cmd->box) ||
+            (cmd->icon.line == style->blue.ink) ||
+            (cmd[-1].kind == DRAW_RECT && cmd[-1].rect.fill == style->accent.deep &&
+             cmd[-1].box.w == cmd[-1].box.h && cmd->box.w <= style_px(style, 28))) {
+            continue;
+        }
+        if (++ticks == 2) {
+            walk_tell(walk, "a result is said twice", "", cmd->box);
+        }
+    }
+}
+
+/* How far down the page is filled, in percent of the paged area, in the mean of its halves. */
+static int measure_filling(const struct draw_list *list, const struct draw_cmd *paged)
+{
+    enum { STRIPS = 2 };
+    int filled = 0;
+    for (int i = 0; i < STRIPS; i++) {
+        struct box strip = box_column(paged->box, i, STRIPS, 0);
+        int end_y = strip.y;
+        for (const struct draw_cmd *cmd = paged + 1; cmd < list->cmds + list->n; cmd++) {
+            struct box part = box_intersect(cmd->seen, strip);
+            if (cmd->kind == DRAW_NODE && str_equal(cmd->node.id, "nav.previous")) {
+                break;
+            }
+            if (!box_is_empty(part) && part.y + part.h > end_y) {
+                end_y = part.y + part.h;
+            }
+        }
+        filled += end_y - strip.y;
+    }
+    return 100 * filled / (STRIPS * paged->box.h);
+}
+
+/* Where keys or bars leave little room, one block that moves on may well empty half of it. */
+static void look_at_filling(struct walk *walk, const struct draw_list *list)
+{
+    enum { FILLED_LEAST = 50 };
+    const struct draw_cmd *next = draw_find_id(list, "nav.next");
+    for (const struct draw_cmd *cmd = list->cmds; next != NULL && cmd < list->cmds + list->n;
+         cmd++) {
+        if (cmd->kind == DRAW_NODE && cmd->node.has_scroll && next->node.enabled == NODE_ENABLED &&
+            2 * cmd->box.w * cmd->box.h >= list->window.w * list->window.h &&
+            measure_filling(list, cmd) < FILLED_LEAST) {
+            walk_tell(walk, "a half-empty page has a pager", cmd->node.name, cmd->box);
+        }
+    }
+}
+
+void walk_statements(struct walk *walk, const struct draw_list *list, size_t first)
+{
+    /* The menu's editor shows pictures of tiles. */
+    if (app_location(&walk->world->app)->screen != SCREEN_STUDIO) {
+        look_at_shapes(walk, list, first);
+    }
+    look_at_ticks(walk, list, first);
+    look_at_filling(walk, list);
+}
