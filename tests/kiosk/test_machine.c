@@ -197,6 +197,22 @@ static void test_slip_is_taken_back(void)
     finish(world);
 }
 
+/* The row says why the microphone cannot be tried, and that is no fault of the machine. */
+static void test_unused_microphone(void)
+{
+    struct app *unenrolled = healthy();
+    unenrolled->setup.can_record = false;
+    CHECK(machine_has(unenrolled, PART_MICROPHONE));
+    check_part(unenrolled, PART_MICROPHONE, FINDING_MICROPHONE_EARLY, HEALTH_NOTHING);
+    free(unenrolled);
+
+    struct world *world = begin();
+    CHECK(machine_has(&world->app, PART_MICROPHONE));
+    check_part(&world->app, PART_MICROPHONE, FINDING_MICROPHONE_OFF, HEALTH_NOTHING);
+    CHECK(!machine_can_try(&world->app, PART_MICROPHONE));
+    finish(world);
+}
+
 /* What is said is heard again and then gone. */
 static void test_microphone(void)
 {
@@ -240,6 +256,7 @@ int main(void)
     test_disk_and_clock();
     test_polls_while_open();
     test_slip_is_taken_back();
+    test_unused_microphone();
     test_microphone();
     return check_done();
 }

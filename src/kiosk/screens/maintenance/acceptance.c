@@ -158,12 +158,10 @@ static void put_answers(const struct canvas *canvas, struct column *column, bool
 static void put_step(const struct canvas *canvas, struct column *column)
 {
     enum accept_step step = step_shown(canvas->app);
-    bool is_off = step == ACCEPT_MICROPHONE && canvas->app->setup.catalogue != NULL &&
-                  !machine_has(canvas->app, PART_MICROPHONE);
     column_title(column,
                  TF(canvas, MSG_ACCEPT_STEP, TN(canvas, step + 1), TN(canvas, ACCEPT_STEPS),
                     T(canvas, steps[step].name)),
-                 T(canvas, is_off ? MSG_ACCEPT_MICROPHONE_OFF : steps[step].how));
+                 T(canvas, steps[step].how));
     column_content(column);
     column_space(column);
     put_unsaved(canvas, column);

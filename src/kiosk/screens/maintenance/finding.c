@@ -28,16 +28,7 @@ static const struct station *station_of(const struct app *app)
 
 bool machine_has(const struct app *app, enum machine_part part)
 {
-    const struct station *station = station_of(app);
-    switch (part) {
-    case PART_QUEUE:
-    case PART_DISPUTES:
-        return !app->setup.is_alone;
-    case PART_MICROPHONE:
-        return station && station->has_microphone;
-    default:
-        return true;
-    }
+    return !app->setup.is_alone || (part != PART_QUEUE && part != PART_DISPUTES);
 }
 
 static enum finding find_hub(const struct app *app)
@@ -124,6 +115,10 @@ static enum finding find_sound(const struct app *app)
 
 static enum finding find_microphone(const struct app *app)
 {
+    const struct station *station = station_of(app);
+    if (!app->setup.can_record && !(station && station->has_microphone)) {
+        return station ? FINDING_MICROPHONE_OFF : FINDING_MICROPHONE_EARLY;
+    }
     enum trial microphone = app->machine.microphone;
     bool has_failed = app->setup.has_microphone_failed && microphone != TRIAL_UNDER_WAY;
     return !app->setup.can_record || has_failed ? FINDING_MICROPHONE_NONE

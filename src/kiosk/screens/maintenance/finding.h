@@ -62,6 +62,8 @@ enum fitness { HEALTH_GOOD, HEALTH_NOTHING, HEALTH_OPEN, HEALTH_LOOK, HEALTH_BRO
     X(SOUND_CLOSED, BROKEN, HELPS) /* the card cannot be opened */                                 \
     X(SOUND_BUILT_IN, LOOK, HELPS)                                                                 \
     X(SOUND_NONE, BROKEN, HELPS)                                                                   \
+    X(MICROPHONE_EARLY, NOTHING, SAYS) /* the kiosk does not know its station yet */               \
+    X(MICROPHONE_OFF, NOTHING, SAYS)                                                               \
     X(MICROPHONE_UNTRIED, OPEN, SAYS)                                                              \
     X(MICROPHONE_LISTENS, OPEN, SAYS)                                                              \
     X(MICROPHONE_PLAYED, OPEN, HELPS)                                                              \
