@@ -1,8 +1,8 @@
 /* 改时间, 改人数: a booking keeps its ticket and has another date of its series or of an
- * alternative, another turn (`turn_at`), or another number of people. What is given back and what
- * is taken instead is one transaction on the hub's pool, also where the place was promised from a
- * kiosk's. A room's booking can also get other hours: the op then has `ends_at`, which only the
- * staff web page sends. */
+ * alternative, another turn (`turn_at`), or another number of people. One transaction frees the
+ * old places and takes the new ones. It uses the hub's pool, even if a kiosk confirmed the booking
+ * from its own pool. A room's booking can also get other hours: the op then has `ends_at`, which
+ * only the staff web page sends. */
 #include "core/domain/rebook.h"
 
 #include <stdio.h>

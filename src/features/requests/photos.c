@@ -133,7 +133,8 @@ static enum reason find_objection(struct application *a)
     if (!db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket)) {
         return REASON_UNKNOWN_TICKET;
     }
-    /* Whoever has written a note, or entered that a party has finished, may add the photos. */
+    /* A member who wrote a note, or recorded that a partner has finished, may add photos to that
+     * entry without the right to settle the request. */
     bool is_own_entry =
         db_int(
             a->store->db, 0,

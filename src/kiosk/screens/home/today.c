@@ -23,7 +23,8 @@ static bool is_for_visitor(const struct app *app, const struct session_info *inf
     return (info->series->visitors & 1u << app->visit.visitor) != 0;
 }
 
-/* What is not over, each series once. An event for other visitors is offered only on its day. */
+/* The home screen offers one session of each event, and only one that has not ended. It offers an
+ * event for another audience only on its day, and only if the event is not confidential. */
 static bool is_offered(const struct app *app, const struct agenda *kept,
                        const struct session_info *info)
 {

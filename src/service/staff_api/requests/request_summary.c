@@ -336,7 +336,8 @@ static const char *say_awaited(const struct request_reader *reader, const char *
     return words;
 }
 
-/* Who is to deal with it, and when. */
+/* Fills in the request's agreed visit, its area, the staff whom it awaits, and the note with which
+ * it was handed over. */
 static void describe_course(const struct request_reader *reader, struct query *row, bool may_open,
                             struct request_summary *out)
 {
