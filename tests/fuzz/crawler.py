@@ -1,4 +1,19 @@
-"""Follows links and sends forms as each member in turn, and checks every page."""
+"""Follows links and sends forms as each member in turn, and checks every page.
+
+Eight members cover every role, on a fresh copy of one station for each seed. Each also tries the
+addresses that the others were shown. One account changes its area or role on the way, and the last
+quarter of the requests has randomly changed values. A seed fails on:
+
+- a crash, a sanitizer's report, or a status of 500 or more;
+- a link or form that a page offers and the hub refuses (a form only with status 403);
+- a raw id or path in a page's text, except in the guide;
+- a name, phone number or typed text that the member may not read. Addresses and PDF files are not
+  checked, and any community worker may read of an elder who could have a care alert.
+
+The crawler runs no scripts and no kiosk, and adds no message channel. `--station DIR` keeps the
+station, so that `--seed S --seeds 1` repeats a seed. Records that the crawl makes get other ids
+each time, so a repeat can still differ.
+"""
 
 import collections
 import copy

@@ -11,7 +11,12 @@
 
 enum { LATER_KEYS_OF_BCB53CA8 = 25 };
 
-/* Each list of names has a space before and after every name. NULL stands for all of today's. */
+/* Each list of names has a space before and after every name. NULL stands for all of today's.
+ *
+ * A kiosk cannot do what needs an op of a later release. At 0.6 a resident cannot add a note
+ * (`add_words`). At 0.4 nobody can add details to a card, confirm or stop it, or restore a care
+ * entry. At 0.2 staff cannot undo a check-in or a hand-out, and a reprint is not recorded. At 0.1
+ * there are no queues and no hand-outs. */
 static const struct {
     const char *name;
     enum op_kind last_op;

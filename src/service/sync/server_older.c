@@ -1,5 +1,15 @@
 /* The feed as an older kiosk gets it: content without the keys that it does not know, and requests
- * without what it would show to anybody who types their number. */
+ * without what it would show to anybody who types their number.
+ *
+ * An older kiosk also skips the tables that it does not know:
+ *
+ *   `amended`         0.6 shows a request's answers offline as they were before a correction.
+ *   `former_urgency`  0.5 describes a ticket with its form's present time limit. The due time is
+ *                     not affected.
+ *   `corrected`       0.4 shows staff a request's phone number offline as it was before a
+ *                     correction.
+ *   `timeline`        0.4 offers today's timetable on every date, and the hub refuses or moves a
+ *                     booking that does not fit (features/booking/extent.c). */
 #include <stdlib.h>
 #include <string.h>
 

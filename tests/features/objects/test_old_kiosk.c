@@ -9,7 +9,9 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-/* Older kiosks ignore these. Say in compatibility.md what they do without a key that you add. */
+/* Older kiosks ignore these. Without `as_chosen` and `days_after_contact`, for example, a kiosk of
+ * 0.3 shows a request's plain time limit, and the hub sets the right due time. If a key that you
+ * add endangers somebody there or needs an action, say so in compatibility.md. */
 static const char later_keys[] = " subjects urgency.before duty.member by_phone series.kiosk_places"
                                  " station.lacks station.nearest"
                                  " station.not_on_phone station.confirm_phones partner.routes"

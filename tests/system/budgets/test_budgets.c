@@ -1,5 +1,7 @@
 /* Keeps staff pages and the kiosk's drawing thread from becoming slower, and from growing with the
- * history. One station has lived for a month and another for ten, at the same pace.
+ * history. One station has lived for a month and another for ten, at the same pace. A page may
+ * take twice the steps there, plus 300; a year's figures and the list of requests have only their
+ * records. Work in C is not counted, except the texts that the kiosk's page of an area measures.
  *
  *   test_budgets [--record] */
 #include <assert.h>

@@ -21,9 +21,12 @@ static const struct later_key keys[] = {
     {"station", "not_on_phone"},
     {"station", "confirm_phones"},
     /* Release 78d5200c ends here. */
+    /* Without these two, a kiosk shows a moved session at its usual location. */
     {"change", "where"},
     {"change", "room"},
     /* Release 110ee341 ends here. */
+    /* An older kiosk still offers the look-up by phone number, which the hub refuses. It lists a
+     * declined form, and shows a poster as a plain notice. */
     {"station", "no_phone_lookup"},
     {"station", "week"},
     {"station", "declines"},
@@ -32,18 +35,22 @@ static const struct later_key keys[] = {
     /* No kiosk edits an estate, but the hub must know which kiosks lack the labels. */
     {"estate", "labels"},
     /* Release 8f451ba1 ends here. */
+    /* An older kiosk shows a closure only as a notice, and takes a duty by phone for one at the
+     * station. */
     {"notice", "closure"},
     {"duty", "attends"},
     /* Release 980583e1 ends here. */
     {"duty", "during"},
     {"change", "during"},
     {"estate", "buildings.typed_doors"},
+    /* An older kiosk ignores these, so a tile with `holds` opens the whole list of services. */
     {"station", "lacks"},
     {"station", "nearest"},
     {"series", "also_in"},
     {"menu", "items.holds"},
     {"season", "items.holds"},
     /* Release bcb53ca8 ends here. */
+    /* An older kiosk limits diners as it does other visitors, and does not ask the question. */
     {"series", "meals"},
     {"series", "question"},
     {"amenity", "essential"},
@@ -84,7 +91,8 @@ static bool remove_path(json_t *value, const char *path)
                              : remove_path(json_object_getn(value, path, len), path + len + 1);
 }
 
-/* An older kiosk would take a building without counts for a house, and ask for no door. */
+/* An older kiosk would take a building without counts for a house, and ask for no door. With these
+ * counts it offers the usual doors, and a visitor gives any other in words. */
 static void list_typed_doors(json_t *estate)
 {
     const json_t *runs = json_object_get(estate, "buildings");
