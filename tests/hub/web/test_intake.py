@@ -84,9 +84,19 @@ class Intake(Station):
         self.a_room_is_booked_for_hours()
         self.every_form_opens_within_the_rights()
         self.staff_of_all_stations_choose_one()
+        self.a_corrected_phone_leads_back()
         self.the_booked_day_comes()
         self.assertEqual(find_in_clear(self.stage.folder, PHONE, "燃气味很重", "乐乐"), [])
         self.hub.ctl("rebuild")
+
+    def a_corrected_phone_leads_back(self):
+        send(self.clerk, self.clerk.get("/counter/new"),
+             {"what": "灯坏了", "f.a.how-urgent": "usual", "take": "1", **CALLER})
+        page = self.clerk.get("/counter/ledger/contact/" + self.last_request()["ticket"])
+        form, = (one for one in page.forms if "f.phone" in one.fields)
+        page = self.clerk.submit(form, {**form.shown, "part": "contact.save",
+                                        "f.phone": "13900001111"})
+        self.assertRegex(text(page), "(?s)<h1>灯坏了</h1>.*已经保存.*tel:13900001111")
 
     def last_request(self):
         row, = self.hub.rows("SELECT r.*, o.body FROM request r JOIN op o ON o.n = r.op"

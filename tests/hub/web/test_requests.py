@@ -105,6 +105,7 @@ class RequestsTest(PageTest):
         rows = self.hub.rows("SELECT state, owner FROM request WHERE ticket = '%s'" % ticket)
         self.assertEqual(rows, [{"state": "filed", "owner": "zhao"}])
         self.assertIn("li 转给 zhao", browser.text())
+        self.assertIn("已经转给zhao，等对方接单", browser.text())
 
     def write_while_the_page_changes(self, ticket):
         browser = self.browser

@@ -388,6 +388,10 @@ static void put_page(const struct request_view *view)
         } else if (str_equal(session->opened, view->summary.ticket)) {
             put_read_out(view);
         }
+    } else if (session->outcome == OUTCOME_DONE && view->summary.handler[0] != '\0' &&
+               !view->summary.is_own && view->summary.status.passed == PASSED_NO &&
+               str_equal(session->outcome_word, op_kind_word(OP_TRANSFER))) {
+        html_outcome(html, "good", html_say(html, MSG_REQUESTS_PASSED_TO, view->summary.handler));
     } else {
         page_outcome(html, session, view->details);
     }
