@@ -10,6 +10,7 @@
 #include "core/content/diff/editable.h"
 #include "core/content/diff/shared.h"
 #include "core/i18n/opening_words.h"
+#include "core/staff/station_choice.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"
 #include "hub/form/form.h"
@@ -226,13 +227,37 @@ static void put_reach(const struct editor_place *place, struct sheet *sheet, str
     }
 }
 
-static struct markup make_buttons(const struct sheet *sheet, struct html *html, bool is_main)
+/* The button names the station, and follows the tick for all stations. */
+static struct markup make_post_button(const struct editor_place *place, const struct sheet *sheet,
+                                      struct html *html)
+{
+    const struct catalogue *catalogue = store_catalogue(sheet->store);
+    const char *label = html_say(html, MSG_NOTICE_FORM_POST);
+    struct web_button post = {label, "send", "primary", .name = "do", .value = EDITOR_POST};
+    if (!station_choice_is_offered(catalogue, &place->turn->member)) {
+        return markup_button(html, post);
+    }
+    const char *here =
+        station_name_on_button(catalogue, sheet->station, label, html->lang, html->arena);
+    const char *all = station_name_on_button(catalogue, "", label, html->lang, html->arena);
+    bool is_ticked = values_get(sheet->values, SHARED)[0] != '\0';
+    post.label = sheet->is_new ? "" : place->entry.is_shared ? all : here;
+    if (sheet->is_new) {
+        post.after =
+            html_format(html,
+                        "<span data-on=\"" VALUES_PREFIX SHARED "\" data-words=\"-\"%a>%s</span>"
+                        "<span data-on=\"" VALUES_PREFIX SHARED "\" data-words=\"1\"%a>%s</span>",
+                        html_flag(is_ticked, "hidden"), here, html_flag(!is_ticked, "hidden"), all);
+    }
+    return markup_button(html, post);
+}
+
+static struct markup make_buttons(const struct editor_place *place, const struct sheet *sheet,
+                                  struct html *html, bool is_main)
 {
     const struct attributes form = ATTRIBUTES(" form=\"" FORM_ID "\"");
     if (sheet->kind == CONTENT_NOTICE) {
-        const struct web_button post = {html_say(html, MSG_NOTICE_FORM_POST), "send", "primary",
-                                        .name = "do", .value = EDITOR_POST};
-        return is_main ? MARKUP("") : markup_button(html, post);
+        return is_main ? MARKUP("") : make_post_button(place, sheet, html);
     }
     const struct web_button save = {html_say(html, MSG_EDITOR_SAVE), .name = "do", .value = "save",
                                     .more = form};
@@ -342,7 +367,7 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
                        place->kind != CONTENT_NOTICE
                    ? markup_button(html, retire)
                    : MARKUP(""),
-               make_buttons(sheet, html, false));
+               make_buttons(place, sheet, html, false));
 }
 
 /* A problem that has no field to be shown beside is shown here. */
@@ -405,7 +430,7 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                "\" name=\"do\" value=\"check\" hidden></button>"
                "%s%s</div></div>\n",
                poster_markup_button(html, sheet->station, event, NULL),
-               make_buttons(sheet, html, true));
+               make_buttons(place, sheet, html, true));
     bool is_for_all =
         sheet->is_new
             ? find_section(place)->scope == SCOPE_ALL || place->kind == CONTENT_TEXT
