@@ -31,7 +31,7 @@ static void add_part(struct handout *handout, const char *label, const char *tex
     }
 }
 
-/* The paths are those of hub/public/station. */
+/* The paths are those of hub/public/station. The page opens in the visitor's language. */
 static const char *find_link(const struct canvas *canvas, enum station_page page, const char *rest)
 {
     const struct app_setup *setup = &canvas->app->setup;
@@ -40,9 +40,11 @@ static const char *find_link(const struct canvas *canvas, enum station_page page
                                public_switch_reaches_tickets(setup->store)
                            ? station_page_link_home(setup->store, setup->station, canvas->arena)
                            : NULL;
-    return home != NULL
-               ? arena_printf(canvas->arena, "%s/%s%s", home, station_page_word(page), rest)
-               : NULL;
+    int path_len = (int)strcspn(rest, "#");
+    return home != NULL ? arena_printf(canvas->arena, "%s/%s%.*s%s%s", home,
+                                       station_page_word(page), path_len, rest,
+                                       canvas->lang == LANG_EN ? "?lang=en" : "", rest + path_len)
+                        : NULL;
 }
 
 static const char *say_needed(const struct canvas *canvas, const struct policy_question *question)
