@@ -7,7 +7,7 @@
 #   fields: the questions, in order. Each has a kind:
 #     choice    pick one of the options
 #     choices   pick between min and max of the options
-#     text      up to max characters; the options are phrases to tap
+#     text      up to max Chinese characters, or twice as many letters; the options are phrases to tap
 #     number    from min to max
 #     date      min to max days from today (working: true counts working days)
 #     halfdays  mornings and afternoons of max days, beginning min days from today
@@ -139,7 +139,7 @@ requests:
     by_phone: true
     icon: cone
     name: {zh: 路坏了, en: Damaged road}
-    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes, puddles: within 24 hours"}
+    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes: we come in 24 hours"}
     found_by: {zh: 路面破损, en: roads pavement}
     whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
@@ -152,6 +152,7 @@ requests:
         label: {zh: 哪里坏了, en: "What is broken?"}
         options:
           - {id: cover, name: {zh: 井盖不见了, en: Open manhole}, urgency: fence}
+          - {id: loose, name: {zh: 井盖松了、翘了, en: Loose manhole cover}, urgency: fence}
           - {id: hole, name: {zh: 路面有坑, en: Pothole}}
           - {id: puddle, name: {zh: 有水洼, en: Puddle}}
           - {id: other, name: {zh: 别的, en: Something else}}
@@ -230,10 +231,18 @@ requests:
     for_amenities: true
     by_phone: true
     icon: cracked
-    name: {zh: 驿站的东西坏了, en: Broken station equipment}
+    name: {zh: 驿站的东西坏了、没了, en: Broken or run out here}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
     fields:
-      - {id: what, kind: text, max: 40, required: true, label: {zh: 什么坏了, en: "What is broken?"}}
+      - id: what
+        kind: text
+        max: 40
+        required: true
+        label: {zh: 什么坏了、没了, en: "What is broken or missing?"}
+        options:
+          - {id: hot-water, name: {zh: 不出热水, en: No hot water}}
+          - {id: cups, name: {zh: 纸杯没了, en: No paper cups}}
+          - {id: paper, name: {zh: 厕纸没了, en: No toilet paper}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: none, name: none}
@@ -244,10 +253,10 @@ requests:
     icon: megaphone
     audiences: [rider]
     in_public: {answer_hours: 12}
-    name: {zh: 骑手有话说, en: Riders' concerns}
+    name: {zh: 骑手有话说, en: Couriers' concerns}
     line: {zh: 12 小时内回话，7 天内办好, en: "Reply in 12 hours, resolved in 7 days"}
     found_by: {zh: 提意见, en: complain}
-    whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
+    whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
     when: {zh: 随时, en: "Any time"}
     who: {zh: 驿站工作人员去找管这件事的部门, en: Our own staff take it to the office in charge}
     not_done: {zh: 不问您在哪个平台，也不看身份证, en: "We do not ask who you work for, or for your ID"}
@@ -287,7 +296,7 @@ requests:
     name: {zh: 表扬、建议、投诉, en: Give feedback}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
     found_by: {zh: 提意见 感谢 意见箱, en: thanks feedback}
-    who: {zh: 站长, en: The station manager}
+    who: {zh: 驿站负责人, en: The station manager}
     fields:
       - id: words
         kind: text
@@ -314,7 +323,7 @@ requests:
           - {id: desk, name: {zh: 服务台, en: The desk}}
           - {id: officer, name: {zh: 网格员, en: Community workers}}
           - {id: team, name: {zh: 志愿服务队, en: Volunteers}}
-          - {id: head, name: {zh: 站长, en: The manager}}
+          - {id: head, name: {zh: 驿站负责人, en: The manager}}
           - {id: terminal, name: {zh: 这台机器, en: This kiosk}}
           - {id: other, name: {zh: 其他, en: Someone else}}
     urgencies:
@@ -331,7 +340,7 @@ requests:
     by_phone: true
     icon: letter
     name: {zh: 给工作人员留言, en: Leave a message}
-    line: {zh: 不用打电话，写下来，扫小票看回话, en: Scan your receipt for the reply}
+    line: {zh: 不用打电话，写下来，扫小票看回话, en: "Write to us, and we reply"}
     not_done: {zh: 有危险请打 110，或发短信到 12110, en: "In danger? Call 110, or text 12110"}
     fields:
       - id: words

@@ -327,7 +327,7 @@ vocabulary:
   - id: outage
     offered_as: 停水 停电 楼里的问题 楼里院里 小修 公告
     zh: 停水 停电 停气 断水 断电 没水了 水压 水发黄 来水 来电 没信号 断网
-    en: power-cut outage blackout no-water water-cut no-electricity water-pressure
+    en: water-off power-off power-cut outage blackout no-water water-cut no-electricity water-pressure
 
   # The building and the street
   - id: building
@@ -351,7 +351,7 @@ vocabulary:
       - 路 路上 街 路口 巷子 外面 小区 院里 street road lane alley path outside + 灯 黑 暗 看不见 看不清 light lamp dark
   - id: road-damage
     offered_as: 路坏 路面 井盖
-    zh: 路面 路坏 路烂 路不平 坑 大坑 坑洼 坑坑洼洼 有坑 井盖 窨井 下水道盖 地砖 砖松 翘起 塌陷 路塌 人行道 盲道 马路 台阶 绊倒 绊脚 护栏 减速带 修路 破损 开裂 裂开 凹 陷下去 坑多 颠 硌 路面烂 地砖松 砖翘 洞 盖子没了 沙井 路沿 马路牙子 路砖 水泥路 柏油 鼓包 井口 箅子 雨水篦 绊人 绊了 路不好走 地砖翘 地砖碎 砖碎 地不平 路上有坑 踩空 踩一脚水 差点绊 绊一跤 井盖松 井盖响 井盖丢 下水井 路陷 地陷 台阶坏
+    zh: 路面 路坏 路烂 路不平 坑 大坑 坑洼 坑坑洼洼 有坑 井盖 窨井 下水道盖 地砖 砖松 翘起 塌陷 路塌 人行道 盲道 马路 台阶 绊倒 绊脚 护栏 减速带 修路 破损 开裂 裂开 凹 陷下去 坑多 颠 硌 路面烂 地砖松 砖翘 洞 盖子没了 沙井 路沿 马路牙子 路砖 水泥路 柏油 鼓包 井口 箅子 雨水篦 绊人 绊了 路不好走 地砖翘 地砖碎 砖碎 地不平 路上有坑 踩空 踩一脚水 差点绊 绊一跤 井盖松 井盖翘 井盖晃 井盖响 井盖丢 下水井 路陷 地陷 台阶坏
     en: pothole manhole pavement sidewalk road hole paving uneven kerb curb cobbles drain-cover loose-slab loose-tile
     hints: 路 道路 cracked
     pairs:
@@ -820,8 +820,8 @@ vocabulary:
     hints: 驿站
   - id: station-repair
     offered_as: 驿站的东西坏
-    zh: 饮水机坏 饮水机不出水 饮水机没水 微波炉坏 微波炉不热 机器坏 充电口坏 驿站坏 设备坏 柜子打不开 打印机没纸 不出小票 换电柜坏 不出水 饮水机不 微波炉不 充电口不 充不进 充不上电
-    en: dispenser-broken microwave-broken broken-microwave machine-broken kiosk-broken equipment out-of-order
+    zh: 饮水机坏 饮水机不出水 饮水机没水 微波炉坏 微波炉不热 机器坏 充电口坏 驿站坏 设备坏 柜子打不开 打印机没纸 不出小票 换电柜坏 不出水 饮水机不 微波炉不 充电口不 充不进 充不上电 纸杯 杯子没 没杯子 一次性杯子 厕纸没 没厕纸 不出热水
+    en: dispenser-broken microwave-broken broken-microwave machine-broken kiosk-broken equipment out-of-order paper-cups no-cups
     hints: 坏了 broken
     pairs:
       - 驿站 站里 这里 你们 饮水机 微波炉 充电口 station here dispenser + 坏 不能用 用不了 不好使 没反应 broken working
@@ -1002,7 +1002,7 @@ vocabulary:
   - id: room-hire
     offered_as: 共享空间 会议室 会客厅 教室 借场地
     zh: 场地 借场地 租场地 订场地 活动室 借房间 订房间 找个房间 包间 办活动 搞活动 借个地方 借间屋 借个屋 用场地 用个房间 包场 多功能厅 场馆 空屋子
-    en: venue book-room rent-room reserve-room hire-room space function-room
+    en: activity-room venue book-room rent-room reserve-room hire-room space function-room
     hints: 房间 room
     pairs:
       - 借 租 订 找 约 book rent reserve + 场地 房间 屋子 间房 room hall
@@ -1124,8 +1124,8 @@ vocabulary:
   # The kiosk itself
   - id: my-tickets
     offered_as: 查进度
-    zh: 小票 小票丢 票丢 单子丢 凭条 回执 单号 编号 进度 查询 查结果 办到哪 办得怎么样 办好了吗 办好没 处理了吗 处理结果 还没回复 没回音 没消息 催一下 我的预约 查预约 取消 取消预约 退订 改时间 改期 改约 去不了 不去了 撤回 补打 打分 办完了吗 修好了吗 有结果 啥时候来 还没人来 票没了 票找不到 小票找不到 纸条丢 忘了编号 不想去了 退掉 单据 票据 凭证 条子 取号单 受理号 工单 到哪一步 啥进展 有信了吗 没下文 没动静了 石沉大海 催催 催办 改个时间 换个时间 约错 不来了 约的几点 约的哪天 咋还没来 怎么还没来 还没修 还没办 还不来 办没办 修没修 到哪步 有回音 回话了吗 有人管了吗 不想约 不约了 改天 换一天 改日子 约上没 约上了吗
-    en: lost-ticket lost-slip lost-receipt ticket receipt track status progress cancel reschedule booking reservation follow-up reference-number stub confirmation postpone
+    zh: 签到 报到 小票 小票丢 票丢 单子丢 凭条 回执 单号 编号 进度 查询 查结果 办到哪 办得怎么样 办好了吗 办好没 处理了吗 处理结果 还没回复 没回音 没消息 催一下 我的预约 查预约 取消 取消预约 退订 改时间 改期 改约 去不了 不去了 撤回 补打 打分 办完了吗 修好了吗 有结果 啥时候来 还没人来 票没了 票找不到 小票找不到 纸条丢 忘了编号 不想去了 退掉 单据 票据 凭证 条子 取号单 受理号 工单 到哪一步 啥进展 有信了吗 没下文 没动静了 石沉大海 催催 催办 改个时间 换个时间 约错 不来了 约的几点 约的哪天 咋还没来 怎么还没来 还没修 还没办 还不来 办没办 修没修 到哪步 有回音 回话了吗 有人管了吗 不想约 不约了 改天 换一天 改日子 约上没 约上了吗
+    en: check-in lost-ticket lost-slip lost-receipt ticket receipt track status progress cancel reschedule booking reservation follow-up reference-number stub confirmation postpone
     hints: 上次 查查 查一下
     pairs:
       - 报的 提的 报修 申请 反映 预约 约的 约了 上次 request report booking repair application + 怎么样 咋样 结果 进展 到哪 没人来 查 取消 改 好了没 happened status check cancel change

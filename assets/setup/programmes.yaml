@@ -68,7 +68,7 @@ questions:
   - {id: places, of: rooms, if: party_max, key: capacity, folded: true, label: {zh: 名额, en: Places}, says: {zh: "# 个位子", en: "room for #"}}
   - {id: turn, of: series, key: turn_minutes, folded: true, label: {zh: 每位几分钟, en: Minutes each}, says: {zh: "每位 # 分钟", en: "# minutes each"}}
   - {id: places, of: series, if: turn_minutes, key: capacity, type: turns, folded: true, label: {zh: 名额, en: Places}, hint: {zh: 不填就按钟点排满, en: As many as there are turns}, says: {zh: "# 个位子", en: "room for #"}}
-  - {id: whom, of: series rooms requests services supplies, unless: target, key: whom, type: text, folded: true, unsaid: true, label: {zh: 给谁, en: For whom}}
+  - {id: whom, of: series rooms requests services supplies, unless: target, key: whom, type: text, folded: true, unsaid: true, label: {zh: 适合谁, en: For whom}}
   - {id: who, of: series rooms requests services, unless: target, key: who, type: text, folded: true, unsaid: true, label: {zh: 谁来办, en: Run by}}
 
 # A programme has the name and line of the first object that it `takes`, unless it has its own. `each`
@@ -150,11 +150,11 @@ groups:
       - each: {rooms: [meeting, parlour, classroom, dance, gym, studio, kitchen]}
       - {takes: [rooms/rehearsal], dropped: true}
       - {takes: [queues/counter], name: {zh: 排队取号, en: Queue numbers}}
-  - name: {zh: 骑手, en: Riders}
+  - name: {zh: 骑手, en: Couriers}
     programmes:
       - takes: [menus/demo-rider]
-        name: {zh: 骑手首页, en: Home screen for riders}
-        line: {zh: 骑手签到、随手报, en: Riders check in and report hazards}
+        name: {zh: 骑手首页, en: Home screen for couriers}
+        line: {zh: 骑手签到、随手报, en: Couriers check in and report hazards}
         station: {check_in: {hours: 3}}
       - {takes: [services/rider-station, amenities/water, amenities/toilet, requests/amenity-repair]}
       - {takes: [series/rider-tea, requests/rider-voice]}
@@ -187,7 +187,7 @@ content:
       items:
         - {id: book, with: series, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
         - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
-        - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Local problems}, target: requests, ref: report}
+        - {id: report, icon: trouble, name: {zh: 反映问题, en: Problems}, line: {zh: 哪里坏了、脏了, en: Report a fault}, target: requests, ref: report}
         - {id: request, icon: megaphone, name: {zh: 意见建议, en: Feedback}, line: {zh: 有事跟我们说, en: Have your say}, target: requests, ref: voice}
         - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 借间屋子用, en: By the hour}, target: rooms}
@@ -197,10 +197,10 @@ content:
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
         - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 补贴、社保、医保, en: What you can claim}, target: page, ref: policies}
-        - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My receipts}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+        - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
     - id: demo-rider
       items:
-        - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Report}, line: {zh: 路坏、消防、垃圾, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
+        - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Problems}, line: {zh: 路坏、消防、垃圾, en: "Roads, fire, litter"}, target: requests, ref: report, quick: true}
         - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Feedback}, line: {zh: 难处、建议都能说, en: Problems and ideas}, target: request, ref: rider-voice, quick: true}
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
@@ -211,7 +211,7 @@ content:
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 借间屋子用, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Join in}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
         - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 补贴、社保、医保, en: What you can claim}, target: page, ref: policies}
-        - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My receipts}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+        - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
     - id: demo-elder
       items.services.line: ""
       items.home.line: ""
@@ -245,11 +245,13 @@ content:
       found_by: ""
       sections:
         - heading: {zh: 怎么用, en: How to use them}
-          body: {zh: 拿来就用，不用问、不用签字。坏了说一声就行。, en: "Just help yourself. If something is broken, please tell us."}
+          body: {zh: 拿来就用，不用问、不用签字。坏了、用完了说一声就行。, en: "Just help yourself. If something is broken or has run out, please tell us."}
+          request: amenity-repair
+        - {heading: {zh: 换电柜、充电桩, en: Battery swaps}, body: {zh: 电动车快没电了，看这里。, en: Where to swap or charge a scooter's battery.}, ref: battery-swap}
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}
-      sections.0.body: {zh: 给本地户口的高龄老人。多大年纪能领、能领多少，请带身份证、户口簿、银行卡，到服务台问。, en: "For the oldest locally registered residents. Ask at the desk about the age and the amount, with your ID card, household register and bank card."}
-    - {id: old-age, sections.0.body: {zh: 给本地户口的高龄老人。多大年纪能领、能领多少，请问服务台。, en: "For the oldest locally registered residents. Ask at the desk about the age and the amount."}}
+      sections.0.body: {zh: 给本地户口的高龄老人，多数地方满 80 岁能领。本地的年龄和钱数，请带身份证、户口簿、银行卡，到服务台问。, en: "For locally registered residents, in most places from 80. Ask at the desk about the local age and amount, with your ID card, household register and bank card."}
+    - {id: old-age, sections.0.body: {zh: 给本地户口的高龄老人，多数地方满 80 岁能领。本地的年龄和钱数，请问服务台。, en: "For locally registered residents, in most places from 80. Ask at the desk about the local age and amount."}}
     - id: low-income
       sections.0.body: {zh: 给人均收入低于本地标准的家庭。标准是多少，服务台帮您算。, en: "For families whose income per person is below the local limit. The desk will work it out with you."}
       card.questions.1.hint: {zh: 有工作也能问, en: "You can ask even if you work"}
@@ -281,6 +283,7 @@ content:
   # An entry that removes a question or an option also removes the conditions that name it.
   requests:
     - {id: [fire-risk, flood, road, street-light, property, small-help, biz-help], who: {zh: 网格员, en: A community worker}}
+    - {id: fire-risk, urgencies.usual.within: {unit: working-days, n: 1}, urgencies.usual.promise: {zh: 1 个工作日内处理好, en: Fixed within 1 working day}, line: {zh: 堵通道、拉线充电, en: "Blocked exits, unsafe charging"}}
     - {id: [errand-paper, mediation], when: {zh: 服务台开着的时候, en: When the desk is open}, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: policy-visit, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: rider-voice, when: {zh: 随时, en: Any time}}
@@ -288,7 +291,7 @@ content:
     - id: steward-call
       line: {zh: 留个话，网格员来联系您, en: A community worker will get in touch}
       when: ""
-      fields.time: {id: halves, kind: halfdays, min: 0, max: 3, working: true, label: {zh: 什么时候方便, en: "When can we contact you?"}, hint: {zh: 不选就是尽快, en: Skip for as soon as possible}}
+      fields.time: {id: halves, kind: halfdays, min: 0, max: 3, working: true, label: {zh: 什么时候方便, en: "When can we contact you?"}, hint: {zh: 不选就是尽快, en: Leave empty for the earliest}}
       urgencies.morning: ""
       urgencies.afternoon: ""
       urgencies.evening: ""
@@ -298,11 +301,12 @@ content:
       line: {zh: 买好送到家，照小票付钱, en: We shop and deliver; you pay as on the receipt}
       who: {zh: 网格员, en: A community worker}
       not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}
-      fields.when: {id: when, kind: halfdays, min: 1, max: 4, working: true, required: true, label: {zh: 什么时候送, en: "When shall we deliver?"}}
+      fields.day: ""
+      fields.when: {id: when, kind: halfdays, min: 1, max: 10, working: true, required: true, label: {zh: 什么时候送, en: "When shall we deliver?"}}
       fields.goods.hint: {zh: 哪种、多少，买之前先问您, en: We ask about kinds and amounts before we buy}
       urgencies: [{id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true}]
-      fields.goods.options.rice.details: ""
-      fields.goods.options.flour.details: ""
+      fields.goods.options.rice.details: [{id: small, name: {zh: 5 斤, en: 2.5 kg}}, {id: plain, name: {zh: 10 斤, en: 5 kg}}, {id: large, name: {zh: 20 斤, en: 10 kg}}]
+      fields.goods.options.flour.details: [{id: small, name: {zh: 2 斤, en: 1 kg}}, {id: plain, name: {zh: 5 斤, en: 2.5 kg}}, {id: large, name: {zh: 10 斤, en: 5 kg}}]
       fields.goods.options.noodles.details: ""
       fields.goods.options.oil.details: ""
       fields.goods.options.salt.details: ""
@@ -322,10 +326,10 @@ content:
       fields.goods.options.bulb.details: ""
       fields.goods.options.plaster.details: ""
     - {id: [errand-shop, home-repair, home-service, heart-talk, child-mind, elder-fit, topic, invite-show, invite-team], when: ""}
-    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}, who: {zh: 志愿者或师傅, en: Volunteers or a repairer}}
+    - {id: home-repair, line: {zh: 水龙头、暖气、插座、灯、家电, en: "Taps, heating, wiring, appliances"}, who: {zh: 志愿者或师傅, en: Volunteers or a tradesperson}}
     - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
     - {id: elder-fit, line: {zh: 扶手、防滑、浴室, en: "Handrails, floors, bathroom"}, who: {zh: 驿站的工作人员, en: "Station staff"}}
-    - {id: property, line: {zh: 电梯、门禁等公用的，不修家里的, en: "Shared areas only, not inside homes"}}
+    - {id: property, line: {zh: 电梯、门禁、暖气等公用的, en: "Lift, entry door, central heating"}}
     - {id: policy-visit, line: {zh: 社保、医保、养老，到家里讲, en: "Benefits explained at your home"}}
     - {id: biz-help, line: {zh: 招人、办证、找场地, en: "Staff, permits, space"}}
     - {id: resource-offer, line: {zh: 场地、设备、技术, en: "Space, tools, skills"}}
@@ -384,7 +388,7 @@ content:
     - {id: jobs-board, when: {zh: 随时, en: Any time}}
     - {id: care-bed, when: {zh: 服务台开着的时候, en: "When the desk is open"}}
     - {id: errand-shop, line: {zh: 买好送到家，照小票付钱, en: "We shop and deliver; you pay as on the receipt"}, who: {zh: 网格员, en: "A community worker"}, not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}}
-    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}, who: {zh: 志愿者或师傅, en: Volunteers or a repairer}}
+    - {id: home-repair, line: {zh: 水龙头、暖气、插座、灯、家电, en: "Taps, heating, wiring, appliances"}, who: {zh: 志愿者或师傅, en: Volunteers or a tradesperson}}
     - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
     - {id: elder-fit, who: {zh: 驿站的工作人员, en: "Station staff"}}
     - {id: elder-univ-7, name: {zh: 老年大学, en: "Seniors' college"}, line: {zh: 每次学一样新东西, en: "Something new each time"}}
@@ -392,7 +396,7 @@ content:
     # A detail follows a change only where the service and its form say the same.
     - {id: [companion, bath-home, nursing-home, doctor-home], whom: {zh: 出门不方便的老人, en: "Older people who cannot get out"}}
     - {id: [solo-care, curtain-watch], whom: {zh: 一个人住的老人, en: "Older people who live alone"}, who: {zh: 那一片的网格员, en: "The community worker for that area"}}
-    - {id: volunteer-join, whom: {zh: 居民、骑手, en: "Residents, riders"}}
+    - {id: volunteer-join, whom: {zh: 居民、骑手, en: "Residents, couriers"}}
     - {id: [errand-paper, mediation, policy-answer, care-bed, rider-station], who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: lend-a-hand, who: {zh: 网格员, en: A community worker}}
     - {id: [haircut, haircut-home, companion, nail-care, reading-room], who: {zh: 志愿者, en: Volunteers}}
@@ -417,7 +421,7 @@ content:
     - {id: children-home, when: {zh: 每天 9:00–18:00, en: "Daily, 9:00–18:00"}, who: {zh: 值班员, en: "Staff on duty"}, not_done: {zh: 这里不托管, en: This is not child care}}
     - {id: reading-room, name: {zh: 社区书屋, en: Reading room}, line: {zh: 来坐坐，看看书, en: Come and read}}
     - {id: live-room, line: {zh: 扫码看，也能到现场, en: "Watch online or in person"}, whom: {zh: 所有人, en: "Everyone"}, name: {zh: 社区直播间, en: Community live stream}}
-    - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for riders}, when: {zh: 驿站开着的时候, en: When the station is open}, not_done: {zh: 贵重东西请随身带, en: "Keep valuables with you"}}
+    - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for couriers}, when: {zh: 驿站开着的时候, en: When the station is open}, not_done: {zh: 贵重东西请随身带, en: "Keep valuables with you"}}
     - {id: shared-rooms, with: rooms, line: {zh: 借间屋子，按小时约, en: Book by the hour}, when: "", cost: {zh: 请看各个房间, en: "See each room"}}
   series:
     - id: canteen

@@ -20,8 +20,8 @@ menus:
     items:
       - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 上课、演出、议事, en: "Classes, shows, talks"}, target: activities}
       - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 借工具、量血压、问律师, en: "Borrowing, health, advice"}, target: services}
-      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Local problems}, target: requests, ref: report}
-      - {id: request, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 修水电、看老人, en: "Repairs, bathing"}, target: requests, ref: home}
+      - {id: report, icon: trouble, name: {zh: 反映问题, en: Problems}, line: {zh: 哪里坏了、脏了, en: Report a fault}, target: requests, ref: report}
+      - {id: request, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 修水电、看老人, en: "Repairs, care"}, target: requests, ref: home}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 借屋开会、排练, en: Book a room}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 补贴、社保、医保, en: "Pensions, health"}, target: page, ref: policies}
       - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
@@ -29,7 +29,7 @@ menus:
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
       - {id: queue, icon: queue, name: {zh: 排队取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My receipts}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
 
   - id: demo-elder
     audience: elder
@@ -40,13 +40,13 @@ menus:
       - {id: errand, icon: bag, name: {zh: 代买东西, en: Shopping}, line: {zh: 跑腿免费, en: Free of charge}, target: request, ref: errand-shop}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
-      - {id: home, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 小修、洗澡、陪看病, en: "Repairs, bathing"}, target: requests, ref: home}
+      - {id: home, icon: visit, name: {zh: 上门帮忙, en: Home help}, line: {zh: 小修、洗澡、陪看病, en: "Repairs, care"}, target: requests, ref: home}
       - {id: health, icon: pulse, name: {zh: 健康, en: Health}, line: {zh: 量血压、问吃药, en: "Check-ups"}, target: services, ref: health}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 老年大学、戏曲, en: "Classes, opera"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 高龄津贴、医保, en: "Allowances"}, target: page, ref: policies}
-      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Local problems}, target: requests, ref: report}
+      - {id: report, icon: trouble, name: {zh: 反映问题, en: Problems}, line: {zh: 哪里坏了、脏了, en: Report a fault}, target: requests, ref: report}
       - {id: queue, icon: queue, name: {zh: 排队取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My receipts}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
 
   - id: demo-family
     audience: family
@@ -62,14 +62,14 @@ menus:
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、厨房, en: Book a room}, target: rooms}
       - {id: together, icon: users, name: {zh: 邻里一起, en: Join in}, line: {zh: 志愿者、心愿墙, en: "Volunteer, ideas"}, target: page, ref: together}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 母婴室、饮水, en: "Nursing room"}, target: page, ref: facilities}
-      - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Local problems}, target: requests, ref: report}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My receipts}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+      - {id: report, icon: trouble, name: {zh: 反映问题, en: Problems}, line: {zh: 哪里坏了、脏了, en: Report a fault}, target: requests, ref: report}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
 
   - id: demo-rider
     audience: rider
     greeting: {zh: 辛苦了，来歇一会儿, en: "You've earned a rest"}
     items:
-      - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Report}, line: {zh: 路坏、消防、垃圾, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
+      - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Problems}, line: {zh: 路坏、消防、垃圾, en: "Roads, fire, litter"}, target: requests, ref: report, quick: true}
       - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Feedback}, line: {zh: 12 小时内回话, en: Reply in 12 hours}, target: request, ref: rider-voice, quick: true}
       - {id: plan, icon: map, name: {zh: 小区地图, en: Map}, line: {zh: 走哪个门、停哪里, en: "Gates, parking"}, target: plan, ref: gate}
       - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
@@ -79,4 +79,4 @@ menus:
       - {id: papers, icon: stamp, name: {zh: 代办证件, en: Paperwork}, line: {zh: 居住证、社保、上学, en: Help with forms}, target: request, ref: errand-paper}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 茶话会、看医生, en: "Talks, clinics"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、工伤, en: "Insurance, injury"}, target: page, ref: policies}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My receipts}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}

@@ -16,13 +16,13 @@ notices:
   - id: winter-supplies
     kind: news
     title: {zh: 冬季姜茶、暖贴到站, en: Ginger tea and heat packs}
-    body: {zh: 骑手、快递、环卫师傅：姜茶在服务台旁，自己接；暖贴每天 2 片，在驿站机上领。, en: "Riders, couriers, cleaners: pour your own tea. Claim two heat packs a day at the kiosk."}
+    body: {zh: 骑手、快递、环卫师傅：姜茶在服务台旁，自己接；暖贴每天 2 片，在驿站机上领。, en: "Couriers and cleaners: help yourself to tea by the desk. Claim two heat packs a day at the kiosk."}
     from: 2026-11-01
     until: 2027-02-28
   - id: gas-warning
     kind: news
-    title: {zh: 烧炭取暖，当心一氧化碳, en: Carbon monoxide alert}
-    body: {zh: 窗户请留条缝。头晕恶心，马上到屋外，打 120 或请身边的人打。, en: "Keep a window ajar. If you feel dizzy or sick, go outside and call 120 or have someone call."}
+    title: {zh: 烧炭取暖，当心一氧化碳, en: Heating safely with charcoal}
+    body: {zh: 窗户请留条缝。头晕恶心，马上到屋外，打 120 或请身边的人打。, en: "Keep a window ajar. If you feel dizzy or sick, go outside and call 120, or ask someone to."}
     from: 2026-11-15
     until: 2027-03-15
   - id: choir-away

@@ -24,11 +24,12 @@ pages:
       - heading: {zh: 怎么用, en: How to use them}
         body:
           zh: |
-            拿来就用，不用问、不用签字。坏了说一声就行。
+            拿来就用，不用问、不用签字。坏了、用完了说一声就行。
             药箱里有创可贴、碘伏、藿香正气、体温计，用了什么请记一下。
           en: |
-            Help yourself: there's no need to ask or sign. Tell us if something is broken.
+            Help yourself: there's no need to ask or sign. Tell us if something is broken or has run out.
             The first-aid kit has plasters, iodine and a thermometer. Please note what you used.
+        request: amenity-repair
   - id: grids
     icon: steward
     name: {zh: 找网格员, en: Your community workers}
@@ -50,7 +51,7 @@ pages:
       - heading: {zh: 高龄津贴, en: Old-age allowance}
         ref: old-age
         body: {zh: 本地户口、满 80 岁就能领。比如 80 岁起每月 100 元，90 岁起 200 元，100 岁起 500 元。这是举例，年龄和钱数各地不一样。请带身份证、户口簿、银行卡，到一楼服务台。, en: "For people registered here, from age 80. For example, 100 yuan a month from 80, 200 from 90 and 500 from 100; ages and amounts differ from place to place. Bring your ID, household register and bank card to the desk."}
-      - heading: {zh: 去外地看病, en: Treatment elsewhere}
+      - heading: {zh: 去外地看病, en: Care in another city}
         ref: care-elsewhere
         body: {zh: 交了医保，要去外地看病，请先带身份证、医保卡到一楼服务台备案。, en: "If you are insured and need treatment elsewhere, register first. Bring your ID and insurance card to the desk."}
       - heading: {zh: 医保报销, en: Health insurance claims}
@@ -73,7 +74,7 @@ pages:
         ref: residence
         body: {zh: 从外地来、在这里住满半年就能办。请带身份证、租房合同，到一楼服务台。, en: Chinese citizens can apply after living here for six months. Bring your ID and lease to the desk.}
       - heading: {zh: 自己交社保, en: Insurance for the self-employed}
-        body: {zh: 骑手、个体户、没有固定单位的，都能自己交。请带身份证，到一楼服务台。, en: "For riders and the self-employed. Bring your ID to the desk."}
+        body: {zh: 骑手、个体户、没有固定单位的，都能自己交。请带身份证，到一楼服务台。, en: "For couriers and the self-employed. Bring your ID to the desk."}
       - heading: {zh: 跑单受了伤, en: Injury at work}
         ref: work-injury
         body: {zh: 先去看医生，留好接单记录和病历，再到一楼服务台，我们帮您问职业伤害保障。, en: "If you are hurt on a delivery, see a doctor first. Keep the order and your medical records, then come to the desk."}
@@ -133,7 +134,7 @@ pages:
   - id: care-elsewhere
     also_in: [affairs, health]
     icon: hospital
-    name: {zh: 医保异地备案, en: Treatment elsewhere}
+    name: {zh: 医保异地备案, en: Care in another city}
     line: {zh: 去外地看病，先说一声, en: Register before you go}
     found_by: {zh: 异地就医 跨省 转诊, en: insurance province referral}
     sections:
@@ -175,12 +176,12 @@ pages:
   - id: work-injury
     also_in: [rider-care]
     icon: scooter
-    name: {zh: 新业态职业伤害保障, en: Injury cover for riders}
+    name: {zh: 新业态职业伤害保障, en: Injury cover for couriers}
     line: {zh: 跑单受了伤，先看医生，再来问, en: "See a doctor first, then ask us"}
     found_by: {zh: 工伤 受伤 摔伤 职伤, en: hurt accident courier}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼服务台，我们帮您问。, en: "For riders and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
+        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼服务台，我们帮您问。, en: "For couriers and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、接单记录、病历和发票；有事故认定书也带上, en: "ID, the order, medical records, receipts, and any police report"}
@@ -216,7 +217,7 @@ pages:
       - heading: {zh: 吃饭, en: Meals}
         body: {zh: 社区食堂在菜市场旁边；自己带的饭，站里有微波炉。, en: "The community canteen is by the market. You can heat your own food here."}
       - heading: {zh: 有话当面说, en: Talk to us}
-        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the riders' room on Wednesdays at 14:30. We listen, take notes and report back."}
+        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the couriers' room on Wednesdays at 14:30. We listen, take notes and report back."}
         request: rider-voice
   - id: where-to-eat
     also_in: [elder]

@@ -32,7 +32,7 @@ plans:
     points:
       - {id: here, kind: here, name: {zh: 驿站, en: Station}, x: 52, y: 95}
 
-      - {id: door-rider, kind: door, name: {zh: 小哥门, en: Riders' door}, x: 72, y: 95, line: {zh: 东头，电动车停右边, en: "East end, bikes to the right"}, opens: 06:00, closes: 24:00}
+      - {id: door-rider, kind: door, name: {zh: 小哥门, en: East door}, x: 72, y: 95, line: {zh: 东头，电动车停右边, en: "East end, bikes to the right"}, opens: 06:00, closes: 24:00}
       - {id: door-hall, kind: door, name: {zh: 大厅门, en: Hall door}, x: 49, y: 95, line: {zh: 正对马路, en: Facing the road}, opens: 08:30, closes: 21:00}
 
       - {id: east, kind: gate, name: {zh: 东门, en: East gate}, x: 88, y: 42.9, line: {zh: 电动车从这里进，外卖不登记, en: "E-bikes enter here, no sign-in"}}
@@ -55,6 +55,6 @@ plans:
       - {id: park-station, kind: parking, name: {zh: 驿站门口, en: By the station}, x: 29, y: 95, line: {zh: 二十个车位，免费, en: "20 places, free"}}
       - {id: park-east, kind: parking, name: {zh: 东门外, en: Outside east gate}, x: 90, y: 55, line: {zh: 送餐停 15 分钟，别压盲道, en: "15 minutes; keep the path free"}}
       - {id: battery, kind: battery, name: {zh: 换电柜, en: Battery locker}, x: 84, y: 95, line: {zh: 驿站东边，12 格, en: "East of the station, 12 lockers"}}
-      - {id: toilet, kind: toilet, name: {zh: 驿站厕所, en: Station toilet}, x: 72, y: 95, line: {zh: 走小哥门，大厅右手边, en: "Riders' door, right of the hall"}, opens: 06:00, closes: 24:00}
-      - {id: water, kind: water, name: {zh: 饮水, en: Water}, x: 72, y: 95, line: {zh: 进小哥门左手边，冷热都有, en: "Riders' door, on the left, hot and cold"}, opens: 06:00, closes: 24:00}
-      - {id: phone-charge, kind: charge, name: {zh: 手机充电, en: Phone charging}, x: 72, y: 95, line: {zh: 进小哥门，座位旁边，16 位, en: "Riders' door, by the seats, 16 points"}, opens: 06:00, closes: 24:00}
+      - {id: toilet, kind: toilet, name: {zh: 驿站厕所, en: Station toilet}, x: 72, y: 95, line: {zh: 走小哥门，大厅右手边, en: "East door, right of the hall"}, opens: 06:00, closes: 24:00}
+      - {id: water, kind: water, name: {zh: 饮水, en: Water}, x: 72, y: 95, line: {zh: 进小哥门左手边，冷热都有, en: "East door, on the left, hot and cold"}, opens: 06:00, closes: 24:00}
+      - {id: phone-charge, kind: charge, name: {zh: 手机充电, en: Phone charging}, x: 72, y: 95, line: {zh: 进小哥门，座位旁边，16 位, en: "East door, by the seats, 16 points"}, opens: 06:00, closes: 24:00}

@@ -8,7 +8,7 @@ requests:
     name: {zh: 请网格员联系我, en: Please contact me}
     line: {zh: 白天 2 小时内联系您, en: Within 2 hours in the daytime}
     found_by: {zh: 找人 回电话, en: call back}
-    when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
+    when: {zh: 随时都能说，白天联系您, en: "Ask at any time; we get in touch in the daytime"}
     who: {zh: 您的网格员或值班员, en: Local worker or duty staff}
     fields:
       - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您住哪栋楼, en: "Which building?"}}
@@ -25,7 +25,7 @@ requests:
       - {id: morning, name: {zh: 上午, en: Morning}, promise: {zh: 上午联系您, en: Contact in the morning}, within: {unit: same-day, hour: 12, cutoff: 11}, days_after_contact: 5}
       - {id: afternoon, name: {zh: 下午, en: Afternoon}, promise: {zh: 下午联系您, en: Contact in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 16}, days_after_contact: 5}
       - {id: evening, name: {zh: 晚上, en: Evening}, promise: {zh: 晚上联系您, en: Contact in the evening}, within: {unit: same-day, hour: 20, cutoff: 19}, days_after_contact: 5}
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 小时内联系您；夜里说的，早上 9 点前, en: "Within 2 hours, or by 9:00 if sent at night"}, within: {unit: desk-hours, n: 2}, days_after_contact: 5}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 工作时间 2 小时内联系您, en: Contact within 2 working hours}, within: {unit: desk-hours, n: 2}, days_after_contact: 5}
     contact: {phone: required, name: surname}
 
   - id: errand-shop
@@ -33,7 +33,7 @@ requests:
     by_phone: true
     icon: bag
     name: {zh: 代买, en: Shopping}
-    line: {zh: 15 点前说，当天 17 点前送到, en: "Order by 15:00, delivered by 17:00"}
+    line: {zh: 15 点前说当天送，也能约别的日子, en: "Order by 15:00 for today, or pick a day"}
     found_by: {zh: 买东西 买菜 跑腿, en: groceries errands}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
@@ -52,22 +52,22 @@ requests:
           - id: rice
             name: {zh: 大米, en: Rice}
             details:
-              - {id: small, name: {zh: 普通 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
-              - {id: plain, name: {zh: 普通 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
-              - {id: north, name: {zh: 东北米 5 公斤，55 元以内, en: "North-eastern, 5 kg, up to ¥55"}}
-              - {id: large, name: {zh: 普通 10 公斤，65 元以内, en: "Plain, 10 kg, up to ¥65"}}
+              - {id: small, name: {zh: 普通 5 斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
+              - {id: plain, name: {zh: 普通 10 斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
+              - {id: north, name: {zh: 东北米 10 斤，55 元以内, en: "North-eastern, 5 kg, up to ¥55"}}
+              - {id: large, name: {zh: 普通 20 斤，65 元以内, en: "Plain, 10 kg, up to ¥65"}}
           - id: flour
             name: {zh: 面粉, en: Flour}
             details:
-              - {id: small, name: {zh: 中筋 1 公斤，10 元以内, en: "Plain, 1 kg, up to ¥10"}}
-              - {id: plain, name: {zh: 中筋 2.5 公斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
-              - {id: large, name: {zh: 中筋 5 公斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
+              - {id: small, name: {zh: 中筋 2 斤，10 元以内, en: "Plain, 1 kg, up to ¥10"}}
+              - {id: plain, name: {zh: 中筋 5 斤，20 元以内, en: "Plain, 2.5 kg, up to ¥20"}}
+              - {id: large, name: {zh: 中筋 10 斤，35 元以内, en: "Plain, 5 kg, up to ¥35"}}
           - id: noodles
             name: {zh: 挂面, en: Noodles}
             details:
-              - {id: thin, name: {zh: 细面 1 公斤，12 元以内, en: "Thin, 1 kg, up to ¥12"}}
-              - {id: wide, name: {zh: 宽面 1 公斤，12 元以内, en: "Wide, 1 kg, up to ¥12"}}
-              - {id: egg, name: {zh: 鸡蛋面 1 公斤，15 元以内, en: "Egg noodles, 1 kg, up to ¥15"}}
+              - {id: thin, name: {zh: 细面 2 斤，12 元以内, en: "Thin, 1 kg, up to ¥12"}}
+              - {id: wide, name: {zh: 宽面 2 斤，12 元以内, en: "Wide, 1 kg, up to ¥12"}}
+              - {id: egg, name: {zh: 鸡蛋面 2 斤，15 元以内, en: "Egg noodles, 1 kg, up to ¥15"}}
           - id: oil
             name: {zh: 食用油, en: Oil}
             details:
@@ -154,8 +154,8 @@ requests:
             name: {zh: 肥皂洗衣粉, en: "Soap, detergent"}
             details:
               - {id: soap, name: {zh: 肥皂 2 块，10 元以内, en: "2 bars of soap, up to ¥10"}}
-              - {id: powder, name: {zh: 洗衣粉 1 公斤，15 元以内, en: "Powder, 1 kg, up to ¥15"}}
-              - {id: liquid, name: {zh: 洗衣液 2 公斤，30 元以内, en: "Liquid, 2 kg, up to ¥30"}}
+              - {id: powder, name: {zh: 洗衣粉 2 斤，15 元以内, en: "Powder, 1 kg, up to ¥15"}}
+              - {id: liquid, name: {zh: 洗衣液 4 斤，30 元以内, en: "Liquid, 2 kg, up to ¥30"}}
           - id: bulb
             name: {zh: 灯泡电池, en: "Bulbs, batteries"}
             details:
@@ -176,9 +176,12 @@ requests:
         options:
           - {id: morning, name: {zh: 上午, en: Morning}, urgency: morning}
           - {id: afternoon, name: {zh: 下午, en: Afternoon}, urgency: usual}
+          - {id: later, name: {zh: 别的日子, en: Another day}, urgency: later}
+      - {id: day, kind: halfdays, min: 1, max: 10, required: true, asked_if: when.later, label: {zh: 哪天送, en: "Which day?"}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 送到哪里, en: Where to?}}
     urgencies:
       - {id: morning, name: {zh: 10 点前说, en: "Before 10:00"}, promise: {zh: 上午送到, en: Delivered in the morning}, within: {unit: same-day, hour: 12, cutoff: 10}}
+      - {id: later, name: {zh: 别的日子, en: Another day}, promise: {zh: 按您选的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 1}, as_chosen: true}
       - {id: usual, name: {zh: 15 点前说, en: "Before 15:00"}, promise: {zh: 下午送到, en: Delivered in the afternoon}, within: {unit: same-day, hour: 17, cutoff: 15}}
     contact: {phone: required, name: surname}
 
@@ -190,7 +193,7 @@ requests:
     line: {zh: 津贴、医保、居住证，替您跑, en: "Allowances, health claims, permits"}
     subjects: [paperwork, identity-papers, school-places]
     found_by: {zh: 居住证 社保 上学 办证 开证明, en: permits school documents}
-    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
+    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, couriers"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
@@ -264,7 +267,7 @@ requests:
       - {id: when, kind: halfdays, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: A visit when it suits you}, within: {unit: working-days, n: 5}, as_chosen: true, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: We come at a time that you chose}, within: {unit: working-days, n: 5}, as_chosen: true, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 2
 
@@ -273,12 +276,12 @@ requests:
     by_phone: true
     icon: wrench
     name: {zh: 小修, en: Small repairs}
-    line: {zh: 漏水 4 小时到，其他周二、周六, en: "Leaks 4 hours, others Tue and Sat"}
+    line: {zh: 漏水 4 小时到，其他周二、周六, en: "Taps, heating, wiring: Tue and Sat"}
     found_by: {zh: 修东西 维修 报修 水管 马桶, en: fix mend plumber electrician}
     whom: {zh: 居民, en: Residents}
-    when: {zh: 周二、周六上门；漏水随时, en: "Tue and Sat; leaks any time"}
+    when: {zh: 周二、周六上门；漏水随时, en: "Tue and Sat; for a leak, we come on any day"}
     cost: {zh: 人工免费，配件照商店小票付钱, en: Free labour; parts at cost}
-    who: {zh: 维修志愿队或师傅, en: Volunteers or a repairer}
+    who: {zh: 维修志愿队或师傅, en: Volunteers or a tradesperson}
     not_done: {zh: 燃气和承重墙我们修不了，请找专业师傅, en: Gas and load-bearing walls need a professional}
     fields:
       - id: what
@@ -291,16 +294,17 @@ requests:
             urgency: leak
             warning: {zh: 先关家里的总水阀, en: Shut the main water valve first}
           - {id: tap, name: {zh: 水龙头、马桶, en: "Tap, toilet"}}
+          - {id: heating, name: {zh: 暖气不热, en: Heating is cold}}
           - {id: power, name: {zh: 插座、线路, en: "Socket, wiring"}}
           - {id: light, name: {zh: 灯, en: Light}}
           - {id: appliance, name: {zh: 家电, en: Appliance}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 什么坏了, en: "What needs fixing?"}}
-      - {id: when, kind: halfdays, min: 1, max: 4, weekdays: [tue, sat], asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 都方便就不用选, en: Skip for any time}}
+      - {id: when, kind: halfdays, min: 1, max: 4, weekdays: [tue, sat], asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 都方便就不用选, en: Leave empty if any time suits}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: We'll come within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: A visit when it suits you}, within: {unit: working-days, n: 3}, as_chosen: true, arrival: true}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: We come at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 3
 
@@ -337,7 +341,7 @@ requests:
     also_in: [voice]
     icon: home
     name: {zh: 请网格员来我家, en: Talk to us at your home}
-    line: {zh: 有意见、有难事，上门听您说, en: A community worker comes to hear it}
+    line: {zh: 有意见、有难事，上门听您说, en: A community worker visits and listens}
     found_by: {zh: 四到家 上门 提意见, en: visit}
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 3 个工作日内上门, en: A visit within 3 working days}
@@ -364,7 +368,7 @@ requests:
     category: home
     icon: window
     name: {zh: 定期看望老人, en: Regular checks on a senior}
-    line: {zh: 每周上门、平安电话、看窗帘, en: "Weekly visits, daily calls or a curtain check"}
+    line: {zh: 每周上门，或每天问个平安, en: Weekly visits or a daily check}
     found_by: {zh: 探访 探望 结对 银发管家 智慧托管 报平安 常来看看, en: visits check}
     whom: {zh: 老人、孩子、有难处的人；家里人、邻居也能替他们说, en: "Anyone who needs it; family and neighbours may ask, too"}
     when: {zh: 2 个工作日内上门商量, en: We come to talk within 2 working days}
@@ -380,7 +384,7 @@ requests:
         options:
           - {id: visit, name: {zh: 每周上门, en: A weekly visit}}
           - {id: call, name: {zh: 每天平安电话, en: A daily call}}
-          - {id: curtain, name: {zh: 每天看窗帘, en: A curtain check}}
+          - {id: curtain, name: {zh: 每天看窗帘拉开没有, en: See that curtains are opened}}
           - {id: unsure, name: {zh: 见面再商量, en: Let's talk first}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
@@ -390,7 +394,7 @@ requests:
   - id: escort
     category: home
     icon: hospital
-    name: {zh: 陪您看病, en: Hospital escort}
+    name: {zh: 陪您看病, en: Company at the hospital}
     line: {zh: 提前 2 个工作日说, en: Book 2 working days ahead}
     found_by: {zh: 陪看病 陪诊 去医院, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
@@ -398,7 +402,7 @@ requests:
     cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: Your insurance card and medical records}
-    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency call 120 or have someone call"}
+    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency call 120, or ask someone to"}
     fields:
       - {id: day, kind: date, min: 2, max: 30, working: true, required: true, label: {zh: 哪一天去, en: "Which day?"}}
       - id: hospital
@@ -429,7 +433,7 @@ requests:
     by_phone: true
     icon: rail
     name: {zh: 居家安全检查, en: Home safety visit}
-    line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors, bath: 5 working days"}
+    line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors and the bathroom"}
     whom: {zh: 家里有老人的, en: Households with older people}
     when: {zh: 工作日上门，来之前先联系您, en: "On a working day; we get in touch first"}
     cost: {zh: 咨询免费, en: Advice is free}
@@ -459,7 +463,7 @@ requests:
     by_phone: true
     icon: building
     name: {zh: 楼道灯和楼里的问题, en: Stair lights and building faults}
-    line: {zh: 电梯、门禁等公用的，3 个工作日, en: "Shared areas only: 3 working days"}
+    line: {zh: 电梯、门禁、暖气，3 个工作日, en: "Lift, door, heating: 3 working days"}
     subjects: [building, heating, outage]
     found_by: {zh: 报修 物业 电梯 码上提 随手拍 楼里院里 扶手, en: rails lift stairs}
     whom: {zh: 居民, en: Residents}
@@ -477,13 +481,26 @@ requests:
           - id: leak
             name: {zh: 公共区域漏水, en: Leak in a shared area}
             warning: {zh: 别碰湿的电线；自家漏水请另办“小修”, en: "Avoid wet wires. Leak at home? Use Small repairs"}
+          - id: heating
+            name: {zh: 暖气不热, en: Heating is cold}
+            warning: {zh: 等不及，请同时打供热公司或 12345, en: "If it cannot wait, also call 12345"}
           - {id: rail, name: {zh: 扶手松了, en: Loose handrail}}
           - {id: clean, name: {zh: 卫生, en: Cleaning}}
           - {id: lift, name: {zh: 电梯, en: The lift}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么问题, en: "What is wrong?"}}
+      - id: flat
+        kind: text
+        max: 60
+        asked_if: what.heating
+        label: {zh: 哪一户，几点在家, en: "Which flat, and when are you in?"}
+        options:
+          - {id: all, name: {zh: 整栋楼都不热, en: The whole building}}
+          - {id: day, name: {zh: 白天在家, en: In all day}}
+          - {id: evening, name: {zh: 下午 5 点后在家, en: In after 5 pm}}
       - id: floor
         kind: number
+        asked_unless: what.heating
         min: 1
         max: 30
         label: {zh: 第几层, en: "Which floor?"}
@@ -565,7 +582,7 @@ requests:
     line: {zh: 留个电话，律师约好了告诉您, en: "Leave your number, and we arrange a lawyer"}
     subjects: [wages, tenancy, family-law]
     found_by: {zh: 律师 欠薪 法律问题, en: legal lawyer}
-    whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
+    whom: {zh: 居民、骑手、商户, en: "Residents, couriers, shops"}
     when: {zh: 法律咨询日当面谈, en: "In person, on a legal advice day"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}

@@ -273,7 +273,7 @@ requests:
     name: {zh: 当志愿者, en: Be a volunteer}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}
     found_by: {zh: 志愿者 报名 技能 我有特长 流动网格员, en: skills volunteer}
-    whom: {zh: 居民、骑手, en: "Residents, riders"}
+    whom: {zh: 居民、骑手, en: "Residents, couriers"}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 清单上不写您的姓名和电话, en: "The list does not show your name or phone"}
@@ -293,7 +293,7 @@ requests:
       - id: grid
         kind: choice
         label: {zh: 想去哪一片帮忙, en: "Which area?"}
-        options: [{id: g1, name: {zh: 银发网格, en: Seniors' area}}, {id: g2, name: {zh: 文艺网格, en: Arts area}}, {id: g3, name: {zh: 新兴网格, en: Arcade area}}, {id: g4, name: {zh: 童行网格, en: Family area}}]
+        options: [{id: g1, name: {zh: 银发网格, en: Silver neighbourhood}}, {id: g2, name: {zh: 文艺网格, en: Arts area}}, {id: g3, name: {zh: 新兴网格, en: Arcade area}}, {id: g4, name: {zh: 童行网格, en: Family area}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}, days_after_contact: 10}
     contact: {phone: required, name: full}

@@ -42,7 +42,7 @@ series:
     found_by: {zh: 体检 义诊 赶集 测骨密度 查眼底 中医 磨刀, en: check-ups checkups}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
-    where: {zh: 社区广场；下雨改到大厅, en: "Community square; in the hall when it rains"}
+    where: {zh: 社区广场；下雨改到大厅, en: "Community square; the hall on wet days"}
     cost: {zh: 免费, en: "Free"}
     who: {zh: 卫生服务站、来帮忙的单位和志愿者, en: "The health centre, partners, volunteers"}
     bring: {zh: 医保卡, en: Your health insurance card}
@@ -203,7 +203,7 @@ series:
   - id: dance-team
     category: arts
     icon: dance
-    name: {zh: 舞蹈队排练, en: Dance team}
+    name: {zh: 舞蹈队排练, en: Dance practice}
     line: {zh: 新人有人带, en: Beginners welcome}
     found_by: {zh: 跳舞 广场舞, en: dancing}
     whom: {zh: 居民, en: Residents}
@@ -235,7 +235,7 @@ series:
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站医生, en: A doctor from the health centre}
     bring: {zh: 病历、医保卡、正在吃的药, en: "Records, health card, your medicine"}
-    not_done: {zh: 这里不开药；急病请打 120，或请身边的人打, en: "No prescriptions; in an emergency call 120 or have someone call"}
+    not_done: {zh: 这里不开药；急病请打 120，或请身边的人打, en: "No prescriptions; in an emergency call 120, or ask someone to"}
     repeat: {every: month-weekday, nth: 1, weekday: sat}
     starts: 08:30
     ends: 11:00
@@ -302,7 +302,7 @@ series:
     found_by: {zh: 开会 提意见, en: talks}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每月 15 日 19:00–20:30, en: "The 15th of each month, 19:00–20:30"}
-    where: {zh: 院里大梧桐下，雨天进厅, en: "Under the old tree, indoors when it rains"}
+    where: {zh: 院里大梧桐下，雨天进厅, en: "Under the old tree, indoors on wet days"}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者和楼栋长, en: Community workers and building reps}
     repeat: {every: month-day, day: 15}
@@ -342,11 +342,11 @@ series:
     icon: scooter
     grid: g3
     audiences: [rider]
-    name: {zh: 骑手茶话会, en: Riders' tea}
+    name: {zh: 骑手茶话会, en: Tea and a chat for couriers}
     line: {zh: 有事就说，我们当场记下, en: Tell us what's on your mind}
-    whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
+    whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
     when: {zh: 每周三 14:30–15:00, en: "Wednesdays 14:30–15:00"}
-    where: {zh: 小哥休息区, en: Riders' room}
+    where: {zh: 小哥休息区, en: Couriers' room}
     cost: {zh: 免费，有茶点, en: "Free, with tea and snacks"}
     who: {zh: 商街一带的网格员, en: The arcade's community worker}
     repeat: {every: week, weekdays: [wed]}
@@ -394,7 +394,7 @@ series:
     line: {zh: 看叶子、种小葱, en: "Look at leaves, plant chives"}
     whom: {zh: 5–10 岁，大人同行, en: "Ages 5 to 10, with an adult"}
     when: {zh: 每周六 16:00–17:00, en: "Saturdays 16:00–17:00"}
-    where: {zh: 自然教育角；雨天进儿童之家, en: "Nature corner; indoors when it rains"}
+    where: {zh: 自然教育角；雨天进儿童之家, en: "Nature corner; indoors on wet days"}
     cost: {zh: 免费, en: Free}
     who: {zh: 大学生志愿者, en: Student volunteers}
     not_done: {zh: 大人和孩子各算 1 位, en: "Book a place for each adult and each child"}
@@ -545,7 +545,7 @@ series:
     icon: scales
     name: {zh: 法律咨询日, en: Legal advice}
     line: {zh: 当面问律师，每位 20 分钟, en: "Talk to a lawyer, 20 minutes each"}
-    whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
+    whom: {zh: 居民、骑手、商户, en: "Residents, couriers, shops"}
     when: {zh: 每周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}

@@ -31,7 +31,7 @@ services:
     name: {zh: 代办手续, en: Help with forms}
     line: {zh: 津贴、医保、居住证，替您跑, en: "Allowances, health claims, permits"}
     found_by: {zh: 办证 盖章 开证明 红色代办, en: forms documents certificates}
-    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
+    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, couriers"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     where: {zh: 服务台交材料，也可上门取, en: "Hand in at the desk, or we collect"}
     cost: {zh: 免费, en: Free}
@@ -109,7 +109,7 @@ services:
     icon: nails
     audiences: [elder, resident]
     name: {zh: 剪指甲、修脚, en: Nail care}
-    line: {zh: 每月 20 日，卧床可上门, en: "On the 20th, at home if bedridden"}
+    line: {zh: 每月 20 日，卧床可上门, en: "On the 20th; we also visit the housebound"}
     found_by: {zh: 剪指甲 修脚 修甲, en: toenails feet}
     whom: {zh: 70 岁以上, en: Ages 70 and over}
     when: {zh: 每月 20 日 8:30–11:10, en: "The 20th, 8:30–11:10"}
@@ -146,7 +146,7 @@ services:
     when: {zh: 周二、周六上门；漏水 4 小时内到, en: "Tue and Sat; leaks within 4 hours"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 人工免费，配件照商店小票付钱, en: Free labour; parts at cost}
-    who: {zh: 维修志愿队或师傅, en: Volunteers or a repairer}
+    who: {zh: 维修志愿队或师傅, en: Volunteers or a tradesperson}
     not_done: {zh: 燃气和承重墙我们修不了，请找专业师傅, en: Gas and load-bearing walls need a professional}
     target: request
     ref: home-repair
@@ -205,7 +205,7 @@ services:
     also_in: [health]
     icon: hospital
     audiences: [elder]
-    name: {zh: 陪您看病, en: Hospital escort}
+    name: {zh: 陪您看病, en: Company at the hospital}
     line: {zh: 提前 2 个工作日说, en: Book 2 working days ahead}
     found_by: {zh: 陪看病 陪诊 去医院 挂号, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
@@ -214,7 +214,7 @@ services:
     cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: Your insurance card and medical records}
-    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency call 120 or have someone call"}
+    not_done: {zh: 急病请打 120，或请身边的人打, en: "In an emergency call 120, or ask someone to"}
     target: request
     ref: escort
   - id: elder-fit
@@ -314,7 +314,7 @@ services:
     name: {zh: 法律咨询, en: Legal advice}
     line: {zh: 挑个日子，当面问律师, en: Pick a day to talk to a lawyer}
     found_by: {zh: 律师 打官司 欠薪, en: lawyer wages}
-    whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
+    whom: {zh: 居民、骑手、商户, en: "Residents, couriers, shops"}
     when: {zh: 周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}
@@ -381,7 +381,7 @@ services:
     category: affairs
     icon: briefcase
     name: {zh: 家门口的工作, en: Jobs nearby}
-    line: {zh: 看岗位，也帮商户招人, en: "See jobs, or find staff"}
+    line: {zh: 看岗位，也帮商户招人, en: "For job seekers and employers"}
     found_by: {zh: 找工作 招工 招聘 就业, en: work employment}
     whom: {zh: 找工作的、招人的, en: "Job seekers, shops"}
     when: {zh: 随时看；岗位每 14 天核实一次, en: Any time; jobs are checked every 14 days}
@@ -397,7 +397,7 @@ services:
     name: {zh: 当志愿者, en: Be a volunteer}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}
     found_by: {zh: 志愿者 义工 我能帮忙, en: volunteer}
-    whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
+    whom: {zh: 居民、骑手、单位, en: "Residents, couriers, firms"}
     when: {zh: 随时, en: Any time}
     where: {zh: 驿站机或服务台, en: Kiosk or desk}
     cost: {zh: 不花钱，也没有报酬, en: "It costs nothing, and is unpaid"}
@@ -426,10 +426,10 @@ services:
     special: true
     category: rider-care
     icon: cup
-    name: {zh: 骑手歇脚处, en: Riders' rest stop}
+    name: {zh: 骑手歇脚处, en: Couriers' rest stop}
     line: {zh: 不登记也能喝水、上厕所, en: "Water and toilets, just walk in"}
     found_by: {zh: 外卖 快递 环卫 休息 歇脚 小哥驿站 三送 暖新驿家, en: courier delivery}
-    whom: {zh: 骑手·快递·环卫；居民也欢迎, en: "Riders, couriers, street cleaners; residents too"}
+    whom: {zh: 骑手·快递·环卫；居民也欢迎, en: "Couriers, street cleaners; residents too"}
     when: {zh: 每天 6:00–24:00, en: "Daily 6:00–24:00"}
     where: {zh: 一楼东侧, en: "Ground floor, east side"}
     cost: {zh: 免费, en: Free}
@@ -447,7 +447,7 @@ services:
     found_by: {zh: 体检 看病 义诊 测骨密度 查眼底 中医 磨刀, en: check-ups checkups doctor}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th, 8:30–11:30"}
-    where: {zh: 社区广场；下雨改到大厅, en: "Community square; in the hall when it rains"}
+    where: {zh: 社区广场；下雨改到大厅, en: "Community square; the hall on wet days"}
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站和来帮忙的单位, en: The health centre and partners}
     bring: {zh: 医保卡, en: Your health insurance card}

@@ -49,4 +49,4 @@ station:
   check_in: {hours: 3, grid: g3}
   microphone: true
   platform: {name: {zh: 城市随手拍, en: City photo reports}, code: "https://example.org/report"}
-  return_box: {zh: 夜里，小件放进小哥门外的还物箱。, en: "At night, put small items in the box by the riders' door."}
+  return_box: {zh: 夜里，小件放进小哥门外的还物箱。, en: "At night, put small items in the box by the east door."}

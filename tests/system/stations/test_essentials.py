@@ -48,7 +48,8 @@ class Essentials(test_programmes.StationTest):
     def test_the_search_answers_plainly(self):
         self.begin(rest_stop({}))
         self.kiosk = self.own.start_kiosk()
-        self.assertIn("本站没有这一项", self.search("huandian").text())
+        self.assertIn("本站没有这一项", self.search("youyong").text())
+        self.assertEqual(self.search("huandian").ids("found.")[0], "found.page.battery-swap")
         self.assertEqual(self.search("xiuche").ids("found.")[0],
                          f"found.lendable.{self.own.id}-pumps")
         self.assertEqual(self.search("shuiguanloule").ids("found.")[0], "found.page.leak-at-home")

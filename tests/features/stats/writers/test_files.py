@@ -203,7 +203,7 @@ class FilesTest(unittest.TestCase):
         book = openpyxl.load_workbook(self.make("overview/nine-tables", "xlsx", None))
         cell = next(row[2] for row in book.active if row[0].value == "在办事项")
         self.assertEqual((cell.data_type, cell.number_format, cell.fill.fgColor.rgb), ("n", '0" 蓝"', "FFCFE2FA"))
-        self.assertEqual(book.sheetnames, ["九张情况表", "指标口径"])
+        self.assertEqual(book.sheetnames, ["社区情况一览", "指标口径"])
         contest = self.table("overview/contest")
         self.assertEqual({row["网格代码"] for row in contest}, {"g1", "g2", "g3", "g4"})
         self.assertNotIn("名次", contest[0])
