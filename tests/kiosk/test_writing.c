@@ -324,6 +324,29 @@ static void test_too_much(void)
     desk_close(desk);
 }
 
+/* The question takes 20 Chinese characters. */
+static void test_letters_are_half_as_wide(void)
+{
+    struct desk *desk = desk_open();
+    const char *text = desk->world.app.visit.draft.answers[2].text;
+    for (int i = 0; i < 45; i++) {
+        world_type(&desk->world, "A", 1000);
+    }
+    world_wait(&desk->world, 1000);
+    CHECK_INT(strlen(text), 40);
+    tap(desk, "key.delete");
+    letters(desk, "a");
+    answer(desk, desk->asked.serial, "啊", NULL, 0);
+    tap(desk, "candidate.0");
+    CHECK_INT(strlen(text), 39);
+    tap(desk, "key.delete");
+    letters(desk, "a");
+    answer(desk, desk->asked.serial, "啊", NULL, 0);
+    tap(desk, "candidate.0");
+    CHECK_STR(text + 38, "啊");
+    desk_close(desk);
+}
+
 static void test_a_held_delete(void)
 {
     struct desk *desk = desk_open();
@@ -587,6 +610,7 @@ static void test_address_keys(void)
     for (size_t i = 0; !has(desk, "place.other") && i < sizeof way / sizeof way[0]; i++) {
         CHECK(world_tap(&desk->world, way[i]));
     }
+    tap(desk, "place.home");
     tap(desk, "place.other");
     const char *words = desk->world.app.visit.draft.answers[0].place.words;
     for (size_t i = 0; i < sizeof chinese / sizeof chinese[0]; i++) {
@@ -603,6 +627,10 @@ static void test_address_keys(void)
     tap(desk, "place.street");
     tap(desk, "place.other");
     CHECK(has(desk, "ink.pad") && !has(desk, "pad.address"));
+    /* So is a place of which she has not said whether it is in a street. */
+    tap(desk, "place.again");
+    tap(desk, "place.other");
+    CHECK(has(desk, "ink.pad") && !has(desk, "pad.address") && !has(desk, "pad.building"));
     desk_close(desk);
 }
 
@@ -617,6 +645,7 @@ int main(void)
     test_without_an_engine();
     test_what_goes_with_whom();
     test_too_much();
+    test_letters_are_half_as_wide();
     test_a_held_delete();
     test_strokes();
     test_what_is_no_stroke();

@@ -15,6 +15,7 @@ import form  # noqa: F401
 import layers  # noqa: F401
 import links  # noqa: F401
 import markup  # noqa: F401
+import messages  # noqa: F401
 import phrases  # noqa: F401
 import request_terms  # noqa: F401
 import wording  # noqa: F401

@@ -23,9 +23,11 @@ static const char *say_spans(struct arena *arena, enum lang lang, const struct o
     const char *text = "";
     for (int32_t i = 0; i < day->n; i++) {
         int from = day->spans[i].from_s / MINUTE_S, until = day->spans[i].until_s / MINUTE_S;
-        text = join(
-            arena, lang, MSG_HOURS_JOIN_SPANS, text,
-            arena_printf(arena, "%d:%02d–%d:%02d", from / 60, from % 60, until / 60, until % 60));
+        const char *end = day->spans[i].until_s == DAY_S
+                              ? text_get(lang, MSG_HOURS_MIDNIGHT)
+                              : arena_printf(arena, "%d:%02d", until / 60, until % 60);
+        text = join(arena, lang, MSG_HOURS_JOIN_SPANS, text,
+                    arena_printf(arena, "%d:%02d–%s", from / 60, from % 60, end));
     }
     return opening_day_covers(day, 0, DAY_S) ? text_get(lang, MSG_HOURS_ALL_DAY) : text;
 }

@@ -250,7 +250,8 @@ static void put_place(struct intake *intake, const struct field *field, struct i
     bool is_spot = field->place == PLACE_SPOT;
     if (!place_has_lists(intake->catalogue, call->station, field->place)) {
         as.name = phone_in_name(call, field, "words");
-        as.more = html_attributes(&intake->html, " maxlength=\"%d\"", PHONE_IN_PLACE_MOST);
+        as.more = html_attributes(&intake->html, " maxlength=\"%d\"",
+                                  field_text_limit(PHONE_IN_PLACE_MOST, intake->html.lang));
         intake_put_input(intake, as);
         return;
     }
@@ -273,11 +274,12 @@ static void put_place(struct intake *intake, const struct field *field, struct i
     if (is_spot) {
         put_sides(intake, field, at);
     }
-    intake_put_input(
-        intake, (struct intake_field){.name = phone_in_name(call, field, "words"),
-                                      .label = text_get(call->lang, MSG_INTAKE_PLACE_WORDS),
-                                      .more = html_attributes(&intake->html, " maxlength=\"%d\"",
-                                                              PHONE_IN_PLACE_MOST)});
+    intake_put_input(intake, (struct intake_field){
+                                 .name = phone_in_name(call, field, "words"),
+                                 .label = text_get(call->lang, MSG_INTAKE_PLACE_WORDS),
+                                 .more = html_attributes(
+                                     &intake->html, " maxlength=\"%d\"",
+                                     field_text_limit(PHONE_IN_PLACE_MOST, intake->html.lang))});
     intake_end_group(intake, as.name);
 }
 
@@ -291,7 +293,8 @@ static void put_text_question(struct intake *intake, const struct field *field,
                     field == intake->call.kind->fields && intake->call.errors == NULL;
     const char *list =
         field->options_len > 0 ? arena_printf(html->arena, "phrases-%s", field->id) : NULL;
-    as.more = html_attributes(html, " maxlength=\"%d\"%a%a", field_text_most(field),
+    as.more = html_attributes(html, " maxlength=\"%d\"%a%a",
+                              field_text_limit(field_text_most(field), html->lang),
                               html_flag(is_first, "autofocus"), html_attribute(html, "list", list));
     intake_put_input(intake, as);
     if (list != NULL) {

@@ -1,5 +1,6 @@
 /* The questions of a booking: which session, and for how many. */
 #include "base/str.h"
+#include "core/content/catalogue/field_range.h"
 #include "features/booking/free_turns.h"
 #include "hub/form/fields.h"
 #include "lib/db/rehearsal.h"
@@ -184,7 +185,7 @@ static void put_own_question(struct intake *intake)
                                  .label = html_say(html, MSG_OWN_QUESTION_ANSWER),
                                  .more = html_attributes(
                                      html, " maxlength=\"%d\" autocomplete=\"off\" data-unkept",
-                                     OWN_QUESTION_POINTS_MAX),
+                                     field_text_limit(OWN_QUESTION_POINTS_MAX, html->lang)),
                                  .shown_if = PHONE_IN_ANSWER_CONSENT "=1"});
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/content/catalogue/field_range.h"
 #include "kiosk/app/missing.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/typing.h"
@@ -167,18 +168,22 @@ bool writing_has_room(const struct canvas *canvas, int height_px)
 
 struct textbox writing_textbox(const struct canvas *canvas, const struct writing *writing)
 {
-    int64_t n = (int64_t)utf8_count(writing->text);
+    int32_t n = (int32_t)utf8_count(writing->text), most = writing->points_max;
+    bool is_full = n > 0 && n == most;
+    if (writing->is_by_width) {
+        is_full = field_text_length(writing->text, most, LANG_ZH) >= most;
+        n = field_text_length(writing->text, most, canvas->lang);
+        most = field_text_limit(most, canvas->lang);
+    }
     /* A full field does not show a drawn character that it would not keep. */
-    bool is_too_much = n > 0 && n == writing->points_max && typing_guess(canvas->app)[0] != '\0';
+    bool is_too_much = is_full && typing_guess(canvas->app)[0] != '\0';
     return (struct textbox){
         .tap = {.id = writing->id, .action = {.kind = ACT_FOCUS, .ref = ""}},
         .name = writing->name,
         .text = writing->text,
         .composed = is_too_much ? "" : typing_composed(canvas->app),
         .hint = writing->hint,
-        .count = writing->points_max > 0
-                     ? TF(canvas, MSG_PAD_COUNT, TN(canvas, n), TN(canvas, writing->points_max))
-                     : NULL,
+        .count = most > 0 ? TF(canvas, MSG_PAD_COUNT, TN(canvas, n), TN(canvas, most)) : NULL,
         .lines_least = writing->lines_least,
     };
 }
@@ -266,5 +271,14 @@ void text_type(char *text, size_t size, size_t points_max, uint32_t code)
             memcpy(text + len, bytes, n + 1);
             utf8_strip_controls(text, false);
         }
+    }
+}
+
+void text_type_by_width(char *text, size_t size, int32_t most, uint32_t code)
+{
+    size_t len = strlen(text);
+    text_type(text, size, SIZE_MAX, code);
+    if (strlen(text) > len && !field_text_fits(text, most)) {
+        text[len] = '\0';
     }
 }

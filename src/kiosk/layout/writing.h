@@ -22,6 +22,7 @@ bool writing_has_room(const struct canvas *canvas, int height_px);
 struct writing {
     const char *id, *name, *text, *hint;
     int points_max;
+    bool is_by_width; /* The text is typed with text_type_by_width. */
     int lines_least;
 };
 /* What a key does to a number of at most so many digits. */
@@ -40,5 +41,7 @@ struct column;
 void column_textbox(struct column *column, struct textbox textbox, int below_px);
 /* A character, KEY_CLEAR or a key that deletes, at the end of a text of points_max at most. */
 void text_type(char *text, size_t size, size_t points_max, uint32_t code);
+/* The same for free text, which field_text_fits limits. */
+void text_type_by_width(char *text, size_t size, int32_t most, uint32_t code);
 
 #endif

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/hash.h"
-#include "base/utf8.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/field_range.h"
 #include "core/crypto/keys.h"
 
 /* Never 0, which is for “none”. */
@@ -134,8 +134,7 @@ static bool fit(struct draft_answer *answer, const struct draft_question *asked,
                (field->kind == FIELD_CHOICE || field->max <= 0 ||
                 count_bits(answer->chosen) <= field->max);
     case FIELD_TEXT:
-        return answer->note_s > 0 || field->max <= 0 ||
-               utf8_count(answer->text) <= (size_t)field->max;
+        return answer->note_s > 0 || field_text_fits(answer->text, field_text_most(field));
     case FIELD_NUMBER:
         return answer->number >= field->min && answer->number <= field->max;
     case FIELD_PLACE:

@@ -27,14 +27,28 @@ static const char *get_tidy(const struct phone_in *call, const char *name)
     return text;
 }
 
+static void complain_of_length(struct phone_in *call, const char *name, int64_t most)
+{
+    phone_in_complain(
+        call, name,
+        text_fmt(call->arena, call->lang, MSG_INTAKE_TOO_LONG, text_number(call->arena, most)));
+}
+
+/* `size` is more than 4 * most. */
 static void read_text(struct phone_in *call, const char *name, int32_t most, char *out, size_t size)
 {
     const char *text = get_tidy(call, name)[0] != '\0' ? call->get(call, name) : "";
-    if (utf8_count(text) > (size_t)most || !str_copy(out, size, text)) {
-        int64_t fitting = (int64_t)(size - 1) / 3;
-        phone_in_complain(call, name,
-                          text_fmt(call->arena, call->lang, MSG_INTAKE_TOO_LONG,
-                                   text_number(call->arena, most < fitting ? most : fitting)));
+    if (!field_text_fits(text, most) || !str_copy(out, size, text)) {
+        bool is_chinese = strlen(text) > 2 * utf8_count(text);
+        complain_of_length(call, name, field_text_limit(most, is_chinese ? LANG_ZH : LANG_EN));
+    }
+}
+
+static void read_name(struct phone_in *call, const char *name, char *out, size_t size)
+{
+    const char *text = get_tidy(call, name)[0] != '\0' ? call->get(call, name) : "";
+    if (utf8_count(text) > PHONE_IN_NAME_MOST || !str_copy(out, size, text)) {
+        complain_of_length(call, name, PHONE_IN_NAME_MOST);
     }
 }
 
@@ -51,15 +65,21 @@ static const char *drop_spaces(struct arena *arena, const char *text)
 }
 
 /* A unit or a room is often typed with its word, as in "Unit 1". Returns the digits alone in that
- * case, and otherwise the whole text. */
-static const char *get_bare(const struct phone_in *call, const char *name, enum msg wording)
+ * case, and otherwise the whole text. The message lists the words, with semicolons between them. */
+static const char *get_bare(const struct phone_in *call, const char *name, enum msg words)
 {
     const char *text = get_tidy(call, name), *first = text + strcspn(text, "0123456789");
     const char *digits = arena_strndup(call->arena, first, strspn(first, "0123456789"));
+    const char *word =
+        drop_spaces(call->arena, arena_printf(call->arena, "%.*s%s", (int)(first - text), text,
+                                              first + strlen(digits)));
     for (int lang = 0; digits[0] != '\0' && lang < LANG_COUNT; lang++) {
-        const char *worded = text_fmt(call->arena, (enum lang)lang, wording, digits);
-        if (strcasecmp(drop_spaces(call->arena, text), drop_spaces(call->arena, worded)) == 0) {
-            return digits;
+        for (const char *at = text_get((enum lang)lang, words); *at != '\0'; at += *at == ';') {
+            size_t len = strcspn(at, ";");
+            if (len == strlen(word) && strncasecmp(at, word, len) == 0) {
+                return digits;
+            }
+            at += len;
         }
     }
     return text;
@@ -72,7 +92,7 @@ static bool read_number(struct phone_in *call, const char *name, int32_t least, 
     int64_t number = 0;
     const char *part = strrchr(name, '.');
     const char *text = part != NULL && str_equal(part, ".unit")
-                           ? get_bare(call, name, MSG_PLACE_UNIT_NAME)
+                           ? get_bare(call, name, MSG_ADDRESS_UNIT)
                            : get_tidy(call, name);
     if (!str_to_int(text, least, most, &number)) {
         phone_in_complain(call, name,
@@ -101,7 +121,7 @@ static void read_typed_door(struct phone_in *call, const char *unit, const char 
     if (is_given(call, unit)) {
         (void)read_number(call, unit, 1, BUILDING_UNITS_MAX, &place->unit);
     }
-    if (str_to_int(get_bare(call, room, MSG_PLACE_ROOM_NAME), 1, DOOR_MAX, &number)) {
+    if (str_to_int(get_bare(call, room, MSG_ADDRESS_ROOM), 1, DOOR_MAX, &number)) {
         (void)str_copy(place->room, sizeof place->room,
                        arena_printf(call->arena, "%d", (int)number));
     } else if (is_given(call, room) || !place->is_in_words) {
@@ -126,7 +146,7 @@ static void read_door(struct phone_in *call, const struct field *field,
     if (place->is_house || (place->is_in_words && !is_given(call, room))) {
         return;
     }
-    if (str_to_int(get_bare(call, room, MSG_PLACE_ROOM_NAME), 101, 100 * (int64_t)run->floors + 99,
+    if (str_to_int(get_bare(call, room, MSG_ADDRESS_ROOM), 101, 100 * (int64_t)run->floors + 99,
                    &number) &&
         number % 100 >= 1 && number % 100 <= run->rooms) {
         (void)str_copy(place->room, sizeof place->room, text_number(call->arena, number));
@@ -447,7 +467,7 @@ static void read_children(struct phone_in *call, struct draft *draft)
 {
     for (size_t i = 0; i < draft_count_children(draft); i++) {
         const char *name = phone_in_name_child(call, i);
-        read_text(call, name, PHONE_IN_NAME_MOST, draft->children[i], DRAFT_NAME_SIZE);
+        read_name(call, name, draft->children[i], DRAFT_NAME_SIZE);
         if (!is_given(call, name)) {
             complain(call, name, MSG_INTAKE_MISSING);
         } else if (draft_child_is_repeated(draft, i)) {
@@ -494,8 +514,7 @@ static void read_turn(struct phone_in *call, const struct session_plan *plan, in
 
 void phone_in_read_collector(struct phone_in *call, struct intent_person *person)
 {
-    read_text(call, PHONE_IN_COLLECTOR, PHONE_IN_NAME_MOST, person->collector,
-              sizeof person->collector);
+    read_name(call, PHONE_IN_COLLECTOR, person->collector, sizeof person->collector);
     if (person->collector[0] != '\0' && person->phone[0] == '\0') {
         complain(call, PHONE_IN_PHONE, MSG_INTAKE_NEEDS_PHONE);
     }
@@ -583,8 +602,8 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
     read_phone(call, policy->phone, contact);
     bool is_other = contact->is_shared && is_given(call, PHONE_IN_SHARER_NAME);
     if (phone_in_takes_name(call)) {
-        read_text(call, is_other ? PHONE_IN_SHARER_NAME : PHONE_IN_NAME, PHONE_IN_NAME_MOST,
-                  contact->name, sizeof contact->name);
+        read_name(call, is_other ? PHONE_IN_SHARER_NAME : PHONE_IN_NAME, contact->name,
+                  sizeof contact->name);
     }
     for (size_t i = 0; policy->name == NAME_SURNAME && !is_other && i < catalogue->addresses_len;
          i++) {

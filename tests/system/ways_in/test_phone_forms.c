@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/field_range.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"
 #include "features/requests/additions.h"
@@ -252,6 +253,35 @@ static const char *order_repair(const char *what)
     return filed.ticket;
 }
 
+static int send_words(const char *form, const char *answers, const char *piece, int times)
+{
+    const char *words = "";
+    for (int i = 0; i < times; i++) {
+        words = TEXT("%s%s", words, piece);
+    }
+    phone.client++;
+    send_form(form, TEXT("f.a.words=%s&%s&phone=139000%05d&f.name=Li&f.consent=1", words, answers,
+                         (int)phone.client));
+    return phone.status;
+}
+
+/* The repair's question takes 60 Chinese characters, and the message's takes 100. */
+static void test_free_text_is_limited_by_width(void)
+{
+    static const char repair[] = "f.a.what=other&f.a.door.at=estate/fangji&f.a.door.building=2"
+                                 "&f.a.door.unit=Entrance 1&f.a.door.room=flat 201";
+    CHECK_INT(send_words("home-repair", repair, "a", 120), 303);
+    CHECK(send_words("home-repair", repair, "a", 121) != 303 && phone_shows(&phone, " 120 "));
+    CHECK_INT(send_words("home-repair", repair, "冷", 60), 303);
+    CHECK(send_words("home-repair", repair, "冷", 61) != 303 && phone_shows(&phone, " 60 "));
+    CHECK_INT(send_words("home-repair", repair, "冷ab", 30), 303);
+    CHECK(send_words("home-repair", repair, "冷ab", 31) != 303);
+    CHECK_INT(send_words("message", "f.addition=", "\"", 200), 303);
+    /* No kiosk of an earlier release holds more than 200 characters. */
+    CHECK_INT(field_text_limit(150, LANG_EN), 200);
+    CHECK_INT(field_text_limit(200, LANG_EN), 200);
+}
+
 static void test_a_visit_is_confirmed_and_can_be_reopened_with_words(void)
 {
     phone.now = 0;
@@ -298,6 +328,7 @@ int main(void)
                            NULL, &verdict),
               OK);
     test_every_form();
+    test_free_text_is_limited_by_width();
     test_a_visit_is_confirmed_and_can_be_reopened_with_words();
     CHECK_INT(her.walk.problems, 0);
     phone_close(&phone);

@@ -4,8 +4,18 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-/* In characters. */
+/* In Chinese characters. */
 int32_t field_text_most(const struct field *field);
+
+/* Free text is limited by its width. Where `most` Chinese characters fit, twice as many letters do,
+ * but never more than the 200 characters that kiosks of earlier releases can hold. A text that fits
+ * has at most 4 * most bytes. */
+bool field_text_fits(const char *text, int32_t most);
+/* The limit and the text's length as a reader of the language counts: in Chinese characters or in
+ * letters. */
+int32_t field_text_limit(int32_t most, enum lang lang);
+int32_t field_text_length(const char *text, int32_t most, enum lang lang);
+
 /* How many options of a multiple choice an answer has. The least is never above the most. */
 int32_t field_choices_least(const struct field *field);
 int32_t field_choices_most(const struct field *field);

@@ -60,9 +60,13 @@ const char *days_lead(const struct canvas *canvas, instant at)
 {
     day_number today = day_of_instant(canvas->app->setup.now), day = day_of_instant(at);
     bool is_this_week = day - today < DAYS_SHOWN && weekday_of_day(day) >= weekday_of_day(today);
-    return is_this_week ? text_weekday(canvas->lang, at)
-                        : TF(canvas, MSG_ACTIVITIES_DATE, TN(canvas, date_of_day(day).month),
-                             TN(canvas, date_of_day(day).day));
+    if (is_this_week) {
+        return text_weekday(canvas->lang, at);
+    }
+    return canvas->lang == LANG_EN
+               ? text_date(canvas->arena, LANG_EN, at)
+               : TF(canvas, MSG_ACTIVITIES_DATE, TN(canvas, date_of_day(day).month),
+                    TN(canvas, date_of_day(day).day));
 }
 
 static const char *count_words(const struct canvas *canvas, int count, enum msg some)

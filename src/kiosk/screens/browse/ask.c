@@ -1,4 +1,5 @@
 #include "kiosk/screens/browse/ask.h"
+#include "core/content/catalogue/field_range.h"
 
 #include <string.h>
 
@@ -34,8 +35,8 @@ void ask_send_words(struct app *app)
     char *text = draft->answers[field].text;
     const char *asked = app->visit.finder.asked;
     for (size_t left = strlen(asked), bytes; left > 0; asked += bytes, left -= bytes) {
-        text_type(text, DRAFT_TEXT_SIZE, (size_t)kind->fields[field].max,
-                  utf8_next(asked, left, &bytes));
+        text_type_by_width(text, DRAFT_TEXT_SIZE, field_text_most(&kind->fields[field]),
+                           utf8_next(asked, left, &bytes));
     }
     missed_note_form(app, kind->id);
     app_go(app, SCREEN_FORM, kind->id);

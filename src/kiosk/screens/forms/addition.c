@@ -269,8 +269,8 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
 {
     (void)effects;
     if (types(app)) {
-        text_type(app->visit.draft.addition.text, DRAFT_TEXT_SIZE,
-                  is_for_event(app) ? OWN_QUESTION_POINTS_MAX : ADDITION_POINTS_MAX, code);
+        text_type_by_width(app->visit.draft.addition.text, DRAFT_TEXT_SIZE,
+                           is_for_event(app) ? OWN_QUESTION_POINTS_MAX : ADDITION_POINTS_MAX, code);
     }
 }
 

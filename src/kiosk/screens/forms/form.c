@@ -1,5 +1,6 @@
 #include "kiosk/screens/forms/form.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -314,16 +315,11 @@ static int count_bits(uint64_t bits)
 /* A phrase goes to the end of what stands there, in the words that were tapped. */
 static void add_phrase(struct draft_answer *answer, const struct field *field, const char *phrase)
 {
-    size_t most = (size_t)field_text_most(field), len = strlen(phrase);
-    size_t count = utf8_count(answer->text), more = utf8_count(phrase) + (count > 0);
-    size_t at = strlen(answer->text);
-    if (count + more > most || at + len + 2 > sizeof answer->text) {
-        return;
+    size_t at = strlen(answer->text), room = sizeof answer->text - at;
+    int len = snprintf(answer->text + at, room, "%s%s", at > 0 ? " " : "", phrase);
+    if ((size_t)len >= room || !field_text_fits(answer->text, field_text_most(field))) {
+        answer->text[at] = '\0';
     }
-    if (count > 0) {
-        answer->text[at++] = ' ';
-    }
-    memcpy(answer->text + at, phrase, len + 1);
 }
 
 static void step_number(struct draft_answer *answer, const struct field *field, int32_t by)
@@ -502,8 +498,8 @@ static void key(struct app *app, uint32_t code, struct effects *effects)
     } else if (kind->fields[index].kind == FIELD_PLACE) {
         place_key(&answer->place, code);
     } else {
-        text_type(answer->text, DRAFT_TEXT_SIZE, (size_t)field_text_most(&kind->fields[index]),
-                  code);
+        text_type_by_width(answer->text, DRAFT_TEXT_SIZE, field_text_most(&kind->fields[index]),
+                           code);
     }
 }
 
@@ -531,9 +527,11 @@ static const char *written_address(const struct app *app)
     if (!types(app)) {
         return NULL;
     }
-    const struct draft_place *place =
-        &app->visit.draft.answers[form_page_shown(app, kind_of(app)).field].place;
-    return place->is_in_words && place->way != PLACE_WAY_STREET ? place->words : NULL;
+    const struct request_kind *kind = kind_of(app);
+    size_t index = (size_t)form_page_shown(app, kind).field;
+    const struct draft_place *place = &app->visit.draft.answers[index].place;
+    bool is_home = kind->fields[index].place != PLACE_SPOT || place->way == PLACE_WAY_HOME;
+    return place->is_in_words && is_home ? place->words : NULL;
 }
 
 const struct screen screen_form = {.name = "form",

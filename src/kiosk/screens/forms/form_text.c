@@ -98,7 +98,8 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
         .name = canvas_text(canvas, field->label),
         .text = answer->text,
         .hint = T(canvas, MSG_FORM_TEXT_EMPTY),
-        .points_max = (int)field_text_most(field),
+        .points_max = field_text_most(field),
+        .is_by_width = true,
         .lines_least = 1,
     };
     struct textbox textbox = writing_textbox(canvas, &writing);

@@ -265,6 +265,7 @@ static void put_words(const struct canvas *canvas, struct column *column, const 
                                   : T(canvas, field->place != PLACE_SPOT ? MSG_PAD_ADDRESS_HINT
                                                                          : MSG_PLACE_WORDS),
         .points_max = DRAFT_PLACE_POINTS,
+        .is_by_width = true,
         .lines_least = 1,
     };
     struct textbox textbox = writing_textbox(canvas, &writing);
@@ -382,7 +383,7 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
 void place_key(struct draft_place *place, uint32_t code)
 {
     if (place->is_in_words) {
-        text_type(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
+        text_type_by_width(place->words, sizeof place->words, DRAFT_PLACE_POINTS, code);
     } else {
         digits_type(place->room, DRAFT_DOOR_DIGITS, code);
     }
