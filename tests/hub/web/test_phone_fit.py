@@ -51,7 +51,7 @@ class PhoneFitTest(PageTest):
         self.sign_in(self.browser, type("Clerk", (), made.logins["crawl-chief"]["fields"]))
         ids = {row["id"] for row in made.hub.rows("SELECT id FROM content")}
         job = made.hub.rows("SELECT ticket FROM job WHERE state = 'accepted'")[0]["ticket"]
-        self.assertEqual(self.check("/counter/matter/" + job, "zh")["menus"], 2)
+        self.assertEqual(self.check("/counter/matter/" + job, "zh")["menus"], 3)
         waiting = ["/counter/more?station=demo", "/counter/matter/" + job, *made.pages]
         seen, faults, menus = set(), {}, 0
         while waiting:
