@@ -117,6 +117,11 @@ static void add_moves(const struct staff_reading *reading, const json_t *matter,
     out->if_done = pick(reading, json_object_get(step, "if_done"));
     out->main_move =
         ticket_choose_main_move(status, out->moves[OP_TAKE], out->moves[OP_DONE] && step == NULL);
+    /* Agreeing a time with the resident confirms a visit that a phone has ordered. */
+    if (out->main_move == OP_DONE && out->moves[OP_AGREE] &&
+        row_int(matter, "is_visit_unconfirmed") != 0) {
+        out->main_move = OP_AGREE;
+    }
 }
 
 const struct staff_description *ticket_describe_for_staff(const struct staff_reading *reading)

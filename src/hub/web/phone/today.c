@@ -8,6 +8,7 @@
 #include "features/emergency/content.h"
 #include "features/escalation/on_duty.h"
 #include "features/requests/agreed.h"
+#include "features/requests/phone_visit.h"
 #include "hub/web/administration/review_row.h"
 #include "hub/web/alarm_chain/alarm_chain.h"
 #include "hub/web/frame.h"
@@ -103,9 +104,12 @@ static struct web_button choose_button(const struct officer_page *page,
     } else if (summary->status.passed != PASSED_NO || summary->back != JOB_WHY_NONE) {
         button.icon = "building"; /* She first reads what the party has done. */
     } else if (summary->main_move == OP_DONE && step == NULL) {
-        button =
-            (struct web_button){request_say_move(html->lang, &summary->status, OP_DONE), "check",
-                                .href = arena_printf(html->arena, "%s/done", button.href)};
+        enum op_kind move =
+            phone_visit_is_unconfirmed(html->store, summary->ticket) ? OP_AGREE : OP_DONE;
+        button = (struct web_button){
+            request_say_move(html->lang, &summary->status, move),
+            move == OP_DONE ? "check" : "phone",
+            .href = arena_printf(html->arena, "%s/%s", button.href, op_kind_word(move))};
     }
     json_decref(step);
     return button;

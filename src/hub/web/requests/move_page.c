@@ -277,6 +277,9 @@ static void put_form(const struct request_view *view, enum op_kind kind,
         html_notice(html, "warn", view->description->if_done);
         request_put_step_button(view);
     }
+    if (kind == OP_TRANSFER && row_int(view->details, "is_visit_unconfirmed") != 0) {
+        html_notice(html, "warn", html_say(html, MSG_PHONE_VISIT_CONFIRM));
+    }
     if (kind == OP_DONE || kind == OP_JOB_FINISH) {
         photos_put_field(view->turn, html, view->summary.ticket);
     }

@@ -71,7 +71,9 @@ static void put_menu(const struct request_view *view, enum op_kind main_move)
         html_hidden(html, "move", REQUEST_SHORTCUT);
         html_write(html, "<button>%s</button></form></li>", html_say(html, MSG_REQUESTS_SHORTCUT));
     }
-    put_move_link(view, OP_AGREE, NULL);
+    if (main_move != OP_AGREE) {
+        put_move_link(view, OP_AGREE, NULL);
+    }
     put_move_link(view, OP_DELAY, NULL);
     if (view->summary.status.passed != PASSED_NO &&
         view->summary.status.passed != PASSED_FINISHED) {
@@ -114,8 +116,8 @@ static void put_actions(const struct request_view *view)
     } else if (main_move == OP_TAKE) {
         request_view_put_button(view, OP_TAKE, "", "primary",
                                 text_get(view->html->lang, MSG_STAFF_MOVE_TAKE));
-    } else if (main_move == OP_DONE) {
-        put_move_link(view, OP_DONE, "primary");
+    } else if (main_move == OP_DONE || main_move == OP_AGREE) {
+        put_move_link(view, main_move, "primary");
     } else {
         request_put_job_step(view);
     }

@@ -242,10 +242,13 @@ static void put_others(const struct canvas *canvas, struct column *column)
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     struct row *rows = arena_array(canvas->arena, sizeof all / sizeof all[0] + 4, sizeof *rows);
     size_t n = 0;
-    /* A step on another page takes the place of OP_WORK in the bar. */
-    for (size_t i = sheet_of(canvas)->step_path[0] == '\0'; i < sizeof all / sizeof all[0]; i++) {
+    /* A step on another page, or OP_AGREE as the main move, takes OP_WORK's place in the bar. */
+    const struct clerk_sheet *sheet = sheet_of(canvas);
+    for (size_t i = sheet->step_path[0] == '\0' && sheet->main_move != OP_AGREE;
+         i < sizeof all / sizeof all[0]; i++) {
         /* Where somebody is to ask how it went, it has its button. */
-        if (clerk->moves[all[i].kind] && !clerk->one.is_to_ring) {
+        if (clerk->moves[all[i].kind] && all[i].kind != sheet->main_move &&
+            !clerk->one.is_to_ring) {
             rows[n++] = (struct row){
                 .tap = {.id = arena_printf(canvas->arena, "move.%s", op_kind_word(all[i].kind)),
                         .action = {ACT_MOVE, all[i].kind, NULL}},
@@ -447,7 +450,6 @@ static void body(const struct canvas *canvas, struct column *column)
 /* What leads on stands in the bar at the foot. */
 static size_t buttons_of(const struct canvas *canvas, struct button out[3])
 {
-    static const enum op_kind forward[] = {OP_TAKE, OP_WORK, OP_DONE};
     const struct staff_state *staff = &canvas->app->visit.staff;
     size_t n = 0;
     if (has_page(staff->wants) && staff->wants != OP_REFUSE) {
@@ -467,6 +469,8 @@ static size_t buttons_of(const struct canvas *canvas, struct button out[3])
         return 1;
     }
     const struct clerk_sheet *sheet = sheet_of(canvas);
+    const enum op_kind forward[] = {OP_TAKE, sheet->main_move == OP_AGREE ? OP_AGREE : OP_WORK,
+                                    OP_DONE};
     bool has_step = staff->clerk.has_one && sheet->step_path[0] != '\0';
     for (size_t i = 0; i < sizeof forward / sizeof forward[0] && n < 2; i++) {
         if (staff->clerk.has_one && staff->clerk.moves[forward[i]] &&
