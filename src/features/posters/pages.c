@@ -163,6 +163,10 @@ static bool show_one(struct ledger_call *call)
                 NULL);
     ledger_tool(call, "ask_revoke", "close", MSG_POSTER_REVOKE,
                 LP(call, POSTERS_PATH "/one/%s/revoke", poster.id));
+    if (poster.spot[0] == '\0') {
+        ledger_tool(call, "home_sheet", "print", MSG_POSTER_PRINT_HOME,
+                    LP(call, POSTERS_PATH "/sheet/%s/" POSTER_OF_HOME, poster.id));
+    }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "sheet",
                                            .label = LT(call, MSG_POSTER_PRINT),

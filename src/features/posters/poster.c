@@ -96,7 +96,7 @@ const char *poster_name_place(const struct catalogue *catalogue, const char *sta
     return NULL;
 }
 
-bool poster_offers(const struct request_kind *kind, const char *station)
+bool poster_accepts(const struct request_kind *kind, const char *station)
 {
     return kind->is_by_phone && kind->visitors != 0 && request_is_offered(kind, station);
 }
@@ -113,6 +113,12 @@ bool poster_is_too_private(const struct catalogue *catalogue, const struct reque
     return request_is_discreet(catalogue, kind);
 }
 
+bool poster_offers(const struct catalogue *catalogue, const struct request_kind *kind,
+                   const char *station)
+{
+    return poster_accepts(kind, station) && !poster_is_too_private(catalogue, kind);
+}
+
 bool poster_is_report(const struct request_kind *kind)
 {
     return kind->is_joinable || kind->is_on_the_way || kind->is_for_amenities;
@@ -121,7 +127,7 @@ bool poster_is_report(const struct request_kind *kind)
 bool poster_offers_any(const struct catalogue *catalogue, const char *station)
 {
     for (size_t i = 0; i < catalogue->requests_len; i++) {
-        if (poster_offers(&catalogue->requests[i], station)) {
+        if (poster_offers(catalogue, &catalogue->requests[i], station)) {
             return true;
         }
     }

@@ -36,15 +36,20 @@ const char *poster_name_place(const struct catalogue *catalogue, const char *sta
 bool poster_may_manage(const struct member *member, const char *station);
 
 /* Returns whether visitors of this station may file this kind on their phones. */
-bool poster_offers(const struct request_kind *kind, const char *station);
+bool poster_accepts(const struct request_kind *kind, const char *station);
 /* Returns whether the form would show too much on a phone: it is confidential, shares a
- * confidential form's title, or has a personal choice. No page of the station links to such a form.
- * One that has `by_phone` all the same is still listed behind a poster's code. */
+ * confidential form's title, or has a personal choice. */
 bool poster_is_too_private(const struct catalogue *catalogue, const struct request_kind *kind);
+/* Returns whether a page may lead to the form. A private one with `by_phone` only keeps the address
+ * that earlier releases gave it. */
+bool poster_offers(const struct catalogue *catalogue, const struct request_kind *kind,
+                   const char *station);
 /* Returns whether the form reports a fault in a shared place. */
 bool poster_is_report(const struct request_kind *kind);
 bool poster_offers_any(const struct catalogue *catalogue, const char *station);
 
+/* It follows the id in the path of a sheet that leads to the station's home page. */
+#define POSTER_OF_HOME "home"
 extern const struct ledger poster_ledger;
 
 #endif

@@ -3,7 +3,10 @@
 #include "core/content/catalogue/event_faults.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "features/studio/survey.h"
+
+enum { DEADLINE_DAYS = 31 };
 
 /* With a NULL id, any object of the kind counts. */
 static bool is_edited(const struct studio *studio, enum content_kind kind, const char *id)
@@ -47,6 +50,27 @@ static void note_shut_window(struct survey *survey, const struct series *one, bo
     }
 }
 
+/* The deadline of an older event passes in the ordinary way. */
+static void note_passed_deadline(struct survey *survey, const struct series *event)
+{
+    instant now = survey->studio->now;
+    if (event->bookable.capacity == 0 || catalogue_find_series(survey->before, event->id) != NULL) {
+        return;
+    }
+    struct session_walk walk = timetable_walk(survey->after, event, day_of_instant(now),
+                                              day_of_instant(now) + DEADLINE_DAYS);
+    while (timetable_next(&walk)) {
+        instant at = walk.plan.starts_at;
+        if (at > now && session_closes_at(&event->bookable, at) <= now) {
+            add_note(survey,
+                     SAY(survey, MSG_EVENT_FAULT_CLOSED, text_in(event->name, survey->lang),
+                         text_day(survey->arena, survey->lang, at)),
+                     text_get(survey->lang, MSG_EVENT_FAULT_CLOSED_LINE));
+            return;
+        }
+    }
+}
+
 static bool edits_closure(const struct survey *survey)
 {
     for (size_t i = 0; i < survey->after->notices_len; i++) {
@@ -68,6 +92,7 @@ void survey_note_events(struct survey *survey)
         bool is_own = is_edited(studio, CONTENT_SERIES, event->id);
         if (is_own) {
             note_clash(survey, event);
+            note_passed_deadline(survey, event);
         }
         if (is_own || moves_hours) {
             note_shut_window(survey, event, is_own);

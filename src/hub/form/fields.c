@@ -39,7 +39,7 @@ void intake_put_input(struct intake *intake, struct intake_field field)
 {
     struct web_field input = describe(intake, &field);
     input.value = intake_value(intake, field.name);
-    html_input(&intake->html, input);
+    (field.is_long ? html_textarea : html_input)(&intake->html, input);
 }
 
 void intake_begin_select(struct intake *intake, struct intake_field field)
@@ -99,10 +99,12 @@ void intake_put_name(struct intake *intake, const struct contact_policy *policy)
 {
     struct html *html = &intake->html;
     bool is_surname = policy->name == NAME_SURNAME;
+    bool is_parent = intake->call.series != NULL && intake->call.series->is_collected;
     intake_put_input(
         intake, (struct intake_field){
                     .name = PHONE_IN_NAME,
-                    .label = text_get(html->lang, is_surname                  ? MSG_INTAKE_SURNAME
+                    .label = text_get(html->lang, is_surname  ? MSG_INTAKE_SURNAME
+                                                  : is_parent ? MSG_INTAKE_PARENT_NAME
                                                   : policy->name == NAME_FULL ? MSG_INTAKE_FULL_NAME
                                                                               : MSG_CONTACT_NAME),
                     .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),

@@ -29,6 +29,7 @@ struct intake_field {
     struct attributes more; /* of an input */
     const char *shown_if;   /* a condition for conditions.js; NULL: it is always shown */
     bool is_optional;
+    bool is_long; /* an input of several lines */
 };
 
 const char *intake_value(const struct intake *intake, const char *name);

@@ -1,6 +1,6 @@
 /* A slip's code leads to the resident's page, which the cookie of a staff login does not reach. So
- * the staff pages leave a mark on a phone, and the ticket's page sends a scan from such a phone to
- * them. The mark is no secret and gives no right. */
+ * hub/web/front_desk/scan.js leaves a mark on a phone, and the ticket's page sends a scan from such
+ * a phone to the staff pages. The mark is no secret and gives no right. */
 #ifndef HUB_FORM_STAFF_PHONE_H
 #define HUB_FORM_STAFF_PHONE_H
 

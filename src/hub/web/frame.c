@@ -4,7 +4,6 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
 #include "core/store/disk/damage.h"
-#include "hub/form/staff_phone.h"
 #include "hub/web/alerts.h"
 #include "hub/web/guide_link.h"
 #include "hub/web/outbox.h"
@@ -463,26 +462,12 @@ void frame_begin_bare(const struct turn *turn, struct html *html)
     html_write(html, "<main id=\"main\" class=\"refusal stack unframed\">\n");
 }
 
-/* Only a phone scans slips. A desk's computer keeps opening a resident's link as she sees it. */
-static void mark_phone(struct turn *turn)
-{
-    const struct counter_request *request = turn->request;
-    const char *agent = request->agent != NULL ? request->agent : "";
-    if (!staff_phone_is_marked(request->cookies) &&
-        (strstr(agent, "Mobile") != NULL || strstr(agent, "Android") != NULL)) {
-        turn->answer->phone_cookie =
-            arena_printf(turn->arena, STAFF_PHONE_MARK "; Path=/; HttpOnly; SameSite=Lax%s",
-                         request->is_secure ? "; Secure" : "");
-    }
-}
-
 enum counter_next frame_end(struct turn *turn, struct html *html)
 {
     html_write(html, "</main>\n");
     counter_answer_page(turn->answer, 200, html_end(html));
     if (turn->found == SESSION_IN && !turn->request->is_by_itself) {
         turn->session->outcome = OUTCOME_NOTHING;
-        mark_phone(turn);
     }
     return COUNTER_ANSWERS;
 }

@@ -99,7 +99,7 @@ struct lookup_found {
     struct lookup_title title;
     instant at;
     instant was_at; /* when it was to start, before it was moved; else 0 */
-    bool is_called_off;
+    bool is_called_off, is_waiting;
     bool has_state; /* The hub tells it only of reports and repairs. */
     enum request_state state;
 };

@@ -101,6 +101,7 @@ static void take_found(struct lookup *lookup, const json_t *tickets, bool is_cal
         found->at = json_integer_value(json_object_get(row, "at"));
         found->was_at = json_integer_value(json_object_get(row, "was_at"));
         found->is_called_off = is_called_off;
+        found->is_waiting = row_int(row, "is_waiting") != 0;
         found->has_state = row_text(row, "state")[0] != '\0';
         found->state = request_status_parse(row).state;
     }

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "base/hash.h"
+#include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "lib/db/db.h"
@@ -75,6 +76,19 @@ static const char *say_fact(const struct ticket_reading *reading, enum msg label
                                        text_get(reading->lang, label), value));
 }
 
+/* The place has a property of its own. */
+static const char *say_facts(const struct ticket_reading *reading, struct facts facts)
+{
+    const char *all = "";
+    facts.where = (struct text){0};
+    const struct listed_facts list = fact_table_list(&facts, FACT_ON_SLIP);
+    for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
+        all = arena_printf(reading->arena, "%s%s", all,
+                           say_fact(reading, one->row->label, text_in(one->text, reading->lang)));
+    }
+    return all;
+}
+
 /* Calendars are shared, and a hash of the ticket's short number would give that number away. */
 static uint64_t make_id(struct store *store, const char *ticket)
 {
@@ -109,9 +123,7 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
                                  : arena_printf(arena, "%s%s%s", text_in(station->name, lang),
                                                 place[0] != '\0' ? " · " : "", place));
     put_property(out, "DESCRIPTION",
-                 arena_printf(arena, "%s%s%s%s",
-                              say_fact(reading, MSG_FIELD_COST, text_in(facts.cost, lang)),
-                              say_fact(reading, MSG_FIELD_BRING, text_in(facts.bring, lang)),
+                 arena_printf(arena, "%s%s%s", say_facts(reading, facts),
                               say_fact(reading, MSG_TO_CALENDAR_PHONE,
                                        station != NULL ? station->phone : ""),
                               text_get(lang, MSG_TO_CALENDAR_FIXED)));
@@ -137,6 +149,7 @@ const char *calendar_file_write(struct store *store, const struct public_ticket 
             ticket_view_parse(json.data, arena, &view) == OK &&
             is_coming(view.state, view.ends_at, now)) {
             struct ticket_reading reading = public_ticket_read(store, &view, lang, now, arena);
+            reading.is_kept = true;
             put_event(&out, make_id(store, number), ticket->station, &reading);
         }
         buf_fini(&json);

@@ -128,20 +128,18 @@ enum {
     AT_ENVELOPE
 };
 
-/* Appends the children who were named after the booking was made. */
+/* Appends the children who were named after the booking was made, and who may collect them. */
 static void add_named(const struct desk *desk, struct arena *arena, struct participant *one)
 {
     struct named_row named[NAMED_MAX];
     size_t n = collect_named(desk->store, one->ticket, arena, named);
     for (size_t i = 0; i < n; i++) {
-        json_t *child = named[i].is_child
-                            ? envelope_open_box(desk->keys, named[i].box, named[i].box_len)
-                            : NULL;
-        if (child != NULL) {
-            one->children =
-                arena_printf(arena, "%s%s%s", one->children,
-                             one->children[0] != '\0' ? " \xc2\xb7 " : "", row_text(child, "name"));
-            json_decref(child);
+        json_t *person = envelope_open_box(desk->keys, named[i].box, named[i].box_len);
+        const char **names = named[i].is_child ? &one->children : &one->collectors;
+        if (person != NULL) {
+            *names = arena_printf(arena, "%s%s%s", *names, (*names)[0] != '\0' ? " \xc2\xb7 " : "",
+                                  row_text(person, "name"));
+            json_decref(person);
         }
     }
 }
@@ -159,6 +157,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         .name = titled_name_say(arena, row_text(person, "name"), row_text(person, "address")),
         .phone = arena_strdup(arena, row_text(person, "phone")),
         .children = arena_strdup(arena, row_text(person, "children")),
+        .collectors = "",
         .former = arena_strdup(arena, row_text(person, RENAME_FORMER)),
         .asked = arena_strdup(arena, row_text(person, OWN_QUESTION_ASKED)),
         .answer = arena_strdup(arena, row_text(person, OWN_QUESTION_ANSWER)),

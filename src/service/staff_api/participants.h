@@ -35,9 +35,10 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
 struct participant {
     const char *ticket;
     const char *name, *phone, *children, *notify; /* "": not given, or erased */
-    const char *former;                           /* children's names that the holder replaced */
-    const char *asked, *answer;                   /* features/booking/own_answer.h */
-    bool is_erased; /* It had an envelope, which can no longer be read. */
+    const char *collectors;     /* further adults who may collect the children, or "" */
+    const char *former;         /* children's names that the holder replaced */
+    const char *asked, *answer; /* features/booking/own_answer.h */
+    bool is_erased;             /* It had an envelope, which can no longer be read. */
     enum booking_status status;
     struct text purpose;
     struct party party; /* empty unless they are checked in */

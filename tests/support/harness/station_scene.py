@@ -15,7 +15,7 @@ TOMORROW = "/S/demo/activities/small.2027-01-13"
 
 class StationTest(StageTest):
     def begin(self, capacity, kiosk_places=0, contact="{phone: optional, name: surname}",
-              station="", phones="on", turn_minutes=0):
+              station="", phones="on", turn_minutes=0, question=""):
         """`station` has further keys of the station, one on a line."""
         self.content = pathlib.Path(self.stage.folder, "content")
         shutil.copytree(ROOT / "kiosk-config", self.content)
@@ -25,7 +25,8 @@ class StationTest(StageTest):
         (self.content / "demo/small.yaml").write_text(
             SMALL_SERIES % (capacity, min(2, capacity), 0, contact)
             + f"    by_phone: true\n    kiosk_places: {kiosk_places}\n"
-            + (f"    turn_minutes: {turn_minutes}\n" if turn_minutes else ""), "utf-8")
+            + (f"    turn_minutes: {turn_minutes}\n" if turn_minutes else "")
+            + (f"    question: {question}\n" if question else ""), "utf-8")
         self.hub = self.stage.start_hub(
             content=str(self.content), public_url="https://yizhan.example",
             inside=["sh", "-c", f'exec "$@" --phones {phones}', "sh"])

@@ -23,6 +23,8 @@ class TwoStationsTest(AfternoonTest):
                                   os.path.join(self.stage.folder, "content"))
         with open(os.path.join(content, "demo", "small.yaml"), "w", encoding="utf-8") as file:
             file.write(SMALL_SERIES % (2, 2, 0, "{phone: none, name: none}"))
+            # The reprint at the other station must have each of these facts too.
+            file.write("    bring: 水杯\n    not_done: 请先洗头\n")
         os.remove(os.path.join(content, "riverside", "lendables.yaml"))
         # Slips can be compared only on paper of the same width.
         for name, words in (("menus.yaml", "target: lend"), ("station.yaml", "paper_mm")):

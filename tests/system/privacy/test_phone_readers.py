@@ -11,7 +11,7 @@ import ending
 from pages import Browser
 from station_scene import TOMORROW, StationTest
 
-PHONE, NAME = "13812345678", "欧阳"
+PHONE, NAME, ANSWER = "13812345678", "欧阳", "花生"
 BOARD_WORDS = "工钱和保障"
 SMALL = (320, 568)
 
@@ -51,6 +51,17 @@ class PhoneReadersTest(StationTest):
         self.open("/S/demo/mine")
         return self.browser.value("[...document.querySelectorAll('#kept a')].map(a => a.pathname)")
 
+    def change_language_with_an_answer(self):
+        """The other answers are carried over in the tab's storage, but this one is never there."""
+        browser = self.browser
+        browser.click("[name='f.may_answer']")
+        browser.click("[name='f.answer']")
+        browser.type(ANSWER)
+        draft = browser.run("""{ const link = document.querySelector("header a[lang]");
+            link.addEventListener("click", event => event.preventDefault());
+            link.click(); JSON.stringify([{...localStorage}, {...sessionStorage}]) }""")
+        self.assertEqual(("f.may_answer" in draft, ANSWER in draft), (True, False))
+
     def use_her_phone(self):
         """She reports a stair light, books, and complains about her pay."""
         browser = self.browser
@@ -58,10 +69,14 @@ class PhoneReadersTest(StationTest):
         self.assertIn("现在有人值班", browser.text())
         browser.follow("a[href$='R/demo']")
         self.look("forms")
+        self.assertEqual(browser.value("getComputedStyle(document.querySelector('.kinds'))"
+                                       ".gridTemplateColumns.split(' ').length"), 2)
         browser.follow("a[href$='/property']")
         browser.click("details.contact summary")
         browser.click(".remember input")
         self.look("form")
+        self.assertTrue(browser.value("!document.querySelector('.dock') && "
+                                      "!!document.querySelector('textarea[name=\"f.addition\"]')"))
         light = self.send(**{"f.a.place.at": "estate/fangji", "f.a.place.building": "1",
                              "f.a.place.unit": "1单元", "f.a.what": "light", "phone": PHONE,
                              "f.name": NAME})
@@ -70,9 +85,17 @@ class PhoneReadersTest(StationTest):
         code = "document.querySelector('svg.code').getBoundingClientRect().bottom + scrollY"
         self.assertLessEqual(browser.value(code), SMALL[1])
 
+        self.open(light)
+        browser.run("document.querySelector('#add_words summary').scrollIntoView({block: 'end'});"
+                    "document.querySelector('#add_words summary').click()")
+        browser.wait("document.querySelector('#words').getBoundingClientRect().top < innerHeight")
+        self.assertEqual(browser.value("document.querySelector('h1').innerText"), "收到了")
+
         self.open(TOMORROW)
         self.assertEqual((self.get_value("phone"), self.get_value("f.name")), (PHONE, NAME))
+        self.change_language_with_an_answer()
         booking = self.send()
+        self.assertNotIn(ANSWER, self.read_storage())
         self.look("booked")
 
         self.open("/S/demo/services/request/rider-voice")
@@ -87,6 +110,16 @@ class PhoneReadersTest(StationTest):
         for lang in ("zh", "en"):
             self.open("/S/demo?lang=" + lang)
             self.look("home-" + lang)
+        more = "document.querySelector('#kept header a').hidden"
+        self.assertTrue(browser.value(more))
+        browser.run("""{ const all = JSON.parse(localStorage["yizhan.tickets"]);
+            sessionStorage.three = JSON.stringify(all);
+            localStorage["yizhan.tickets"] = JSON.stringify([...all, all[0]]); }""")
+        self.open("/S/demo")
+        self.assertFalse(browser.value(more))
+        self.look("home-more")
+        browser.run("localStorage['yizhan.tickets'] = sessionStorage.three;"
+                    "delete sessionStorage.three")
         return light, booking, complaint
 
     def read_as_next_user(self, tickets):
@@ -97,6 +130,18 @@ class PhoneReadersTest(StationTest):
             browser.click("#kept .forget")
         browser.click("#kept-contact .forget")
         self.assertEqual(self.read_storage(), "[{},{}]")
+
+        # A full name also serves a form that is content with a surname.
+        contact = json.dumps({"phone": PHONE, "name": NAME})
+        browser.run(f"localStorage['yizhan.contact'] = '{contact}'")
+        self.open(TOMORROW)
+        self.assertEqual(self.get_value("f.name"), NAME)
+        # Booking for her father leaves her own name.
+        browser.run("""{ const form = document.querySelector("form.ask");
+            form.elements["f.name"].value = "张国庆"; form.dispatchEvent(new Event("submit")); }""")
+        self.open(TOMORROW)
+        self.assertEqual(self.get_value("f.name"), NAME)
+        browser.run("localStorage.clear()")
 
         # The address of a confirmation may be in the history, or may have been forwarded.
         self.open(tickets[0] + "?new=1")
@@ -137,7 +182,7 @@ class PhoneReadersTest(StationTest):
             kiosk.screenshot(f"{os.environ['YIZHAN_SHOTS']}/{name}.png")
 
     def test_neither_reader_learns_anything(self):
-        self.begin(capacity=4)
+        self.begin(capacity=4, question="有什么过敏？")
         staff = self.sign_in()
         self.assertIn('id="phones"', staff.get("/counter").body.decode())
         page = staff.get("/counter/ledger/posters/new")

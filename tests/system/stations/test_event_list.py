@@ -69,11 +69,16 @@ class EventList(test_events.EventTest):
         self.assertEqual(find_in_clear(self.stage.folder, "花生", "SOYA"), [])
         plain, ticked = self.export(), self.export("?answers=1")
         self.assertEqual(("13812345678" in plain, "花生" in plain), (True, False))
-        self.assertRegex(ticked, "(?s)没问到.*花生")
+        self.assertRegex(ticked, f"(?s){QUESTION}.*没问到.*花生")
+        self.assertEqual(("表里有居民的姓名和电话" in plain, "表里没有" in plain), (True, False))
         paths = [row["body"] for row in self.hub.rows("SELECT body FROM op WHERE kind = 'read'")]
         self.assertEqual(sum("participants.xlsx" in one for one in paths), 2)
         self.change(self.event, {"question": "吃辣吗？"})
         self.assertEqual(self.list_answers()[1:3], [f"花生（当时问的是：{QUESTION}）", "没问到"])
+
+    def a_row_changes_its_party(self):
+        page = submit(self.client, self.open_list(), 'action="/counter/rebook"', {"seats": "3"})
+        expect(page, "已约 7 位")
 
     def a_row_is_cancelled(self):
         page = submit(self.client, self.open_list(), 'action="/counter/cancel"')
@@ -89,6 +94,57 @@ class EventList(test_events.EventTest):
         expect(self.open_list(), SILENT)
         self.assertIn(SILENT, self.export())
 
+    def the_list_names_who_may_collect(self):
+        event = self.add({"name": "托管", "collected": "1"})["id"]
+        path = f"/S/{self.own.id}/activities/{event}.2027-01-15"
+        form = self.ask(path)
+        self.assertIn("家长的全名", form.text)
+        self.ask(path, {**form.hidden(), "f.seats": 1, "f.children": "林乐乐", "f.collector": "张国庆",
+                        "phone": "13812345651", "f.name": "张婷", "f.consent": 1}).ticket_path()
+        expect(self.open(f"participants/{event}.2027-01-15"), "也可以来接：张国庆")
+
+    def the_look_up_says_that_she_is_waiting(self):
+        event = self.add({"name": "春联", "capacity": "1"})["id"]
+        path = f"/S/{self.own.id}/activities/{event}.2027-01-15"
+        for phone in "13812345661", "13812345662":
+            page = self.ask(self.ask(path, {**self.ask(path).hidden(), "f.seats": 1, "phone": phone,
+                                            "f.consent": 1}).ticket_path())
+        self.assertRegex(page.text, 'data-date="[^"]*候补')
+        self.kiosk.end_visit()
+        self.tap("menu.tickets", "tickets.phone", *("key." + one for one in phone), "tickets.go")
+        found = self.kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list").text()
+        self.assertEqual(("还没有位子" in found, "约在" in found), (True, False))
+        self.assertIn("手机上的码", self.tap("tickets.found.0").text())
+
+    def read_sessions(self, query=""):
+        """Returns the current tabs, and the page."""
+        page = text(self.client.get(f"/counter/sessions?station={self.own.id}{query}"))
+        return re.findall(r'aria-current="true">(从.天起)', page), page
+
+    def the_export_says_how_many_came(self):
+        """It is 9:10 on the day."""
+        self.hub.stop()
+        self.stage.clocks.pass_s(70 * 3600 + 600)
+        self.client = sign_in(self.hub.start(), self.own.badge, self.own.pin)
+        self.assertIn("去签到", self.read_sessions()[1])
+        ticket = self.book_by_phone(**{"f.seats": 3}).ticket_path().partition("?")[0]
+        self.assertRegex(self.ask(ticket).text, '(?s)class="card receipt".*<dl.*改人数')
+        submit(self.client, self.open_list(), 'name="party"', {"party": "-2"})
+        self.assertIn("到了 2 位", self.export())
+        self.kiosk.start()
+        self.assertIn("码签到", self.tap("home.all", "session." + self.session).text())
+        self.kiosk.stop()
+
+    def a_finished_session_stays_for_its_day(self):
+        self.hub.stop()
+        self.stage.clocks.pass_s(3 * 3600)
+        self.client = sign_in(self.hub.start(), self.own.badge, self.own.pin)
+        tabs, page = self.read_sessions()
+        self.assertEqual(tabs, ["从今天起"])
+        self.assertRegex(page, f"{self.session}[^\n]*已经结束")
+        tabs, page = self.read_sessions("&from=2027-01-12")
+        self.assertEqual((tabs, "law-thursday.2027-01-12" in page), ([], True))
+
     def test_a_question(self):
         self.begin(stations.CENTRE)
         self.event = self.add({})
@@ -97,7 +153,10 @@ class EventList(test_events.EventTest):
         self.change(self.event, {"question": QUESTION})
         for step in (self.a_phone_asks_for_consent, self.the_kiosk_asks_for_consent_first,
                      self.the_desk_asks_too, self.only_the_list_has_the_answers,
-                     self.a_row_is_cancelled, self.a_silent_kiosk_is_named):
+                     self.a_row_changes_its_party, self.a_row_is_cancelled,
+                     self.the_list_names_who_may_collect, self.the_look_up_says_that_she_is_waiting,
+                     self.a_silent_kiosk_is_named, self.the_export_says_how_many_came,
+                     self.a_finished_session_stays_for_its_day):
             with self.subTest(step.__name__):
                 step()
 

@@ -112,6 +112,17 @@ class Events(EventTest):
         _, shown = read_form(page, EDITOR)
         self.assertEqual((shown["f.closes_minutes.time"], shown["f.turn_minutes.people"]),
                          ("12:00", "几个"))
+        expect(self.send({**PORRIDGE, "repeat.dates": ""}), ">请填写“日期”<")
+        expect(self.send({**PORRIDGE, "repeat.every": "week"}), ">请选择“星期几”<")
+
+    def a_deadline_that_has_passed_is_a_warning(self):
+        warning = "“早茶”1月15日 周五 那场，报名已经截止了"
+        review = self.send({**PORRIDGE, "name": "早茶", "closes_minutes.day": "4",
+                            "closes_minutes.time": "17:00"})
+        self.manager.publish(expect(review, warning))
+        review = self.send({"bring": "茶杯"}, "content/series/edit/" + self.find("早茶")["id"])
+        self.assertNotIn(warning, text(expect(review, "茶杯")))
+        self.manager.publish(review)
 
     def an_event_holds_its_room(self):
         self.manager.publish(self.send({"name": "东屋", "line": "开会"}, "content/room/new"))
@@ -150,11 +161,19 @@ class Events(EventTest):
         self.change({"id": self.own.id + "-haircut-day"}, {"not_done": "请先洗头", "bring": "毛巾"})
         service = self.read_objects()[f"service/{self.own.id}-haircut"]
         self.assertEqual((service["not_done"], service["bring"]), ("请先洗头", "毛巾"))
+        form = expect(self.open(f"content/series{link}-day"), "服务的“老人”里")
+        page = self.client.get(next(one for one in form.links if "/service" + link in one))
+        self.manager.publish(submit(self.client, page, EDITOR,
+                                    {"do": "publish", "f.category": "health"}))
+        expect(self.open(f"content/series{link}-day"), "服务的“健康”里")
 
     def a_day_off_shows_its_event(self):
-        """16 January is a Saturday."""
+        """16 January is a Saturday, for which the manager also enters a duty."""
         self.add({"name": "包饺子", "repeat.dates": "1月16日", "audiences.elder": "1"})
         self.add({"name": "写春联", "repeat.dates": "1月16日", "starts": "14:00", "ends": "15:00"})
+        self.manager.publish(self.send({"name": "李师傅", "dates": "1月16日", "starts": "9:00",
+                                        "ends": "16:00", "attends": "at_station"},
+                                       "content/duty/new"))
         self.kiosk.stop()
         self.hub.stop()
         self.stage.clocks.pass_s(4 * 86400 - 2 * 3600)
@@ -162,12 +181,15 @@ class Events(EventTest):
         self.kiosk.start()
         tree = self.kiosk.wait(lambda tree: "今天只办活动 9:30–15:00" in tree.text(), "the day's hours")
         self.assertRegex(tree.text(), "(?s)写春联.*包饺子")
+        self.assertNotIn("不开门", tree.text())
+        self.assertRegex(self.tap("home.hours").text(),
+                         r"1月16日 周六\s只办活动 9:30–15:00\s9:00–16:00 有人\s1月17日 周日\s不开门")
 
     def test_a_centre(self):
         self.begin(stations.CENTRE)
         for step in (self.is_booked_for_two_by_both_ways, self.the_defaults_fit_the_event,
                      self.turns_and_the_deadline_come_back_as_they_were_typed,
-                     self.errors_are_plain,
+                     self.errors_are_plain, self.a_deadline_that_has_passed_is_a_warning,
                      self.an_event_holds_its_room, self.the_canteen_opens_before_each_holiday,
                      self.the_haircut_is_one_row, self.a_day_off_shows_its_event):
             with self.subTest(step.__name__):

@@ -53,11 +53,14 @@ class FactTable(test_events.EventTest):
             self.assertEqual(len(re.findall(pattern, poster)), 2, poster)
         ticket = self.ask(phone, {**form.hidden(), "f.seats": 1}).ticket_path()
         self.assert_has(read_words(self.ask(ticket).text), ADDED, CAUTION)
+        calendar = self.ask(ticket.partition("?")[0] + "?calendar=1").text.replace("\r\n ", "")
+        self.assert_has(calendar, "BEGIN:VEVENT", ADDED, CAUTION)
 
         self.kiosk = self.own.start_kiosk(printer="none:")
         self.assert_has(self.tap("home.all", "session." + session).text(), ADDED, DEADLINE, CAUTION)
+        self.assert_has(self.tap("session.book", "contact.none").text(), ADDED, CAUTION)
         # Without a printer, the screen shows the fields of the slip.
-        self.assert_has(self.book().text(), ADDED, CAUTION)
+        self.assert_has(self.tap("submit").text(), "编号", ADDED, CAUTION)
 
 
 if __name__ == "__main__":

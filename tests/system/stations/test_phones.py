@@ -7,7 +7,8 @@ import urllib.parse
 import ending
 import plain_client
 import stations
-from stage import StageTest
+from stage import StageTest, wait_until
+from system.upgrade.users import expect, submit, text
 
 PHONE = {"phone": "13812345678", "f.name": "Lee", "f.consent": "1"}
 
@@ -28,7 +29,7 @@ class PhonesTest(StageTest):
         path = self.find_form(kind) + "?lang=en"
         form, = self.get(path).forms
         estate = next(one for one in form.fields[place + ".at"] if one)
-        values = {**form.shown, **PHONE, **{name: text or estate for name, text in answers.items()}}
+        values = {**form.shown, **PHONE, **{name: one or estate for name, one in answers.items()}}
         self.assertEqual(self.resident.send("POST", path, urllib.parse.urlencode(
             values)).status, 303)
         return self.own.hub.rows("SELECT * FROM request ORDER BY op")[-1]
@@ -39,12 +40,23 @@ class PhonesTest(StageTest):
         self.assertIn("已经开通", done.body.decode())
         sheet = own.client.get(next(link for link in done.links if "of=home" in link)).body.decode()
         self.assertRegex(sheet, f'(?i)href="https://yizhan.example/S/{own.id}"')
+        listed = own.client.get("/counter/ledger/posters?station=" + own.id)
+        poster = own.client.get(next(link for link in listed.links if "/one/" in link))
+        sheet = own.client.get(next(link for link in poster.links if "/home" in link))
+        expect(sheet, "驿站就在手机上")
 
     def the_home_has_the_week(self):
         home = self.get("/S/" + self.own.id).body.decode()
         days = re.findall(r'<th scope="row">(.*?)</th>', home)
         self.assertEqual(days[:3], ["周一至周二", "周三", "周四至周五"])
         self.assertIn("现在有人值班，到 17:30", home)
+        services = f"/S/{self.own.id}/services"
+        for page in home, text(self.get(services + "?q=" + urllib.parse.quote("春节值班电话"))):
+            self.assertIn('tel:13900001111">下班后和节假日', page)
+        self.assertEqual(re.findall("搭把手|请人帮个忙", text(self.get(services)))[:2], ["搭把手"] * 2)
+        found = text(self.get(services + "?q=" + urllib.parse.quote("网格员")))
+        grids = text(self.get(services + re.search(r'/page/[\w-]+', found)[0]))
+        self.assertEqual(("名单还没公布" in grids, "节假日除外" in grids), (True, False))
         self.assertIn(f'R/{self.own.id}/message"', home)
 
     def a_call_back_follows_the_chosen_half_day(self):
@@ -69,6 +81,18 @@ class PhonesTest(StageTest):
         visit = self.file("policy-visit", "f.a.door", {**choices, **door})
         page = self.own.client.get("/counter/matter/" + visit["ticket"])
         self.assertIn("手机上约的上门", page.body.decode())
+        page = submit(self.own.client, page, 'value="take"')
+        main = r'<a class="btn primary" href="/counter/matter/\w+/(\w+)"'
+        self.assertEqual(re.findall(main, text(page)), ["agree"])
+        path = "/counter/matter/" + visit["ticket"]
+        expect(self.own.client.get(path + "/transfer"), "手机上约的上门")
+        page = submit(self.own.client, self.own.client.get(path + "/agree"), 'value="agree"',
+                      {"day": "20832", "time": "0"})
+        self.assertEqual(re.findall(main, text(page)), ["done"])
+
+    def the_page_of_grids_repeats_nothing(self, kiosk):
+        words = kiosk.tap("menu.community").text()
+        self.assertEqual(("名单还没公布" in words, "节假日除外" in words), (True, False))
 
     def find_warning(self, folder):
         result = self.stage.ctl("check", folder, check=False)
@@ -82,6 +106,12 @@ class PhonesTest(StageTest):
         file.write_text(re.sub(r"(?m)^  - id: \S*(mediation|appointment)\n",
                                r"\g<0>    by_phone: true\n", file.read_text("utf-8")), "utf-8")
         self.assertRegex(self.find_warning(folder), r"warning: .*confidential.*also in line \d+\)$")
+        self.own.hub.ctl("load", folder)
+        direct = f"/R/{self.own.id}/{self.own.id}-mediation"
+        wait_until(lambda: self.resident.get(direct).status == 200, "the form's released address")
+        forms = text(self.get("/R/" + self.own.id))
+        self.assertEqual(re.findall("-(mediation|appointment|policy-visit)", forms),
+                         ["policy-visit"])
 
     def test_a_new_centre(self):
         self.own = own = stations.start_empty_hub(self.stage)
@@ -91,7 +121,7 @@ class PhonesTest(StageTest):
         own.client, self.resident = (plain_client.Client(own.hub.port) for _ in range(2))
         own.client.sign_in(own.manager)
         own.id = stations.answer_wizard(own.client, stations.CENTRE)
-        own.start_kiosk()
+        self.the_page_of_grids_repeats_nothing(own.start_kiosk())
         self.the_wizard_offers_the_poster()
         self.the_home_has_the_week()
         self.a_call_back_follows_the_chosen_half_day()

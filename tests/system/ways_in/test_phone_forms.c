@@ -300,8 +300,11 @@ static void test_a_visit_is_confirmed_and_can_be_reopened_with_words(void)
     struct phone_form form = phone_find_form(&phone, "name=\"why\"");
     phone_send(&phone, form, "move=confirm&words=Still dark");
     CHECK(phone.status == 400 && phone_shows(&phone, "Still dark"));
-    phone_send(&phone, form, "move=reopen&why=1&words=Still dark");
+    phone_send(&phone, form, "move=reopen&why=1&rating=3&words=Still dark");
     CHECK_INT(phone.status, 303);
+    phone_follow(&phone);
+    CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_PHONES_RATED_REOPENED)));
+    CHECK(phone_shows(&phone, TEXT("<h1>%s", text_get(LANG_ZH, MSG_PHONES_STEP_RECEIVED))));
     const struct addition *words =
         additions_list(world.store, &world.hub_keys, NULL, ticket, &paper.arena);
     CHECK(words != NULL && str_equal(words->text, "Still dark"));

@@ -11,7 +11,8 @@
 #define FACT_EVERYWHERE (FACT_ON_PAGE | FACT_ON_TICKET | FACT_ON_SLIP | FACT_ON_POSTER)
 
 /* The poster words `when` by itself, from the coming dates. ticket_find_guide leaves `who` off a
- * booking's slip, because it may change before the day. */
+ * booking's slip, because it may change before the day. The kiosk's review and the calendar file
+ * have the facts of the slip. */
 #define FACT_ROWS                                                                                  \
     FACT_ROW(whom, MSG_FIELD_WHO, "users", FACT_ON_PAGE | FACT_ON_POSTER)                          \
     FACT_ROW(when, MSG_FIELD_WHEN, "calendar", FACT_ON_PAGE)                                       \

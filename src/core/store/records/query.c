@@ -550,7 +550,7 @@ static bool is_report_or_repair(struct store *store, const char *programme)
 }
 
 /* Of rows whether it is a request, programme, instant, the minute or turn it was moved from or "",
- * the station where it was made, and a request's state. */
+ * the station where it was made, and its state. */
 static void put_found(struct store *store, struct query *query, enum contact_proof proof,
                       struct buf *out)
 {
@@ -575,6 +575,8 @@ static void put_found(struct store *store, struct query *query, enum contact_pro
         }
         if (is_request && is_report_or_repair(store, query_text(query, 1))) {
             put_text(out, "state", query_text(query, 5));
+        } else if (!is_request && str_equal(query_text(query, 5), "waiting")) {
+            put_int(out, "is_waiting", 1);
         }
         buf_puts(out, ",\"title\":");
         query_title_json(store, query_text(query, 1), is_request, out);
@@ -596,7 +598,7 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
             "SELECT 0, b.programme, b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END,"
             " coalesce((SELECT coalesce(o.data ->> 'turn_at', m.note) FROM ticket_event m"
             "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), ''),"
-            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), ''"
+            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), b.state"
             " FROM envelope e JOIN booking b ON b.op = e.op JOIN op o ON o.n = b.op"
             " WHERE e.contact = ?1 AND " BOOKING_IS_OPEN " AND b.ends_at > ?2"
             /* Of a slip its next date, and those that were moved. */
@@ -616,7 +618,7 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
         db_query(
             store->db,
             "SELECT 0, b.programme, b.starts_at, '',"
-            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', '')"
+            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), ''"
             " FROM envelope v JOIN booking b ON b.op = v.op JOIN op o ON o.n = b.op"
             " WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_WAS_CALLED_OFF " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),

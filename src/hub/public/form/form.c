@@ -241,12 +241,13 @@ static void put_request(struct phone_form *form)
         }
     }
     if (phone_form_takes_words(form)) {
-        intake_put_input(intake,
-                         (struct intake_field){.name = PHONE_IN_ADDITION,
-                                               .label = html_say(html, MSG_ADDITION_REVIEW),
-                                               .more = html_attributes(html, " maxlength=\"%d\"",
-                                                                       ADDITION_POINTS_MAX),
-                                               .is_optional = true});
+        intake_put_input(intake, (struct intake_field){
+                                     .name = PHONE_IN_ADDITION,
+                                     .label = html_say(html, MSG_ADDITION_REVIEW),
+                                     .more = html_attributes(html, " rows=\"3\" maxlength=\"%d\"",
+                                                             ADDITION_POINTS_MAX),
+                                     .is_optional = true,
+                                     .is_long = true});
     }
 }
 

@@ -52,13 +52,18 @@ for (const form of document.querySelectorAll("form.ask")) {
   const read = () => JSON.parse(localStorage.getItem(KEY));
   const fill = () => {
     const kept = read() ?? {};
+    kept.surname = kept.surname || kept.name;
     for (const [part, name] of Object.entries(parts)) if (field(name) && kept[part]) field(name).value = kept[part];
     tick.checked = true;
     form.dispatchEvent(new Event("input"));
   };
   const save = () => {
     const kept = read(), isSame = kept?.phone === field("phone").value, contact = isSame ? kept : {};
-    for (const [part, name] of Object.entries(parts)) if (field(name)) contact[part] = field(name).value;
+    /* Another name on the same number is somebody for whom she books, so her own stays. */
+    const own = contact.name || contact.surname || "", isOther = !(field("f.name")?.value ?? "").startsWith(own);
+    for (const [part, name] of Object.entries(parts)) {
+      if (field(name) && !(isOther && name !== "phone" && name !== "f.notify")) contact[part] = field(name).value;
+    }
     if (tick.checked && contact.phone) localStorage.setItem(KEY, JSON.stringify(contact));
     else if (isSame) localStorage.removeItem(KEY);
   };

@@ -33,15 +33,22 @@ void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket
     public_add_script(visit, public_kept_offer_js);
 }
 
-void kept_put_some(struct public_visit *visit, int most)
+void kept_put_some(struct public_visit *visit, int most, const char *all)
 {
     struct html *html = &visit->html;
+    struct markup forget =
+        all == NULL ? make_button(html, "little plain forget", MSG_KEPT_FORGET) : MARKUP("");
+    struct markup more = all == NULL
+                             ? MARKUP("")
+                             : html_format(html, "<a href=\"%s\" hidden>%s</a>",
+                                           public_link(visit, all), html_say(html, MSG_KEPT_ALL));
     html_write(
         html,
-        "<div class=\"card\" id=\"kept\" hidden data-most=\"%d\"><header><h2>%s</h2></header>"
+        "<div class=\"card\" id=\"kept\" hidden data-most=\"%d\"><header><h2>%s</h2>%s</header>"
         "<ul class=\"rows\"></ul><template><li><span class=\"grow\"><a class=\"open\"></a>"
-        "<small></small></span>%s</li></template></div>\n",
-        most, html_say(html, MSG_KEPT_TITLE), make_button(html, "little forget", MSG_KEPT_FORGET));
+        "<small></small></span>%s%s</li></template></div>\n",
+        most, html_say(html, MSG_KEPT_TITLE), more, forget,
+        markup_icon_as(html, "next", "i caret"));
     public_add_script(visit, public_kept_js);
     public_add_script(visit, public_kept_list_js);
 }
@@ -49,7 +56,7 @@ void kept_put_some(struct public_visit *visit, int most)
 void kept_put_all(struct public_visit *visit)
 {
     struct html *html = &visit->html;
-    kept_put_some(visit, 0);
+    kept_put_some(visit, 0, NULL);
     html_write(html, "<p id=\"kept-none\">%s</p>", html_say(html, MSG_KEPT_NONE));
     html_write(html,
                "<div class=\"card\" id=\"kept-contact\" hidden><ul class=\"rows\"><li>"

@@ -15,8 +15,9 @@ struct kept_ticket {
 
 /* Offers to keep or forget the page's ticket. The caller has checked that it is not discreet. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket);
-/* The first tickets, or with 0 all of them. The phone shows nothing if there are none. */
-void kept_put_some(struct public_visit *visit, int most);
+/* The first `most` tickets, and a link to the path `all` if there are more. With 0 and NULL, it is
+ * all of them, each with a button to forget it. The phone shows nothing if there are none. */
+void kept_put_some(struct public_visit *visit, int most, const char *all);
 /* All tickets, and the name and number that the forms remember. */
 void kept_put_all(struct public_visit *visit);
 

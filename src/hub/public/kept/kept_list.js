@@ -12,15 +12,17 @@ try {
     rows.textContent = "";
     for (const one of all) {
       const row = document.importNode(list.querySelector("template").content, true), link = row.querySelector("a");
-      link.href = one.ticketPath + (document.documentElement.lang === "en" ? "?lang=en" : "");
+      /* Without `own`, a staff phone would take the link for a scan. */
+      link.href = one.ticketPath + "?own=1" + (document.documentElement.lang === "en" ? "&lang=en" : "");
       link.textContent = one.title;
       row.querySelector("small").textContent = one.date;
       const button = row.querySelector("button");
-      button.setAttribute("aria-label", button.textContent + " " + one.title);
-      button.onclick = () => { forget(one.number); showList(); };
+      button?.setAttribute("aria-label", button.textContent + " " + one.title);
+      button?.addEventListener("click", () => { forget(one.number); showList(); });
       rows.append(row);
     }
     list.hidden = !all.length;
+    for (const more of list.querySelectorAll("header a")) more.hidden = all.length === read().length;
     if (find("kept-none")) find("kept-none").hidden = !list.hidden;
   };
   /* Back shows the page as it was left, also after a ticket was forgotten elsewhere. */

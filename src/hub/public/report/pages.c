@@ -43,7 +43,7 @@ static void put_group(struct report *report, const struct category *category)
         bool belongs = poster_is_report(kind)
                            ? category == NULL
                            : category != NULL && str_equal(kind->category, category->id);
-        if (!belongs || !poster_offers(kind, report->origin.station)) {
+        if (!belongs || !poster_offers(catalogue, kind, report->origin.station)) {
             continue;
         }
         const char *link =
@@ -245,7 +245,7 @@ static struct markup make_send_button(struct report *report, bool is_hidden)
                   html_say(html, report->alike_n > 0                   ? MSG_REPORT_SEND_OWN
                                  : poster_is_report(report->form.kind) ? MSG_REPORT_SEND
                                                                        : MSG_REPORT_SEND_OTHER),
-                  "send", .classes = is_hidden ? NULL : "primary large",
+                  "send", .classes = is_hidden ? NULL : "primary large full",
                   .name = is_own ? REPORT_JOIN_FIELD : NULL, .value = is_own ? REPORT_OWN : NULL,
                   .more = html_flag(is_hidden, "hidden")});
 }
@@ -265,8 +265,7 @@ enum route_next report_show_form(struct report *report, int status)
                                        public_report_css),
                    .script = arena_printf(html->arena, "%s%s%s%s%s", public_conditions_js,
                                           public_form_js, public_crisis_js,
-                                          has_draft ? public_report_js : "", public_confirm_js),
-                   .is_docked = true});
+                                          has_draft ? public_report_js : "", public_confirm_js)});
     public_put_entry_form(visit, visit->is_post ? "ask report posted" : "ask report", true);
     phone_form_put_errors(&report->form);
     if (report->alike_n > 0) {
@@ -292,7 +291,8 @@ enum route_next report_show_form(struct report *report, int status)
     if (phone_visit_is_ordered_by(kind)) {
         html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PHONE_VISIT_TOLD));
     }
-    html_write(html, "%s<div class=\"dock\">%s</div></form>\n",
+    /* A button that stayed on the screen would hide the consent. */
+    html_write(html, "%s%s</form>\n",
                html_some(html, "<p class=\"small\">%s</p>", kind->facts.not_done),
                make_send_button(report, false));
     public_put_contact(visit);

@@ -28,7 +28,7 @@ for (const form of document.querySelectorAll("form.report")) {
   /* The nonce comes back too, so a draft that the hub already has makes no second request. */
   const restore = draft => {
     const values = new Map(draft.values);
-    for (const field of form.querySelectorAll("input[name]:not([name=photo]), select")) {
+    for (const field of form.querySelectorAll("input[name]:not([name=photo]), select, textarea")) {
       const before = field.value;
       if (field.matches("[type=radio], [type=checkbox]")) field.checked = values.get(field.name) === before;
       else if (values.has(field.name)) field.value = values.get(field.name);

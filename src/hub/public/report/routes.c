@@ -80,7 +80,7 @@ static bool begin(struct report *report)
     }
     const struct request_kind *kind =
         catalogue_find_offered(catalogue, report->kind_id, origin->station);
-    if (kind != NULL && poster_offers(kind, origin->station)) {
+    if (kind != NULL && poster_accepts(kind, origin->station)) {
         report->form =
             (struct phone_form){.html = html,
                                 .station = origin->station,

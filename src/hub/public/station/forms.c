@@ -18,8 +18,7 @@ bool station_can_take_forms(const struct station_visit *page)
 const char *station_path_of_form(const struct station_visit *page, const struct request_kind *kind)
 {
     const char *station = page->visit.station->id;
-    return page->takes_forms && kind != NULL && poster_offers(kind, station) &&
-                   !poster_is_too_private(page->catalogue, kind)
+    return page->takes_forms && kind != NULL && poster_offers(page->catalogue, kind, station)
                ? arena_printf(page->visit.html.arena, REPORT_PATH "%s/%s", station, kind->id)
                : NULL;
 }
@@ -50,7 +49,7 @@ void station_put_form_rows(struct station_visit *page)
     bool has_reports = false, has_others = false;
     for (size_t i = 0; page->takes_forms && i < page->catalogue->requests_len; i++) {
         const struct request_kind *kind = &page->catalogue->requests[i];
-        if (poster_offers(kind, station)) {
+        if (poster_offers(page->catalogue, kind, station)) {
             *(poster_is_report(kind) ? &has_reports : &has_others) = true;
         }
     }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/grid_worker.h"
 #include "core/content/catalogue/notices.h"
 #include "features/emergency/content.h"
 #include "features/riders/essentials.h"
@@ -88,6 +89,19 @@ static void put_grid(struct station_visit *page, const struct grid *grid)
         grid->steward_phone[0] != '\0' ? markup_button(html, call) : MARKUP(""));
 }
 
+static void put_grids(struct station_visit *page)
+{
+    const struct catalogue *catalogue = page->catalogue;
+    bool is_named = grid_worker_is_any_named(catalogue, page->visit.station->id);
+    html_notice(&page->visit.html, "", is_named ? NULL : SAY(page, MSG_STEWARD_UNNAMED));
+    for (const struct grid *grid = catalogue->grids; grid < catalogue->grids + catalogue->grids_len;
+         grid++) {
+        if (station_has(page, grid->station) && (is_named || grid_worker_has_words(grid))) {
+            put_grid(page, grid);
+        }
+    }
+}
+
 static void put_amenities(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
@@ -172,10 +186,8 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
     if (guide->lists == PAGE_LIST_AMENITIES) {
         put_amenities(page);
     }
-    for (size_t i = 0; guide->lists == PAGE_LIST_GRIDS && i < catalogue->grids_len; i++) {
-        if (station_has(page, catalogue->grids[i].station)) {
-            put_grid(page, &catalogue->grids[i]);
-        }
+    if (guide->lists == PAGE_LIST_GRIDS) {
+        put_grids(page);
     }
     for (size_t i = 0; i < guide->sections_len; i++) {
         /* A kiosk's code for one section leads here. */

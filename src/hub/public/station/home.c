@@ -113,7 +113,7 @@ enum route_next station_show_home(struct station_visit *page)
     if (station_offers(page, STATION_PAGE_NOTICES)) {
         put_latest_notices(page);
     }
-    kept_put_some(&page->visit, TICKETS_AT_HOME);
+    kept_put_some(&page->visit, TICKETS_AT_HOME, STATION_PATH(page, "%s", STATION_MINE_WORD));
     station_begin_rows(page, NULL);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (station_offers(page, rows[i].which) &&

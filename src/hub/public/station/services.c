@@ -283,6 +283,9 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
                 has_hours ? on_offer_add_duties(page->catalogue, page->visit.station, html->now,
                                                 hours, html->lang, html->arena)
                           : NULL);
+    if (has_hours) {
+        station_put_night_phone(page);
+    }
     for (size_t i = 0; i < hits_n && listed < HITS_MAX; i++) {
         struct station_row row =
             hits[i].function != FUNCTION_NONE

@@ -89,6 +89,7 @@ void station_put_form_rows(struct station_visit *page);
 /* ---- week.c ---- */
 
 void station_put_week(struct station_visit *page);
+void station_put_night_phone(struct station_visit *page);
 
 /* ---- services.c ---- */
 

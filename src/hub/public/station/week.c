@@ -46,6 +46,15 @@ static void put_table(struct html *html, const struct opening_week *week)
     html_table_end(html);
 }
 
+void station_put_night_phone(struct station_visit *page)
+{
+    struct html *html = &page->visit.html;
+    const char *number = page->visit.station->night_phone;
+    html_write(html, "%s",
+               html_some(html, "<p><a href=\"tel:%s\">%s <span class=\"whole\">%s</span></a></p>",
+                         number, SAY(page, MSG_STATION_PAGE_NIGHT_PHONE), number));
+}
+
 void station_put_week(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
@@ -61,6 +70,7 @@ void station_put_week(struct station_visit *page)
     if (week != NULL) {
         put_table(html, week);
     }
+    station_put_night_phone(page);
     html_write(
         html, "%s%s</div>",
         html_some(html, "<p class=\"small\">%s</p>", week == NULL || all != usual ? all : NULL),

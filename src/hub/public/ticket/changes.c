@@ -36,6 +36,12 @@ bool ticket_is_as_changed(const struct ticket_work *work)
            public_ticket_is_open(&work->ticket, work->visit.html.now);
 }
 
+bool ticket_has_changed_date(const struct ticket_work *work)
+{
+    return work->kind == OP_REBOOK && work->ticket.view.turn_at != 0 &&
+           get_posted(work, "session")[0] != '\0';
+}
+
 static struct markup make_button(struct html *html, const char *label, const char *name,
                                  const char *value, const char *about)
 {
@@ -112,7 +118,9 @@ void ticket_put_changes(struct ticket_work *work)
     bool was_party = was_refused && get_posted(work, "seats")[0] != '\0';
     if (choices.offers_time) {
         ticket_begin_ask(html, "change_time", "calendar", MSG_REBOOK_DATE,
-                         work->has_lost_turn || (was_refused && !was_party));
+                         work->has_lost_turn ||
+                             route_query(work->visit.call, TICKET_ASK_TURN)[0] != '\0' ||
+                             (was_refused && !was_party));
         ticket_begin_form(work, op_kind_word(OP_REBOOK), "card stack change", false);
         if (choices.turns != NULL) {
             put_turns(html, &choices);

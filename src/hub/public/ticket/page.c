@@ -1,5 +1,6 @@
 /* Puts a ticket's page together. */
 #include "base/str.h"
+#include "core/i18n/booking_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/records/retired.h"
 #include "features/booking/by_phone.h"
@@ -61,7 +62,15 @@ static const char *find_news(const struct ticket_work *work)
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
     const char *did = route_query(work->visit.call, "did");
-    const char *last = view->events_len > 0 ? view->events[view->events_len - 1].kind : "";
+    size_t n = view->events_len;
+    /* Her words are added after a reopening, which is the news. */
+    if (n > 1 && op_kind_parse(did) == OP_ADD_WORDS &&
+        op_kind_parse(view->events[n - 2].kind) == OP_REOPEN &&
+        view->events[n - 1].at - view->events[n - 2].at <= 1) {
+        did = view->events[--n - 1].kind;
+    }
+    const char *last = n > 0 ? view->events[n - 1].kind : "";
+    bool has_rated = n > 1 && op_kind_parse(view->events[n - 2].kind) == OP_RATE;
     struct request_photo *photos = NULL;
     int kind = str_equal(last, JOB_EVENT_NOT_MENDED) ? OP_REOPEN : op_kind_parse(last);
     enum msg done = kind >= 0 && kind == op_kind_parse(did)
@@ -69,7 +78,9 @@ static const char *find_news(const struct ticket_work *work)
                         : MSG_COUNT;
     done = done != MSG_COUNT ? done : find_change(work, did);
     if (done != MSG_COUNT) {
-        return text_get(html->lang, done);
+        return text_get(html->lang, done == MSG_PHONES_REOPENED && has_rated
+                                        ? MSG_PHONES_RATED_REOPENED
+                                        : done);
     }
     if (str_equal(did, op_kind_word(OP_VISITOR_PHOTO)) && work->has_photos &&
         request_photos_list(html->store, view->ticket, html->arena, &photos) > 0) {
@@ -119,6 +130,27 @@ static struct markup make_code(struct ticket_work *work)
     return markup_code(html, qr, html_say(html, MSG_PHONES_CODE));
 }
 
+static bool is_held(const char *state)
+{
+    return !booking_is_cancelled(booking_status_of(state));
+}
+
+/* Counts a slip's dates that are not cancelled, and returns the next of them, or else the last. */
+static const struct slip_date *find_held(const struct ticket_work *work, size_t *n)
+{
+    const struct slip_date *next = NULL;
+    *n = 0;
+    for (size_t i = 0; i < work->ticket.dates_n; i++) {
+        const struct slip_date *date = &work->ticket.dates[i];
+        if (is_held(date->state)) {
+            next = next != NULL && next->ends_at > work->visit.html.now ? next : date;
+            ++*n;
+        }
+    }
+    return next;
+}
+
+/* A screenshot and the phone's list show only this line, so it says if she has no place. */
 static const char *say_date(const struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
@@ -126,18 +158,29 @@ static const char *say_date(const struct ticket_work *work)
     if (view->is_request) {
         return html_say(html, MSG_KEPT_FILED, ticket_moment(html, view->created_at));
     }
-    const char *first = ticket_moment(html, view->turn_at != 0 ? view->turn_at : view->starts_at);
-    return work->ticket.dates_n > 1
-               ? arena_printf(html->arena, "%s · %s", first,
-                              html_say(html, MSG_DATES_COUNT, work->ticket.dates_n))
-               : first;
+    size_t n = 0;
+    const struct slip_date *next = find_held(work, &n);
+    bool is_other = next != NULL && !str_equal(next->ticket, view->ticket);
+    enum booking_status status = booking_status_of(is_other ? next->state : view->state);
+    const char *more = n > 1                       ? html_say(html, MSG_DATES_COUNT, n)
+                       : booking_has_place(status) ? NULL
+                                                   : booking_say(html->lang, status);
+    const char *date = ticket_moment(html, is_other             ? next->starts_at
+                                           : view->turn_at != 0 ? view->turn_at
+                                                                : view->starts_at);
+    return more != NULL ? arena_printf(html->arena, "%s · %s", date, more) : date;
 }
 
 /* A visitor who booked by phone has no slip, and checks in with this code. */
+static bool needs_code(const struct ticket_work *work, const struct ticket_description *told)
+{
+    return !work->ticket.view.is_request && told->is_open && told->tone == TICKET_GOOD;
+}
+
 static void put_code(struct ticket_work *work, const struct ticket_description *told)
 {
     struct html *html = &work->visit.html;
-    bool is_open = !work->ticket.view.is_request && told->is_open && told->tone == TICKET_GOOD;
+    bool is_open = needs_code(work, told);
     ticket_begin_fold(html, "scan", MSG_PHONES_CODE,
                       html_attributes(html, " id=\"code\"%a", html_flag(is_open, "open")));
     html_write(html, "<div class=\"body stack close centre\">%s<small>%s</small></div></details>\n",
@@ -196,11 +239,14 @@ static void put_keeping(struct ticket_work *work)
     }
     struct text title =
         retired_find_title(html->store, view->is_request, view->programme, html->arena);
+    size_t n = 0;
+    const struct slip_date *next = find_held(work, &n);
+    instant at = next != NULL ? next->starts_at : is_held(view->state) ? view->starts_at : 0;
     kept_put_offer(&work->visit,
                    &(struct kept_ticket){.number = ticket->number,
                                          .title = text_in(title, html->lang),
                                          .date = say_date(work),
-                                         .at = view->starts_at,
+                                         .at = at,
                                          .last_at = ticket->dates_n > 0
                                                         ? ticket->dates[ticket->dates_n - 1].ends_at
                                                         : view->ends_at,
@@ -215,7 +261,12 @@ static const char *choose_heading(const struct ticket_work *work,
     const struct ticket_view *view = &work->ticket.view;
     bool is_plain = view->is_request && view->status.state == REQUEST_FILED &&
                     str_equal(told->state, request_say(html->lang, &view->status, TOLD_RESIDENT));
-    return is_plain && is_new(work) ? html_say(html, MSG_PHONES_STEP_RECEIVED) : told->state;
+    instant sent_at = view->created_at;
+    for (size_t i = 0; i < view->events_len; i++) {
+        sent_at = op_kind_parse(view->events[i].kind) == OP_REOPEN ? view->events[i].at : sent_at;
+    }
+    return is_plain && html->now < sent_at + HOUR_S ? html_say(html, MSG_PHONES_STEP_RECEIVED)
+                                                    : told->state;
 }
 
 /* Returns NULL unless the page has a box for her words. */
@@ -258,20 +309,25 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         ticket_put_warnings(work);
     }
     put_news(work);
-    if (work->is_confirmation) {
+    /* On the day, she opens the page to check in. */
+    bool is_code_first = work->is_confirmation ||
+                         (has_code && needs_code(work, told) && work->error == NULL &&
+                          day_of_instant(work->ticket.view.starts_at) == day_of_instant(html->now));
+    if (is_code_first) {
         put_receipt(work);
     }
     ticket_put_description(work, told);
+    if (has_code && visit->is_on) {
+        ticket_put_actions(work);
+        public_add_script(visit, public_folds_js);
+    }
+    put_calendar(work);
     if (has_code) {
         put_keeping(work);
     }
-    if (has_code && visit->is_on) {
-        ticket_put_actions(work);
-    }
-    put_calendar(work);
     ticket_put_dates(work);
     ticket_put_history(work, told);
-    if (has_code && !work->is_confirmation) {
+    if (has_code && !is_code_first) {
         put_code(work, told);
     }
     public_put_home(visit);

@@ -416,6 +416,9 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
                                               sheet_label(sheet, level, rule)),
                             .note = rule->type == VALUE_LIST
                                         ? text_get(sheet->lang, MSG_EDITOR_ENGLISH_LINES)
+                                    : key_list_has(key_form_of(level.shape).front,
+                                                   values_path(sheet->arena, rule->key, "en"))
+                                        ? text_get(sheet->lang, MSG_EDITOR_OPTIONAL)
                                         : say_most(sheet, rule, LANG_EN)},
               ATTRIBUTES(" lang=\"en\""));
     /* A text's problem does not say which language it is about, so the English is unfolded too. */

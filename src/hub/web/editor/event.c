@@ -2,8 +2,11 @@
  * room or another place. These fields become the event's keys before anything else reads them. */
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/content/facts/follow.h"
 #include "features/studio/event_defaults.h"
+#include "features/studio/object_batch.h"
 #include "hub/html/moment_field.h"
+#include "hub/web/editor/place.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/shell/html.h"
 
@@ -260,6 +263,28 @@ static void put_other_place(struct sheet *sheet, struct html *html)
     sheet_put_problems(sheet, html, "where", true);
 }
 
+/* The list of services leaves out a service that only leads to this event, so its form is here. */
+static void put_service(struct sheet *sheet, struct html *html)
+{
+    const struct object_entry *all = NULL;
+    size_t n = sheet->is_new
+                   ? 0
+                   : objects_list(sheet->studio, CONTENT_SERVICE, sheet->lang, sheet->arena, &all);
+    for (size_t i = 0; i < n; i++) {
+        json_t *service = objects_get(sheet->studio, CONTENT_SERVICE, all[i].id);
+        struct object_entry category;
+        if (all[i].may_edit && str_equal(json_word(service, "ref"), json_word(sheet->seen, "id")) &&
+            follow_is_part_of_event(objects_content(sheet->studio), all[i].id) &&
+            objects_find(sheet->studio, CONTENT_CATEGORY, json_word(service, "category"),
+                         sheet->lang, sheet->arena, &category)) {
+            html_write(html, "<p class=\"small\"><a href=\"%s\">%s</a></p>",
+                       place_edit_address(sheet->arena, sheet->station, CONTENT_SERVICE, all[i].id),
+                       html_say(html, MSG_EVENT_FORM_AS_SERVICE, category.name));
+        }
+        json_decref(service);
+    }
+}
+
 /* ---- all of them ---- */
 
 bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct level level,
@@ -270,6 +295,9 @@ bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct leve
     }
     if (str_equal(rule->key, TURN)) {
         put_turns(sheet, html);
+    } else if (str_equal(rule->key, "category") && !sheet_is_fresh(sheet)) {
+        sheet_put_control(sheet, html, level, rule, true);
+        put_service(sheet, html);
     } else if (str_equal(rule->key, "room")) {
         put_rooms(sheet, html);
     } else if (str_equal(rule->key, "where") && list_rooms(sheet).n > 0) {

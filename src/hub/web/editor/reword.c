@@ -91,6 +91,22 @@ static const char *say_excess(const struct sheet *sheet, const struct rule *rule
                                   text_number(sheet->arena, rule_most(rule, of)));
 }
 
+/* Each kind of rhythm needs one or two of these keys. */
+static bool is_missing_day(const struct sheet *sheet, const struct shape *shape, const char *path,
+                           const struct rule *rule)
+{
+    const char *name;
+    json_t *value;
+    bool is_missing = str_equal(shape->word, "repeat") &&
+                      key_list_has("weekdays dates day nth weekday", rule->key);
+    json_object_foreach(sheet->values, name, value)
+    {
+        is_missing =
+            is_missing && (!values_is_within(name, path) || json_string_length(value) == 0);
+    }
+    return is_missing;
+}
+
 const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
 {
     const struct shape *shape = find_holder(sheet->shape, path, sheet->arena);
@@ -107,11 +123,12 @@ const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
     if (control == CONTROL_TEXT && typed[0] == '\0' && english[0] != '\0') {
         return text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_NEEDS_CHINESE, label);
     }
-    if (typed[0] == '\0' && rule->presence == REQUIRED &&
-        (control == CONTROL_TEXT || control == CONTROL_TYPED || control == CONTROL_CHOICE)) {
-        return text_fmt(
-            sheet->arena, sheet->lang,
-            control == CONTROL_CHOICE ? MSG_EDITOR_PLEASE_CHOOSE : MSG_EDITOR_PLEASE_FILL, label);
+    if (is_missing_day(sheet, shape, path, rule) ||
+        (typed[0] == '\0' && rule->presence == REQUIRED &&
+         (control == CONTROL_TEXT || control == CONTROL_TYPED || control == CONTROL_CHOICE))) {
+        bool is_chosen = control == CONTROL_CHOICE || control == CONTROL_TICKS;
+        return text_fmt(sheet->arena, sheet->lang,
+                        is_chosen ? MSG_EDITOR_PLEASE_CHOOSE : MSG_EDITOR_PLEASE_FILL, label);
     }
     if (control != CONTROL_TEXT) {
         return NULL;

@@ -291,6 +291,9 @@ bool signed_rebook(struct turn *turn)
     if (may) {
         form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
         job->kind = OP_REBOOK;
+        if (return_to_list(turn)) { /* The booking may have been moved since the list was shown. */
+            session[0] = '\0';
+        }
         stead_make_ids(turn->store, turn->counter->env, job->kind,
                        arena_printf(turn->arena, "yizhan counter rebook 1 %s %s %s %s %d %lld",
                                     turn->cookie, form_turn, job->ticket, session, (int)seats,

@@ -47,6 +47,8 @@ const char *guest_say_former(struct html *html, const struct json_t *guest);
 void page_put_phone_changes(struct html *html, const char *ticket);
 /* `may_correct` adds the buttons that take back a child who was said to be there. */
 void guest_put_end(struct html *html, const struct json_t *guest, bool may_correct);
+/* Says how a phone checks in the holder of a slip. */
+void guest_put_scan_hint(struct html *html);
 /* A slip anew, with its code. */
 struct slip_answers {
     const struct json_t *guest, *slip, *held;

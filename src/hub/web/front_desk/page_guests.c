@@ -15,6 +15,7 @@
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
 #include "hub/web/shell/booking_tag.h"
+#include "service/public/switch.h"
 
 /* Whoever comes here asks a name first, so the empty field has the focus. */
 static void put_search(struct html *html, const char *find)
@@ -28,6 +29,17 @@ static void put_search(struct html *html, const char *find)
                label, label, find, html_flag(find[0] == '\0', "autofocus"));
     html_submit(html, html_say(html, MSG_COUNTER_FIND_DO), NULL);
     html_write(html, "</div>\n");
+}
+
+/* scan.js shows it on a phone. */
+void guest_put_scan_hint(struct html *html)
+{
+    if (public_switch_reaches_tickets(html->store)) {
+        html_notice_box(html, (struct web_notice){
+                                  "on-screen",
+                                  html_format(html, "%s", html_say(html, MSG_COUNTER_GUESTS_SCAN)),
+                                  .more = ATTRIBUTES(" id=\"scan-hint\" hidden")});
+    }
 }
 
 static void put_collector(struct html *html, const json_t *guest, const char *op, const char *name)
@@ -271,6 +283,7 @@ void page_guests(struct html *html, const struct session *session, const json_t 
         put_booked(html, answer, find);
         return;
     }
+    guest_put_scan_hint(html);
     html_write(html, "<div class=\"split first\"><div class=\"stack\">\n");
     page_queues(html, station, false);
     page_there(html, there);

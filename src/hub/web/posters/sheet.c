@@ -1,3 +1,5 @@
+#include <string.h>
+
 #include "hub/web/frame.h"
 #include "hub/web/posters/posters.h"
 #include "service/public/report_code.h"
@@ -45,14 +47,16 @@ enum counter_next posters_show_sheet(struct turn *turn)
     struct poster poster;
     struct report_code code;
     struct html html;
-    if (!poster_find(turn->store, turn->rest, &poster) || poster.revoked_at != 0 ||
-        !poster_may_manage(&turn->member, poster.station) ||
+    size_t len = strcspn(turn->rest, "/");
+    if (!poster_find(turn->store, arena_strndup(turn->arena, turn->rest, len), &poster) ||
+        poster.revoked_at != 0 || !poster_may_manage(&turn->member, poster.station) ||
         catalogue_find_station(store_catalogue(turn->store), poster.station) == NULL) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
     report_code_sign(turn->counter->keys, poster.id, &code);
-    bool is_of_home = poster.spot[0] == '\0' && turn_query(turn, "of") != NULL;
+    bool is_of_home = poster.spot[0] == '\0' && (turn_query(turn, "of") != NULL ||
+                                                 strcmp(turn->rest + len, "/" POSTER_OF_HOME) == 0);
     const char *link = is_of_home ? station_page_link_home(turn->store, poster.station, turn->arena)
                                   : report_code_make_link(turn->store, &code, turn->arena);
     const char *title = text_get(turn->lang, MSG_POSTER_PRINT);

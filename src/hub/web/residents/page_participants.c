@@ -105,17 +105,60 @@ static struct markup markup_tick(struct html *html, const struct listed_session 
     return html_cut(html, mark);
 }
 
+static bool offers(const struct html *html, const struct listed_session *session,
+                   const struct participant *one, enum holder_move move)
+{
+    struct ticket_reading reading = {.view = {.starts_at = session->plan.starts_at,
+                                              .ends_at = one->ends_at,
+                                              .seats = one->people},
+                                     .catalogue = store_catalogue(html->store),
+                                     .is_by_staff = true,
+                                     .may_move = true,
+                                     .way = WAY_DESK,
+                                     .now = html->now};
+    str_copy(reading.view.state, sizeof reading.view.state, booking_status_word(one->status));
+    str_copy(reading.view.programme, sizeof reading.view.programme, session->plan.series->id);
+    str_copy(reading.view.session, sizeof reading.view.session, session->id);
+    return booking_is_open(one->status) && ticket_offers(&reading, move);
+}
+
+/* A further child needs a name, for which the slip's page asks. */
+static struct markup markup_resize(struct html *html, const struct listed_session *session,
+                                   const struct participant *one)
+{
+    const struct series *series = session->plan.series;
+    const char *label = html_say(html, MSG_REBOOK_PARTY);
+    if (series->is_room || !offers(html, session, one, HOLDER_CHANGE_PARTY)) {
+        return MARKUP("");
+    }
+    if (series->is_collected) {
+        const char *slip = html_address(html->arena, COUNTER_ROOT "/slip/%s", one->ticket);
+        return markup_button(
+            html, (struct web_button){label, .classes = "little plain on-screen", .href = slip});
+    }
+    size_t mark = html_mark(html);
+    html_write(html,
+               "<details class=\"drop on-screen\"><summary class=\"btn little plain\">%s</summary>",
+               label);
+    begin_form(html, "/rebook", session->id, text_number(html->arena, html->now));
+    html_hidden(html, "ticket", one->ticket);
+    for (int32_t n = 1; n <= series->bookable.party_max || n < one->people; n++) {
+        const char *seats = text_number(html->arena, n);
+        if (n != one->people) {
+            html_button(html,
+                        (struct web_button){html_say(html, MSG_REBOOK_TO_PARTY, seats),
+                                            .classes = "little", .name = "seats", .value = seats});
+        }
+    }
+    html_write(html, "</form></details>");
+    return html_cut(html, mark);
+}
+
 /* It asks once more, because the place may go to the next person at once. */
 static struct markup markup_cancel(struct html *html, const struct listed_session *session,
                                    const struct participant *one)
 {
-    struct ticket_reading reading = {
-        .view = {.starts_at = session->plan.starts_at, .ends_at = one->ends_at},
-        .may_move = true,
-        .way = WAY_DESK,
-        .now = html->now};
-    str_copy(reading.view.state, sizeof reading.view.state, booking_status_word(one->status));
-    if (!booking_is_open(one->status) || !ticket_offers(&reading, HOLDER_CANCEL)) {
+    if (!offers(html, session, one, HOLDER_CANCEL)) {
         return MARKUP("");
     }
     size_t mark = html_mark(html);
@@ -191,11 +234,13 @@ static bool ask_about_typed(struct turn *turn, struct html *html,
 
 /* ---- the list ---- */
 
-static const char *describe_party(struct html *html, const struct participant *one)
+const char *residents_say_who_came(const struct series *series, const struct participant *one,
+                                   enum lang lang, struct arena *arena)
 {
-    const char *children = party_describe(&one->party, html->lang, html->arena);
-    return children == NULL && one->came > 0 && one->came < one->people
-               ? html_say(html, MSG_ATTENDANCE_CAME, one->came)
+    const char *children = party_describe(&one->party, lang, arena);
+    return series->is_room ? NULL
+           : children == NULL && one->came > 0 && one->came < one->people
+               ? text_fmt(arena, lang, MSG_ATTENDANCE_CAME, text_number(arena, one->came))
                : children;
 }
 
@@ -220,7 +265,11 @@ static struct markup markup_who(struct html *html, const struct listed_session *
                           who, one->ticket, html_say(html, MSG_DETAILS_ADD));
     }
     return html_format(
-        html, "%s%s", who,
+        html, "%s%s%s", who,
+        html_some(html, " <small>%s</small>",
+                  one->collectors[0] != '\0'
+                      ? html_say(html, MSG_PARTICIPANTS_COLLECTORS, one->collectors)
+                      : NULL),
         html_some(html, "<span class=\"answer\">%s</span>",
                   participants_say_answer(session->plan.series, one, html->lang, html->arena)));
 }
@@ -247,8 +296,9 @@ static void put_participant(struct html *html, const struct listed_session *sess
                             : html_format(html, "<span class=\"tag %s\">%s</span>", tone,
                                           booking_say_to_staff(html->lang, one->status));
     bool is_in = one->status == BOOKING_STATUS_CHECKED_IN;
-    struct markup moves = html_format(html, "%s%s%s", is_in ? tag : tick, is_in ? tick : tag,
-                                      markup_cancel(html, session, one));
+    struct markup moves =
+        html_format(html, "%s%s%s%s", is_in ? tag : tick, is_in ? tick : tag,
+                    markup_resize(html, session, one), markup_cancel(html, session, one));
     html_write(
         html,
         "<tr%a><td class=\"nth\">%d</td><th scope=\"row\">%s</th><td class=\"whole\">%s%s</td>"
@@ -258,7 +308,7 @@ static void put_participant(struct html *html, const struct listed_session *sess
         html_say(html, MSG_SESSION_PARTY_COUNT, one->people), html_some(html, " · %s", when),
         markup_phone(html, one), one->ticket, number, moves,
         html_some(html, "<small>%s</small>",
-                  session->plan.series->is_room ? NULL : describe_party(html, one)));
+                  residents_say_who_came(session->plan.series, one, html->lang, html->arena)));
 }
 
 /* `ticked` is the ticket that she has just ticked, "" for none, or NULL while she cannot tick. */
@@ -403,6 +453,9 @@ enum counter_next residents_show_participants(struct turn *turn)
     /* The row shows what was done, unless it was cancelled. */
     if (turn->session->outcome != OUTCOME_DONE || (ticked != NULL && !has_row(&list, ticked))) {
         page_outcome(&html, turn->session, NULL);
+    }
+    if (attendance_is_open(plan, html.now) && plan->ends_at > html.now) {
+        guest_put_scan_hint(&html);
     }
     put_silent(turn, &html, plan);
     warn_of_crowding(&html, &list.session);

@@ -10,9 +10,11 @@
 
 /* The answers come last, so that they can be left out. */
 static const struct request_column columns[] = {
-    {MSG_PARTICIPANTS_NTH, 3},    {MSG_PEOPLE_NAME, 8},       {MSG_NAMED_IS_CHILD, 8},
-    {MSG_SESSION_PARTY_SHORT, 4}, {MSG_FIELD_WHEN, 7},        {MSG_PEOPLE_PHONE, 8},
-    {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 6}, {MSG_OWN_QUESTION_ANSWER, 20}};
+    {MSG_PARTICIPANTS_NTH, 3},    {MSG_PEOPLE_NAME, 8},        {MSG_NAMED_IS_CHILD, 8},
+    {MSG_SESSION_PARTY_SHORT, 4}, {MSG_FIELD_WHEN, 7},         {MSG_PEOPLE_PHONE, 8},
+    {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 10}, {MSG_OWN_QUESTION_ANSWER, 20}};
+
+enum { PEOPLE_COLUMN = 3 };
 
 static void add_participant(struct turn *turn, const struct participants *list, size_t place,
                             struct paper_table *table)
@@ -20,20 +22,23 @@ static void add_participant(struct turn *turn, const struct participants *list, 
     const struct participant *one = &list->all[place];
     const struct session_plan *plan = &list->session.plan;
     const char *answer = participants_say_answer(plan->series, one, turn->lang, turn->arena);
+    const char *status = booking_say_to_staff(turn->lang, one->status);
+    const char *came = residents_say_who_came(plan->series, one, turn->lang, turn->arena);
     char number[NUMBER_SHOWN_SIZE];
     number_show(one->ticket, number);
-    const char *const texts[] = {text_number(turn->arena, (int64_t)place + 1),
-                                 one->name,
-                                 one->children,
-                                 text_number(turn->arena, one->people),
-                                 one->turn_at != 0
-                                     ? text_clock(turn->arena, one->turn_at)
-                                     : text_span(turn->arena, plan->starts_at, one->ends_at),
-                                 one->phone,
-                                 number,
-                                 booking_say_to_staff(turn->lang, one->status),
-                                 answer != NULL ? answer : ""};
+    const char *const texts[] = {
+        text_number(turn->arena, (int64_t)place + 1),
+        one->name,
+        one->children,
+        text_number(turn->arena, one->people),
+        one->turn_at != 0 ? text_clock(turn->arena, one->turn_at)
+                          : text_span(turn->arena, plan->starts_at, one->ends_at),
+        one->phone,
+        number,
+        came != NULL ? arena_printf(turn->arena, "%s · %s", status, came) : status,
+        answer != NULL ? answer : ""};
     request_sheet_add_row(turn->job, table, texts);
+    table->last->cells[0].kind = table->last->cells[PEOPLE_COLUMN].kind = PAPER_NUMBER;
 }
 
 static bool begin_recording(struct turn *turn, const struct participants *list, const char *query)
@@ -78,13 +83,20 @@ enum counter_next residents_export_participants(struct turn *turn)
     struct paper_table *table =
         request_sheet_begin(turn->job, &reader, text_get(turn->lang, MSG_PARTICIPANTS_LIST), line,
                             columns, sizeof columns / sizeof columns[0] - !has_answers);
+    /* A sheet of requests says here that it has no personal data. */
+    struct arena *kept = &turn->job->paper_arena;
+    turn->job->paper.made = text_fmt(kept, turn->lang, MSG_PARTICIPANTS_FILE_MADE,
+                                     turn->member.name, request_sheet_say_time(kept, desk.now));
+    if (has_answers && !text_is_empty(plan->series->question)) {
+        table->first->cells[table->columns_len - 1].text =
+            arena_strdup(kept, text_in(plan->series->question, turn->lang));
+    }
     for (size_t i = 0; i < list.n; i++) {
         add_participant(turn, &list, i, table);
     }
     const char *silent = residents_say_silent_kiosks(turn, plan, turn->arena);
     if (silent != NULL) {
-        turn->job->paper.first->line =
-            arena_printf(&turn->job->paper_arena, "%s · %s", line, silent);
+        turn->job->paper.first->line = arena_printf(kept, "%s · %s", line, silent);
     }
     turn->job->format = FORMAT_XLSX;
     return COUNTER_WRITES;

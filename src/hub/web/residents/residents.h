@@ -19,5 +19,10 @@ turn_handler residents_export_participants;
 struct session_plan;
 const char *residents_say_silent_kiosks(struct turn *turn, const struct session_plan *plan,
                                         struct arena *arena);
+/* Says which children or how many of a party came, or returns NULL if its status says it all. */
+struct participant;
+struct series;
+const char *residents_say_who_came(const struct series *series, const struct participant *one,
+                                   enum lang lang, struct arena *arena);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/namesakes.h"
 #include "core/content/catalogue/timetable.h"
+#include "features/booking/attendance.h"
 #include "features/booking/session_off.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/frame.h"
@@ -77,6 +78,7 @@ static void put_state(struct timetable *page, const struct listed_session *sessi
     put_tag(html, !is_held, "red", MSG_WEB_SESSION_OFF);
     put_tag(html, is_held && plan->starts_at <= html->now && html->now < find_end(session), "green",
             MSG_WEB_SESSION_ON);
+    put_tag(html, is_held && find_end(session) <= html->now, "", MSG_SESSION_OVER);
     put_tag(html, is_held && plan->was_at != 0, "blue", MSG_SESSIONS_IS_MOVED);
     put_tag(html, is_held && plan->is_elsewhere, "blue", MSG_SESSIONS_IS_ELSEWHERE);
     if (!is_held && !is_open) {
@@ -124,14 +126,15 @@ static void put_actions(struct timetable *page, const struct listed_session *ses
             put_action(page, session, SHEET_MOVE, MSG_SESSIONS_MOVE);
         }
     } else {
-        if (plan->starts_at <= html->now && html->now < plan->ends_at) {
+        if (attendance_is_open(plan, html->now) && html->now < plan->ends_at) {
             residents_put_button(html, "plain little", "/guests",
                                  html_say(html, MSG_SESSIONS_CHECK_IN));
-        } else if (plan->ends_at <= html->now && !plan->series->is_room) {
+        }
+        if (plan->ends_at <= html->now && !plan->series->is_room) {
             residents_put_button(html, "plain little",
                                  arena_printf(html->arena, "/participants/%s", session->id),
                                  html_say(html, MSG_PAST_SESSIONS_ATTENDANCE));
-        } else if (timetable_may_move(page->turn, session)) {
+        } else if (html->now < plan->starts_at && timetable_may_move(page->turn, session)) {
             put_action(page, session, SHEET_MOVE, MSG_SESSIONS_MOVE);
         }
         if (timetable_may_move(page->turn, session)) {
@@ -251,7 +254,7 @@ static struct view read_view(struct timetable *page, instant now)
         has_from = view.problem == NULL;
         from = moment_write_day(day, turn->arena);
     }
-    view.from = has_from ? instant_of_day(day, 0) : now;
+    view.from = instant_of_day(has_from ? day : day_of_instant(now), 0);
     const char *filters =
         arena_printf(turn->arena, "%s%s%s%s%s%s%s", has_from ? "&from=" : "", has_from ? from : "",
                      view.of != NULL ? "&of=" : "", view.of != NULL ? view.of->id : "",
@@ -301,20 +304,19 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
     html_outcome(html, "bad", view->problem);
     bool is_yesterday =
         !view->is_untold && day_of_instant(view->from) == day_of_instant(html->now) - 1;
+    bool is_today = !view->is_untold && day_of_instant(view->from) == day_of_instant(html->now);
     begin_tabs(page, is_yesterday);
-    html_write(
-        html,
-        "<a href=\"" COUNTER_ROOT "/sessions%s\"%a>%s</a>"
-        "<a id=\"untold\" data-live href=\"" COUNTER_ROOT "%s\"%a>%s%s</a></nav>",
-        ENCODED(query),
-        html_attribute(html, "aria-current", view->is_untold || is_yesterday ? NULL : "true"),
-        html_say(html, MSG_SESSIONS_COMING),
-        ENCODED(counter_add_query(html->arena, arena_printf(html->arena, "/sessions%s", query),
-                                  "untold=1")),
-        html_attribute(html, "aria-current", view->is_untold ? "true" : NULL),
-        html_say(html, MSG_SESSIONS_UNTOLD_TAB),
-        html_some(html, "<span class=\"tag yellow\">%s</span>",
-                  untold > 0 ? text_number(html->arena, (int64_t)untold) : NULL));
+    html_write(html,
+               "<a href=\"" COUNTER_ROOT "/sessions%s\"%a>%s</a>"
+               "<a id=\"untold\" data-live href=\"" COUNTER_ROOT "%s\"%a>%s%s</a></nav>",
+               ENCODED(query), html_attribute(html, "aria-current", is_today ? "true" : NULL),
+               html_say(html, MSG_SESSIONS_COMING),
+               ENCODED(counter_add_query(
+                   html->arena, arena_printf(html->arena, "/sessions%s", query), "untold=1")),
+               html_attribute(html, "aria-current", view->is_untold ? "true" : NULL),
+               html_say(html, MSG_SESSIONS_UNTOLD_TAB),
+               html_some(html, "<span class=\"tag yellow\">%s</span>",
+                         untold > 0 ? text_number(html->arena, (int64_t)untold) : NULL));
     html_write(html,
                "<form class=\"filters\" action=\"" COUNTER_ROOT "/sessions\"><label>%s "
                "<input name=\"from\" value=\"%s\"%a></label>"

@@ -304,6 +304,13 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column, &banner);
     }
     column_moved(canvas, column);
+    /* A visitor who comes to check in taps her event on the home screen. */
+    instant now = canvas->app->setup.now;
+    if (info->capacity > 0 && !info->series->is_room && info->mark != SESSION_WITHDRAWN &&
+        booking_check_in_opens(info->starts_at) <= now && now < info->ends_at) {
+        column_banner(column, &(struct banner){TONE_BLUE, "scan",
+                                               T(canvas, MSG_SESSION_CHECK_IN_HERE), NULL});
+    }
     /* What a room is like stood on the page before; who gets no place wants to know what else. */
     bool are_facts_first =
         !info->series->is_room && !has_no_place(info) && info->mark != SESSION_FREE_ENTRY;

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/disguise.h"
+#include "core/content/catalogue/grid_worker.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/services.h"
 #include "features/lending/content.h"
@@ -388,7 +389,9 @@ static void put_grids(const struct canvas *canvas, struct column *column)
     const struct catalogue *catalogue = app->setup.catalogue;
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
-        if (!catalogue_is_for(grid->station, app->setup.station)) {
+        /* Until a worker is named, each card would only repeat the station's name and hours. */
+        if (!catalogue_is_for(grid->station, app->setup.station) ||
+            (!steward_is_named(app) && !grid_worker_has_words(grid))) {
             continue;
         }
         const char *reach[] = {canvas_text(canvas, grid->steward),

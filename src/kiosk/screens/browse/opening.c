@@ -1,6 +1,7 @@
 /* The station's phones and address, its coming closures, and its hours on the next seven days and
  * on public holidays. */
 #include "base/str.h"
+#include "core/content/catalogue/on_offer.h"
 #include "core/i18n/opening_words.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/hours.h"
@@ -48,11 +49,21 @@ static struct hours_row make_row(const struct canvas *canvas, int days_ahead)
 {
     const struct app *app = canvas->app;
     instant at = app->setup.now + (instant)days_ahead * DAY_S;
+    const char *open = hours_say_day(canvas, find_station(app), PRESENCE_OPEN, day_of_instant(at));
+    const char *staffed =
+        hours_say_day(canvas, find_station(app), PRESENCE_THERE, day_of_instant(at));
     struct hours_row row =
         word_row(canvas, text_day(canvas->arena, canvas->lang, at),
-                 has_week(app, app->setup.now) && has_week(app, at),
-                 hours_say_day(canvas, find_station(app), PRESENCE_OPEN, day_of_instant(at)),
-                 hours_say_day(canvas, find_station(app), PRESENCE_THERE, day_of_instant(at)));
+                 has_week(app, app->setup.now) && has_week(app, at), open, staffed);
+    struct presence_span events =
+        on_offer_find_events(app->setup.catalogue, app->setup.station, day_of_instant(at));
+    if (row.open != NULL && open == NULL && events.from != 0) {
+        row.open = TF(canvas, MSG_OPENING_EVENTS_ONLY,
+                      text_span(canvas->arena, events.from, events.until));
+        row.sentence =
+            arena_printf(canvas->arena, "%s\n%s", row.open,
+                         staffed != NULL ? TF(canvas, MSG_OPENING_STAFFED, staffed) : row.staffed);
+    }
     row.is_today = days_ahead == 0;
     return row;
 }

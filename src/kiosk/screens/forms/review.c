@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/fact_table.h"
 #include "features/tickets/description.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
@@ -54,7 +55,8 @@ struct lines {
     struct fact facts[DRAFT_ANSWERS_MAX + 9];
     struct button buttons[DRAFT_ANSWERS_MAX + 9];
     bool is_advice[DRAFT_ANSWERS_MAX + 9]; /* good to know, and nothing that is agreed to */
-    size_t n, skipped;
+    struct fact further[FACT_ROWS_MAX];
+    size_t n, skipped, further_n;
 };
 
 /* arg: a page of the form, or below 0 the contact step. */
@@ -274,6 +276,25 @@ static instant find_turn(const struct app *app)
                : 0;
 }
 
+/* These are the facts that the slip will have. She agrees only to the price. The released ids of
+ * the buttons count the lines of three facts, so the others follow at the end if there is room. */
+static void add_facts(const struct canvas *canvas, struct lines *lines, const struct facts *facts)
+{
+    const struct listed_facts list = fact_table_list(facts, FACT_ON_SLIP);
+    for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
+        enum msg label = one->row->label;
+        struct fact fact = {.icon = one->row->icon,
+                            .label = T(canvas, label),
+                            .value = canvas_text(canvas, one->text)};
+        if (label == MSG_FIELD_WHERE || label == MSG_FIELD_COST || label == MSG_FIELD_BRING) {
+            lines->is_advice[lines->n] = label != MSG_FIELD_COST;
+            add_line(canvas, lines, fact.icon, fact.label, fact.value, EDIT_NONE);
+        } else {
+            lines->further[lines->further_n++] = fact;
+        }
+    }
+}
+
 static void add_booking(const struct canvas *canvas, struct lines *lines)
 {
     const struct app *app = canvas->app;
@@ -295,11 +316,7 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     if (use != NULL) {
         add_line(canvas, lines, "users", T(canvas, MSG_HOURS_USE), use, EDIT_SESSION);
     }
-    if (!text_is_empty(info->where)) {
-        add_line(canvas, lines, "pin", T(canvas, MSG_FIELD_WHERE), canvas_text(canvas, info->where),
-                 EDIT_NONE);
-        lines->is_advice[lines->n - 1] = true;
-    }
+    add_facts(canvas, lines, &(struct facts){.where = info->where});
     if (!session_is_whole(info) && info->series->bookable.party_max > 1) {
         const char *seats = TN(canvas, app->visit.draft.seats);
         add_line(
@@ -315,13 +332,10 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
                  EDIT_CHILDREN);
         keep_last_secret(lines);
     }
-    if (!text_is_empty(info->series->facts.bring)) {
-        add_line(canvas, lines, "bag", T(canvas, MSG_FIELD_BRING),
-                 canvas_text(canvas, info->series->facts.bring), EDIT_NONE);
-        lines->is_advice[lines->n - 1] = true;
-    }
-    add_line(canvas, lines, "info", T(canvas, MSG_FIELD_COST),
-             canvas_text(canvas, info->series->facts.cost), EDIT_NONE);
+    struct facts rest = info->series->facts;
+    rest.where = rest.who = rest.cost = (struct text){0};
+    add_facts(canvas, lines, &rest);
+    add_facts(canvas, lines, &(struct facts){.cost = info->series->facts.cost});
 }
 
 /* phone: as it is to stand there. */
@@ -542,6 +556,10 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     put_lines(column, lines);
     put_after(canvas, column, kind);
+    if (lines->further_n > 0) {
+        column->is_informing = true;
+        column_facts_if_room(column, FACTS_STACKED, lines->further, lines->further_n);
+    }
 }
 
 static const char *submit_label(const struct canvas *canvas)

@@ -1,6 +1,7 @@
 #include "kiosk/screens/site_map/steward.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/grid_worker.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/site_map/portrait.h"
 #include "lib/printer/slip.h"
@@ -28,22 +29,9 @@ static const struct estate *estate_of(const struct app *app)
     return catalogue_find_estate(app->setup.catalogue, app_location(app)->ref);
 }
 
-/* Otherwise the catalogue gives the station's name instead. */
-static bool names_worker(const struct grid *grid)
-{
-    return str_equal(grid->steward.zh, grid->written.steward.zh);
-}
-
 bool steward_is_named(const struct app *app)
 {
-    const struct catalogue *catalogue = app->setup.catalogue;
-    for (size_t i = 0; i < catalogue->grids_len; i++) {
-        const struct grid *grid = &catalogue->grids[i];
-        if (catalogue_is_for(grid->station, app->setup.station) && names_worker(grid)) {
-            return true;
-        }
-    }
-    return false;
+    return grid_worker_is_any_named(app->setup.catalogue, app->setup.station);
 }
 
 void steward_put_row(const struct canvas *canvas, struct column *column)
@@ -51,7 +39,7 @@ void steward_put_row(const struct canvas *canvas, struct column *column)
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     for (size_t i = 0; i < catalogue->estates_len; i++) {
         const struct grid *grid = grid_of(canvas->app, &catalogue->estates[i]);
-        if (grid != NULL && names_worker(grid)) {
+        if (grid != NULL && grid_worker_is_named(grid)) {
             const struct row row = {
                 .tap = {.id = "steward.find", .action = {ACT_GO, SCREEN_STEWARD, ""}},
                 .icon = "building",

@@ -57,7 +57,9 @@ static const char *say_date(const struct canvas *canvas, const struct lookup_fou
         return NULL;
     }
     return TF(canvas,
-              found->kind == TICKET_REQUEST ? MSG_TICKETS_FOUND_DUE : MSG_TICKETS_FOUND_BOOKED,
+              found->kind == TICKET_REQUEST ? MSG_TICKETS_FOUND_DUE
+              : found->is_waiting           ? MSG_TICKETS_FOUND_WAITING
+                                            : MSG_TICKETS_FOUND_BOOKED,
               text_day(canvas->arena, canvas->lang, found->at));
 }
 
@@ -93,6 +95,8 @@ static void body_row(const struct canvas *canvas, struct column *column)
     size_t n = 0;
     column_title(column, T(canvas, MSG_TICKETS_FOUND_WAYS), NULL);
     column_rows(column, &row, 1);
+    column_banner(column, &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_TICKETS_FOUND_SCAN),
+                                           T(canvas, MSG_TICKETS_FOUND_SCAN_LINE)});
     if (!(has_code && has_typed_code(canvas->app))) {
         column_banner(column, &(struct banner){
                                   TONE_BLUE, has_code ? "sms" : "phone",

@@ -112,7 +112,7 @@ class Forms(LinkTest):
         browser.click("[value=hole]")
         browser.click("[name='f.a.passable'][value=yes]")
         self.choose_photo(browser, "[name=photo]", bytes(24 << 20))
-        browser.follow(".dock button")
+        browser.follow("form > button.primary")
         self.assertIn("您填的内容还在", browser.text())
         self.keep_picture(browser, "too-large")
         browser.follow("form button")

@@ -59,7 +59,7 @@ class CrisisTest(ReportTest):
         self.check_with_axe(browser, "crisis")
         browser.click("[name='f.consent']")
         browser.click("[value=yes]")
-        browser.follow(".dock button")
+        browser.follow("form > button.primary")
         self.assertIn("快开窗", browser.text())
         self.assertIn("/T/" + self.filed()[2], browser.value("location.href"))
         self.stage.clocks.pass_s(6 * 60)

@@ -449,7 +449,7 @@ class BrowserTest(ReportTest):
             browser.ask("Page.reload")
             browser.wait("!window.isLeft && document.querySelector('.photos img')")
         check(browser, "form")
-        browser.follow(".dock button")
+        browser.follow("form > button.primary")
         self.assertLessEqual(browser.clicks, 6)
         ticket = self.filed()[-1]
         self.assertIn("/T/%s." % ticket, browser.value("location.href"))
@@ -470,7 +470,7 @@ class BrowserTest(ReportTest):
         browser.type("13800001234")
         browser.click("[name='f.name']")
         browser.type("王")
-        browser.click(".dock button")
+        browser.click("form > button.primary")
         browser.wait("location.search.includes('unconfirmed')")
         ticket, = self.filed()
         self.assertEqual((self.count_photos(ticket), len(texts.tries)), (1, 1))
@@ -482,7 +482,7 @@ class BrowserTest(ReportTest):
         tickets = [self.report(browser, has_scripts) for has_scripts in (True, False)]
         self.assertEqual(len(set(tickets)), 2)
         browser.back()  # Scripts are still off.
-        browser.follow(".dock button")
+        browser.follow("form > button.primary")
         self.assertEqual(self.filed(), tickets)
         self.assertIn("/T/%s." % tickets[1], browser.value("location.href"))
         browser.ask("Emulation.setScriptExecutionDisabled", value=False)
@@ -494,11 +494,11 @@ class BrowserTest(ReportTest):
         browser.click("[value=hole]")
         self.assertRegex(browser.value("Object.values(sessionStorage).join()"),
                          r"^(?!.*code\.at).*hole")
-        browser.follow(".dock button")
+        browser.follow("form > button.primary")
         browser.wait_for(".notice.bad")
         self.check_page(browser, "mistake")
         browser.click("[name='f.a.passable'][value=yes]")
-        browser.follow(".dock button")
+        browser.follow("form > button.primary")
         self.check_page(browser, "alike")
         browser.follow("#alike button")
         self.assertIn("added your report", browser.text())
@@ -514,7 +514,7 @@ class BrowserTest(ReportTest):
             browser.follow(".actions button.primary")
             browser.wait_for("#photos img")
             browser.follow("main a[href$='/done']")
-            browser.follow(".dock button")
+            browser.follow("form > button.primary")
             browser.wait_for("#photos")
             self.assertEqual(self.state(ticket), "done")
 

@@ -124,6 +124,11 @@ class BrowserTest(StationTest):
         for name in ("change_time", "change_party"):
             browser.click(f"#{name} summary")
         self.check("changes")
+        browser.follow("#change_time [name=session]")
+        self.assertTrue(browser.value("document.querySelector('#change_time').open"))
+        browser.follow("#change_time [name=turn]")
+        self.assertFalse(browser.value("document.querySelector('#change_time').open"))
+        time = browser.value("document.querySelector('.facts dd').innerText")[-5:]
         slip = browser.value("location.pathname")
 
         self.open("/S/demo/activities/choir.2027-01-26")
@@ -135,15 +140,35 @@ class BrowserTest(StationTest):
                              {row["session"] for row in self.hub.report("booking", state="booked")})
         browser.click("#cancel_some summary")
         self.check("drop")
+        kept = "JSON.parse(localStorage['yizhan.tickets']).pop().date"
+        self.assertEqual(browser.value(kept), "1月12日 周二 19:00 · 共 3 回")
+        browser.click("#cancel_some [type=checkbox]")
+        browser.follow("#cancel_some form button")
+        self.assertEqual(browser.value(kept), "1月19日 周二 19:00 · 共 2 回")
+        browser.click("#cancel_all summary")
+        browser.follow("#cancel_all form button")
+        self.assertRegex(browser.value(kept), "19:00 · 已取消$")
 
         # Once staff have signed in on this phone, a slip's address leads to their page.
-        browser.ask("Emulation.setUserAgentOverride", userAgent="Mozilla/5.0 (Android 14; Mobile)")
         self.open("/counter")
         PageTest.sign_in(self, browser, Clerk(self.hub, "li", "greeter"))
+        self.open("/counter/guests")
+        self.assertIn("用这部手机的相机扫", browser.text())
         self.open(slip)
         self.assertEqual(browser.value("location.pathname"), "/counter/guests/found")
-        self.assertIn("21:15", browser.text())
+        self.assertIn(time, browser.text())
         self.check("staff-scan")
+        self.open("/S/demo/mine")
+        browser.follow("#kept a")
+        self.assertEqual(browser.value("location.pathname"), slip)
+
+        # A desk's computer shows the resident's page.
+        browser.clear_cookies()
+        browser.resize((1366, 768))
+        self.open("/counter/guests")
+        PageTest.sign_in(self, browser, Clerk(self.hub, "wu", "greeter"))
+        self.open(slip)
+        self.assertEqual(browser.value("location.pathname"), slip)
 
     def test_a_number_leads_back_to_its_booking(self):
         self.begin(capacity=5, contact="{phone: required, name: none}")

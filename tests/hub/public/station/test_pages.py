@@ -219,7 +219,7 @@ class PagesTest(StationTest):
     def test_booking(self):
         self.begin(capacity=5, kiosk_places=2)
         page = self.ask(TOMORROW)
-        self.assert_says(page, "还有 3 位")
+        self.assert_says(page, "手机上还能约 3 位")
         fields = self.fill(page, PHONE, seats=2)
         for header in ({"Origin": "https://other.example"}, {"Sec-Fetch-Site": "cross-site"}):
             self.assertEqual(self.ask(TOMORROW, fields, **header).status, 403)

@@ -573,7 +573,7 @@ static void test_an_english_slip_opens_an_english_page(struct stage *stage)
     struct phone *phone = &stage->phone;
     phone_get(phone, arena_printf(&phone->arena, "/T/EN%s", stage->page));
     phone_follow(phone);
-    CHECK(phone_shows(phone, "<h1>Waiting for staff") && phone_shows(phone, "value=\"withdraw\""));
+    CHECK(phone_shows(phone, "<h1>Received") && phone_shows(phone, "value=\"withdraw\""));
 }
 
 static void test_a_confidential_booking_sends_her_to_the_desk(struct stage *stage)

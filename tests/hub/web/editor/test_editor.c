@@ -180,7 +180,7 @@ static void test_errors_are_beside_their_fields(void)
     CHECK(strstr(head.html, "<b>\"课") == NULL && strstr(head.html, "id=\"error-ends\"") == NULL);
     CHECK_STR(field(&head, "f.name"), "<b>\"课\"</b>");
     CHECK_STR(field(&head, "f.starts"), "三点多");
-    CHECK(says(&head, "“多久一次: 每周”还要写“星期几”"));
+    CHECK(says(&head, "请选择“星期几”"));
 
     /* Pasted text is cleaned, and a double click makes one activity. */
     send_times(&head,

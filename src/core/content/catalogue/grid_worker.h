@@ -1,0 +1,30 @@
+/* Until a grid names its worker, the catalogue gives the station's name and hours instead. */
+#ifndef CORE_CONTENT_CATALOGUE_GRID_WORKER_H
+#define CORE_CONTENT_CATALOGUE_GRID_WORKER_H
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+
+static inline bool grid_worker_is_named(const struct grid *grid)
+{
+    return str_equal(grid->steward.zh, grid->written.steward.zh);
+}
+
+static inline bool grid_worker_is_any_named(const struct catalogue *catalogue, const char *station)
+{
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        const struct grid *grid = &catalogue->grids[i];
+        if (catalogue_is_for(grid->station, station) && grid_worker_is_named(grid)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the grid's card says anything without a worker. */
+static inline bool grid_worker_has_words(const struct grid *grid)
+{
+    return !text_is_empty(grid->portrait) || !text_is_empty(grid->plan);
+}
+
+#endif

@@ -1,0 +1,8 @@
+/* Marks a staff phone, so that a slip which its camera scans opens the check-in (hub/form/staff_phone.h).
+   A desk's computer keeps opening a resident's link as she sees it. */
+"use strict";
+
+if (document.body.classList.contains("staff") && matchMedia("(max-width: 52rem), (pointer: coarse)").matches) {
+  document.cookie = "yizhan_staff_phone=1; Path=/; SameSite=Lax" + (location.protocol === "https:" ? "; Secure" : "");
+  for (const hint of document.querySelectorAll("#scan-hint")) hint.hidden = false;
+}
