@@ -15,6 +15,7 @@
 #include "features/emergency/content.h"
 #include "features/roster/card.h"
 #include "features/roster/content.h"
+#include "features/roster/named_texts.h"
 #include "features/wardens/link.h"
 
 enum scope { SCOPE_ALL, SCOPE_STALE, SCOPE_PRESSING };
@@ -26,6 +27,7 @@ struct finder {
     const struct catalogue *catalogue;
     struct colleagues staff;
     const struct member *member;
+    const struct named_text *texts; /* that may name somebody who is asked for */
     const struct mention *first, **end;
 };
 
@@ -411,21 +413,20 @@ static bool is_harmless(const struct finder *finder, enum content_kind kind, con
 static void find_texts(struct finder *finder)
 {
     const struct mention_search *search = finder->search;
-    struct query *query =
-        db_query(search->store->db,
-                 "SELECT kind, id, body FROM content WHERE instr(body, ?1) > 0 ORDER BY kind, id",
-                 "s", finder->member->name);
-    while (query_next(query)) {
-        int kind = content_kind_parse(query_text(query, 0));
-        json_t *object = json_loads(query_text(query, 2), 0, NULL);
-        const char *id = query_text(query, 1);
+    for (const struct named_text *text = finder->texts; text != NULL; text = text->next) {
+        if (strstr(text->body, finder->member->name) == NULL) {
+            continue;
+        }
+        int kind = content_kind_parse(text->kind);
+        json_t *object = json_loads(text->body, 0, NULL);
+        const char *id = text->id;
         const char *station = kind == CONTENT_STATION ? id : row_text(object, "station");
         if (kind >= 0 && is_asked_for(finder, station) &&
             !is_harmless(finder, (enum content_kind)kind, object) &&
-            departed_is_in_text(&finder->staff, finder->member, station, query_text(query, 2))) {
-            const char *word = text_word(search->lang, "file_kind", query_text(query, 0));
+            departed_is_in_text(&finder->staff, finder->member, station, text->body)) {
+            const char *word = text_word(search->lang, "file_kind", text->kind);
             add(finder, MENTION_TEXT, has_left(finder, station),
-                SAY(finder, MSG_MENTION_TEXT, word != NULL ? word : query_text(query, 0),
+                SAY(finder, MSG_MENTION_TEXT, word != NULL ? word : text->kind,
                     name_object(object, search->lang)),
                 editor_path(finder, (enum content_kind)kind, id, station));
         }
@@ -474,6 +475,24 @@ struct mention_accounts mentions_read_accounts(struct store *store, struct arena
                                      warden_list_links(store, arena)};
 }
 
+static bool is_wanted(const struct finder *finder, const struct member *member)
+{
+    return finder->id != NULL ? str_equal(member->id, finder->id) : !member->is_active;
+}
+
+static const struct named_text *read_texts(const struct finder *finder)
+{
+    struct arena *arena = finder->search->arena;
+    const char **names = arena_array(arena, finder->staff.len, sizeof *names);
+    size_t n = 0;
+    for (size_t i = 0; i < finder->staff.len; i++) {
+        if (is_wanted(finder, &finder->staff.all[i])) {
+            names[n++] = finder->staff.all[i].name;
+        }
+    }
+    return named_texts_find(finder->search->store, names, n, arena);
+}
+
 /* The catalogue is not read anew, because callers hold it. */
 static const struct mention *list(const struct mention_search *search,
                                   struct mention_accounts accounts, enum scope scope,
@@ -485,9 +504,10 @@ static const struct mention *list(const struct mention_search *search,
                             .catalogue = store_catalogue_locked(search->store),
                             .staff = accounts.staff};
     finder.end = &finder.first;
+    finder.texts = scope == SCOPE_PRESSING ? NULL : read_texts(&finder);
     for (size_t i = 0; i < finder.staff.len; i++) {
         finder.member = &finder.staff.all[i];
-        if (id != NULL ? str_equal(finder.member->id, id) : !finder.member->is_active) {
+        if (is_wanted(&finder, finder.member)) {
             find_all(&finder);
         }
     }

@@ -1,4 +1,5 @@
 yizhan_test(test_roster SOURCES test_roster.c LINKS store_fixture)
+yizhan_test(test_named_texts SOURCES test_named_texts.c LINKS store_fixture)
 
 add_test(NAME roster_undo_place COMMAND ${Python3_EXECUTABLE} -B test_undo_place.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
