@@ -1,7 +1,6 @@
 #include "features/care/steward.h"
 
 #include "base/str.h"
-#include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 #include "features/care/file.h"
 
@@ -21,12 +20,11 @@ static enum care_cover judge_cover(const struct colleagues *staff, const char *s
 }
 
 struct care_pairings care_list_pairings(struct store *store, const char *station,
-                                        struct arena *arena)
+                                        struct colleagues staff, struct arena *arena)
 {
     size_t n = 0,
            most = (size_t)db_int(store->db, 0, "SELECT count(*) FROM care_file WHERE station = ?1",
                                  "s", station);
-    struct colleagues staff = most > 0 ? colleagues_read(store, arena) : (struct colleagues){0};
     struct care_pairing *all = arena_array(arena, most + 1, sizeof *all);
     struct query *query = db_query(
         store->db,

@@ -3,6 +3,7 @@
 #define FEATURES_CARE_STEWARD_H
 
 #include "base/arena.h"
+#include "core/content/catalogue/departed.h"
 #include "core/store/store.h"
 
 enum care_cover {
@@ -25,6 +26,6 @@ struct care_pairings {
 
 /* Lists the station's open files, and decrypts nothing. */
 struct care_pairings care_list_pairings(struct store *store, const char *station,
-                                        struct arena *arena);
+                                        struct colleagues staff, struct arena *arena);
 
 #endif

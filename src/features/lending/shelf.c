@@ -333,10 +333,12 @@ void shelf_put_sums(const struct ledger_asker *asker, struct buf *out)
     arena_fini(&shelf.arena);
 }
 
-int64_t shelf_count_work(const struct ledger_asker *asker)
+int64_t shelf_count_work(const struct ledger_asker *asker, const json_t *overview)
 {
-    struct gathered shelf = {.n = 0};
-    gather(asker, &shelf);
+    struct gathered shelf = {.sums = shelf_take_sums(overview)};
+    if (json_object_get(overview, "shelf") == NULL) {
+        gather(asker, &shelf);
+    }
     arena_fini(&shelf.arena);
     return shelf.sums.late + shelf.sums.short_of + shelf.sums.wrong;
 }

@@ -13,8 +13,9 @@ struct json_t;
 /* Appends the answer to “shelf”; and its sums alone, as a member of the answer to “list”. */
 void shelf_put(const struct ledger_asker *asker, const struct json_t *question, struct buf *out);
 void shelf_put_sums(const struct ledger_asker *asker, struct buf *out);
-/* How many things are late, run out or went wrong. */
-int64_t shelf_count_work(const struct ledger_asker *asker);
+/* How many things are late, run out or went wrong. An overview with those sums saves counting them
+ * again, and may be NULL. */
+int64_t shelf_count_work(const struct ledger_asker *asker, const struct json_t *overview);
 /* The answers read; all zero from an older hub. */
 void shelf_take(const struct json_t *answer, struct shelf *out);
 /* False: the row is of a kind that a later release added. */

@@ -16,7 +16,8 @@ struct review_counts review_count(const struct mention_search *search,
                                   struct mention_accounts accounts)
 {
     struct review_counts counts = {0};
-    struct care_pairings files = care_list_pairings(search->store, search->station, search->arena);
+    struct care_pairings files =
+        care_list_pairings(search->store, search->station, accounts.staff, search->arena);
     struct warden_links wardens = accounts.wardens;
     for (size_t i = 0; i < files.n; i++) {
         counts.uncovered += files.all[i].cover == CARE_UNCOVERED;

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 #include "features/care/page.h"
 #include "features/care/steward.h"
@@ -104,7 +105,8 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
     if (whose != NULL && whose->role == MEMBER_WARDEN) {
         return list_charge(call, whose);
     }
-    struct care_pairings files = care_list_pairings(call->store, call->station, call->arena);
+    struct care_pairings files = care_list_pairings(
+        call->store, call->station, colleagues_read(call->store, call->arena), call->arena);
     size_t requests =
         whose == NULL
             ? 0

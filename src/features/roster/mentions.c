@@ -278,7 +278,8 @@ static bool choose(struct finder *finder, const char *id)
 static void find_files(struct finder *finder, const char *station)
 {
     const struct mention_search *search = finder->search;
-    struct care_pairings files = care_list_pairings(search->store, station, search->arena);
+    struct care_pairings files =
+        care_list_pairings(search->store, station, finder->staff, search->arena);
     for (const struct member *one = finder->staff.all; one < finder->staff.all + finder->staff.len;
          one++) {
         int64_t n[2] = {0, 0};

@@ -27,9 +27,12 @@ static bool plan_day(struct ledger_call *call, const struct series *series, day_
 {
     struct session_ref ref = {.day = day, .start_s = -1};
     (void)str_copy(ref.bookable, sizeof ref.bookable, series->id);
+    if (series->is_room || !catalogue_plan_session(call->catalogue, series, &ref, &out->plan) ||
+        out->plan.is_withdrawn) {
+        return false;
+    }
     session_id_make(series->id, day, -1, out->event);
-    return catalogue_plan_session(call->catalogue, series, &ref, &out->plan) &&
-           !out->plan.is_withdrawn;
+    return true;
 }
 
 static bool is_noted(struct ledger_call *call, const char *event)

@@ -4,6 +4,8 @@
 
 #include <pthread.h>
 
+#include <jansson.h>
+
 #include "features/stats/writers/paper.h"
 #include "hub/web/counter.h"
 #include "hub/web/drafts/draft_forms.h"
@@ -64,6 +66,7 @@ struct turn {
     enum nav_entry entry;        /* that the navigation marks */
     const char *path;            /* of the page, if that is not the request's; else NULL */
     const char *title;           /* see frame_begin */
+    const json_t *overview;      /* the staff API's, if the page has asked for it; else NULL */
 };
 
 /* Shows a page or takes a form. routes/routes.c has the table of them. */

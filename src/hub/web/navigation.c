@@ -318,7 +318,8 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
     navigation->counts[NAV_REQUESTS] = matter_count_open(turn->store, station);
     navigation->counts[NAV_TELL] = (int64_t)guests_count_concerned(&desk);
     navigation->counts[NAV_LENDING] = shelf_count_work(
-        &(struct ledger_asker){.store = turn->store, .member = &turn->member, .now = desk.now});
+        &(struct ledger_asker){.store = turn->store, .member = &turn->member, .now = desk.now},
+        turn->overview);
     navigation->counts[NAV_EMERGENCY] =
         (int64_t)alarm_list_all(turn->store, navigation->station, 0, turn->arena, &alarms);
     if (may_administer(turn)) {

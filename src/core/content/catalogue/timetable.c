@@ -28,14 +28,20 @@ static size_t find_first(const struct catalogue *catalogue, const char *subject)
     return first;
 }
 
-static struct periods find_periods(const struct catalogue *catalogue, const char *subject)
+static struct periods take_periods(const struct catalogue *catalogue, size_t first,
+                                   const char *subject)
 {
-    size_t first = find_first(catalogue, subject), end = first;
+    size_t end = first;
     while (end < catalogue->periods_len && str_equal(catalogue->periods[end].subject, subject)) {
         end++;
     }
     return end > first ? (struct periods){&catalogue->periods[first], end - first}
                        : (struct periods){NULL, 0};
+}
+
+static struct periods find_periods(const struct catalogue *catalogue, const char *subject)
+{
+    return take_periods(catalogue, find_first(catalogue, subject), subject);
 }
 
 static bool covers(const struct timetable_period *period, instant at)
@@ -285,9 +291,15 @@ static bool plan_until(const struct catalogue *catalogue, const struct series *s
         return false;
     }
     session_id_make(series->bookable.id, ref->day, ref->start_s, question.id);
-    question.of_programme = find_periods(catalogue, series->bookable.id);
-    question.of_calendar = find_periods(catalogue, "");
-    question.of_session = find_periods(catalogue, question.id);
+    /* The calendar's empty subject sorts first, and a session's id begins with its programme's. */
+    size_t first = find_first(catalogue, series->bookable.id);
+    question.of_programme = take_periods(catalogue, first, series->bookable.id);
+    question.of_calendar = take_periods(catalogue, 0, "");
+    first += question.of_programme.n;
+    if (first < catalogue->periods_len &&
+        str_starts(catalogue->periods[first].subject, series->bookable.id)) {
+        question.of_session = find_periods(catalogue, question.id);
+    }
     instant at = find_earliest(&question);
     struct decision decision = {.rules = find_rules(&question, at), .at = at};
     struct session_plan *plan = &decision.plan;

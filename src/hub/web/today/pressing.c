@@ -19,11 +19,6 @@ static bool is_undone(const struct request_summary *summary, instant now)
     return request_is_open(summary->status.state);
 }
 
-static bool is_urgent(const struct request_summary *summary, instant now)
-{
-    return summary->urgency == URGENCY_URGENT && is_undone(summary, now);
-}
-
 /* `fits` may be NULL. Nothing is decrypted here, because most candidates are not shown. */
 static void choose(struct pressing *pressing, const struct request_list *list, size_t most,
                    bool (*fits)(const struct request_summary *summary, instant now))
@@ -41,6 +36,12 @@ static void choose(struct pressing *pressing, const struct request_list *list, s
             pressing->tickets[pressing->n++] = list->tickets[i];
         }
     }
+}
+
+static void choose_urgent(struct pressing *pressing, struct request_list list, size_t most)
+{
+    list.n = list.urgent_n;
+    choose(pressing, &list, most, is_undone);
 }
 
 static struct request_list list_open(const struct pressing *pressing,
@@ -96,8 +97,8 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
         waiting = list_open(&pressing, &open, REQUEST_TAB_WAITING, false);
     }
     /* Old requests that colleagues have taken must not push every new one off the card. */
-    choose(&pressing, &waiting, PRESSING_MAX, is_urgent);
-    choose(&pressing, &open, PRESSING_MAX - (waiting.n > pressing.n ? 1 : 0), is_urgent);
+    choose_urgent(&pressing, waiting, PRESSING_MAX);
+    choose_urgent(&pressing, open, PRESSING_MAX - (waiting.n > pressing.n ? 1 : 0));
     choose_jobs(&pressing, &open, PRESSING_MAX - 2);
     choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX,
            request_row_is_pressing);

@@ -86,7 +86,9 @@ enum counter_next today_show(struct turn *turn)
     json_t *overview = counter_ask_desk(turn, "overview", "", "");
     const char *station = turn_station(turn);
     unsigned uses = usage_find(store_catalogue(turn->store), station);
+    turn->overview = overview;
     frame_begin(turn, &html, NULL, "today");
+    turn->overview = NULL;
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);
     put_head(turn, &html, overview, &health);
     html_write(&html, "<div class=\"split\"><div class=\"stack\">\n");

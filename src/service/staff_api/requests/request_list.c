@@ -522,6 +522,7 @@ static void cut_page(const struct request_reader *reader, const struct request_e
         struct query *query = select_ticket(db, &items[i]);
         if (query_next(query)) {
             list->tickets[list->n++] = arena_strdup(reader->arena, query_text(query, 0));
+            list->urgent_n += items[i].rank == 0 && (items[i].tabs & TAB(OPEN)) != 0;
             query_end(query);
         }
     }

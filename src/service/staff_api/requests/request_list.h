@@ -47,6 +47,7 @@ struct request_list {
     struct request_count counts[REQUEST_TAB_COUNT];
     const char **tickets; /* for request_summary_read */
     size_t n;
+    size_t urgent_n;                       /* So many urgent open requests come first. */
     bool has_next;                         /* The tab has more after these. */
     const struct request_entries *entries; /* for request_list_choose */
 };
