@@ -15,6 +15,9 @@ static void read_amenity(struct reader *reader, const json_t *row, void *out)
     amenity->line = read_text(reader, row, "line");
     amenity->found_by = read_text(reader, row, "found_by");
     amenity->essential = essentials_read(reader, row);
+    if (amenity->essential != ESSENTIAL_COUNT && strcmp(amenity->icon, "wrench") == 0) {
+        amenity->icon = essentials_get_icon(amenity->essential); /* That is the form's default. */
+    }
     amenity->things = read_string(reader, row, "things");
     amenity->broken_until = read_day(reader, row, "broken_until");
     amenity->use = (struct amenity_use){

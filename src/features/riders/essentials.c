@@ -27,6 +27,11 @@ struct text essentials_get_name(enum essential essential)
     return (struct text){text_get(LANG_ZH, name), text_get(LANG_EN, name)};
 }
 
+const char *essentials_get_icon(enum essential essential)
+{
+    return icons[essential];
+}
+
 enum essential essentials_read(struct reader *reader, const json_t *amenity)
 {
 #define X(name, word) word,

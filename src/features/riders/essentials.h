@@ -8,6 +8,7 @@
 /* Returns the word that content files use, such as "toilet". */
 const char *essentials_get_word(enum essential essential);
 struct text essentials_get_name(enum essential essential);
+const char *essentials_get_icon(enum essential essential);
 /* The words of an amenity's key `essential`. The last one has the value ESSENTIAL_COUNT. */
 #define ESSENTIAL_OR_OTHER_LIST(X) ESSENTIAL_LIST(X) X(OTHER, "other")
 struct json_t;

@@ -302,6 +302,10 @@ bool tiles_put_one(struct maker *maker, const struct menu_item *item, enum tile_
         offer != TILE_ON_OFFER
             ? T(maker, offer == TILE_ENDED ? MSG_SESSION_OVER : MSG_LIVE_HOME_NOT_OFFERED)
             : words_of_showing(&maker->wording, copy_holder(maker->wording.copy, &tile));
+    if (showing[0] == '\0' && ended_is_repetition(maker->page.catalogue, maker->studio->station,
+                                                  maker->page.menu, item, maker->studio->now)) {
+        showing = T(maker, MSG_LIVE_HOME_REPEATS);
+    }
     maker_put(maker,
               (struct outline_part){
                   .kind = OUTLINE_TILE,

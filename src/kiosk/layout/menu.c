@@ -3,53 +3,16 @@
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/groups.h"
-#include "core/content/catalogue/services.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 
-static bool has_tile_for(const struct app *app, const struct menu *menu,
-                         const struct request_kind *form)
-{
-    for (size_t i = 0; form != NULL && i < menu->items_len; i++) {
-        const struct menu_item *item = &menu->items[i];
-        bool opens = (item->target == MENU_REQUESTS && str_equal(item->ref, form->category)) ||
-                     (item->target == MENU_REQUEST && str_equal(item->ref, form->id));
-        if (opens && menu_item_is_shown(item, app->setup.now)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Whether other tiles of this menu open every service and form of the station. */
-static bool has_only_repeats(const struct app *app, const struct menu *menu)
-{
-    const struct catalogue *catalogue = app->setup.catalogue;
-    const char *station = app->setup.station;
-    for (size_t i = 0; i < catalogue->services_len; i++) {
-        const struct service *service = &catalogue->services[i];
-        if (services_is_offered(catalogue, service, station) &&
-            !has_tile_for(app, menu, services_find_form(catalogue, service, station))) {
-            return false;
-        }
-    }
-    for (size_t i = 0; i < catalogue->requests_len; i++) {
-        const struct request_kind *form = &catalogue->requests[i];
-        if (form->visitors != 0 && request_is_offered(form, station) &&
-            !has_tile_for(app, menu, form)) {
-            return false;
-        }
-    }
-    return true;
-}
-
 bool menu_shows_item(const struct app *app, const struct menu *menu, const struct menu_item *item)
 {
-    bool lists_all = item->target == MENU_SERVICES && item->ref[0] == '\0';
     return menu_item_is_shown(item, app->setup.now) &&
            ended_find_offer(app->setup.catalogue, app->setup.station, item, app->setup.now) ==
                TILE_ON_OFFER &&
-           !(lists_all && menu->visitor == VISITOR_RIDER && has_only_repeats(app, menu));
+           !ended_is_repetition(app->setup.catalogue, app->setup.station, menu, item,
+                                app->setup.now);
 }
 
 /* One without a line of its own says what it holds, or when it is next. */

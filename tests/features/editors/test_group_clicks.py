@@ -77,7 +77,9 @@ class GroupClicks(PageTest):
         self.assertEqual(len(self.list_ticked(browser)), 2)
         self.look(browser, "english")
         browser.run("zh.value = '为老服务'")
-        browser.follow(".write button")
+        browser.follow("[name='f.look']")
+        self.assertIn("Not published yet", browser.text())
+        browser.follow("[data-part=release]")
 
 
 if __name__ == "__main__":

@@ -106,3 +106,39 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
                ? TILE_ENDED
                : TILE_ON_OFFER;
 }
+
+static bool has_tile_for(instant now, const struct menu *menu, const struct request_kind *form)
+{
+    for (size_t i = 0; form != NULL && i < menu->items_len; i++) {
+        const struct menu_item *item = &menu->items[i];
+        bool opens = (item->target == MENU_REQUESTS && str_equal(item->ref, form->category)) ||
+                     (item->target == MENU_REQUEST && str_equal(item->ref, form->id));
+        if (opens && menu_item_is_shown(item, now)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ended_is_repetition(const struct catalogue *catalogue, const char *station,
+                         const struct menu *menu, const struct menu_item *tile, instant now)
+{
+    if (menu->visitor != VISITOR_RIDER || tile->target != MENU_SERVICES || tile->ref[0] != '\0') {
+        return false;
+    }
+    for (size_t i = 0; i < catalogue->services_len; i++) {
+        const struct service *service = &catalogue->services[i];
+        if (services_is_offered(catalogue, service, station) &&
+            !has_tile_for(now, menu, services_find_form(catalogue, service, station))) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *form = &catalogue->requests[i];
+        if (form->visitors != 0 && request_is_offered(form, station) &&
+            !has_tile_for(now, menu, form)) {
+            return false;
+        }
+    }
+    return true;
+}

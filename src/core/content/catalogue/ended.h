@@ -17,5 +17,9 @@ enum tile_offer { TILE_ON_OFFER, TILE_ENDED, TILE_NOT_OFFERED };
 /* Whether the station offers what the tile leads to. The tile itself may still be hidden. */
 enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *station,
                                  const struct menu_item *tile, instant now);
+/* Whether the tile is the riders' list of all services, and the menu's other tiles open all that it
+ * holds. Their home screen then leaves it out. */
+bool ended_is_repetition(const struct catalogue *catalogue, const char *station,
+                         const struct menu *menu, const struct menu_item *tile, instant now);
 
 #endif

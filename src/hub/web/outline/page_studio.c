@@ -68,6 +68,20 @@ static void put_field(struct html *html, const struct studio_view *view, enum la
         name, html_say(html, label), control, name, make_hint(html, input, lang, name, text));
 }
 
+/* A tile can hold only what exists. The form of a new thing gives it a tile of its own. */
+static void put_new_things(struct html *html, const struct studio_view *view)
+{
+    static const char *const kinds[] = {"series", "supply", "lendable", "service", "page"};
+    html_write(html, "<p class=\"new-things\">%s", html_say(html, MSG_LIVE_HOME_CREATE));
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        html_write(html,
+                   " <a class=\"btn little\" href=\"" COUNTER_ROOT COUNTER_CONTENT
+                   "/%s/new?station=%s\">%s</a>",
+                   kinds[i], view->station, html_say_word(html, "editor_new", kinds[i]));
+    }
+    html_write(html, "</p>\n");
+}
+
 static void put_input(struct html *html, const struct studio_view *view)
 {
     const struct studio_input *input = &view->page->input;
@@ -169,6 +183,9 @@ void page_studio(struct html *html, const struct studio_view *view)
         outline_put(html, view);
     } else {
         parts_put(html, view, has_choices ? 1U << OUTLINE_NOTE : ~0U);
+    }
+    if (has_choices) {
+        put_new_things(html, view);
     }
     if (page->input.kind != STUDIO_NO_INPUT) {
         put_input(html, view);

@@ -7,6 +7,7 @@
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/home/audience.h"
+#include "kiosk/screens/home/more.h"
 #include "kiosk/screens/home/offers.h"
 #include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/home/today.h"
@@ -224,37 +225,6 @@ static bool elder_button(const struct canvas *canvas, const struct large_page *p
            app->visit.visitor == visit_first(app) && visit_has_menu(app, VISITOR_ELDER);
 }
 
-/* The button for the other page. It names the tiles there, as many as it has room for. */
-static void view_more(const struct canvas *canvas, struct box box, const struct large_page *page)
-{
-    const struct style *style = &canvas->app->style;
-    struct button more = {.tap = {.id = "home.more", .action = {.kind = ACT_MORE}},
-                          .label = T(canvas, MSG_NAV_FIRST_PAGE),
-                          .icon = page->later.n == 0 ? "up" : "down"};
-    const char **names = arena_array(canvas->arena, page->later.n + 1, sizeof *names);
-    for (size_t i = 0; i < page->later.n; i++) {
-        names[i] = canvas_text(canvas, page->later.items[i]->name);
-    }
-    struct ui dry = widget_dry(&canvas->ui);
-    int width = box.w - style_px(style, 2 * 20);
-    for (size_t n = page->later.n; n > 0; n--) {
-        const char *list = text_join(canvas->arena, canvas->lang, names, n);
-        struct text_block text = {
-            .utf8 = TF(canvas, n == page->later.n ? MSG_HOME_MORE : MSG_HOME_MORE_SOME, list),
-            .type = TYPE_SMALL,
-            .face = FACE_BOLD};
-        more.label = text.utf8;
-        more.size = BUTTON_INLINE;
-        more.tap.about = n < page->later.n
-                             ? text_join(canvas->arena, canvas->lang, names + n, page->later.n - n)
-                             : NULL;
-        if (widget_text(&dry, (struct box){.w = width}, &text) <= box.h) {
-            break;
-        }
-    }
-    widget_button(&canvas->ui, box, &more);
-}
-
 /* The least height in which every tile has all its words. */
 static int page_least_px(const struct canvas *canvas, struct box rest,
                          const struct large_page *page, bool is_second)
@@ -338,7 +308,7 @@ static void view_page_buttons(const struct canvas *canvas, struct box *box,
         struct box left = box_cut_left(&row, width < row.w * 3 / 5 ? width : row.w * 3 / 5);
         left.w -= style->gap_px;
         view_buttons(canvas, left, buttons + skipped, n - skipped);
-        view_more(canvas, row, page);
+        more_view_button(canvas, row, page->later.items, page->later.n);
     } else {
         view_buttons(canvas, row, buttons, n);
     }
@@ -394,22 +364,9 @@ static void view_page_low(const struct canvas *canvas, struct box box,
     } else {
         view_grid(canvas, box, tiles, COLUMNS, rows);
     }
-    struct button elder;
-    if (page->behind == 0) {
-        return;
+    if (page->behind > 0) {
+        more_view_button(canvas, foot, page->later.items, page->later.n);
     }
-    /* The way to the other page is at the same place on both. */
-    if (elder_button(canvas, page, &elder)) {
-        /* Its words may take two lines. */
-        struct box at = box_cut_left(&foot, (foot.w - gap) * 3 / 10);
-        box_cut_left(&foot, gap);
-        elder.icon = NULL;
-        elder.size = BUTTON_INLINE;
-        if (!page->has_who) {
-            widget_button(&canvas->ui, at, &elder);
-        }
-    }
-    view_more(canvas, foot, page);
 }
 
 static void view_menu_large(const struct canvas *canvas, struct box box, const struct menu *menu)
@@ -479,6 +436,35 @@ static int tiles_wish(const struct canvas *canvas, struct box rest, const struct
     return wish;
 }
 
+/* In large type the usual line about scanning has no room, and a wide bar has no second line. */
+static void mention_scanning(const struct canvas *canvas, struct button *button)
+{
+    const struct app *app = canvas->app;
+    button->icon = NULL;
+    button->line = T(canvas, MSG_HOME_SCAN);
+    struct button one_line = *button;
+    one_line.label = arena_printf(canvas->arena, "%s %s", button->label, button->line);
+    one_line.line = NULL;
+    if (app->style.orientation == LANDSCAPE &&
+        widget_button_width(&canvas->ui, &one_line) < app->style.width_px * 29 / 100 &&
+        app->visit.visitor != VISITOR_RIDER) {
+        *button = one_line;
+    }
+}
+
+/* A wide window has the seniors' button in the bar, because its tiles leave no room for it. */
+static bool bar_has_elder_button(const struct canvas *canvas, const struct menu *menu,
+                                 struct button *out)
+{
+    const struct app *app = canvas->app;
+    if (menu == NULL || app->style.type_scale != SCALE_LARGE ||
+        app->style.orientation != LANDSCAPE) {
+        return false;
+    }
+    struct large_page page = large_page_of(app, menu, app->visit.shows_more);
+    return elder_button(canvas, &page, out) && !page.has_who;
+}
+
 static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
                           struct button *buttons, size_t max)
 {
@@ -499,11 +485,9 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
             .kind = canvas->app->style.type_scale == SCALE_LARGE ? BUTTON_OUTLINE : BUTTON_FILLED,
             .accent = menu_tile_of(canvas, item).accent,
         };
-        /* In large type, the usual line about scanning has no room. */
         if (canvas->app->style.type_scale == SCALE_LARGE && item->target == MENU_TICKETS &&
             !text_is_empty(item->line)) {
-            buttons[n - 1].line = T(canvas, MSG_HOME_SCAN);
-            buttons[n - 1].icon = NULL;
+            mention_scanning(canvas, &buttons[n - 1]);
         }
     }
     return n;
@@ -540,6 +524,11 @@ static void view(const struct app *app, struct canvas *canvas)
     if (app->visit.visitor != VISITOR_RIDER && style->type_scale == SCALE_NORMAL &&
         !today_is_down(canvas) && today_button(canvas, &bar[n])) {
         n++;
+    }
+    struct button elder;
+    if (n < 2 && bar_has_elder_button(canvas, menu, &elder)) {
+        memmove(bar + 1, bar, n++ * sizeof *bar);
+        bar[0] = elder;
     }
     bar[n++] = sos_button(canvas);
     bool is_narrowed =
