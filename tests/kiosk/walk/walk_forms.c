@@ -149,7 +149,7 @@ static bool fill_page(struct walk *walk)
         }
         walk_tap(walk, "#nav.next");
     }
-    if (can_tap(walk, "pad.building")) {
+    if (can_tap(walk, "pad.building") || (typing_is_on(app) && typing_mode(app) == PAD_INK)) {
         walk_tap(walk, "#pad.pinyin");
     }
     if (can_tap(walk, "key.0") && !typing_is_on(app)) {
