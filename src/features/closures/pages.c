@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/presence_words.h"
 #include "core/pages/form.h"
 #include "core/parse/moment.h"
 #include "core/parse/value.h"
@@ -39,7 +40,8 @@ static void put_coming(struct ledger_call *call)
                              .kind = OUTLINE_ROW,
                              .icon = "calendar",
                              .label = closures_say(notice->closure, call->lang, call->arena),
-                             .line = text_in(notice->body, call->lang)});
+                             .line = presence_say_closure(call->catalogue, notice, call->lang,
+                                                          call->arena)});
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                .id = LP(call, "change.%d", n),
                                                .label = LT(call, MSG_CLOSURE_CHANGE),
@@ -57,6 +59,10 @@ static void show_days(struct ledger_call *call)
     day_number today = day_of_instant(call->now);
     put_coming(call);
     ledger_heading(call, LT(call, MSG_CLOSURE_WHEN));
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "day.other",
+                                           .label = LT(call, MSG_CLOSURE_OTHER),
+                                           .go = "closures/other"});
     for (int i = 0; i < DAYS_OFFERED; i++) {
         instant from = i > 0 ? instant_of_day(today + i, 0) : 0;
         ledger_add(call,
@@ -68,10 +74,6 @@ static void show_days(struct ledger_call *call)
                        .tag = i == 1 ? LT(call, MSG_DAY_TOMORROW) : NULL,
                        .go = make_path(call, from, instant_of_day(today + i + 1, 0), false, NULL)});
     }
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = "day.other",
-                                           .label = LT(call, MSG_CLOSURE_OTHER),
-                                           .go = "closures/other"});
 }
 
 /* ---- other days or hours ---- */

@@ -1,5 +1,6 @@
 /* The review of a closure: the sessions, bookings, loans and due times of exactly its time. */
 #include "base/str.h"
+#include "core/content/catalogue/presence_words.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/known_keys.h"
@@ -119,6 +120,9 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
         }
     }
     if (n == 0) {
+        if (closure->is_shut) {
+            ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_NOTHING_BOOKABLE), NULL);
+        }
         return;
     }
     const char *ticked = ledger_field(
@@ -244,6 +248,48 @@ static void put_warnings(struct ledger_call *call, const struct station *station
                 NULL);
 }
 
+/* The closure that this one replaces may last longer, and must not count. */
+static struct station leave_out(const struct station *station, const struct notice *replaced,
+                                struct arena *arena)
+{
+    struct station copy = *station;
+    const struct station_period **end = &copy.periods;
+    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
+        if (replaced == NULL || one->notice == NULL || !str_equal(one->notice->id, replaced->id)) {
+            struct station_period *kept = arena_alloc(arena, sizeof *kept);
+            *kept = *one;
+            *end = kept;
+            end = &kept->next;
+        }
+    }
+    *end = NULL;
+    return copy;
+}
+
+/* Says when the station is back, and which holidays put that off. */
+static void put_return(struct ledger_call *call, struct station station,
+                       const struct closure *closure)
+{
+    const struct calendar *calendar = &call->catalogue->calendar;
+    instant at = presence_find_return(call->catalogue, &station, closure);
+    struct closure holidays = {0};
+    if (at == 0) {
+        return;
+    }
+    for (day_number day = day_of_instant(closure->until); day < day_of_instant(at); day++) {
+        if (days_contain(calendar->holidays, calendar->holidays_len, day)) {
+            holidays.from = holidays.from != 0 ? holidays.from : instant_of_day(day, 0);
+            holidays.until = instant_of_day(day + 1, 0);
+        }
+    }
+    bool has_holidays = holidays.from != 0;
+    ledger_note(call, has_holidays ? OUTLINE_CAUTION : OUTLINE_INFO,
+                presence_say_return(call->catalogue, &station, closure, call->lang, call->arena),
+                has_holidays ? LF(call, MSG_CLOSURE_HOLIDAY,
+                                  closure_say_time(&holidays, call->lang, call->arena))
+                             : NULL);
+}
+
 /* Names the other closures of that time. Returns the one that this one replaces, or NULL. */
 static const struct notice *put_others(struct ledger_call *call, const struct station *station,
                                        const struct closure *closure)
@@ -313,6 +359,7 @@ bool closures_show_review(struct ledger_call *call)
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ROTA_OLDER_KIOSK), NULL);
         return true;
     }
+    put_return(call, leave_out(station, replaced, call->arena), &closure);
     put_warnings(call, station);
     put_requests(call, &closure);
     put_loans(call, &closure);
@@ -321,13 +368,16 @@ bool closures_show_review(struct ledger_call *call)
     struct closure_draft draft = {.closure = closure, .replaced = replaced};
     closures_ask_exceptions(call, &draft);
     draft.sentence = ledger_field(
-        call, (struct ledger_field){.name = "sentence",
-                                    .label = LT(call, MSG_CLOSURE_SENTENCE),
-                                    .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
-                                    .stored = replaced != NULL ? replaced->body.zh : NULL,
-                                    .most = SENTENCE_MOST,
-                                    .is_optional = true,
-                                    .width = 4});
+        call, (struct ledger_field){
+                  .name = "sentence",
+                  .label = LT(call, MSG_CLOSURE_SENTENCE),
+                  .hint = station->night_phone[0] != '\0'
+                              ? LF(call, MSG_CLOSURE_SENTENCE_PHONE, station->night_phone)
+                              : LT(call, MSG_CLOSURE_SENTENCE_HINT),
+                  .stored = replaced != NULL ? replaced->body.zh : NULL,
+                  .most = SENTENCE_MOST,
+                  .is_optional = true,
+                  .width = 4});
     ledger_submit(call, "closure.publish", closures_name_button(call, MSG_CLOSURE_PUBLISH),
                   ledger_form_is_good(call) ? closures_publish(call, &draft) : NULL);
     return true;

@@ -11,8 +11,6 @@
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
 #include "core/content/facts/team_choices.h"
-#include "core/staff/station_choice.h"
-#include "features/publishing/edit_op.h"
 #include "features/studio/fold.h"
 #include "features/studio/impact.h"
 #include "features/studio/new_promises.h"
@@ -434,13 +432,10 @@ static bool ends_too_soon(const struct studio *studio)
 static const char *name_reach(struct maker *maker, enum msg label)
 {
     const struct studio *studio = maker->studio;
-    if (label != MSG_STUDIO_PUBLISH || studio->is_at_kiosk ||
-        !station_choice_is_offered(&studio->catalogue, &studio->member)) {
-        return T(maker, label);
-    }
-    return station_name_on_button(
-        &studio->catalogue, edits_touch_shared(studio->base, studio->edits) ? "" : studio->station,
-        T(maker, label), maker->lang, maker->arena);
+    bool has_choice = studio->member.station[0] == '\0' && json_object_size(studio->stations) > 1;
+    return label == MSG_STUDIO_PUBLISH && has_choice && !studio->is_at_kiosk
+               ? TF(maker, MSG_LIVE_HOME_PUBLISH, words_of_where(maker))
+               : T(maker, label);
 }
 
 static void put_main(struct maker *maker)

@@ -1,4 +1,5 @@
 /* Words that several screens say about the same things. */
+#include "core/content/catalogue/presence_words.h"
 #include "kiosk/layout/canvas.h"
 
 #include <assert.h>
@@ -160,6 +161,11 @@ const char *notice_title(const struct canvas *canvas, const struct notice *notic
 
 struct banner notice_banner(const struct canvas *canvas, const struct notice *notice)
 {
+    if (notice->closure != NULL) {
+        return (struct banner){TONE_YELLOW, "alert", notice_title(canvas, notice),
+                               presence_say_closure(canvas->app->setup.catalogue, notice,
+                                                    canvas->lang, canvas->arena)};
+    }
     bool is_news = notice->kind == NOTICE_NEWS;
     return (struct banner){is_news ? TONE_BLUE : TONE_YELLOW, is_news ? "bell" : "alert",
                            notice_title(canvas, notice),

@@ -63,11 +63,12 @@ void written_put_closure(const struct canvas *canvas, struct column *column, ins
         station_list_closures(station_of(app), app->setup.now, until, canvas->arena);
     for (size_t i = 0; i <= CLOSURE_NOTICE_DAYS && all[i] != NULL; i++) {
         const struct notice *notice = all[i];
-        column_banner(column,
-                      &(struct banner){
-                          TONE_YELLOW, "calendar",
-                          closure_say_title(notice, app->setup.now, canvas->lang, canvas->arena),
-                          text_is_empty(notice->body) ? NULL : canvas_text(canvas, notice->body)});
+        const char *line =
+            presence_say_closure(app->setup.catalogue, notice, canvas->lang, canvas->arena);
+        column_banner(column, &(struct banner){TONE_YELLOW, "calendar",
+                                               closure_say_title(notice, app->setup.now,
+                                                                 canvas->lang, canvas->arena),
+                                               line[0] != '\0' ? line : NULL});
     }
 }
 

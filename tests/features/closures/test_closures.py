@@ -91,6 +91,18 @@ class Closures(PageTest):
         self.assertRegex(said, "(?s)1月16日 周六 14:00 起有人.*1月13日 周三 没人值班")
         self.assertNotIn("就在这里等", said)
 
+    def test_a_closure_says_when_the_station_opens_again(self):
+        self.open_station(stations.CENTRE)
+        review, listed = self.close(first="2027-02-05", last="2027-02-19", door="shut")
+        self.assertNotIn("法定假日", text(expect(review, "2月22日 周一 8:30 再开门")))
+        form = self.client.get(next(link for link in listed.links if "/other/" in link))
+        review = fill(self.client, form, "closure.next", {"f.last": "2027-02-12"})
+        expect(expect(review, "2月14日 周日 8:30 再开门"), "2月13日 周六是法定假日")
+        fill(self.client, review, "closure.publish", {"f.sentence": "值班电话 13812345620"})
+        expect(self.close(first="2027-01-19", door="away")[0], "1月20日 周三 9:00 起再有人值班")
+        self.kiosk.wait(lambda tree: "9:00 起再有人值班" in tree.text(), "the closure")
+        self.assertIn("2月14日 周日 8:30 再开门。值班电话 13812345620", self.restart_at(30, 10).text())
+
     def test_closing_calls_off_bookings_until_it_is_withdrawn(self):
         self.open_station(stations.CENTRE)
         self.tap("menu.lend", "雨伞", "submit")

@@ -23,3 +23,37 @@ struct presence_words presence_say_now(const struct catalogue *catalogue,
         false, text_get(lang, presence.phone.is_on_call ? MSG_ROTA_NOBODY_HERE : MSG_CALL_EMPTY),
         moment != NULL ? text_fmt(arena, lang, MSG_CALL_EMPTY_UNTIL, moment) : NULL};
 }
+
+instant presence_find_return(const struct catalogue *catalogue, const struct station *station,
+                             const struct closure *closure)
+{
+    instant end = closure->until;
+    bool is_door = closure->is_shut && station_find_hours(station, end).week != NULL;
+    enum presence_aspect aspect = is_door ? PRESENCE_OPEN : PRESENCE_THERE;
+    return presence_holds_between(catalogue, station, aspect, end, end + 1)
+               ? end
+               : presence_find_change(catalogue, station, aspect, end);
+}
+
+const char *presence_say_return(const struct catalogue *catalogue, const struct station *station,
+                                const struct closure *closure, enum lang lang, struct arena *arena)
+{
+    instant at = presence_find_return(catalogue, station, closure);
+    return at != 0 ? text_fmt(arena, lang,
+                              closure->is_shut ? MSG_CLOSURE_OPENS_AGAIN : MSG_CLOSURE_BACK,
+                              text_day(arena, lang, at), text_clock(arena, at))
+                   : NULL;
+}
+
+const char *presence_say_closure(const struct catalogue *catalogue, const struct notice *notice,
+                                 enum lang lang, struct arena *arena)
+{
+    const struct station *station = catalogue_find_station(catalogue, notice->station);
+    const char *own = text_in(notice->body, lang);
+    const char *back = station != NULL
+                           ? presence_say_return(catalogue, station, notice->closure, lang, arena)
+                           : NULL;
+    return back == NULL     ? own
+           : own[0] == '\0' ? back
+                            : text_fmt(arena, lang, MSG_CLOSURE_AND_OWN, back, own);
+}

@@ -14,4 +14,16 @@ struct presence_words presence_say_now(const struct catalogue *catalogue,
                                        const struct station *station, instant now, enum lang lang,
                                        struct arena *arena);
 
+/* Returns when the door opens again after the closure, or when staff are back if it stays open.
+ * Holidays and further closures count. Returns 0 if presence_find_change does not see that far. */
+instant presence_find_return(const struct catalogue *catalogue, const struct station *station,
+                             const struct closure *closure);
+/* The same as a sentence, or NULL. */
+const char *presence_say_return(const struct catalogue *catalogue, const struct station *station,
+                                const struct closure *closure, enum lang lang, struct arena *arena);
+/* Returns that sentence for the notice of a closure, and then what staff have added. It may be "".
+ * The day is not stored in the notice, because the hours may change. */
+const char *presence_say_closure(const struct catalogue *catalogue, const struct notice *notice,
+                                 enum lang lang, struct arena *arena);
+
 #endif

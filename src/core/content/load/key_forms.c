@@ -172,6 +172,7 @@ static const struct key_condition conditions[] = {
 };
 
 static const struct key_condition fallbacks[] = {
+    {"quota", "per", "times", "-", .is_unless = true, .fallback = "season"},
     {"field", "max", "kind", "text", .fallback = "100"},
     {"field", "max", "kind", "date", .fallback = "14"},
     {"field", "max", "kind", "halfdays", .fallback = "7"},

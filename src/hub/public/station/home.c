@@ -2,6 +2,7 @@
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/on_offer.h"
+#include "core/content/catalogue/presence_words.h"
 #include "features/wall/content.h"
 #include "hub/public/kept/kept.h"
 #include "hub/public/station/station.h"
@@ -51,7 +52,10 @@ enum route_next station_show_notices(struct station_visit *page)
         html_notice(&page->visit.html, "", SAY(page, MSG_NOTICES_NONE));
     }
     for (size_t i = 0; (notice = find_notice(page, i)) != NULL; i++) {
-        const char *body = notices_say_body(notice, html->lang, html->arena);
+        const char *body =
+            notice->closure != NULL
+                ? presence_say_closure(page->catalogue, notice, html->lang, html->arena)
+                : notices_say_body(notice, html->lang, html->arena);
         html_write(html,
                    "<article class=\"card\" id=\"notice-%s\"><div class=\"body stack close\">"
                    "<h2%a>%s</h2>%s%s%s</div></article>\n",

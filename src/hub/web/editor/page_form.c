@@ -293,6 +293,29 @@ static void put_week(const struct sheet *sheet, struct html *html)
                sheet->station, html_say(html, MSG_HOURS_TITLE));
 }
 
+/* A manager who enters her station's own details looks for its estates here too. */
+static void put_estates(const struct sheet *sheet, struct html *html)
+{
+    json_t *estates = copy_list(objects_content(sheet->studio), "estate");
+    size_t n = json_array_size(estates);
+    const char **names = arena_array(html->arena, n, sizeof *names);
+    for (size_t i = 0; i < n; i++) {
+        names[i] = json_text(json_object_get(json_array_get(estates, i), "name"), html->lang);
+    }
+    html_write(html,
+               "<p class=\"form-note\">%s <a href=\"" COUNTER_ROOT EDITOR_NEARBY
+               "?station=%s\">%s</a>%s</p>",
+               n > 0 ? html_say(html, MSG_EDITOR_STATION_ESTATES,
+                                text_join(html->arena, html->lang, names, n))
+                     : html_say(html, MSG_EDITOR_STATION_NO_ESTATES),
+               sheet->station, html_say(html, MSG_NEARBY_TITLE),
+               html_some(html,
+                         " · <a href=\"" COUNTER_ROOT COUNTER_CONTENT "/estate?station=%s\">%s</a>",
+                         n > 0 ? sheet->station : NULL,
+                         html_say(html, MSG_EDITOR_STATION_CHANGE_ESTATES)));
+    json_decref(estates);
+}
+
 static void put_scope(const struct editor_place *place, const struct sheet *sheet,
                       struct html *html)
 {
@@ -355,6 +378,7 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     if (sheet->kind == CONTENT_STATION &&
         objects_may_edit_key(sheet->studio, sheet->kind, "week")) {
         put_week(sheet, html);
+        put_estates(sheet, html);
     }
     if (!sheet->is_new && objects_can_split(sheet->studio, place->kind, place->id)) {
         put_scope(place, sheet, html);

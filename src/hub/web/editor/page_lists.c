@@ -157,6 +157,22 @@ static void put_shelf(struct editor_place place, struct html *html, enum editabl
     }
 }
 
+void editor_put_station(const struct editor_place *place, struct html *html)
+{
+    const char *id = place->sitting->station;
+    const struct station *station = catalogue_find_station(store_catalogue(html->store), id);
+    if (station != NULL && objects_may_edit_key(place->sitting->studio, CONTENT_STATION, "name")) {
+        const struct web_button change = {
+            html_say(html, MSG_EDITOR_CHANGE_STATION), "pencil", "little",
+            .href = place_edit_address(html->arena, id, CONTENT_STATION, id)};
+        html_write(html,
+                   "<div class=\"card station-facts\"><div class=\"body line\">"
+                   "<span class=\"grow text\"><b>%s</b>%s%s</span>%s</div></div>\n",
+                   station->name, html_some(html, " · %s", text_in(station->address, html->lang)),
+                   html_some(html, " · %s", station->phone), markup_button(html, change));
+    }
+}
+
 enum counter_next editor_show_kinds(struct turn *turn)
 {
     struct editor_place place;
@@ -171,6 +187,7 @@ enum counter_next editor_show_kinds(struct turn *turn)
     html_button(&html, (struct web_button){html_say(&html, MSG_STUDIO_RECORDS), .href = records});
     html_write(&html, "</div>\n");
     editor_put_unpublished(&place, &html);
+    editor_put_station(&place, &html);
     for (enum editable_shelf shelf = 0; shelf < SHELF_COUNT; shelf++) {
         put_shelf(place, &html, shelf);
     }

@@ -45,6 +45,8 @@ enum counter_next place_go_on(const struct editor_place *place, bool is_to_revie
 /* ---- page_lists.c, page_form.c and page_retire.c ---- */
 /* Writes the reminder of a draft that is not published yet. */
 void editor_put_unpublished(const struct editor_place *place, struct html *html);
+/* The station's name, address and phone, for a member who may change them. */
+void editor_put_station(const struct editor_place *place, struct html *html);
 /* Returns the object's own icon, or else that of its kind. */
 const char *editor_find_icon(enum content_kind kind, const json_t *object);
 /* Returns the id of the station's own form that replaces this shared one, or NULL. */

@@ -71,15 +71,22 @@ static day_number find_earliest(const struct sheet *sheet, struct level level, c
     return earliest;
 }
 
-static json_t *read_typed(struct sheet *sheet, const json_t *values, struct level level,
-                          const struct rule *rule)
+static const char *get_text_or_fallback(struct sheet *sheet, const json_t *values,
+                                        struct level level, const struct rule *rule)
 {
-    const char *path = sheet_path(sheet, level, rule->key), *problem = NULL;
-    const char *text = get_text(sheet, values, path, false);
+    const char *text = get_text(sheet, values, sheet_path(sheet, level, rule->key), false);
     for (const struct key_condition *row = NULL;
          text[0] == '\0' && (row = key_fallback_next(level.shape, rule->key, row)) != NULL;) {
         text = key_condition_holds(row, sheet_value(sheet, level, row->on)) ? row->fallback : "";
     }
+    return text;
+}
+
+static json_t *read_typed(struct sheet *sheet, const json_t *values, struct level level,
+                          const struct rule *rule)
+{
+    const char *path = sheet_path(sheet, level, rule->key), *problem = NULL;
+    const char *text = get_text_or_fallback(sheet, values, level, rule);
     if (text[0] == '\0') {
         return NULL;
     }
@@ -135,7 +142,7 @@ static json_t *read_words(const struct sheet *sheet, const json_t *values, struc
 static json_t *read_field(struct sheet *sheet, const json_t *values, struct level level,
                           const struct rule *rule)
 {
-    const char *text = get_text(sheet, values, sheet_path(sheet, level, rule->key), false);
+    const char *text = get_text_or_fallback(sheet, values, level, rule);
     switch (sheet_control(rule)) {
     case CONTROL_TEXT:
         return read_text(sheet, values, level, rule);

@@ -162,8 +162,7 @@ void page_studio(struct html *html, const struct studio_view *view)
     }
     size_t mark = html_mark(html);
     if (view->names_station && station != NULL) {
-        html_write(html, "<span class=\"tag\">%s%s</span>", markup_icon_as(html, "pin", "icon"),
-                   station->name);
+        html_write(html, "<span class=\"tag\">%s</span>", station->name);
     }
     if (has_cards) {
         outline_put_tools(html, view);

@@ -387,6 +387,7 @@ enum counter_next programmes_show_list(struct turn *turn)
     put_tools(&page, &html);
     html_write(&html, "</div>\n");
     editor_put_unpublished(&page.place, &html);
+    editor_put_station(&page.place, &html);
     programme_put_plans(&page, &html);
     json_t *marks = updates_read_marks(turn, page.adoption.station);
     put_updates(&page, marks, &html);

@@ -126,9 +126,15 @@ struct markup request_row_format_link(struct html *html, const struct request_su
     bool is_crisis =
         request_is_open(summary->status.state) &&
         (summary->has_spoken_crisis || crisis_form_find(summary->typed) != CRISIS_NONE);
+    const struct station *station =
+        html->station != NULL && summary->station != NULL
+            ? catalogue_find_station(store_catalogue(html->store), summary->station)
+            : NULL;
     return html_format(html,
-                       "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s%s%s%s",
+                       "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s%s%s%s%s",
                        summary->ticket, summary->what,
+                       html_some(html, " <span class=\"tag\">%s</span>",
+                                 station != NULL ? text_in(station->name, html->lang) : NULL),
                        html_some(html, " <span class=\"tag red\">%s</span>",
                                  is_crisis ? html_say(html, MSG_CRISIS_MARK) : NULL),
                        html_some(html, " <span class=\"tag yellow\">%s</span>", back),

@@ -188,6 +188,7 @@ static size_t notice_rows(const struct canvas *canvas, struct row *row)
                 .action = {ACT_GO, SCREEN_NOTICES, ""}},
         .icon = notice->kind == NOTICE_NEWS ? "bell" : "alert",
         .title = notice_title(canvas, notice),
+        .line = notice->closure != NULL ? notice_banner(canvas, notice).line : NULL,
         .end = row_end_of(canvas),
     };
     if (n > 1) {
