@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/pages/ringing.h"
+#include "core/staff/station_choice.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/retired.h"
 #include "features/emergency/alarm.h"
@@ -17,6 +18,7 @@
 #include "features/requests/untaken.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/shell/html.h"
+#include "lib/db/db.h"
 
 enum { URGENT_NEW_S = 16 * HOUR_S };
 
@@ -121,36 +123,96 @@ static void put_bundle(const struct watcher *watcher, enum alert_kind kind,
     }
 }
 
-static struct outline list_reminders(const struct watcher *watcher)
+/* What rings at one station. */
+struct ringing {
+    struct watcher watcher;
+    struct outline reminders;
+    const char *name; /* of the station, unless it is the one that the member is in */
+    struct ringing *next;
+};
+
+static struct ringing *add_ringing(const struct watcher *watcher, const char *station,
+                                   const char *name)
 {
     struct html *html = watcher->html;
     struct ledger_asker asker = {
         .store = html->store, .member = watcher->member, .now = html->now, .lang = html->lang};
-    return ledger_list_ringing(&asker, watcher->station, html->arena);
+    struct ringing *ringing = arena_alloc(html->arena, sizeof *ringing);
+    *ringing =
+        (struct ringing){*watcher, ledger_list_ringing(&asker, station, html->arena), name, NULL};
+    ringing->watcher.station = station;
+    return ringing;
 }
 
-static void put_reminders(const struct watcher *watcher, const struct outline *all,
-                          enum alert_kind kind)
+/* A member of all stations hears the alarms of each, whichever she has chosen. */
+static const struct ringing *list_ringing(const struct watcher *watcher)
 {
-    struct arena *arena = watcher->html->arena;
-    struct bundle bundle = {0};
-    for (size_t i = 0; i < all->n; i++) {
-        const struct outline_part *part = &all->parts[i];
-        if (!ledger_reminder_sounds(part) ||
-            (part->state == OUTLINE_CHOSEN) != (kind == ALERT_ALARM)) {
-            continue;
+    struct html *html = watcher->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct ringing *first = add_ringing(watcher, watcher->station, NULL), *last = first;
+    if (station_choice_is_offered(catalogue, watcher->member)) {
+        const char *open = " ";
+        struct query *query = db_query(
+            store_db(html->store), "SELECT DISTINCT station FROM alarm WHERE closed_at = 0", "");
+        while (query_next(query)) {
+            open = arena_printf(html->arena, "%s%s ", open, query_text(query, 0));
         }
-        bundle_add(&bundle, arena, part->go, ledger_link(arena, part->go));
-        if (watcher->is_signed_in) {
-            begin_line(watcher, kind, &bundle, part->label, part->line);
-            if (kind == ALERT_ALARM) {
-                put_take(watcher, part->go);
+        for (size_t i = 0; i < catalogue->stations_len; i++) {
+            const struct station *station = &catalogue->stations[i];
+            if (!str_equal(station->id, watcher->station) &&
+                strstr(open, arena_printf(html->arena, " %s ", station->id)) != NULL) {
+                last->next = add_ringing(watcher, station->id, text_in(station->name, html->lang));
+                last = last->next;
             }
-            html_write(watcher->html, "</div>\n");
-            bundle.count = 0;
         }
     }
-    put_bundle(watcher, kind, &bundle);
+    return first;
+}
+
+/* An alarm may concern a neighbouring station too. */
+static bool rings_before(const struct ringing *first, const struct ringing *ringing, const char *go)
+{
+    for (; first != ringing; first = first->next) {
+        for (size_t i = 0; i < first->reminders.n; i++) {
+            const struct outline_part *part = &first->reminders.parts[i];
+            if (ledger_reminder_sounds(part) && str_equal(part->go, go)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void put_reminders(const struct ringing *first, enum alert_kind kind)
+{
+    struct html *html = first->watcher.html;
+    struct bundle bundle = {0};
+    for (const struct ringing *one = first; one != NULL; one = one->next) {
+        const struct watcher *watcher = &one->watcher;
+        for (size_t i = 0; i < one->reminders.n; i++) {
+            const struct outline_part *part = &one->reminders.parts[i];
+            if (!ledger_reminder_sounds(part) ||
+                (part->state == OUTLINE_CHOSEN) != (kind == ALERT_ALARM) ||
+                rings_before(first, one, part->go)) {
+                continue;
+            }
+            const char *link = ledger_link(html->arena, part->go), *label = part->label;
+            if (one->name != NULL) {
+                link = arena_printf(html->arena, "%s?station=%s", link, watcher->station);
+                label = arena_printf(html->arena, "%s · %s", one->name, label);
+            }
+            bundle_add(&bundle, html->arena, part->go, link);
+            if (watcher->is_signed_in) {
+                begin_line(watcher, kind, &bundle, label, part->line);
+                if (kind == ALERT_ALARM) {
+                    put_take(watcher, part->go);
+                }
+                html_write(html, "</div>\n");
+                bundle.count = 0;
+            }
+        }
+    }
+    put_bundle(&first->watcher, kind, &bundle);
 }
 
 /* No list has these alarms, because kiosks show the lists too. */
@@ -222,11 +284,11 @@ void alerts_put(const struct watcher *watcher)
     html_write(watcher->html, "<div id=\"alerts\" role=\"alert\"%a>",
                html_flag(!is_watching, "data-unwatched"));
     if (is_watching) {
-        struct outline reminders = list_reminders(watcher);
-        put_reminders(watcher, &reminders, ALERT_ALARM);
+        const struct ringing *ringing = list_ringing(watcher);
+        put_reminders(ringing, ALERT_ALARM);
         put_discreet(watcher);
         put_calls(watcher);
-        put_reminders(watcher, &reminders, ALERT_CONFIRM);
+        put_reminders(ringing, ALERT_CONFIRM);
         put_urgent(watcher);
     }
     html_write(watcher->html, "</div>\n");

@@ -102,12 +102,35 @@ class TwoStations(MemberTest):
             "SELECT body FROM content WHERE kind = 'notice' AND body LIKE '%closure%'")
         self.assertEqual([self.centre in row["body"] for row in closed], [True])
 
+    def check_the_review(self):
+        form = self.switch(self.stop, "/counter/hours")
+        review = submit(self.client, form, 'id="hours"', {"f.sat.staffed": "10:00-12:00"})
+        expect(review, "发布到" + self.names[self.stop])
+
+    def check_the_other_stations_alarm(self):
+        self.switch(self.centre)
+        submit(self.client, self.client.get("/counter/jot"), 'action="/counter/jot',
+               {"what": "楼道有燃气味", "f.a.how-urgent": "danger"})
+        alarm, = (row["id"] for row in self.hub.rows("SELECT id FROM alarm"))
+        self.switch(self.stop)
+        alerts = expect(self.client.get("/counter/alerts"), self.names[self.centre] + " · ")
+        link, = alerts.links
+        self.assertEqual(link, "/counter/ledger/alarm/one/%s?station=%s" % (alarm, self.centre))
+        submit(self.client, alerts, "alarm.take")
+        self.assertEqual([row["taken_by"] for row in self.hub.rows("SELECT taken_by FROM alarm")],
+                         ["head"])
+        self.switch(self.stop)
+        self.assertRegex(text(self.client.get("/counter/requests")),
+                         '燃气味</a> <span class="tag">' + self.names[self.centre])
+
     def check(self):
         self.assertEqual(read_station(self.sign_in_again()), self.names[self.centre])
         self.check_all_pages(self.stop)
         self.assertEqual(read_station(self.sign_in_again()), self.names[self.stop])
         self.check_all_pages(self.centre)
         self.check_two_tabs()
+        self.check_the_review()
+        self.check_the_other_stations_alarm()
 
     def test_the_newer_station_has_the_first_id(self):
         self.begin("桥头驿站")
