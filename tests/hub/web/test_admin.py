@@ -80,7 +80,8 @@ class Administration(PageTest):
         browser = self.browser
         self.open("/admin")
         browser.follow("#kiosks header a")
-        browser.follow("#enrolment button")
+        self.check("enrol-where")
+        browser.follow("main form button")
         self.check("enrol")
         code, _ = self.scan_printout("enrolment")
         kiosk = stage.Kiosk(self.stage, "kiosk%d" % self.size[0], station=None,

@@ -109,7 +109,8 @@ class Browser(Chromium):
             return
         if path in ("/studio", "/settings"):
             self.go("/content")
-        self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)
+        self.follow(":is(.side, .sections, .pinned) a:is([href='/counter%s'],"
+                    " [href^='/counter%s?station='])" % (path, path))
 
     def stop_pulse(self):
         """Holds the page in the second before it notices that its login has ended."""
