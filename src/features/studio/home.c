@@ -264,43 +264,46 @@ bool studio_make_rename(struct maker *maker)
     return true;
 }
 
-static void put_former(struct maker *maker, const char *id, enum msg label, const char *go,
-                       struct studio_deed deed)
+static void put_former(struct maker *maker, enum msg label, struct outline_part part)
 {
-    maker_put(maker,
-              (struct outline_part){.kind = OUTLINE_TOOL,
-                                    .column = HOME_FORMER,
-                                    .id = id,
-                                    .label = T(maker, label),
-                                    .is_final = go == NULL,
-                                    .go = go,
-                                    .deed = go == NULL ? maker_keep_deed(maker, deed) : NULL});
+    part.kind = OUTLINE_TOOL;
+    part.column = HOME_FORMER;
+    part.label = T(maker, label);
+    part.is_final = part.go == NULL;
+    maker_put(maker, part);
 }
 
 void home_put_former(struct maker *maker)
 {
     const struct thing tile = thing_of_holder(&maker->place.thing), menu = thing_of_object(&tile);
     const json_t *base = maker->studio->base;
-    put_former(maker, "more", MSG_STUDIO_MORE, path_make(maker->arena, "tiles", &menu, ""),
-               (struct studio_deed){0});
+    put_former(
+        maker, MSG_STUDIO_MORE,
+        (struct outline_part){.id = "more", .go = path_make(maker->arena, "tiles", &menu, "")});
+    put_former(maker, MSG_STUDIO_NOTICES,
+               (struct outline_part){.id = "notices", .go = "list/notice"});
     if (tile.item[0] == '\0' || copy_holder(base, &tile) == NULL) {
         return;
     }
-    bool shows = tiles_is_hidden(copy_holder(base, &tile), studio_today(maker->studio));
-    put_former(maker, shows ? "show" : "hide", shows ? MSG_STUDIO_SHOW : MSG_STUDIO_HIDE, NULL,
-               (struct studio_deed){hide, tile, NULL, shows ? 0 : -1});
-    put_former(maker, "rename", MSG_STUDIO_RENAME,
-               path_make(maker->arena, "rename",
-                         &(struct thing){tile.kind, tile.id, tile.item, "name"}, ""),
-               (struct studio_deed){0});
+    if (tiles_is_hidden(copy_holder(base, &tile), studio_today(maker->studio))) {
+        put_former(maker, MSG_STUDIO_SHOW,
+                   (struct outline_part){.id = "show", .deed = DEED(maker, hide, tile, NULL, 0)});
+    } else {
+        put_former(maker, MSG_STUDIO_HIDE,
+                   (struct outline_part){.id = "hide", .deed = DEED(maker, hide, tile, NULL, -1)});
+    }
+    const struct thing name = {tile.kind, tile.id, tile.item, "name"};
+    put_former(
+        maker, MSG_STUDIO_RENAME,
+        (struct outline_part){.id = "rename", .go = path_make(maker->arena, "rename", &name, "")});
     json_t *ids = tiles_list_offered(maker, base);
     int at = json_place(ids, tile.item);
     for (int to = at - 1; at >= 0 && to <= at + 1; to += 2) {
         const char *onto = to >= 0 ? json_string_value(json_array_get(ids, (size_t)to)) : NULL;
         if (onto != NULL) {
-            put_former(maker, to < at ? "earlier" : "later",
-                       to < at ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER, NULL,
-                       (struct studio_deed){move, tile, onto, 0});
+            put_former(maker, to < at ? MSG_STUDIO_EARLIER : MSG_STUDIO_LATER,
+                       (struct outline_part){.id = to < at ? "earlier" : "later",
+                                             .deed = DEED(maker, move, tile, onto, 0)});
         }
     }
     json_decref(ids);
@@ -308,23 +311,18 @@ void home_put_former(struct maker *maker)
 
 /* ---- the outcome ---- */
 
-static void put_answer(struct maker *maker, const char *id, enum msg label, struct studio_deed deed)
-{
-    maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
-                                           .id = id,
-                                           .label = T(maker, label),
-                                           .is_final = true,
-                                           .deed = maker_keep_deed(maker, deed)});
-}
-
 void home_put_outcome(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     const struct thing menu = thing_of_object(&maker->place.thing);
     maker_put_news(maker);
     if (studio->home.offer == HOME_OFFERS_TAKE_BACK) {
-        put_answer(maker, "back", MSG_STUDIO_TAKE_BACK,
-                   (struct studio_deed){.run = take_back, .word = studio->sent});
+        maker_put(maker, (struct outline_part){
+                             .kind = OUTLINE_TOOL,
+                             .id = "back",
+                             .label = T(maker, MSG_STUDIO_TAKE_BACK),
+                             .is_final = true,
+                             .deed = DEED(maker, .run = take_back, .word = studio->sent)});
         put_season_offers(maker);
     } else if (studio->home.offer == HOME_OFFERS_PUBLISH) {
         maker_put_note(
@@ -332,7 +330,11 @@ void home_put_outcome(struct maker *maker)
             TF(maker, MSG_LIVE_HOME_ASKED, describe_change(studio, maker->lang, maker->arena)),
             NULL);
         (void)home_put_warnings(maker, studio->home.edits);
-        put_answer(maker, "publish", MSG_LIVE_HOME_ANYWAY, (struct studio_deed){.run = publish});
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "publish",
+                                               .label = T(maker, MSG_LIVE_HOME_ANYWAY),
+                                               .is_final = true,
+                                               .deed = DEED(maker, .run = publish)});
         maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "leave",
                                                .label = T(maker, MSG_LIVE_HOME_LEAVE),

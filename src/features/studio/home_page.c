@@ -189,7 +189,6 @@ static void put_rows(struct maker *maker, struct thing menu, const json_t *edits
     put_row(maker, "add", MSG_LIVE_HOME_ADD, "list", link_to(maker, "add", menu, "").go);
     put_row(maker, "greeting", MSG_STUDIO_GREETING, "talk",
             link_to(maker, "quick", menu, "greeting").go);
-    put_row(maker, "notices", MSG_STUDIO_NOTICES, "bell", "list/notice");
     put_row(maker, "records", MSG_STUDIO_RECORDS, "clock", STUDIO_RECORDS);
     put_row(maker, "daily", MSG_LIVE_HOME_DAILY, "sun", "daily");
     if (json_array_size(maker->studio->edits) + json_array_size(maker->studio->clashes) > 0) {

@@ -123,13 +123,13 @@ static size_t card_rows(const struct canvas *canvas, struct row *rows, size_t ma
     size_t n = reports_list(canvas, CARD_LIST_OPEN, rows, max);
     int64_t open = reports_count_open(canvas);
     n = n < max ? n : max;
-    if (canvas->app->style.type_scale == SCALE_LARGE && n > 0 && open > (int64_t)n) {
+    if (canvas->app->style.type_scale == SCALE_LARGE && n > 0) {
         struct row *last = &rows[n - 1];
-        if (n > 1) {
+        if (open > (int64_t)n && n > 1) {
             *last =
                 (struct row){.icon = "list",
                              .title = TF(canvas, MSG_LIST_NEXT, TN(canvas, open - (int64_t)n + 1))};
-        } else {
+        } else if (open > (int64_t)n) {
             last->tag = (struct tag){.label = T(canvas, MSG_HOME_ALL_BRIEF), .tone = TONE_BLUE};
         }
         last->tap = (struct tap){.id = "home.card", .action = {ACT_GO, SCREEN_REPORTS, ""}};
