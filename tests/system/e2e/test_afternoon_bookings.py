@@ -56,7 +56,7 @@ class BookingsTest(AfternoonTest):
         wait_until(lambda: self.hub.rows("SELECT 1 FROM named"), "who may collect")
 
         self.later("2027-03-03 16:20")
-        tree = self.scan(qr, "到了，2 位，儿童之家")
+        tree = self.scan(qr, "已签到，2 位，儿童之家")
         self.assertNotIn("WANG", tree.text().upper())
         self.assertNotIn("LELE", tree.text().upper())
         self.assertFalse(tree.has("ticket.cancel"), "children who are in are only signed out")
@@ -182,12 +182,12 @@ class BookingsTest(AfternoonTest):
 
         self.later("2027-03-10 08:20")
         self.touch("menu.tickets", "tickets.number", *keys(ticket.replace("-", "")), "tickets.go")
-        self.reads("到了，1 位，一楼大厅")
+        self.reads("已签到，1 位，一楼大厅")
         self.assertEqual(self.states(), ["booked", "checked_in"])
         self.later("2027-03-10 08:55")
         wait_until(lambda: self.states() == ["missed", "checked_in"], "the first to be absent")
         self.touch("menu.tickets", "tickets.number", *keys(first.replace("-", "")), "tickets.go")
-        self.reads("到了，1 位")
+        self.reads("已签到，1 位")
         self.assertEqual(self.states(), ["checked_in"] * 2)
 
     def test_the_last_place_goes_meanwhile(self):

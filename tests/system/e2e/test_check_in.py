@@ -32,7 +32,7 @@ class CheckInTest(AfternoonTest):
         text = self.reads("哪个孩子来了", "只有 Y** 到了").text()
         self.assertNotIn("YOYO", text.upper())
         self.touch("came.3")
-        self.reads("到了，1 位", "到了：Y**；没来：L**")
+        self.reads("已签到，1 位", "到了：Y**；没来：L**")
         self.assertEqual(self.came(), [("checked_in", 1), ("booked", 0)])
 
         # Offline, the scan is recorded for the hub to settle, and the teacher says who came.

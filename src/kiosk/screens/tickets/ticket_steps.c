@@ -187,7 +187,11 @@ static void put_finished(const struct canvas *canvas, struct column *column,
 {
     const char *words = NULL;
     for (size_t i = 0; i < told->history_n; i++) {
-        words = told->history[i].is_done ? say_news(canvas, &told->history[i]) : words;
+        const struct ticket_step *step = &told->history[i];
+        if (step->is_done) {
+            bool adds_nothing = phrase_find(canvas->lang, step->note) == MSG_STAFF_WORDS_DONE_1;
+            words = adds_nothing ? NULL : say_news(canvas, step);
+        }
     }
     if (column->result_page == 0) {
         column_banner(column, &(struct banner){TONE_GOOD, "check", told->state, words});

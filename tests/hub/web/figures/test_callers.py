@@ -14,6 +14,7 @@ class CallerTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         browser.open(self.page + "/counter/matter/" + done)
+        browser.wait_for(".caller .faces")
         faces = browser.run("""[...document.querySelectorAll('.caller .faces .choice')].map(
             one => [one.innerText.trim(), !!one.querySelector('svg'), one.offsetTop])""")
         words = ("很差", "不好", "一般", "不错", "很好")
