@@ -79,7 +79,7 @@ class RestStopTest(MemberTest, NoteStage):
         there.end_visit()
         self.sign_in(there, *self.badge)
         taps(there, "staff.stock", "receipts.winter-parcels")
-        self.assertIn("代领", reads(there, "%d 号" % given["number"]).text())
+        self.assertIn("代领", reads(there, "领取号 %d" % given["number"]).text())
         there.tap("receipts.print")
         sheet, = wait_until(there.slips, "the sheet")
         self.assertGreater(len(sheet.ink_rows()), 40)
