@@ -69,7 +69,7 @@ class BookingsTest(AfternoonTest):
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "them to be signed out")
 
-        self.reads("已接走")
+        self.reads("已签出")
 
         self.later("2027-03-04 10:00")
         self.scan(qr, "3月17日")

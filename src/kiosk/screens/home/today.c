@@ -400,7 +400,9 @@ static int view_sessions(const struct canvas *canvas, const struct ui *ui, struc
 {
     const struct style *style = ui->style;
     int pad = style_px(style, 28), y = box.y;
-    size_t card = widget_card_begin(ui, box, CARD_RAISED);
+    /* Without a shadow, a raised card has an outline, which promises something to touch. */
+    bool is_plain = style->shadow == 0 && today->n > 0 && today->rows[0].tap.action.kind == 0;
+    size_t card = widget_card_begin(ui, box, is_plain ? CARD_FLAT : CARD_RAISED);
     if (style->type_scale != SCALE_LARGE) {
         y += style_px(style, 8);
         y += view_card_head(canvas, ui, (struct box){box.x + pad, y, box.w - 2 * pad, 0});
