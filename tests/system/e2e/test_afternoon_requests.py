@@ -37,7 +37,7 @@ class RequestsTest(AfternoonTest):
         review = self.touch("menu.errand", "item.go", "field.goods.rice", "detail.plain", "form.next",
                             "field.when.morning",
                             "place.fangji", "place.3", "place.2", "place.301", "contact.memo")
-        for words in ("5 公斤，35 元以内", "12:00 前"):
+        for words in ("10 斤，35 元以内", "12:00 前"):
             self.assertIn(words, review.text())
         self.assertEqual(self.touch("submit").screen, "result")
         self.took("the same elder orders rice", 11)
