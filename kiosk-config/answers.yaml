@@ -38,7 +38,7 @@ pages:
   - id: battery-swap
     icon: battery
     name: {zh: 附近哪里能换电, en: Nearest battery swap}
-    line: {zh: 换电柜、充电桩怎么找, en: Finding a swap locker or a charger}
+    line: {zh: 怎么找最近的柜子和充电桩, en: Finding a swap locker or a charger}
     sections:
       - heading: {zh: 最近的换电柜, en: Swap lockers}
         body: {zh: 各家的电池不通用。请打开您租电池的那家的软件，它会显示最近的柜子还有没有满电的。, en: "Each firm has its own batteries. Its app shows the closest locker that has a full one."}

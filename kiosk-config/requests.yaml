@@ -139,7 +139,7 @@ requests:
     by_phone: true
     icon: cone
     name: {zh: 路坏了, en: Damaged road}
-    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes: we come in 24 hours"}
+    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes: we come within 24 hours"}
     found_by: {zh: 路面破损, en: roads pavement}
     whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
@@ -231,7 +231,7 @@ requests:
     for_amenities: true
     by_phone: true
     icon: cracked
-    name: {zh: 驿站的东西坏了、没了, en: Broken or run out here}
+    name: {zh: 驿站的东西坏了、没了, en: Broken or empty facilities}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
     fields:
       - id: what

@@ -204,14 +204,14 @@ content:
         - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Feedback}, line: {zh: 难处、建议都能说, en: Problems and ideas}, target: request, ref: rider-voice, quick: true}
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
-        - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
+        - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 站里有什么，哪里换电, en: And battery swaps}, target: page, ref: facilities}
         - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
         - {id: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有事跟我们说, en: Ask us for help}, target: request, ref: message}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 借间屋子用, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Join in}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
         - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 补贴、社保、医保, en: What you can claim}, target: page, ref: policies}
-        - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+        - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: Track or cancel}, line: {zh: 扫小票或输编号, en: With your receipt}, target: tickets}
     - id: demo-elder
       items.services.line: ""
       items.home.line: ""
@@ -244,10 +244,10 @@ content:
     - id: facilities
       found_by: ""
       sections:
-        - heading: {zh: 怎么用, en: How to use them}
-          body: {zh: 拿来就用，不用问、不用签字。坏了、用完了说一声就行。, en: "Just help yourself. If something is broken or has run out, please tell us."}
+        - heading: {zh: 换电柜、充电桩, en: Battery swaps}
+          body: {zh: 最近的换电柜，请看您租电池那家的软件。, en: "Your battery firm's app shows the closest locker."}
+          ref: battery-swap
           request: amenity-repair
-        - {heading: {zh: 换电柜、充电桩, en: Battery swaps}, body: {zh: 电动车快没电了，看这里。, en: Where to swap or charge a scooter's battery.}, ref: battery-swap}
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}
       sections.0.body: {zh: 给本地户口的高龄老人，多数地方满 80 岁能领。本地的年龄和钱数，请带身份证、户口簿、银行卡，到服务台问。, en: "For locally registered residents, in most places from 80. Ask at the desk about the local age and amount, with your ID card, household register and bank card."}

@@ -79,4 +79,4 @@ menus:
       - {id: papers, icon: stamp, name: {zh: 代办证件, en: Paperwork}, line: {zh: 居住证、社保、上学, en: Help with forms}, target: request, ref: errand-paper}
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 茶话会、看医生, en: "Talks, clinics"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、工伤, en: "Insurance, injury"}, target: page, ref: policies}
-      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My bookings and requests}, line: {zh: 扫小票或输编号, en: Track or cancel}, target: tickets}
+      - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: Track or cancel}, line: {zh: 扫小票或输编号, en: With your receipt}, target: tickets}

@@ -19,9 +19,9 @@ const char *hours_say_day(const struct canvas *canvas, const struct station *sta
         if (span.from == midnight && span.until == end) {
             return T(canvas, MSG_HOURS_ALL_DAY);
         }
-        const char *one =
-            arena_printf(canvas->arena, "%s–%s", text_clock(canvas->arena, span.from),
-                         span.until == end ? "24:00" : text_clock(canvas->arena, span.until));
+        const char *one = arena_printf(canvas->arena, "%s–%s", text_clock(canvas->arena, span.from),
+                                       span.until == end ? T(canvas, MSG_HOURS_MIDNIGHT)
+                                                         : text_clock(canvas->arena, span.until));
         text = text != NULL ? TF(canvas, MSG_HOURS_JOIN_SPANS, text, one) : one;
         at = span.until;
     }
