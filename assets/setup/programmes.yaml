@@ -201,10 +201,10 @@ content:
     - id: demo-rider
       items:
         - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Problems}, line: {zh: 路坏、消防、垃圾, en: "Roads, fire, litter"}, target: requests, ref: report, quick: true}
-        - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Feedback}, line: {zh: 难处、建议都能说, en: Problems and ideas}, target: request, ref: rider-voice, quick: true}
+        - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Feedback}, line: {zh: 难处、建议都能说, en: Have your say}, target: request, ref: rider-voice, quick: true}
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
-        - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 站里有什么，哪里换电, en: And battery swaps}, target: page, ref: facilities}
+        - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 有什么，哪里换电, en: Battery swaps too}, target: page, ref: facilities}
         - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
         - {id: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有事跟我们说, en: Ask us for help}, target: request, ref: message}
@@ -246,7 +246,6 @@ content:
       sections:
         - heading: {zh: 换电柜、充电桩, en: Battery swaps}
           body: {zh: 最近的换电柜，请看您租电池那家的软件。, en: "Your battery firm's app shows the closest locker."}
-          ref: battery-swap
           request: amenity-repair
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}

@@ -65,18 +65,18 @@ class Doctor(stage.StageTest):
         self.expect("yizhanctl recovery", "No backup.*start yizhan-backup")
         self.make_healthy()
         self.assertRegex(self.expect(),
-                         r"(?s)warning The hub does not copy.*certificate is valid.*no channel")
+                         r"(?s)warning Backups are not copied.*certificate is valid.*no channel")
         self.assertIn("故障 0 项", hub.ctl("doctor", "--lang", "zh"))
 
         other = self.stage.start_hub(tls=True, counter=True)
         hub.ctl("address", other.url)
         for ending in (".key", ".counter.crt"):
             Path(hub.db + ending).write_bytes(Path(other.db + ending).read_bytes())
-        self.expect("keys cannot be used", "Another server", "not accepted.*restart the hub")
+        self.expect("keys cannot be used", "Another hub answers", "not accepted.*restart the hub")
         other.stop()
         hub.stop()
 
-        stopped, closed = "No server is running", ["does not answer.*journalctl"] * 2
+        stopped, closed = "No hub is running", ["does not answer.*journalctl"] * 2
         hub.ctl("offsite", "--passed", "nas:copy")
         self.stage.clocks.pass_s(0, 3 * DAY_S)
         self.expect(stopped, "keys", "No backup has been made since", "No off-site backup", *closed)

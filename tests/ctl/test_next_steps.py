@@ -109,7 +109,7 @@ class NextSteps(StageTest):
         hub.port = free_port()
         self.stage.clocks.pass_s(3600)
         hub.start()
-        self.assertRegex(self.ask_doctor(), "(?s)server's address has changed.*Check its power")
+        self.assertRegex(self.ask_doctor(), "(?s)hub's address has changed.*Check its power")
         self.assertIn("scan a new enrolment code", hub.ctl("address", hub.url, check=False).stderr)
         self.assertRegex(self.ask_doctor(), f"moved to {hub.url}.*scan a new enrolment code")
         expect(sign_in(hub, self.badge, self.pin).get("/counter/admin"), "扫新的登记码")

@@ -64,8 +64,8 @@ class StandbysTest(TableTest):
                  lambda: self.administer("CREATE TABLE yizhan.theirs(n int)"), "apt.postgresql.org",
                  lambda: self.administer("GRANT SELECT ON yizhan.theirs TO yizhan"), OUTSIDE),
             Case("database", "no_server", "problem", lambda: self.primary.crash(),
-                 "Start PostgreSQL", self.start_primary_again, OUTSIDE),
-            Case("standby_hub", "none", "warning", as_it_is, "second server",
+                 "Start the server", self.start_primary_again, OUTSIDE),
+            Case("standby_hub", "none", "warning", as_it_is, "second hub",
                  lambda: self.start_hub(503)),
         ]
 
@@ -89,9 +89,9 @@ class StandbysTest(TableTest):
         second = self.stage.hubs[1]
         self.hub.stop()
         wait_until(lambda: second.get("/healthz")[0] == 200, "the second hub to lead")
-        self.expect("standby_hub", "none", "No server is standing by")
+        self.expect("standby_hub", "none", "No hub is standing by")
         second.stop()
-        self.expect("hub", "stopped", "No server is running")
+        self.expect("hub", "stopped", "No hub is running")
 
 
 if __name__ == "__main__":

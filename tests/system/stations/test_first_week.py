@@ -59,7 +59,8 @@ class FirstWeek(StationTest):
         self.assertEqual(text(page).count(SHUT), 1)
 
     def test_a_report_that_is_added_later_is_handled_like_the_others(self):
-        for handling, promise in (("relay", "1 个工作日内转告"), ("by_day", "工作时间 1 小时内有人来"),
+        for handling, promise in (("relay", "1 个工作日内转给负责单位"),
+                                  ("by_day", "工作时间 1 小时内有人来"),
                                   ("any_hour", "30 分钟内有人来")):
             self.begin(dataclasses.replace(
                 stations.CENTRE, programmes={"handling": handling, "take.requests.flood": None}))

@@ -33,8 +33,8 @@ class January(test_programmes.StationTest):
     def test_a_courier_finds_batteries_cups_and_the_loose_manhole(self):
         self.begin(stations.REST_STOP)
         self.kiosk = self.own.start_kiosk()
-        self.assertIn("充电桩", self.choose("menu.about", "battery-swap").text())
-        self.assertIn("纸杯没了", self.choose("nav.back", "amenity-repair").text())
+        self.assertIn("最近的换电柜", self.choose("menu.about").text())
+        self.assertIn("纸杯没了", self.choose("amenity-repair").text())
         self.kiosk.end_visit()
         self.assertIn("井盖松了", self.choose("menu.report").text())
         self.assertFalse(self.choose(".loose", "place.other").has("pad.building"))

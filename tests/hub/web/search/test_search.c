@@ -18,6 +18,10 @@ static void test_address_hides_the_words(struct counter_world *home, struct brow
     str_copy(address, sizeof address, li->location + strlen("/counter"));
     follow(li);
     CHECK(says(li, "找“Wang”") && says(li, "没有找到") && says(li, "<title>搜索 · "));
+    CHECK(says(li, "改用电话后四位"));
+    post(li, "/search", "find=4711");
+    follow(li);
+    CHECK(says(li, "没有找到") && strstr(li->html, "改用电话后四位") == NULL);
 
     /* Another tab searches for something else, and this one is opened again. */
     post(li, "/search", "find=Zhang");
