@@ -74,10 +74,11 @@ static void put_new_things(struct html *html, const struct studio_view *view)
     static const char *const kinds[] = {"series", "supply", "lendable", "service", "page"};
     html_write(html, "<p class=\"new-things\">%s", html_say(html, MSG_LIVE_HOME_CREATE));
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        html_write(html,
-                   " <a class=\"btn little\" href=\"" COUNTER_ROOT COUNTER_CONTENT
-                   "/%s/new?station=%s\">%s</a>",
-                   kinds[i], view->station, html_say_word(html, "editor_new", kinds[i]));
+        const char *href =
+            html_address(html->arena, COUNTER_ROOT COUNTER_CONTENT "/%s/new?station=%s", kinds[i],
+                         view->station);
+        html_button(html, (struct web_button){html_say_word(html, "editor_new", kinds[i]),
+                                              .classes = "little", .href = href});
     }
     html_write(html, "</p>\n");
 }
