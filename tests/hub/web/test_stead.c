@@ -23,7 +23,7 @@ static void come(struct browser *li, const char *session, int seats, int turn)
     look(li, "/guests");
     (void)snprintf(fields, sizeof fields, "session=%s&seats=%d&turn=%d", session, seats, turn);
     post(li, "/there", fields);
-    CHECK_STR(li->location, "/counter/guests#matter");
+    CHECK(strncmp(li->location, "/counter/guests", strlen("/counter/guests")) == 0);
     follow(li);
 }
 

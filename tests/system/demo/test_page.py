@@ -209,7 +209,7 @@ class PageTest(DemoBrowserTest):
     def report_by_poster(self):
         page = "document.querySelector('dialog iframe')?.contentDocument"
         self.browser.click("#poster-press")
-        for selector in ("a[href$='/street-light']", "[value=out]", ".dock button"):
+        for selector in ("a[href$='/street-light']", "[value=out]", "form > button.primary"):
             control = "%s?.querySelector(%s)" % (page, json.dumps(selector))
             self.browser.wait("%s && %s.readyState === 'complete'" % (control, page))
             self.keep_picture("poster")

@@ -243,6 +243,9 @@ bool signed_there(struct turn *turn)
                    is_only_counted, &job->said);
     if (!return_to_list(turn)) {
         (void)str_copy(job->onward, sizeof job->onward, "/guests");
+        if (contact_is_taken(plan.series)) {
+            (void)snprintf(job->link, sizeof job->link, "/guests?added=%s", job->ticket);
+        }
     }
     if (!is_only_counted && contact_is_required(turn->store, session)) {
         (void)snprintf(job->link, sizeof job->link, COUNTER_LEDGER "/" CONTACT_PATH "%s",

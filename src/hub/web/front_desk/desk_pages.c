@@ -35,7 +35,8 @@ enum counter_next counter_show_guests(struct turn *turn)
     json_t *guests = counter_ask_desk(&at_desk, "guests", "", find);
     json_t *there = find[0] == '\0' ? counter_ask_desk(&at_desk, "there", "", "") : NULL;
     frame_begin(turn, &html, NULL, "front");
-    page_guests(&html, turn->session, guests, find, there, at_desk.member.station);
+    page_guests(&html, turn->session, guests, find, there, at_desk.member.station,
+                turn_query(turn, "added"));
     json_decref(guests);
     json_decref(there);
     return frame_end(turn, &html);

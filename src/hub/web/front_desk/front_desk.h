@@ -30,7 +30,8 @@ void page_put_told(struct html *html, const char *ticket, const char *result, co
 /* Who comes today, or who is found by `find`, with a button for who is there. there: what lets
  * people in who have not booked, or NULL. */
 void page_guests(struct html *html, const struct session *session, const struct json_t *answer,
-                 const char *find, const struct json_t *there, const char *station);
+                 const char *find, const struct json_t *there, const char *station,
+                 const char *added);
 /* Its part for who has not booked, the answer to “there”. */
 void page_there(struct html *html, const struct json_t *answer);
 /* 叫号: the station's queues, with a button for the next number. */

@@ -272,8 +272,26 @@ static void put_booked(struct html *html, const json_t *answer, const char *find
     html_card_end(html);
 }
 
+/* The row of the walk-in whom she has just let in looks like any other without a name. */
+static void put_added(struct html *html, const json_t *answer, const char *ticket)
+{
+    const json_t *guests = json_object_get(answer, "guests");
+    for (size_t i = 0; ticket != NULL && i < json_array_size(guests); i++) {
+        const json_t *guest = json_array_get(guests, i);
+        if (str_equal(row_text(guest, "ticket"), ticket) &&
+            row_int(guest, "may_add_contact") != 0) {
+            const char *path = html_address(
+                html->arena, COUNTER_ROOT COUNTER_LEDGER "/" CONTACT_PATH "%s", ticket);
+            html_write(
+                html, "<div class=\"head\">%s</div>\n",
+                markup_button(html, (struct web_button){html_say(html, MSG_COUNTER_GUESTS_ADDED),
+                                                        "pencil", .href = path}));
+        }
+    }
+}
+
 void page_guests(struct html *html, const struct session *session, const json_t *answer,
-                 const char *find, const json_t *there, const char *station)
+                 const char *find, const json_t *there, const char *station, const char *added)
 {
     html_begin_head(html, text_get(html->lang, MSG_WEB_NAV_ARRIVALS));
     put_search(html, find);
@@ -283,6 +301,7 @@ void page_guests(struct html *html, const struct session *session, const json_t 
         put_booked(html, answer, find);
         return;
     }
+    put_added(html, answer, added);
     guest_put_scan_hint(html);
     html_write(html, "<div class=\"split first\"><div class=\"stack\">\n");
     page_queues(html, station, false);

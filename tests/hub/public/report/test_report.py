@@ -514,7 +514,7 @@ class BrowserTest(ReportTest):
             browser.follow(".actions button.primary")
             browser.wait_for("#photos img")
             browser.follow("main a[href$='/done']")
-            browser.follow("form > button.primary")
+            browser.follow(".dock button")
             browser.wait_for("#photos")
             self.assertEqual(self.state(ticket), "done")
 

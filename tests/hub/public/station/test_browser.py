@@ -186,7 +186,7 @@ class BrowserTest(StationTest):
         send("[name=phone]", "13812345678")
         for lang in ("zh", "en"):
             self.open("/S/demo?lang=" + lang)
-            browser.follow("a[href*='/mine']")
+            browser.follow(".rows a[href*='/mine']")
             send("[name=phone]", "138 1234 5678")
             self.check("mine-code-" + lang)
             send("[name=code]", texts.wait_for(1, seconds=PATIENCE_S)[0].variables["code"])
