@@ -94,6 +94,7 @@ static bool is_submitted(const struct app *app, const struct draw_list *list,
            !str_equal(node->value, text_get(app->visit.lang, MSG_REVIEW_SKIPPED)) &&
            !str_equal(node->name, text_get(app->visit.lang, MSG_ADDITION_REVIEW)) &&
            !str_equal(node->name, text_get(app->visit.lang, MSG_FIELD_WHERE)) &&
+           !str_equal(node->name, text_get(app->visit.lang, MSG_FIELD_NOT_DONE)) &&
            !str_equal(node->name, text_get(app->visit.lang, MSG_FIELD_BRING));
 }
 
