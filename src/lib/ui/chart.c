@@ -217,7 +217,11 @@ void pin_put(const struct ui *ui, struct box box, const struct pin *pin)
     struct pin_texts texts = pin_texts_of(ui, pin, &look);
     int y = box.y + (box.h - texts.upper_h - texts.lower_h) / 2;
     int x = box.x + (box.w - texts.mark_px - texts.lower_px) / 2, mark = part_px(ui, MARK_PX);
-    part_surface(ui, box, ui->style->radius_tag_px, &pin->tap, &look);
+    if (pin->tap.action.kind != 0) {
+        part_surface(ui, box, ui->style->radius_tag_px, &pin->tap, &look);
+    } else {
+        draw_rect(ui->list, box, 0, look.fill);
+    }
     widget_text(ui, (struct box){box.x + (box.w - texts.upper_px) / 2, y, texts.upper_px, 0},
                 &texts.upper);
     y += texts.upper_h;

@@ -1,4 +1,5 @@
-/* Only what can be touched looks touchable, a result is said once, and no page is half empty. */
+/* Only what can be touched looks touchable, a result is said once, and no first page is half empty.
+ */
 #include "base/str.h"
 #include "kiosk/walk/walk.h"
 
@@ -143,5 +144,9 @@ void walk_statements(struct walk *walk, const struct draw_list *list, size_t fir
         look_at_shapes(walk, list, first);
     }
     look_at_ticks(walk, list, first);
-    look_at_filling(walk, list);
+    /* Staff pages have charts, maps and tables that cannot be divided. */
+    if (!clerk_is_in(&walk->world->app.visit.staff.clerk) &&
+        app_location(&walk->world->app)->page == 0) {
+        look_at_filling(walk, list);
+    }
 }

@@ -81,7 +81,7 @@ class DeskTest(MemberTest):
         wait_until(lambda: self.state(ticket) == "done", "the hub to hear of it")
         other.wait_online()
         told = other.scan_until(slip, lambda tree: tree.has("ticket.confirm"))
-        self.assertIn("已经办好了", told.text())
+        self.assertIn("办好了，等您确认", told.text())
         other.end_visit()
         self.assert_sealed()
 

@@ -62,12 +62,15 @@ static size_t service_row(const struct canvas *canvas, const struct service_way 
     const struct request_kind *kind = services_find_form(catalogue, service, app->setup.station);
     const char *due =
         kind != NULL ? urgency_due_words(canvas, &kind->urgencies[kind->urgencies_len - 1]) : NULL;
+    /* The promise comes first, because a bare date would read as the last day to apply. */
+    const char *title =
+        due != NULL
+            ? due_words(canvas, kind->id, kind->urgencies[kind->urgencies_len - 1].id)
+            : canvas_text(canvas, services_read_line(catalogue, service, app->setup.station));
     *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", service->id),
                                 .action = {ACT_GO, SCREEN_SERVICE, service->id}},
-                        .title = due != NULL
-                                     ? due
-                                     : canvas_text(canvas, services_read_line(catalogue, service,
-                                                                              app->setup.station)),
+                        .title = title,
+                        .line2 = due,
                         .line = canvas_text(canvas, service->facts.whom),
                         .end = ROW_CHEVRON};
     return 1;

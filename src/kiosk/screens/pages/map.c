@@ -68,8 +68,8 @@ static void put_picture(const struct canvas *canvas, const struct ui *ui, struct
     const struct style *style = ui->style;
     bool is_focused = ui->focused_id && map->id && str_equal(ui->focused_id, map->id);
     int edge = is_focused ? style->chosen_px : style->line_px;
-    draw_frame(ui->list, box_inset(box, -edge, -edge), 0, style->surface,
-               is_focused ? style->ring : style->line, edge, EDGE_SOLID);
+    draw_rect(ui->list, box_inset(box, -edge, -edge), 0, is_focused ? style->ring : style->line);
+    draw_rect(ui->list, box, 0, style->surface);
     if (hash != NULL && !canvas->app->visit.staff.clerk.ledger.lacks_picture) {
         draw_picture(ui->list, box, hash, PICTURE_COLOURS);
     }
