@@ -77,12 +77,16 @@ static void row_place_tag(const struct ui *ui, const struct row *row, int start_
     if (tag == 0) {
         return;
     }
-    if (left->w - tag - gap >= style_type_px(ui->style, TYPE_LEAD, 260)) {
+    struct text_block line = part_line(row->line, TYPE_SMALL, 28, FACE_REGULAR, 0, 0);
+    int beside_px = left->w - tag - gap;
+    /* In large type a long word of the line may need the tag's room. */
+    if (beside_px >= style_type_px(ui->style, TYPE_LEAD, 260) &&
+        !(part_is_large(ui) && part_has(row->line) &&
+          widget_text_lines(ui, beside_px, &line).is_torn)) {
         form->tag = box_cut_right(left, tag);
         box_cut_right(left, gap);
         return;
     }
-    struct text_block line = part_line(row->line, TYPE_SMALL, 28, FACE_REGULAR, 0, 0);
     int line_px = widget_text_width(ui, &line);
     if (line_px > 0 && line_px + gap / 2 + tag <= left->w) {
         form->tag_place = TAG_ON_LINE;
