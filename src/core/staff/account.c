@@ -28,6 +28,16 @@ void account_copy_badge(struct member *to, const struct member *from)
     memcpy(to->secret, from->secret, sizeof to->secret);
 }
 
+bool account_set_editing(struct member *account, bool may)
+{
+    account->editing = may ? EDITING_ALLOWED : EDITING_DENIED;
+    if (member_may_publish(account) ==
+        member_may_publish(&(struct member){.role = account->role})) {
+        account->editing = EDITING_BY_ROLE;
+    }
+    return member_may_publish(account) == may;
+}
+
 struct account_work account_count_work(struct store *store, const char *id)
 {
     return (struct account_work){

@@ -29,6 +29,10 @@ enum status account_make_badge(const struct env *env, const struct contact_cost 
 /* Copies what account_make_badge has made. */
 void account_copy_badge(struct member *to, const struct member *from);
 
+/* Sets the tick for changing screens and events. It returns to the role's default if it equals
+ * that. Returns false if this role cannot have it so. */
+bool account_set_editing(struct member *account, bool may);
+
 /* What becomes anybody's to take when the account ends. */
 struct account_work {
     int64_t requests, charges;

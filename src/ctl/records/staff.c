@@ -16,7 +16,7 @@
 #include "features/notifications/staff_phone.h"
 #include "features/roster/mentions.h"
 
-enum { DB, ID, NAME, ROLE, STATION, GRIDS, PHONE, LEN };
+enum { DB, ID, NAME, ROLE, STATION, GRIDS, EDITS, PHONE, LEN };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -29,6 +29,8 @@ static const struct program_option options[LEN] = {
                  OPTION_OPTIONAL},
     [GRIDS] = {"--grids", "IDS",
                "the grids whose requests the staff member handles, separated by spaces",
+               OPTION_OPTIONAL},
+    [EDITS] = {"--edits", "yes|no", "whether the account may change screens and events",
                OPTION_OPTIONAL},
     [PHONE] = {"--phone", "NUMBER", "the number that the hub texts and calls; none removes it",
                OPTION_OPTIONAL},
@@ -59,10 +61,13 @@ static int list(struct ctl *ctl, const char *station)
     }
     for (size_t i = 0; i < n && i < room; i++) {
         const struct member *member = &members[i];
-        printf("%s %s, %s of %s%s%s%s%s\n", member->id, member->name,
+        printf("%s %s, %s of %s%s%s%s%s%s\n", member->id, member->name,
                member_role_word(member->role),
                member->station[0] != '\0' ? member->station : "every station",
                member->grids[0] != '\0' ? ", grids " : "", member->grids,
+               member->editing == EDITING_BY_ROLE ? ""
+               : member_may_publish(member)       ? ", may change screens and events"
+                                                  : ", may not change screens and events",
                staff_phone_is_known(ctl->store, member->id) ? ", has a phone number" : "",
                member->is_active ? "" : ", ended");
     }
@@ -106,6 +111,13 @@ static int take_words(const char *const *values, struct member *out)
         !ctl_copy_words(out->grids, sizeof out->grids, values[GRIDS], false)) {
         return options_complain(&program, "--grids: expected ids of at most %d bytes in total",
                                 MEMBER_GRIDS_SIZE - 1);
+    }
+    const char *edits = values[EDITS];
+    if (edits != NULL && !str_equal(edits, "yes") && !str_equal(edits, "no")) {
+        return options_complain(&program, "--edits: expected yes or no");
+    }
+    if (edits != NULL && !account_set_editing(out, str_equal(edits, "yes"))) {
+        return options_complain(&program, "--edits: only a greeter or an officer has this choice");
     }
     return EXIT_SUCCESS;
 }

@@ -24,7 +24,7 @@ static bool may_call_off(const struct member *member, const struct series *serie
                                       member->station[0] == '\0' ||
                                       catalogue_is_for(series->station, member->station),
                                   .is_confidential = series->is_confidential};
-    return member_may(member->role, RIGHT_CALL_OFF, &matter);
+    return member_may(member->role, RIGHT_CALL_OFF, &matter) && member_may_publish(member);
 }
 
 bool session_off_may(struct store *store, const struct member *member, const char *session)

@@ -14,7 +14,7 @@ import stage
 import stations
 from members import MemberTest
 from plain_client import Client
-from system.upgrade.users import expect, read_form, text
+from system.upgrade.users import expect, read_form, submit, text
 
 OLDER_BIN = os.environ.get("YIZHAN_OLDER_BIN")
 
@@ -76,6 +76,36 @@ class EditingRight(MemberTest):
                                                 "edits.officer": None}), "YZB-")
         self.assertIn("不能改屏幕", re.search(r"(?s)小周.*?</tr>",
                                          text(self.manager.get("/counter/admin")))[0])
+
+    def test_calling_off_a_session_needs_the_tick(self):
+        chen = Client(self.hub.port)
+        chen.sign_in(self.add("chen", "officer"))
+        link = next(one for one in chen.get("/counter/sessions").links if "/off/" in one)
+        sheet = chen.get(link)
+
+        def count_accepted():
+            submit(chen, sheet, "session_off", {"move": "session_off", "why": "1"})
+            return len(self.hub.rows("SELECT n FROM op WHERE kind = 'session_off'"
+                                     " AND code = 'accepted'"))
+        self.save("/counter/admin/staff/chen", {"edits.officer": None})
+        self.assertNotIn("/off/", text(expect(chen.get("/counter/sessions"), "微课堂")))
+        self.assertEqual(count_accepted(), 0)
+        self.save("/counter/admin/staff/chen", {"edits.officer": "1"})
+        self.stage.clocks.pass_s(5)  # A form of the same second would count as a second click.
+        sheet = chen.get(link)
+        self.assertEqual(count_accepted(), 1)
+
+    def test_yizhanctl_sets_the_tick(self):
+        chen = self.hub.ctl("staff", "add", "--id", "chen", "--name", "陈晓", "--role", "officer",
+                            "--edits", "no")
+        self.assertFalse(self.may_edit(chen))
+        self.assertIn("may not change screens", self.hub.ctl("staff", "list"))
+        self.hub.ctl("staff", "change", "--id", "chen", "--edits", "yes")
+        self.assertTrue(self.may_edit(chen))
+        for member, word, says in (("chen", "1", "expected yes or no"),
+                                   ("head", "no", "only a greeter or an officer")):
+            with self.assertRaisesRegex(Exception, says):
+                self.hub.ctl("staff", "change", "--id", member, "--edits", word)
 
     def hide_a_tile(self, kiosk, said):
         tile = kiosk.settled().ids("menu.")[0].removeprefix("menu.")

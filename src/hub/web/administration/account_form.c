@@ -60,12 +60,7 @@ static void take_editing(const struct turn *turn, const char *fields, struct mem
     size_t ignored = 0;
     if (form_find(fields, "has_edits", &ignored)) {
         const char *name = arena_printf(turn->arena, "edits.%s", member_role_word(wanted->role));
-        bool is_ticked = form_find(fields, name, &ignored) != NULL;
-        wanted->editing = is_ticked ? EDITING_ALLOWED : EDITING_DENIED;
-        if (member_may_publish(wanted) ==
-            member_may_publish(&(struct member){.role = wanted->role})) {
-            wanted->editing = EDITING_BY_ROLE;
-        }
+        (void)account_set_editing(wanted, form_find(fields, name, &ignored) != NULL);
     }
 }
 

@@ -10,7 +10,8 @@ enum { WHYS = MSG_STAFF_OFF_WHY_5 - MSG_STAFF_OFF_WHY_1 + 1 };
 bool work_may_call_off(const struct app *app)
 {
     static const struct right_matter own_station = {.is_of_station = true};
-    return member_may(app->visit.staff.clerk.member.role, RIGHT_CALL_OFF, &own_station);
+    const struct member *member = &app->visit.staff.clerk.member;
+    return member_may(member->role, RIGHT_CALL_OFF, &own_station) && member_may_publish(member);
 }
 
 /* NULL: the list is shown. */
