@@ -175,17 +175,19 @@ static void put_body(const struct figures_page *page)
 }
 
 /* Returns false if the address names a period or a station that cannot be shown. The question then
- * has the usual one: the street, and the last full month, which *is_usual_period then says. */
+ * has the usual one: the street, and the last full month, which *is_usual_period then says. A month
+ * counts as full in its last week, when its report is written. */
 static bool read_question(const struct turn *turn, struct key_question *out, bool *is_usual_period)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
+    enum { LAST_DAYS = 7 };
     const char *period = turn_query(turn, "period"), *grid = turn_query(turn, "grid");
     day_number today = day_of_instant(out->now);
     bool has_period =
         period != NULL && months_parse(period, &out->months) && out->months.first <= today;
     *is_usual_period = !has_period;
     if (!has_period) {
-        out->months = months_move(months_around(today, A_MONTH), -1);
+        out->months = months_move(months_around(today + LAST_DAYS, A_MONTH), -1);
     }
     out->grid = grid != NULL ? grid : "";
     bool has_station = catalogue_find_station(catalogue, turn->station) != NULL;
@@ -204,7 +206,9 @@ static const struct key_summary *summarise(struct turn *turn, struct key_questio
 {
     struct key_cache *cache = turn->counter->key_figures;
     const struct key_summary *summary = key_summary_make(cache, question, turn->arena);
-    if (summary == NULL || !is_usual_period || key_row_has_records(&summary->total)) {
+    if (summary == NULL || !is_usual_period ||
+        question->months.last >= day_of_instant(question->now) ||
+        key_row_has_records(&summary->total)) {
         return summary;
     }
     struct key_question running = *question;

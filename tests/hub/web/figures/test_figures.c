@@ -404,6 +404,15 @@ static void test_the_overdue_list_agrees(struct scene *scene)
     CHECK(says(street, "<p class=\"muted\">S · "));
 }
 
+static void test_the_last_week_opens_on_its_month(struct scene *scene)
+{
+    wait_for(scene, 20 * (int64_t)DAY_S);
+    check_opening(scene, "demo", "2026-11");
+    wait_for(scene, DAY_S);
+    check_opening(scene, "demo", "2026-12");
+    check_opening(scene, "s30", "2026-12");
+}
+
 int main(void)
 {
     struct scene scene;
@@ -417,6 +426,7 @@ int main(void)
     test_only_changed_months_are_counted(&scene);
     test_later_changes_show(&scene);
     test_the_overdue_list_agrees(&scene);
+    test_the_last_week_opens_on_its_month(&scene);
     end(&scene);
     return check_done();
 }
