@@ -64,14 +64,16 @@ bool apart_begin_sending(struct studio *studio, const char *body)
     return true;
 }
 
-static bool is_known(const char *warning, struct object_sentences known, struct outline standing)
+static bool is_known(const struct outline_part *warning, struct object_sentences known,
+                     struct outline standing)
 {
     bool is = false;
     for (size_t i = 0; i < known.n; i++) {
-        is = is || str_equal(known.all[i], warning);
+        is =
+            is || str_equal(known.all[i], warning->label) || str_equal(known.all[i], warning->line);
     }
     for (size_t i = 0; i < standing.n; i++) {
-        is = is || str_equal(standing.parts[i].label, warning);
+        is = is || str_equal(standing.parts[i].label, warning->label);
     }
     return is;
 }
@@ -86,7 +88,7 @@ const char *apart_send_unless_warned(struct studio *studio, struct store *store,
         standing = apart_review_change(studio, store, studio->base, lang, arena).warnings;
     }
     for (size_t i = 0; i < review.warnings.n; i++) {
-        if (!is_known(review.warnings.parts[i].label, known, standing)) {
+        if (!is_known(&review.warnings.parts[i], known, standing)) {
             return NULL;
         }
     }

@@ -17,8 +17,9 @@ struct apart_review apart_review_change(const struct studio *studio, struct stor
 /* Call this before sending the body, and studio_answered afterwards. Returns false if another op is
  * on its way. */
 bool apart_begin_sending(struct studio *studio, const char *body);
-/* Begins to send the change if the review has nothing to say against it but the `known` sentences.
- * Returns the body, or NULL if the change must go through the draft and its review. */
+/* Begins to send the change if the review has nothing to say against it but the `known` sentences,
+ * each of which is a warning or the line below one. Returns the body, or NULL if the change must go
+ * through the draft and its review. */
 const char *apart_send_unless_warned(struct studio *studio, struct store *store,
                                      const json_t *after, struct object_sentences known,
                                      enum lang lang, struct arena *arena);

@@ -3,6 +3,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/store/internal.h"
+#include "features/publishing/edit_op.h"
 #include "features/publishing/outcome.h"
 #include "features/studio/impact.h"
 #include "features/studio/state.h"
@@ -81,13 +82,18 @@ static bool edits_booked_year(const struct studio *studio)
 void studio_read_references(struct studio *studio, struct store *store)
 {
     uint64_t kinds = 0;
+    json_t *own = json_array(); /* What all stations share has no copies. */
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
+        if (!edit_is_shared(studio->base, &edit)) {
+            json_array_append(own, json_array_get(studio->edits, i));
+        }
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
         kinds |= str_equal(edit.thing.key, "declines") ? KIND(REQUEST) : 0;
     }
     json_decref(studio->copies);
-    studio->copies = publication_find_copies(store, studio->station, studio->edits);
+    studio->copies = publication_find_copies(store, studio->station, own);
+    json_decref(own);
     kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
     studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
     studio->references = references_read(store, kinds, studio->now, &studio->read);

@@ -129,6 +129,17 @@ static void test_a_later_closure_hides_no_earlier_notice(void)
     CHECK_STR(notices_find_shown(&catalogue, "demo", DAY + 29, 0)->id, "water");
 }
 
+static void test_the_important_notice_that_ends_first_leads(void)
+{
+    enum { DAY = 20000 };
+    struct notice notices[] = {
+        {.id = "water", .station = "", .from = DAY, .until = DAY + 3, .kind = NOTICE_CHANGE},
+        {.id = "power", .station = "", .from = DAY, .until = DAY + 1, .kind = NOTICE_CHANGE}};
+    struct catalogue catalogue = {.notices = notices, .notices_len = 2};
+    CHECK_STR(notices_find_shown(&catalogue, "demo", DAY, 0)->id, "power");
+    CHECK_STR(notices_find_shown(&catalogue, "demo", DAY, 1)->id, "water");
+}
+
 static void test_what_is_over_leaves(struct office *office)
 {
     struct editor *head = &office->head;
@@ -187,11 +198,11 @@ static void test_seasons_are_offered_the_change(struct office *office)
 
 static void test_dates_replace_words_for_days(struct office *office)
 {
-    static const char *const cases[][2] = {{"后天上午停水", "1月1日上午停水"},
-                                           {"今晚到大后天", "12月30日晚上到1月2日"},
-                                           {"物业说明天修好", "物业说12月31日修好"},
-                                           {"以后天天开门，请注明日期", ""},
-                                           {"", ""}};
+    static const char *const cases[][2] = {
+        {"后天上午停水", "1月1日上午停水"},       {"今晚到大后天", "12月30日晚上到1月2日"},
+        {"物业说明天修好", "物业说12月31日修好"}, {"以后天天开门，请注明日期", ""},
+        {"雪后天气寒冷，随后天晴", ""},           {"查明天然气泄漏的原因，入冬后天气冷", ""},
+        {"后天气温下降", "1月1日气温下降"},       {"", ""}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *dated = notices_write_dates(
             cases[i][0], day_of_date((struct date){2026, 12, 30}), LANG_ZH, &office->arena);
@@ -252,10 +263,14 @@ static void test_days_that_a_text_names(struct office *office)
     static const struct {
         const char *text;
         bool is_later;
-    } cases[] = {{"1月15日停水", true},     {"1 月 15 号停水", true}, {"改到15日", true},
-                 {"大后天停水", true},      {"周五停水", true},       {"No water on 15 Jan", true},
-                 {"1月14日停水", false},    {"后天停水", false},      {"15号楼停水", false},
-                 {"去年12月15日起", false}, {"每周五理发", false},    {"5日已经修好", false}};
+    } cases[] = {{"1月15日停水", true},     {"1 月 15 号停水", true},  {"改到15日", true},
+                 {"大后天停水", true},      {"周五停水", true},        {"No water on 15 Jan", true},
+                 {"1月14日停水", false},    {"后天停水", false},       {"15号楼停水", false},
+                 {"去年12月15日起", false}, {"每周五理发", false},     {"5日已经修好", false},
+                 {"15号上午停水", true},    {"本月15日停水", true},    {"下月3号停水", true},
+                 {"1.15停水", true},        {"星期五义诊", true},      {"下周一义诊", true},
+                 {"幸福路15日封路", true},  {"1月15日楼道清理", true}, {"楼下1月15日施工", true},
+                 {"幸福路18号", false},     {"身高1.20米以下", false}, {"上周五修好了", false}};
     day_number today = day_of_date((struct date){2027, 1, 12});
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *warning =
@@ -281,5 +296,6 @@ int main(void)
     test_days_that_a_text_names(&office);
     office_close(&office);
     test_a_later_closure_hides_no_earlier_notice();
+    test_the_important_notice_that_ends_first_leads();
     return check_done();
 }

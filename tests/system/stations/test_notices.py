@@ -4,7 +4,7 @@ import ending
 import stations
 from stage import wait_until
 from system.stations import test_programmes
-from system.upgrade.users import expect, read_form, submit
+from system.upgrade.users import expect, read_form, submit, text
 
 FORM = 'id="editor"'
 WATER = {"outage": "water", "outage_day": "1月15日", "outage_starts": "8:00",
@@ -77,6 +77,32 @@ class Notices(test_programmes.StationTest):
         self.sign_in(self.kiosk, self.own.badge, self.own.pin)
         self.kiosk.tap("staff.machine")
         self.assertEqual(len(self.print_slip("try.printer").qr_texts()), 1)
+
+    def a_notice_for_all_stations_is_posted_at_once(self):
+        self.post(self.open("content/notice"), shared="1",
+                  **{**WATER, "outage_place": "北苑小区、建设新村3栋"})
+        notice, = self.read_notices()
+        self.assertEqual(notice.get("station", ""), "")
+        self.assertIn(": 北苑小区, 建设新村 building 3", notice["title"]["en"])
+        self.post(self.open_notice(notice), outage_day="1月16日")
+        self.assertEqual([one["until"] for one in self.read_notices()], ["2027-01-16"])
+        review = submit(self.client, self.open("content/notice"), "/retire/", {"do": "post"})
+        self.assertNotIn("还是老样子", text(expect(review, "别的驿站也会变")))
+        submit(self.client, review, 'data-part="publish"')
+        self.assertEqual(self.read_notices(), [])
+
+    def many_notices_leave_room_for_the_form(self):
+        for number in range(8):
+            self.post(self.open("content/notice"), title="消息%d" % number, until="1月20日")
+        page = text(self.open("content/notice")).partition("current-notices")[2]
+        shown, _, folded = page.partition(FORM)[0].partition("<details")
+        self.assertEqual((shown.count("<li>"), folded.count("<li>")), (4, 4))
+
+    def test_two_stations(self):
+        self.begin(stations.CENTRE)
+        stations.answer_wizard(self.client, stations.REST_STOP)
+        self.a_notice_for_all_stations_is_posted_at_once()
+        self.many_notices_leave_room_for_the_form()
 
 
 if __name__ == "__main__":

@@ -9,7 +9,20 @@
 #include "core/content/catalogue/station_periods.h"
 #include "core/i18n/text.h"
 
-enum { RANKS = 8, WEEK_DAYS = 7 };
+enum { WEEK_DAYS = 7 };
+
+/* The order of the notices. Important ones have a rank for each day on which they may end. */
+enum {
+    RANK_CLOSED,
+    RANK_IMPORTANT,
+    RANK_IMPORTANT_LATER = RANK_IMPORTANT + WEEK_DAYS + 1,
+    RANK_ENDING,
+    RANK_NEW,
+    RANK_CALLED_OFF,
+    RANK_NEWS,
+    RANK_CLOSED_LATER,
+    RANKS
+};
 
 /* Whether a notice of today ends before the closure begins. The home screen may show only one
  * notice, and the closure's then has its turn afterwards. */
@@ -35,18 +48,22 @@ static int rank_of(const struct catalogue *catalogue, const char *station,
                    const struct notice *notice, day_number today)
 {
     if (notice->closure != NULL) {
-        return can_wait(catalogue, station, notice->closure, today) ? 7 : 0;
+        return can_wait(catalogue, station, notice->closure, today) ? RANK_CLOSED_LATER
+                                                                    : RANK_CLOSED;
     }
     if (notice->is_sudden) {
-        return 0;
+        return RANK_CLOSED;
     }
     if (notices_is_important(notice)) {
-        return notice->until <= today + WEEK_DAYS ? 1 : 2;
+        return notice->until <= today + WEEK_DAYS ? RANK_IMPORTANT + (int)(notice->until - today)
+                                                  : RANK_IMPORTANT_LATER;
     }
     if (notice->until <= today + 1) {
-        return 3;
+        return RANK_ENDING;
     }
-    return notice->from == today ? 4 : notice->kind == NOTICE_NEWS ? 6 : 5;
+    return notice->from == today         ? RANK_NEW
+           : notice->kind == NOTICE_NEWS ? RANK_NEWS
+                                         : RANK_CALLED_OFF;
 }
 
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,
@@ -55,8 +72,9 @@ const struct notice *notices_find_shown(const struct catalogue *catalogue, const
     for (int rank = 0; rank < RANKS; rank++) {
         for (size_t i = 0; i < catalogue->notices_len; i++) {
             const struct notice *notice = &catalogue->notices[i];
-            if (catalogue_is_for(notice->station, station) && notice->from <= today &&
-                today <= notice->until && rank_of(catalogue, station, notice, today) == rank &&
+            if (notice->from <= today && today <= notice->until &&
+                catalogue_is_for(notice->station, station) &&
+                rank_of(catalogue, station, notice, today) == rank &&
                 !ended_is_advertised(catalogue, notice, instant_of_day(today, 0)) &&
                 position-- == 0) {
                 return notice;
@@ -123,48 +141,98 @@ static bool is_digit(char letter)
     return letter >= '0' && letter <= '9';
 }
 
-/* 5日 is not found in 15日, and neither 15日 in 2月15日 nor 周五 in 每周五. */
-static bool has_word(const char *text, const char *word, enum lang lang)
+/* Ways to write one day, and the words that give them another meaning. Bars divide each list. */
+struct spellings {
+    const char *all, *not_after, *not_before;
+};
+
+static const char *next_entry(const char *entry)
 {
-    size_t len = strlen(word);
-    for (const char *at = strstr(text, word); at != NULL; at = strstr(at + 1, word)) {
-        bool is_part = (at > text && is_digit(at[-1]) && is_digit(word[0])) ||
-                       (is_digit(at[len]) && is_digit(word[len - 1]));
-        for (const char *before = text_get(lang, MSG_NOTICE_DATES_NOT_AFTER); *before != '\0';) {
-            size_t n = strcspn(before, "|");
-            is_part = is_part || ((size_t)(at - text) >= n && strncasecmp(at - n, before, n) == 0);
-            before += n + (before[n] == '|');
+    entry += strcspn(entry, "|");
+    return entry + (*entry == '|');
+}
+
+/* 5日 is not found in 15日, 15日 not in 2月15日, 周五 not in 每周五, and 15号 not in 15号楼. */
+static bool stands_alone(const char *text, const char *at, size_t len, struct spellings spellings)
+{
+    bool is_part = (at > text && is_digit(at[-1]) && is_digit(at[0])) ||
+                   (is_digit(at[len]) && is_digit(at[len - 1]));
+    for (const char *word = spellings.not_after; *word != '\0'; word = next_entry(word)) {
+        size_t n = strcspn(word, "|");
+        is_part = is_part || ((size_t)(at - text) >= n && strncasecmp(at - n, word, n) == 0);
+    }
+    for (const char *word = spellings.not_before; *word != '\0'; word = next_entry(word)) {
+        is_part = is_part || strncasecmp(at + len, word, strcspn(word, "|")) == 0;
+    }
+    return !is_part;
+}
+
+static bool has_spelling(const char *text, struct spellings spellings, struct arena *arena)
+{
+    for (const char *one = drop_spaces(spellings.all, arena); *one != '\0'; one = next_entry(one)) {
+        const char *word = arena_strndup(arena, one, strcspn(one, "|"));
+        for (const char *at = strstr(text, word); at != NULL; at = strstr(at + 1, word)) {
+            if (stands_alone(text, at, strlen(word), spellings)) {
+                return true;
+            }
         }
-        if (!is_part) {
+    }
+    return false;
+}
+
+/* A weekday, or a day without its month, can only mean one that is near. */
+static bool names_near_day(const char *text, day_number day, day_number today, struct arena *arena)
+{
+    enum { WITHOUT_MONTH_DAYS = 20 };
+    const char *not_after = text_get(LANG_ZH, MSG_NOTICE_DATES_NOT_AFTER);
+    const char *number = text_number(arena, date_of_day(day).day);
+    const char *weekday = text_weekday(LANG_ZH, instant_of_day(day, 0));
+    size_t bytes = 0;
+    (void)utf8_next(weekday, strlen(weekday), &bytes); /* 周 */
+    day_number next_monday = today - (day_number)weekday_of_day(today) + WEEK_DAYS;
+    struct date now = date_of_day(today), then = date_of_day(day);
+    int months = (then.year - now.year) * 12 + then.month - now.month;
+    const struct {
+        bool is_near;
+        enum msg words;
+        const char *value, *not_after, *not_before;
+    } ways[] = {
+        {day < today + WEEK_DAYS, MSG_NOTICE_DATES_WEEKDAY, weekday + bytes, not_after, ""},
+        {day >= next_monday && day < next_monday + WEEK_DAYS, MSG_NOTICE_DATES_NEXT_WEEK,
+         weekday + bytes, "", ""},
+        {months == 0, MSG_NOTICE_DATES_THIS_MONTH, number, "", ""},
+        {months == 1, MSG_NOTICE_DATES_NEXT_MONTH, number, "", ""},
+        {day <= today + WITHOUT_MONTH_DAYS, MSG_NOTICE_DATES_DAY_ALONE, number, not_after, ""},
+        {day <= today + WITHOUT_MONTH_DAYS, MSG_NOTICE_DATES_NUMBER_ALONE, number,
+         arena_printf(arena, "%s|%s", not_after, text_get(LANG_ZH, MSG_NOTICE_DATES_STREETS)),
+         text_get(LANG_ZH, MSG_NOTICE_DATES_NOT_BEFORE)}};
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+        if (ways[i].is_near &&
+            has_spelling(text,
+                         (struct spellings){text_fmt(arena, LANG_ZH, ways[i].words, ways[i].value),
+                                            ways[i].not_after, ways[i].not_before},
+                         arena)) {
             return true;
         }
     }
     return false;
 }
 
-/* A weekday or a day without its month can only mean one that is near. */
-static bool names_day(const char *text, day_number day, day_number today, enum lang lang,
-                      struct arena *arena)
+static bool names_day(const char *text, day_number day, day_number today, struct arena *arena)
 {
-    enum { WITHOUT_MONTH_DAYS = 20 };
     struct date date = date_of_day(day);
     instant at = instant_of_day(day, 0);
-    const char *number = text_number(arena, date.day);
-    const char *all = arena_printf(
-        arena, "%s|%s|%s|%s", text_date(arena, lang, at),
-        text_fmt(arena, lang, MSG_NOTICE_DATES_SPELLINGS, text_number(arena, date.month), number),
-        day <= today + WITHOUT_MONTH_DAYS
-            ? text_fmt(arena, lang, MSG_NOTICE_DATES_DAY_ALONE, number)
-            : "",
-        day < today + WEEK_DAYS && lang == LANG_ZH ? text_weekday(lang, at) : "");
-    for (all = drop_spaces(all, arena); *all != '\0';) {
-        size_t len = strcspn(all, "|");
-        if (len > 0 && has_word(text, arena_strndup(arena, all, len), lang)) {
-            return true;
-        }
-        all += len + (all[len] == '|');
-    }
-    return false;
+    const char *month = text_number(arena, date.month), *number = text_number(arena, date.day);
+    struct spellings dates = {
+        arena_printf(arena, "%s|%s|%s", text_date(arena, LANG_ZH, at),
+                     text_date(arena, LANG_EN, at),
+                     text_fmt(arena, LANG_ZH, MSG_NOTICE_DATES_SPELLINGS, month, number)),
+        "", ""};
+    struct spellings digits = {
+        arena_printf(arena, "%s.%s|%s/%s|%s/%s", month, number, month, number, number, month), "",
+        text_get(LANG_ZH, MSG_NOTICE_DATES_NOT_BEFORE)};
+    return has_spelling(text, dates, arena) || has_spelling(text, digits, arena) ||
+           names_near_day(text, day, today, arena);
 }
 
 const char *notices_warn_of_later_day(const char *title, const char *body, day_number today,
@@ -175,8 +243,7 @@ const char *notices_warn_of_later_day(const char *title, const char *body, day_n
     const char *dated = notices_write_dates(text, today, LANG_ZH, arena);
     text = drop_spaces(dated != NULL ? dated : text, arena);
     for (day_number day = today + AHEAD_DAYS; last >= today && day > last; day--) {
-        if (names_day(text, day, today, LANG_ZH, arena) ||
-            names_day(text, day, today, LANG_EN, arena)) {
+        if (names_day(text, day, today, arena)) {
             return text_fmt(arena, lang, MSG_NOTICE_DATES_NAMES_LATER,
                             text_date(arena, lang, instant_of_day(day, 0)),
                             text_date(arena, lang, instant_of_day(last, 0)));

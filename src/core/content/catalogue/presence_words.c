@@ -1,5 +1,6 @@
 #include "core/content/catalogue/presence_words.h"
 
+#include "core/content/catalogue/notices.h"
 #include "core/i18n/text.h"
 
 struct presence_words presence_say_now(const struct catalogue *catalogue,
@@ -50,6 +51,9 @@ const char *presence_say_closure(const struct catalogue *catalogue, const struct
 {
     const struct station *station = catalogue_find_station(catalogue, notice->station);
     const char *own = text_in(notice->body, lang);
+    if (notices_is_untranslated(notice->body, lang)) {
+        own = text_fmt(arena, lang, MSG_NOTICES_IN_CHINESE, own);
+    }
     const char *back = station != NULL
                            ? presence_say_return(catalogue, station, notice->closure, lang, arena)
                            : NULL;

@@ -68,38 +68,43 @@ static void put_notice(const struct editor_place *place, struct html *html,
     html_write(html, "</li>\n");
 }
 
+/* The form is below the list, so only the newest notices are in view. */
 void editor_put_notices(const struct editor_place *place, struct html *html)
 {
+    enum { IN_VIEW_MOST = 4 };
+    enum { IN_VIEW, OLDER, OVER, GROUPS };
     const struct object_entry *all = NULL;
     size_t n = objects_list(place->sitting->studio, CONTENT_NOTICE, html->lang, html->arena, &all);
-    struct markup rows[2];
-    int64_t counts[2] = {0};
-    for (int is_over = 0; is_over <= 1; is_over++) {
-        size_t mark = html_mark(html);
-        for (size_t i = n; i-- > 0;) { /* The newest comes first. */
-            if (is_over == (all[i].state == OBJECT_PUBLISHED &&
-                            ended_is_object(store_catalogue(html->store), CONTENT_NOTICE, all[i].id,
-                                            html->now))) {
-                put_notice(place, html, &all[i], is_over);
-                counts[is_over]++;
-            }
-        }
-        rows[is_over] = html_cut(html, mark);
-    }
     if (n == 0) {
         return;
     }
+    int *groups = arena_array(html->arena, n, sizeof *groups);
+    int64_t counts[GROUPS] = {0};
+    for (size_t i = n; i-- > 0;) {
+        bool is_over =
+            all[i].state == OBJECT_PUBLISHED &&
+            ended_is_object(store_catalogue(html->store), CONTENT_NOTICE, all[i].id, html->now);
+        groups[i] = is_over ? OVER : counts[IN_VIEW] < IN_VIEW_MOST ? IN_VIEW : OLDER;
+        counts[groups[i]]++;
+    }
     html_card_begin(html, (struct web_card){html_say(html, MSG_NOTICE_FORM_CURRENT),
                                             .classes = "content-list current-notices"});
-    if (counts[0] > 0) {
-        html_write(html, "<ul class=\"rows\">\n%s</ul>", rows[0]);
-    }
-    if (counts[1] > 0) {
-        html_write(html,
-                   "<details class=\"fold\"><summary>%s%s</summary><ul class=\"rows\">\n%s</ul>"
-                   "</details>",
-                   html_say(html, MSG_NOTICE_FORM_ENDED, text_number(html->arena, counts[1])),
-                   markup_icon_as(html, "down", "i caret"), rows[1]);
+    for (int group = 0; group < GROUPS; group++) {
+        size_t mark = html_mark(html);
+        for (size_t i = n; i-- > 0;) {
+            if (groups[i] == group) {
+                put_notice(place, html, &all[i], group == OVER);
+            }
+        }
+        struct markup rows = html_some(html, "<ul class=\"rows\">\n%s</ul>", html_cut(html, mark));
+        if (group == IN_VIEW) {
+            html_write(html, "%s", rows);
+        } else if (counts[group] > 0) {
+            html_write(html, "<details class=\"fold\"><summary>%s%s</summary>%s</details>",
+                       html_say(html, group == OVER ? MSG_NOTICE_FORM_ENDED : MSG_NOTICE_FORM_OLDER,
+                                text_number(html->arena, counts[group])),
+                       markup_icon_as(html, "down", "i caret"), rows);
+        }
     }
     html_card_end(html);
 }

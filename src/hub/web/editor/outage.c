@@ -70,7 +70,11 @@ static const char *translate_place(const struct sheet *sheet, const char *place)
         const char *known = take_estate(&at, store_catalogue(sheet->store));
         known = known != NULL ? known : take_buildings(&at, sheet->arena);
         size_t len = strspn(at, DIGITS);
-        if (known != NULL) {
+        size_t comma = sheet_measure_word(at, LANG_ZH, MSG_OUTAGE_TEXT_COMMAS);
+        if (known == NULL && comma > 0) {
+            english = arena_printf(sheet->arena, "%s, ", english);
+            at += comma;
+        } else if (known != NULL) {
             bool is_apart = english[0] == '\0' || english[strlen(english) - 1] == ' ';
             english = arena_printf(sheet->arena, "%s%s%s", english, is_apart ? "" : " ", known);
         } else {

@@ -614,13 +614,17 @@ static bool is_to_post(const struct editor_place *place)
 
 static bool post(const struct editor_place *place, struct sheet *sheet, json_t *content)
 {
-    const char *known[SHEET_WARNINGS_MAX];
+    const char *known[SHEET_WARNINGS_MAX + 1];
+    size_t n = 0;
     sheet_keep_outage_english(sheet, content, place->id);
     for (size_t i = 0; i < sheet->warnings_len; i++) {
-        known[i] = sheet->warnings[i].text;
+        known[n++] = sheet->warnings[i].text;
     }
-    return editor_post_notice(place, content,
-                              (struct object_sentences){known, sheet->warnings_len});
+    /* Her button has said that the notice is for all stations. */
+    if (station_choice_is_offered(store_catalogue(sheet->store), &place->turn->member)) {
+        known[n++] = text_get(sheet->lang, MSG_SHARED_OTHERS_CHANGE_LINE);
+    }
+    return editor_post_notice(place, content, (struct object_sentences){known, n});
 }
 
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet)
