@@ -162,14 +162,14 @@ static const struct {
     {"amenities: [{id: a, icon: cup, name: \"a\\nb\", line: L}]\n",
      "s/x.yaml:1:38: the text contains a line break or control character; expected a single line of text"},
     {"amenities: [{id: a, icon: cup, colour: red, name: N, line: L}]\n",
-     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, icon, name, line, found_by, subjects, things, places, minutes, percent, broken_until"},
+     "s/x.yaml:1:32: unknown key \"colour\" in an amenity; expected one of: id, essential, icon, name, line, found_by, subjects, things, places, minutes, percent, broken_until"},
     {"amenities:\n- {id: a, icon: cup, name: N}\n",
      "s/x.yaml:2:3: \"line\" is missing in an amenity; expected a text of at most 28 characters, "
      "or {zh: …, en: …}"},
     {"amenities:\n- {id: a, icon: cup, name: N, line: L}\n- {id: a, icon: cup, name: N, line: L}\n",
      "s/x.yaml:3:8: \"a\" is already used in s/x.yaml:2; expected a unique id"},
     {"amenities: [3]\n",
-     "s/x.yaml:1:13: not a map; expected an amenity with: id, icon, name, line, found_by, subjects, things, places, minutes, percent, broken_until"},
+     "s/x.yaml:1:13: not a map; expected an amenity with: id, essential, icon, name, line, found_by, subjects, things, places, minutes, percent, broken_until"},
     /* Activities. */
     {SERIES TIMES DAILY "    capacity: many\n",
      "s/x.yaml:11:15: \"many\" is not valid; expected a whole number from 0 to 100000"},
