@@ -98,11 +98,37 @@ class Notices(test_programmes.StationTest):
         shown, _, folded = page.partition(FORM)[0].partition("<details")
         self.assertEqual((shown.count("<li>"), folded.count("<li>")), (4, 4))
 
-    def test_two_stations(self):
+    def riders_see_that_two_notices_are_important(self, station):
+        kiosk = self.stage.start_kiosk(hub=self.hub, station=station, content=self.hub.content,
+                                       size=(1280, 800))
+        for typed in WATER, {**WATER, "outage": "power", "outage_day": "明天"}:
+            self.post(self.client.get("/counter/content/notice?station=" + station), **typed)
+        home = kiosk.wait(lambda tree: "停电" in tree.text(), "the earlier outage")
+        self.assertIn("停水", home.text())
+        self.assertTrue(home.ids("amenity."))
+
+    def a_closure_is_told_with_the_days_and_the_desks_hours(self):
+        review = submit(self.client, self.open("ledger/closures/other"), 'value="closure.next"',
+                        {"part": "closure.next", "f.first": "1月13日", "f.door": "shut"})
+        submit(self.client, review, 'value="closure.publish"',
+               {"part": "closure.publish", "f.sentence": "有事请打电话"})
+        self.kiosk = self.own.start_kiosk()
+        self.kiosk.wait(lambda tree: "不开门" in tree.text(), "the closure")
+        self.assertIn("1月14日 周四 8:30 再开门", self.tap("menu.book", "day.1").text())
+        self.assertNotIn("不开门", self.tap("day.2").text())
+        self.kiosk.end_visit()
+        self.tap("home.search", *("key." + letter for letter in "shuiguanloule"))
+        self.assertRegex(self.tap("found.page.leak-at-home").text(), "(?s)请问服务台.*1月13日 周三 不开门")
+        self.kiosk.end_visit()
+        self.assertIn("in Chinese: 有事请打电话", self.tap("nav.lang", "home.notices").text())
+
+    def test_two_stations_and_a_closure(self):
         self.begin(stations.CENTRE)
-        stations.answer_wizard(self.client, stations.REST_STOP)
+        rest_stop = stations.answer_wizard(self.client, stations.REST_STOP)
         self.a_notice_for_all_stations_is_posted_at_once()
         self.many_notices_leave_room_for_the_form()
+        self.riders_see_that_two_notices_are_important(rest_stop)
+        self.a_closure_is_told_with_the_days_and_the_desks_hours()
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/on_offer.h"
+#include "core/content/catalogue/station_periods.h"
 #include "core/domain/calendar.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
@@ -243,17 +244,27 @@ static size_t put_part_of_day(const struct canvas *canvas, struct column *column
     return listing.n;
 }
 
-/* Why something on this day falls out. */
+/* Why something on this day falls out, and whether the door is locked. */
 static void put_notices(const struct canvas *canvas, struct column *column, day_number day)
 {
     const struct agenda *agenda = &canvas->app->model.agenda;
+    const struct app_setup *setup = &canvas->app->setup;
+    const struct station *station = catalogue_find_station(setup->catalogue, setup->station);
+    instant from = instant_of_day(day, 0) > setup->now ? instant_of_day(day, 0) : setup->now;
+    const struct notice *closed =
+        station != NULL ? station_find_closure(station, from, instant_of_day(day + 1, 0)) : NULL;
     const struct notice *last = NULL;
+    closed = closed != NULL && closed->closure->is_shut ? closed : NULL;
+    if (closed != NULL) {
+        struct banner banner = notice_banner(canvas, closed);
+        column_banner(column, &banner);
+    }
     for (size_t i = 0; i < agenda->n; i++) {
         const struct session_info *info = &agenda->items[i];
         const struct notice *notice =
             is_on(info, day) ? catalogue_find_session_notice(canvas->app->setup.catalogue, info->id)
                              : NULL;
-        if (!notice || notice == last) {
+        if (!notice || notice == last || notice == closed) {
             continue;
         }
         struct banner banner = notice_banner(canvas, notice);

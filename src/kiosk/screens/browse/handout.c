@@ -149,12 +149,18 @@ static const char *say_desk_hours(const struct canvas *canvas)
 {
     const struct app_setup *setup = &canvas->app->setup;
     const struct station *station = station_of(canvas->app);
-    return station == NULL
-               ? ""
-               : on_offer_add_duties(setup->catalogue, station, setup->now,
-                                     station_say_kind(station, OPENING_STAFFED, setup->now,
-                                                      canvas->lang, canvas->arena),
-                                     canvas->lang, canvas->arena);
+    if (station == NULL) {
+        return "";
+    }
+    const char *hours = on_offer_add_duties(
+        setup->catalogue, station, setup->now,
+        station_say_kind(station, OPENING_STAFFED, setup->now, canvas->lang, canvas->arena),
+        canvas->lang, canvas->arena);
+    const char *closures =
+        station_say_closures(station, setup->now, CLOSURE_NOTICE_DAYS, canvas->lang, canvas->arena);
+    return closures == NULL   ? hours
+           : hours[0] == '\0' ? closures
+                              : arena_printf(canvas->arena, "%s\n%s", hours, closures);
 }
 
 struct banner handout_tell_desk(const struct canvas *canvas)

@@ -329,8 +329,13 @@ static struct strip strip_of(const struct canvas *canvas)
     if (canvas->app->visit.visitor != VISITOR_RIDER || notice_rows(canvas, &notice) == 0) {
         return tomorrow_strip(canvas);
     }
-    return (struct strip){
-        .tap = notice.tap, .icon = notice.icon, .title = notice.title, .right = notice.tag.label};
+    /* Two long titles leave the narrow field no room for the count. */
+    bool is_tight =
+        canvas->app->style.orientation == LANDSCAPE && find_important(canvas->app) != NULL;
+    return (struct strip){.tap = notice.tap,
+                          .icon = notice.icon,
+                          .title = notice.title,
+                          .right = is_tight ? NULL : notice.tag.label};
 }
 
 static void put_things(const struct canvas *canvas, struct today *today, int rows)
@@ -526,10 +531,14 @@ static struct today pick(const struct canvas *canvas, struct box box, int room_p
     bool can_grow = app->style.orientation == PORTRAIT && !chrome_is_low(canvas);
     /* An important notice stays longer than all else, and takes no height from the tiles. */
     size_t tries = find_important(app) != NULL ? n + (can_grow ? 2 : 3) : can_grow ? n : n + 2;
+    /* So does a closure or a second important notice beside it, for which riders have a strip. */
+    struct row second;
+    bool keeps_strip = app->visit.visitor == VISITOR_RIDER && find_important(app) != NULL &&
+                       notice_rows(canvas, &second) > 0;
     for (size_t i = 0; i < tries; i++) {
-        today = i < n    ? today_of(canvas, &wishes[i])
-                : i == n ? make_least(canvas)
-                         : (struct today){0};
+        struct wish wish = i < n ? wishes[i] : (struct wish){0};
+        wish.strips = wish.strips > 0 || keeps_strip;
+        today = i < n ? today_of(canvas, &wish) : i == n ? make_least(canvas) : (struct today){0};
         today.hours = i < n + 2 ? hours : NULL;
         *height = view_parts(canvas, &quiet, box, &today, 0);
         if (*height <= room_px) {
