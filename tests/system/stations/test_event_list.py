@@ -131,7 +131,9 @@ class EventList(test_events.EventTest):
         self.assertRegex(self.ask(ticket).text, '(?s)class="card receipt".*<dl.*改人数')
         submit(self.client, self.open_list(), 'name="party"', {"party": "-2"})
         self.assertIn("到了 2 位", self.export())
-        page = submit(self.client, self.open("guests"), 'action="/counter/there"')
+        form = next(one for one in self.open("guests").forms
+                    if one.action == "/counter/there" and one.shown["session"] == self.session)
+        page = self.client.submit(form, form.shown)
         link, = re.findall(r'<div class="head"><a [^>]*href="([^"]*)".*记下刚才这位', text(page))
         walk_in = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[-1]["ticket"]
         self.assertTrue(link.endswith(walk_in), link)
