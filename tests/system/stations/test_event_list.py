@@ -107,9 +107,9 @@ class EventList(test_events.EventTest):
         event = self.add({"name": "春联", "capacity": "1"})["id"]
         path = f"/S/{self.own.id}/activities/{event}.2027-01-15"
         for phone in "13812345661", "13812345662":
-            page = self.ask(self.ask(path, {**self.ask(path).hidden(), "f.seats": 1, "phone": phone,
-                                            "f.consent": 1}).ticket_path())
-        self.assertRegex(page.text, 'data-date="[^"]*候补')
+            slip = self.ask(path, {**self.ask(path).hidden(), "f.seats": 1, "phone": phone,
+                                   "f.consent": 1}).ticket_path()
+        self.assertRegex(self.ask(slip.split("?")[0] + "?row=1").text, '"state":"[^"]*候补')
         self.kiosk.end_visit()
         self.tap("menu.tickets", "tickets.phone", *("key." + one for one in phone), "tickets.go")
         found = self.kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list").text()

@@ -73,6 +73,11 @@ enum route_next public_begin(const struct route *route, struct route_call *call,
     const char *address = public_address(visit);
     bool is_check = str_starts(path, STATION_PAGES_PATH) &&
                     str_equal(call->rest + strcspn(call->rest, "/"), "/" PUBLIC_CHECK_WORD);
+    /* The rows of a phone's list are counted apart, so that they never cost her a page. */
+    if (!visit->is_post && (str_starts(path, "/T/") || str_starts(path, "/t/")) &&
+        route_query(call, "row")[0] != '\0' && address != NULL && address[0] != '\0') {
+        address = arena_printf(&call->arena, "rows %s", address);
+    }
     enum public_limit posts = is_check ? LIMIT_ADDRESS_CHECKS : LIMIT_ADDRESS_POSTS;
     return public_allow(visit, LIMIT_ADDRESS_PAGES, address) &&
                    (!visit->is_post || public_allow(visit, posts, address))

@@ -1,8 +1,11 @@
 #include "hub/public/kept/kept.h"
 
+#include <jansson.h>
+#include <stdlib.h>
+
 #include "hub/public/files.h"
 
-enum { KEPT_DAYS = 90 };
+enum { KEPT_DAYS = 90, SHOWN = 200 };
 
 static struct markup make_button(struct html *html, const char *classes, enum msg label)
 {
@@ -10,20 +13,16 @@ static struct markup make_button(struct html *html, const char *classes, enum ms
                                                    .more = ATTRIBUTES(" type=\"button\"")});
 }
 
-/* The times are counted from now, because the phone's clock may be wrong. */
+/* The time is counted from now, because the phone's clock may be wrong. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket)
 {
     struct html *html = &visit->html;
     int64_t left_s = ticket->last_at > html->now ? ticket->last_at - html->now : 0;
     html_write(html,
                "<div class=\"card\" id=\"keep\" hidden data-number=\"%s\" data-title=\"%s\""
-               " data-date=\"%s\" data-kept-s=\"%s\"%a%a><ul class=\"rows\" aria-live=\"polite\">",
-               ticket->number, ticket->title, ticket->date,
+               " data-rank=\"%s\" data-kept-s=\"%s\"%a><ul class=\"rows\" aria-live=\"polite\">",
+               ticket->number, ticket->title, text_number(html->arena, ticket->rank),
                text_number(html->arena, left_s + (int64_t)KEPT_DAYS * DAY_S),
-               html_attribute(html, "data-starts-s",
-                              ticket->at > html->now
-                                  ? text_number(html->arena, ticket->at - html->now)
-                                  : NULL),
                html_flag(ticket->is_new, "data-new"));
     html_write(html, "<li><span class=\"grow\">%s</span>%s</li>", html_say(html, MSG_KEPT_ASK),
                make_button(html, "little keep", MSG_KEPT_KEEP));
@@ -31,6 +30,21 @@ void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket
                html_say(html, MSG_KEPT_DONE), make_button(html, "little forget", MSG_KEPT_FORGET));
     public_add_script(visit, public_kept_js);
     public_add_script(visit, public_kept_offer_js);
+}
+
+enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
+                              const char *date, const char *state)
+{
+    json_t *row = ticket == NULL
+                      ? json_object()
+                      : json_pack("{s:s, s:I, s:s, s:s}", "title", ticket->title, "rank",
+                                  (json_int_t)ticket->rank, "date", date, "state", state);
+    char *text = json_dumps(row, JSON_COMPACT);
+    const char *body = arena_printf(visit->html.arena, "%s", text != NULL ? text : "{}");
+    free(text);
+    json_decref(row);
+    (void)route_answer(visit->call, SHOWN, "application/json", body);
+    return ROUTE_ANSWERS;
 }
 
 void kept_put_some(struct public_visit *visit, int most, const char *all)
@@ -46,7 +60,7 @@ void kept_put_some(struct public_visit *visit, int most, const char *all)
         html,
         "<div class=\"card\" id=\"kept\" hidden data-most=\"%d\"><header><h2>%s</h2>%s</header>"
         "<ul class=\"rows\"></ul><template><li><span class=\"grow\"><a class=\"open\"></a>"
-        "<small></small></span>%s%s</li></template></div>\n",
+        "<small></small><b class=\"state\"></b></span>%s%s</li></template></div>\n",
         most, html_say(html, MSG_KEPT_TITLE), more, forget,
         markup_icon_as(html, "next", "i caret"));
     public_add_script(visit, public_kept_js);

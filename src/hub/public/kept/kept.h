@@ -1,20 +1,24 @@
 /* The tickets that a phone keeps in its browser's storage. The hub only writes empty parts of a
- * page, which its scripts fill, and never learns what is kept. Call these after public_page_begin.
- */
+ * page, which its scripts fill, and stores nothing about them. The browser stores no date or state,
+ * because these change: the list asks each ticket's own link for them. Call the `put` functions
+ * after public_page_begin. */
 #ifndef HUB_PUBLIC_KEPT_KEPT_H
 #define HUB_PUBLIC_KEPT_KEPT_H
 
 #include "hub/public/frame/page.h"
 
 struct kept_ticket {
-    const char *number, *title, *date;
-    instant at;      /* A booking's start, or 0 for a request. It orders the list. */
+    const char *number, *title;
+    int64_t rank;    /* The list begins with the lowest. */
     instant last_at; /* The entry is dropped 90 days after this, or after today if that is later. */
     bool is_new;     /* It is kept at once if this tab has just sent a form. */
 };
 
 /* Offers to keep or forget the page's ticket. The caller has checked that it is not discreet. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket);
+/* Answers the list's question about one ticket. With NULL, the row shows only its title. */
+enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
+                              const char *date, const char *state);
 /* The first `most` tickets, and a link to the path `all` if there are more. With 0 and NULL, it is
  * all of them, each with a button to forget it. The phone shows nothing if there are none. */
 void kept_put_some(struct public_visit *visit, int most, const char *all);

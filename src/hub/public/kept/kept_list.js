@@ -4,29 +4,53 @@ try {
   const find = id => document.getElementById(id);
   write(read());
 
-  /* Coming bookings are first, the earliest on top. The rest follow, the newest on top. */
-  const list = find("kept"), rank = one => one.starts > Date.now() ? one.starts - 1e14 : -one.keptAt;
+  const list = find("kept"), isEnglish = document.documentElement.lang === "en";
+  const fresh = new Map(); /* what the hub has just said of each ticket */
+  const sorted = () => read().sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || b.keptAt - a.keptAt);
   const showList = () => {
-    const all = read().sort((a, b) => rank(a) - rank(b)).slice(0, Number(list.dataset.most) || undefined);
+    const all = sorted().slice(0, Number(list.dataset.most) || undefined);
     const rows = list.querySelector("ul");
-    rows.textContent = "";
-    for (const one of all) {
-      const row = document.importNode(list.querySelector("template").content, true), link = row.querySelector("a");
-      /* Without `own`, a staff phone would take the link for a scan. */
-      link.href = one.ticketPath + "?own=1" + (document.documentElement.lang === "en" ? "&lang=en" : "");
-      link.textContent = one.title;
-      row.querySelector("small").textContent = one.date;
-      const button = row.querySelector("button");
-      button?.setAttribute("aria-label", button.textContent + " " + one.title);
-      button?.addEventListener("click", () => { forget(one.number); showList(); });
-      rows.append(row);
+    /* A row that stays is not made anew, because her finger may be on it. */
+    const order = all.map(one => one.number).join();
+    if (order !== rows.dataset.order) {
+      rows.dataset.order = order;
+      rows.textContent = "";
+      for (const _ of all) rows.append(document.importNode(list.querySelector("template").content, true));
     }
+    all.forEach((one, i) => {
+      const row = rows.children[i], link = row.querySelector("a"), button = row.querySelector("button");
+      /* Without `own`, a staff phone would take the link for a scan. */
+      link.href = one.ticketPath + "?own=1" + (isEnglish ? "&lang=en" : "");
+      link.textContent = one.title;
+      row.querySelector("small").textContent = fresh.get(one.number)?.date ?? "";
+      row.querySelector(".state").textContent = fresh.get(one.number)?.state ?? "";
+      button?.setAttribute("aria-label", button.textContent + " " + one.title);
+      if (button) button.onclick = () => { forget(one.number); showList(); };
+    });
     list.hidden = !all.length;
     for (const more of list.querySelectorAll("header a")) more.hidden = all.length === read().length;
     if (find("kept-none")) find("kept-none").hidden = !list.hidden;
   };
-  /* Back shows the page as it was left, also after a ticket was forgotten elsewhere. */
-  addEventListener("pageshow", showList);
+  /* It asks for one row at a time, and stops when the hub is busy or out of reach. */
+  const refresh = async () => {
+    fresh.clear();
+    showList();
+    list.setAttribute("aria-busy", "true");
+    try {
+      for (const {number, ticketPath} of sorted()) {
+        const answer = await fetch(ticketPath + "?row=1" + (isEnglish ? "&lang=en" : ""), {cache: "no-store"});
+        const row = await answer.json();
+        if (!row.title) continue;
+        fresh.set(number, row);
+        write(read().map(one => one.number === number ? {...one, title: row.title, rank: row.rank} : one));
+        showList();
+      }
+    } catch { /* The other rows show only their titles. */ }
+    list.removeAttribute("aria-busy");
+  };
+  /* Back shows the page as it was left, and so does a tab that was left open for a day. */
+  addEventListener("pageshow", refresh);
+  document.addEventListener("visibilitychange", () => document.hidden || refresh());
 
   const card = find("kept-contact"), contact = JSON.parse(localStorage.getItem(CONTACT));
   if (card && contact) {

@@ -150,8 +150,16 @@ static const struct slip_date *find_held(const struct ticket_work *work, size_t 
     return next;
 }
 
-/* A screenshot and the phone's list show only this line, so it says if she has no place. */
-static const char *say_date(const struct ticket_work *work)
+/* Returns the slip's next date if the page is about another one, and otherwise NULL. */
+static const struct slip_date *find_other_date(const struct ticket_work *work)
+{
+    size_t n = 0;
+    const struct slip_date *next = find_held(work, &n);
+    return next != NULL && !str_equal(next->ticket, work->ticket.view.ticket) ? next : NULL;
+}
+
+/* A screenshot may show this line alone, and must then say if she has no place. */
+static const char *say_date(const struct ticket_work *work, bool is_alone)
 {
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
@@ -159,12 +167,13 @@ static const char *say_date(const struct ticket_work *work)
         return html_say(html, MSG_KEPT_FILED, ticket_moment(html, view->created_at));
     }
     size_t n = 0;
-    const struct slip_date *next = find_held(work, &n);
-    bool is_other = next != NULL && !str_equal(next->ticket, view->ticket);
+    (void)find_held(work, &n);
+    const struct slip_date *next = find_other_date(work);
+    bool is_other = next != NULL;
     enum booking_status status = booking_status_of(is_other ? next->state : view->state);
-    const char *more = n > 1                       ? html_say(html, MSG_DATES_COUNT, n)
-                       : booking_has_place(status) ? NULL
-                                                   : booking_say(html->lang, status);
+    const char *more = n > 1                                    ? html_say(html, MSG_DATES_COUNT, n)
+                       : booking_has_place(status) || !is_alone ? NULL
+                                                                : booking_say(html->lang, status);
     const char *date = ticket_moment(html, is_other             ? next->starts_at
                                            : view->turn_at != 0 ? view->turn_at
                                                                 : view->starts_at);
@@ -226,31 +235,73 @@ static void put_receipt(struct ticket_work *work)
     html_write(html,
                "<div class=\"card receipt\" id=\"code\"><div class=\"body stack close centre\">"
                "<b>%s</b>%s<small>%s</small></div></div>\n",
-               say_date(work), make_code(work), html_say(html, MSG_PHONES_CODE_HINT));
+               say_date(work, true), make_code(work), html_say(html, MSG_PHONES_CODE_HINT));
 }
 
-static void put_keeping(struct ticket_work *work)
+static bool may_keep(const struct ticket_work *work)
 {
-    struct html *html = &work->visit.html;
-    const struct public_ticket *ticket = &work->ticket;
-    const struct ticket_view *view = &ticket->view;
-    if (!work->visit.is_on || !ticket_shows_programme(&work->reading)) {
-        return;
+    return work->ticket.access == ACCESS_CODE && work->visit.is_on &&
+           ticket_shows_programme(&work->reading);
+}
+
+/* Coming bookings are first, the earliest on top. Open requests follow, and then all that is over,
+ * each with the latest on top. */
+static int64_t rank_ticket(const struct ticket_work *work)
+{
+    const int64_t band = INT64_C(1) << 40; /* is more than any instant */
+    const struct ticket_view *view = &work->ticket.view;
+    instant now = work->visit.html.now;
+    if (view->is_request) {
+        bool is_open = public_ticket_is_open(&work->ticket, now) ||
+                       ticket_describe_move(&work->reading, OP_CONFIRM).is_offered;
+        return (is_open ? 2 : 3) * band - view->created_at;
     }
-    struct text title =
-        retired_find_title(html->store, view->is_request, view->programme, html->arena);
     size_t n = 0;
     const struct slip_date *next = find_held(work, &n);
-    instant at = next != NULL ? next->starts_at : is_held(view->state) ? view->starts_at : 0;
-    kept_put_offer(&work->visit,
-                   &(struct kept_ticket){.number = ticket->number,
-                                         .title = text_in(title, html->lang),
-                                         .date = say_date(work),
-                                         .at = at,
-                                         .last_at = ticket->dates_n > 0
-                                                        ? ticket->dates[ticket->dates_n - 1].ends_at
-                                                        : view->ends_at,
-                                         .is_new = is_new(work)});
+    instant at = next != NULL ? next->starts_at : view->starts_at;
+    bool is_coming =
+        next != NULL ? next->ends_at > now : is_held(view->state) && view->ends_at > now;
+    return is_coming ? at : 3 * band - at;
+}
+
+static struct kept_ticket describe_kept(const struct ticket_work *work)
+{
+    const struct html *html = &work->visit.html;
+    const struct public_ticket *ticket = &work->ticket;
+    const struct ticket_view *view = &ticket->view;
+    struct text title =
+        retired_find_title(html->store, view->is_request, view->programme, html->arena);
+    return (struct kept_ticket){
+        .number = ticket->number,
+        .title = text_in(title, html->lang),
+        .rank = rank_ticket(work),
+        .last_at = ticket->dates_n > 0 ? ticket->dates[ticket->dates_n - 1].ends_at : view->ends_at,
+        .is_new = is_new(work)};
+}
+
+static bool has_unseen_reply(const struct ticket_work *work)
+{
+    struct ticket_move words = ticket_describe_move(&work->reading, OP_ADD_WORDS);
+    return words.is_offered && words.is_main &&
+           !seen_reply_is_latest(work->visit.html.store, work->ticket.number);
+}
+
+enum route_next ticket_send_row(struct ticket_work *work)
+{
+    if (!may_keep(work)) {
+        return kept_send_row(&work->visit, NULL, NULL, NULL);
+    }
+    const struct html *html = &work->visit.html;
+    const struct kept_ticket kept = describe_kept(work);
+    const struct slip_date *other = find_other_date(work);
+    const char *state = other != NULL
+                            ? booking_say(html->lang, booking_status_at(other->state, false,
+                                                                        other->ends_at, html->now))
+                            : ticket_describe(&work->reading)->state;
+    if (has_unseen_reply(work)) {
+        state = arena_printf(html->arena, "%s · %s", state, html_say(html, MSG_KEPT_REPLY));
+    }
+    return kept_send_row(&work->visit, &kept, say_date(work, false), state);
 }
 
 /* That nobody has taken a request yet is no news to the resident who has just sent it. */
@@ -279,8 +330,8 @@ static const char *choose_script(struct ticket_work *work)
                    ? public_crisis_js
                    : NULL;
     }
-    bool has_news = words.is_main && !seen_reply_is_latest(html->store, work->ticket.number);
-    return arena_printf(html->arena, "%s%s", public_crisis_js, has_news ? public_seen_js : "");
+    return arena_printf(html->arena, "%s%s", public_crisis_js,
+                        has_unseen_reply(work) ? public_seen_js : "");
 }
 
 enum route_next ticket_write_page(struct ticket_work *work, int status)
@@ -322,8 +373,9 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         public_add_script(visit, public_folds_js);
     }
     put_calendar(work);
-    if (has_code) {
-        put_keeping(work);
+    if (may_keep(work)) {
+        const struct kept_ticket kept = describe_kept(work);
+        kept_put_offer(visit, &kept);
     }
     ticket_put_dates(work);
     ticket_put_history(work, told);

@@ -6,6 +6,7 @@
  *   new       the ticket was just made on this phone
  *   wanted, missed   what that new booking did not get (hub/form/losses.h)
  *   own       a phone that staff have used is to be shown this page
+ *   row       the ticket's row in the phone's own list is sent instead of the page (kept.h)
  *   left_out  how many photos of a report found no room
  *
  * Its forms have the field `move`: the kind of op, TICKET_CANCEL_ALL or TICKET_CANCEL_SOME. */
@@ -63,6 +64,7 @@ const char *ticket_explain_left_out(const struct html *html, int64_t count);
 /* Opens a card that is folded away. The caller closes the <details>. */
 void ticket_begin_fold(struct html *html, const char *icon, enum msg title, struct attributes more);
 enum route_next ticket_write_page(struct ticket_work *work, int status);
+enum route_next ticket_send_row(struct ticket_work *work);
 
 /* absent.c: the page for a genuine code whose ticket the hub lacks, and for an unknown number. */
 enum route_next ticket_write_absent(struct ticket_work *work);

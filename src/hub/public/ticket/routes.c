@@ -284,6 +284,10 @@ static enum route_next read_ticket(struct public_visit *visit)
     struct ticket_work *work = find_ticket(visit);
     enum public_access access = work->ticket.access;
     const char *photo = route_query(visit->call, "photo");
+    /* A dead link in a phone's list is no guess: all without a genuine code get the same answer. */
+    if (!visit->is_post && route_query(visit->call, "row")[0] != '\0') {
+        return ticket_send_row(work);
+    }
     if (access == ACCESS_ON_ITS_WAY) {
         return ticket_write_absent(work);
     }

@@ -140,14 +140,21 @@ class BrowserTest(StationTest):
                              {row["session"] for row in self.hub.report("booking", state="booked")})
         browser.click("#cancel_some summary")
         self.check("drop")
-        kept = "JSON.parse(localStorage['yizhan.tickets']).pop().date"
-        self.assertEqual(browser.value(kept), "1月12日 周二 19:00 · 共 3 回")
+        kept = """fetch(location.pathname + "?row=1").then(answer => answer.json())
+                  .then(row => window.row = row.date + " " + row.state)"""
+
+        def read_row():
+            browser.run("window.row = null; void " + kept)
+            browser.wait("window.row")
+            return browser.value("window.row")
+
+        self.assertEqual(read_row(), "1月12日 周二 19:00 · 共 3 回 约好了")
         browser.click("#cancel_some [type=checkbox]")
         browser.follow("#cancel_some form button")
-        self.assertEqual(browser.value(kept), "1月19日 周二 19:00 · 共 2 回")
+        self.assertEqual(read_row(), "1月19日 周二 19:00 · 共 2 回 约好了")
         browser.click("#cancel_all summary")
         browser.follow("#cancel_all form button")
-        self.assertRegex(browser.value(kept), "19:00 · 已取消$")
+        self.assertRegex(read_row(), "19:00 .*取消")
 
         # Once staff have signed in on this phone, a slip's address leads to their page.
         self.open("/counter")
@@ -159,6 +166,8 @@ class BrowserTest(StationTest):
         self.assertIn(time, browser.text())
         self.check("staff-scan")
         self.open("/S/demo/mine")
+        browser.wait("document.querySelector('#kept .state')?.textContent"
+                     " && !document.querySelector('[aria-busy]')")
         browser.follow("#kept a")
         self.assertEqual(browser.value("location.pathname"), slip)
 
@@ -169,6 +178,44 @@ class BrowserTest(StationTest):
         PageTest.sign_in(self, browser, Clerk(self.hub, "wu", "greeter"))
         self.open(slip)
         self.assertEqual(browser.value("location.pathname"), slip)
+
+    def list_rows(self):
+        self.open("/S/demo/mine")
+        self.browser.wait("document.querySelector('#kept li')"
+                          " && !document.querySelector('[aria-busy]')")
+        return self.browser.value("""[...document.querySelectorAll('#kept li')].map(row =>
+            ['small', '.state'].map(part => row.querySelector(part).textContent).join(' ').trim())""")
+
+    def test_kept_rows_say_what_is_true_now(self):
+        self.begin(capacity=5, contact="{phone: none, name: none}")
+        browser = self.browser = Browser(SIZE, os.path.join(self.stage.folder, "chromium.log"))
+        self.addCleanup(browser.close)
+        slips = []
+        for page in (TOMORROW, TOMORROW.replace("01-13", "01-14")):
+            self.open(page)
+            browser.follow("form button")
+            slips.append(browser.value("location.pathname"))
+        self.assertEqual(self.list_rows(), ["1月13日 周三 21:00 约好了", "1月14日 周四 21:00 约好了"])
+
+        # The first is cancelled elsewhere, so this browser's storage learns nothing of it.
+        stored = browser.value("localStorage['yizhan.tickets']")
+        self.open(slips[0])
+        browser.click("#cancel summary")
+        browser.follow("#cancel button")
+        browser.run(f"localStorage['yizhan.tickets'] = {stored!r}")
+        ops = len(self.hub.report("op"))
+        self.assertEqual(self.list_rows(), ["1月14日 周四 21:00 约好了", "1月13日 周三 21:00 已取消"])
+        self.check("kept")
+
+        # Dead links show no state, and do not use up the guesses of her address.
+        browser.run("""{ const all = JSON.parse(localStorage["yizhan.tickets"]);
+            for (let i = 0; i < 12; i++) all.push({...all[0], number: "dead" + i, rank: 1e15,
+                                                   ticketPath: all[0].ticketPath.slice(0, -4) + "AAAA"});
+            localStorage["yizhan.tickets"] = JSON.stringify(all); }""")
+        self.assertEqual(self.list_rows()[1:], ["1月13日 周三 21:00 已取消"] + [""] * 12)
+        self.open(slips[1].split(".")[0])
+        self.assertIn("约好了", browser.text())
+        self.assertEqual(len(self.hub.report("op")), ops)
 
     def test_a_number_leads_back_to_its_booking(self):
         self.begin(capacity=5, contact="{phone: required, name: none}")
