@@ -244,8 +244,8 @@ content:
     - id: facilities
       found_by: ""
       sections:
-        - heading: {zh: 换电柜、充电桩, en: Battery swaps}
-          body: {zh: 最近的换电柜，请看您租电池那家的软件。, en: "Your battery firm's app shows the closest locker."}
+        - heading: {zh: 怎么用, en: How to use them}
+          body: {zh: 拿来就用，不用问、不用签字。最近的换电柜，请看您租电池那家的软件。, en: "Just help yourself. For a battery swap, see your battery firm's app."}
           request: amenity-repair
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}
@@ -282,7 +282,6 @@ content:
   # An entry that removes a question or an option also removes the conditions that name it.
   requests:
     - {id: [fire-risk, flood, road, street-light, property, small-help, biz-help], who: {zh: 网格员, en: A community worker}}
-    - {id: fire-risk, urgencies.usual.within: {unit: working-days, n: 1}, urgencies.usual.promise: {zh: 1 个工作日内处理好, en: Fixed within 1 working day}, line: {zh: 堵通道、拉线充电, en: "Blocked exits, unsafe charging"}}
     - {id: [errand-paper, mediation], when: {zh: 服务台开着的时候, en: When the desk is open}, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: policy-visit, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: rider-voice, when: {zh: 随时, en: Any time}}
@@ -304,8 +303,8 @@ content:
       fields.when: {id: when, kind: halfdays, min: 1, max: 10, working: true, required: true, label: {zh: 什么时候送, en: "When shall we deliver?"}}
       fields.goods.hint: {zh: 哪种、多少，买之前先问您, en: We ask about kinds and amounts before we buy}
       urgencies: [{id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true}]
-      fields.goods.options.rice.details: [{id: small, name: {zh: 5 斤, en: 2.5 kg}}, {id: plain, name: {zh: 10 斤, en: 5 kg}}, {id: large, name: {zh: 20 斤, en: 10 kg}}]
-      fields.goods.options.flour.details: [{id: small, name: {zh: 2 斤, en: 1 kg}}, {id: plain, name: {zh: 5 斤, en: 2.5 kg}}, {id: large, name: {zh: 10 斤, en: 5 kg}}]
+      fields.goods.options.rice.details: ""
+      fields.goods.options.flour.details: ""
       fields.goods.options.noodles.details: ""
       fields.goods.options.oil.details: ""
       fields.goods.options.salt.details: ""

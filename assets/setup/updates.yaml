@@ -39,7 +39,7 @@ reasons:
   - {edition: 8, of: [requests/steward-call], why: {zh: 居民可以选哪个半天方便接电话，也能在自己的手机上填这张表。, en: "Residents can choose a half-day for the call, and send this form from their own phones."}}
   - {edition: 8, of: [requests/property], why: {zh: 居民可以报暖气不热了，也能在自己的手机上填这张表。, en: "Residents can report cold radiators, and send this form from their own phones."}}
   - {edition: 8, of: [requests/road], why: {zh: 井盖松了、翘了也能直接点，还能在手机上填这张表。, en: "A loose manhole cover has an answer of its own, and the form can be sent from a phone."}}
-  - {edition: 8, of: [requests/errand-shop], why: {zh: 居民可以约十天以内的日子，米面按斤选，也能在自己的手机上填这张表。, en: "Residents can choose among ten days, order rice and flour by weight, and send this form from their own phones."}}
+  - {edition: 8, of: [requests/errand-shop], why: {zh: 居民可以约十天以内的日子，也能在自己的手机上填这张表。, en: "Residents can choose among ten days, and send this form from their own phones."}}
   - {edition: 8, of: [pages/battery-swap], why: {zh: 骑手常问哪里能换电。更新以后，请把附近的换电柜写进这一页。, en: "Couriers often ask where to swap a battery. After the update, add your nearest lockers to this page."}}
   - {edition: 4, of: [vocabulary], why: {zh: 居民换个说法，也搜得到。, en: The search understands more ways of saying things.}}
   - {edition: 4, of: [requests/home-repair], why: {zh: 以前答应的日子，居民可能还不在家。新版按居民选的半天算期限。, en: A visit could be promised for a day before the resident is at home. The deadline now follows the half-days that the resident chose.}}

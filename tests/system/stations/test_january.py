@@ -26,14 +26,22 @@ class January(test_programmes.StationTest):
         tree = self.choose("form.next", ".evening", "form.next", "contact.none", "contact.agree")
         self.assertIn("下午 5 点后在家", tree.text())
         self.kiosk.end_visit()
-        tree = self.choose("menu.services", "errand-shop", "item.go", "goods.rice")
-        self.assertIn("10 斤", tree.text())
-        self.assertIn("1月20日", self.choose(".plain", "form.next").text())
+        # These are the steps of 0.7, so no page may come between them.
+        self.choose("menu.services", "errand-shop", "item.go", "goods.rice")
+        self.assertIn("1月20日", self.kiosk.tap("form.next").text())
+
+    def test_a_fire_hazard_waits_for_two_working_hours_at_most(self):
+        self.begin(stations.CENTRE)
+        limits = [urgency["within"] for name, form in self.read_objects().items()
+                  if name.startswith("request/") and "fire-risk" in name
+                  for urgency in form["urgencies"]]
+        self.assertEqual({(limit["unit"], limit["n"]) for limit in limits},
+                         {("hours", 2), ("desk-hours", 2)})
 
     def test_a_courier_finds_batteries_cups_and_the_loose_manhole(self):
         self.begin(stations.REST_STOP)
         self.kiosk = self.own.start_kiosk()
-        self.assertIn("最近的换电柜", self.choose("menu.about").text())
+        self.assertRegex(self.choose("menu.about").text(), "(?s)拿来就用.*最近的换电柜")
         self.assertIn("纸杯没了", self.choose("amenity-repair").text())
         self.kiosk.end_visit()
         self.assertIn("井盖松了", self.choose("menu.report").text())
