@@ -42,7 +42,7 @@ roster:
     - {id: from-office, name: {zh: 社区工作者, en: Community staff}}
     - {id: from-retired, name: {zh: 退休人员, en: Retired}}
     - {id: from-property, name: {zh: 物业人员, en: Property staff}}
-    - {id: from-courier, name: {zh: 快递员、骑手, en: Courier or courier}}
+    - {id: from-courier, name: {zh: 快递员、骑手, en: Courier}}
     - {id: from-institution, name: {zh: 卫生、养老机构, en: Clinic or care home}}
     - {id: from-resident, name: {zh: 热心居民, en: Resident}}
   routines:

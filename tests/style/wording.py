@@ -14,6 +14,7 @@ EVERYWHERE = {
     "不予": "没能办",
     "整改": "处理好",
     "核验": "查",
+    r"\b\w([a-z]{4,}) (and|or) \w\1\b": "two different words",
 }
 # Staff have words of their trade, and their messages may use them; content is read by visitors.
 IN_CONTENT = {
