@@ -34,13 +34,29 @@ static void complain_of_length(struct phone_in *call, const char *name, int64_t 
         text_fmt(call->arena, call->lang, MSG_INTAKE_TOO_LONG, text_number(call->arena, most)));
 }
 
+/* Returns how many of the text's first characters fit, because some are wider than others. */
+static int64_t count_fitting(struct arena *arena, const char *text, int32_t most)
+{
+    size_t len = strlen(text), bytes = 0;
+    char *start = arena_array(arena, len + 1, 1);
+    int64_t n = 0;
+    for (size_t at = 0; at < len; at += bytes, n++) {
+        (void)utf8_next(text + at, len - at, &bytes);
+        memcpy(start + at, text + at, bytes);
+        start[at + bytes] = '\0';
+        if (!field_text_fits(start, most)) {
+            break;
+        }
+    }
+    return n;
+}
+
 /* `size` is more than 4 * most. */
 static void read_text(struct phone_in *call, const char *name, int32_t most, char *out, size_t size)
 {
     const char *text = get_tidy(call, name)[0] != '\0' ? call->get(call, name) : "";
     if (!field_text_fits(text, most) || !str_copy(out, size, text)) {
-        bool is_chinese = strlen(text) > 2 * utf8_count(text);
-        complain_of_length(call, name, field_text_limit(most, is_chinese ? LANG_ZH : LANG_EN));
+        complain_of_length(call, name, count_fitting(call->arena, text, most));
     }
 }
 

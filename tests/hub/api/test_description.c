@@ -2,10 +2,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/field_range.h"
 #include "core/store/body.h"
 #include "hub/api/openapi.h"
 #include "hub/route_table.h"
 #include "service/api/api.h"
+#include "service/web_form/phone_in.h"
 #include "support/check.h"
 
 /* Follows a reference such as #/components/schemas/Error. */
@@ -82,12 +84,20 @@ static void test_error_codes(const json_t *file)
     }
 }
 
+static void test_limits(const json_t *file)
+{
+    CHECK_INT(
+        json_integer_value(follow(file, "#/components/schemas/Place/properties/words/maxLength")),
+        field_text_limit(PHONE_IN_PLACE_MOST, LANG_EN));
+}
+
 int main(void)
 {
     json_t *file = json_loads(api_openapi_text, JSON_REJECT_DUPLICATES, NULL);
     CHECK_STR(row_text(json_array_get(json_object_get(file, "servers"), 0), "url"), API_ROOT);
     test_operations(file);
     test_error_codes(file);
+    test_limits(file);
     json_decref(file);
     return check_done();
 }

@@ -276,6 +276,8 @@ static void test_free_text_is_limited_by_width(void)
     CHECK(send_words("home-repair", repair, "冷", 61) != 303 && phone_shows(&phone, " 60 "));
     CHECK_INT(send_words("home-repair", repair, "冷ab", 30), 303);
     CHECK(send_words("home-repair", repair, "冷ab", 31) != 303);
+    /* A phone's curly apostrophe is wide, so the refusal must not name the usual limit. */
+    CHECK(send_words("home-repair", repair, "it’s", 25) != 303 && phone_shows(&phone, " 96 "));
     CHECK_INT(send_words("message", "f.addition=", "\"", 200), 303);
     /* No kiosk of an earlier release holds more than 200 characters. */
     CHECK_INT(field_text_limit(150, LANG_EN), 200);
