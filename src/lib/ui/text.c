@@ -560,6 +560,18 @@ static bool ends_sentence(const char *text, size_t at)
     return text[at] == '.' && n == LETTERS;
 }
 
+/* A closing quotation mark or bracket, which must not begin a line. */
+static bool is_closing(uint32_t point)
+{
+    static const uint32_t marks[] = {0x2019, 0x201D, 0x300B, 0x300D, 0x300F, 0x3011, 0xFF09};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        if (point == marks[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns the length of the line up to its last pause, or 0. */
 static size_t find_last_pause(const struct text_line *line)
 {
@@ -569,7 +581,8 @@ static size_t find_last_pause(const struct text_line *line)
         uint32_t point = utf8_next(line->utf8 + at, line->len - at, &step);
         /* The digits of 14:30 and 1,000 stay together. */
         bool is_open = point >= 0x80 || at + step == line->len || line->utf8[at + step] == ' ';
-        if ((is_pause(point) || point == LIST_COMMA || ends_sentence(line->utf8, at)) && is_open) {
+        bool ends = is_pause(point) || point == LIST_COMMA || ends_sentence(line->utf8, at);
+        if ((ends && is_open) || (best > 0 && best == at && is_closing(point))) {
             best = at + step;
         }
     }

@@ -178,6 +178,8 @@ static void test_headings(struct arena *arena)
         {"ＡＢＣＤＥ，Ｆ", "ＡＢＣ|ＤＥ，Ｆ"},
         {"一，\n二", "一，|二"},
         {"ＡＢＣ、ＤＥＦＧＨ，ＩＪＫＬＭ", "ＡＢＣ、|ＤＥＦＧＨ，|ＩＪＫＬＭ"},
+        {"“ＡＢ。”ＣＤＥＦ", "“ＡＢ。”|ＣＤＥＦ"},
+        {"（Ａ，Ｂ。）ＣＤ", "（Ａ，Ｂ。）|ＣＤ"},
         {"Hello. Do come in", "Hello.|Do come in"},
         {"Mrs. Li is in now", "Mrs. Li is|in now"},
     };
