@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/screen.h"
+#include "kiosk/app/touch.h"
 #include "kiosk/screens/world.h"
 
 static const char content_dir[] = "tests/support/station";
@@ -151,6 +152,39 @@ static void test_an_errand_ends_in_large_type(void)
     finish(world);
 }
 
+static void touch_former_key(struct world *world)
+{
+    struct event event = {.kind = EVENT_TOUCH_DOWN, .x = FORMER_KEYS_X, .y = FORMER_KEYS_Y};
+    world_wait(world, 1000);
+    world_event(world, event);
+    world->mono_ms += 80;
+    event.kind = EVENT_TOUCH_UP;
+    world_event(world, event);
+}
+
+static void test_only_a_script_reaches_the_former_keys(void)
+{
+    struct world *world = begin(&sizes[0]);
+    CHECK(world_tap(world, "#home.search"));
+    touch_former_key(world);
+    CHECK_INT(typing_mode(&world->app), PAD_INK);
+    glance_tell(&world->app);
+    touch_former_key(world);
+    CHECK_INT(typing_mode(&world->app), PAD_PINYIN);
+    finish(world);
+}
+
+static void test_times_are_on_the_first_page(void)
+{
+    struct world *world = xalloc(sizeof *world);
+    memset(world, 0, sizeof *world);
+    world_open(world, "kiosk-config", &world_measure, sizes[0].w, sizes[0].h);
+    CHECK(world_tap(world, "#nav.large") && world_tap(world, "#visitor.elder"));
+    CHECK(world_tap(world, "#menu.haircut") && world_tap(world, "#session.haircut-day.2026-12-10"));
+    CHECK(shown(world, "party.more") != NULL && shown(world, "turn.1100") != NULL);
+    finish(world);
+}
+
 /* The session that home tells of for tomorrow. */
 static void read_tomorrow(struct world *world, char session[CONTENT_ID_SIZE])
 {
@@ -251,6 +285,8 @@ int main(void)
         test_nothing_is_hidden_unnamed(&sizes[i]);
     }
     test_an_errand_ends_in_large_type();
+    test_only_a_script_reaches_the_former_keys();
+    test_times_are_on_the_first_page();
     test_requests_do_not_begin_with_hazards();
     test_tomorrow_takes_place();
     test_long_notice_is_seen_from_afar();

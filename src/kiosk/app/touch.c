@@ -338,7 +338,7 @@ static void up(struct app *app, const struct event *event, struct effects *effec
             speak_touched(app);
         }
         app_act(app, &action, effects);
-    } else if (!was.has_target && touch_has_former_keys(app) &&
+    } else if (!was.has_target && app->glance.is_known && touch_has_former_keys(app) &&
                box_contains((struct box){FORMER_KEYS_X, FORMER_KEYS_Y, FORMER_KEYS, 1}, was.from_x,
                             was.from_y)) {
         (void)typing_key(app, (uint32_t)('a' + was.from_x - FORMER_KEYS_X), effects);

@@ -311,9 +311,11 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column, &(struct banner){TONE_BLUE, "scan",
                                                T(canvas, MSG_SESSION_CHECK_IN_HERE), NULL});
     }
-    /* What a room is like stood on the page before; who gets no place wants to know what else. */
-    bool are_facts_first =
-        !info->series->is_room && !has_no_place(info) && info->mark != SESSION_FREE_ENTRY;
+    /* What a room is like stood on the page before; who gets no place wants to know what else.
+     * In large type the facts would push the choice of a time to the next page. */
+    bool asks_time = info->series->bookable.turn_s > 0 && style->type_scale == SCALE_LARGE;
+    bool are_facts_first = !info->series->is_room && !has_no_place(info) &&
+                           info->mark != SESSION_FREE_ENTRY && !asks_time;
     if (are_facts_first) {
         column_facts(column, FACTS_BESIDE, facts, n);
     }
