@@ -186,6 +186,12 @@ static void test_a_class_without_a_check_in(const struct held_slip *slip)
                           "{\"no_show_minutes\":0,\"opens_days\":30}");
     come(slip->qr);
     CHECK(HAS(read_screen(), "#ticket.done"));
+    const struct draw_list *frame = app_frame(&world.app);
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(frame, cmd)) != NULL;) {
+        if (cmd->node.trait == TRAIT_FILLED) {
+            CHECK_STR(cmd->node.id, "ticket.arrive");
+        }
+    }
     CHECK_INT(count_present("talk", WEEK_DAYS), 0);
     go("ticket.arrive");
     expect_and_undo(slip, WEEK_DAYS, "her word at the kiosk");

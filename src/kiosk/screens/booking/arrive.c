@@ -258,6 +258,11 @@ static bool may_say_so(const struct app *app, const struct series *series)
            !lookup->ticket.view.is_offered && is_in_time(app);
 }
 
+bool arrive_is_offered(const struct app *app)
+{
+    return may_say_so(app, series_of(app));
+}
+
 static void put_button(const struct canvas *canvas, struct column *column)
 {
     bool is_busy = canvas->app->visit.submission.state == SUBMISSION_SENT;

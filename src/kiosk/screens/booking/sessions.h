@@ -64,6 +64,8 @@ void rebook_put_ways(const struct canvas *canvas, struct column *column);
 void arrive_follow(struct app *app, struct effects *effects);
 /* That they have come, or have come too late; false: the last move was no check-in. */
 bool arrive_put(const struct canvas *canvas, struct column *column);
+/* Whether that puts the button with which she checks in. */
+bool arrive_is_offered(const struct app *app);
 /* Whether the last op only recorded a scan, which the hub will settle. */
 bool arrive_is_recorded(const struct app *app);
 /* Handles the actions about children on a ticket's page; false: it is another action. */

@@ -536,6 +536,10 @@ static void view(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     struct button buttons[5];
     size_t n = add_done(canvas, buttons, buttons_of(canvas, buttons));
+    /* While she can check in, no other button looks like the way on. */
+    for (size_t i = 0; i < n && arrive_is_offered(app); i++) {
+        buttons[i].kind = BUTTON_OUTLINE;
+    }
     bool is_found = app->visit.lookup.state == LOOKUP_FOUND;
     chrome_column_submit(canvas, rest, "list.ticket", T(canvas, MSG_TICKETS_TITLE),
                          is_found ? body_found : body_other, buttons, n);
