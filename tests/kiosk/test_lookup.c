@@ -128,6 +128,40 @@ static bool shows(struct world *world, const char *words)
     return is_there;
 }
 
+/* A row says what its date promises, and its page names what a number alone does not allow. */
+static void test_a_row_answers(struct world *world)
+{
+    static const struct {
+        const char *programme, *state;
+        int days;
+        const char *row, *button;
+    } cases[] = {
+        {"fire-risk", "taken", 2, "最晚 11月26日 周四 办好", "请值班员查回复"},
+        {"street-light", "taken", 2, "最晚 11月26日 周四 有人来", "请值班员查回复"},
+        {"praise", "", 2, "最晚 11月26日 周四 给您回音", "请值班员查回复"},
+        {"praise", "", -1, "原定 11月23日 周一，日子已过", "请值班员查回复"},
+        {"street-light", "done", 2, "办好了", "请值班员记评价"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char answer[200];
+        (void)snprintf(answer, sizeof answer,
+                       "{\"tickets\":[{\"kind\":\"request\",\"programme\":\"%s\","
+                       "\"state\":\"%s\",\"at\":%d}]}",
+                       cases[i].programme, cases[i].state, WORLD_NOW + cases[i].days * 86400);
+        world_wait(world, LOOKUPS_WINDOW_MS);
+        (void)world_end(world);
+        world->asked = answer;
+        look_up(world, "13800376020");
+        CHECK(shows(world, cases[i].row) && shows(world, "有几类事从不在这里列出"));
+        CHECK(world_tap(world, "#tickets.found.0"));
+        CHECK(shows(world, "看不到回复，也不能评价") && shows(world, cases[i].button));
+        CHECK(world_end(world));
+    }
+    world->asked = NULL;
+    world_wait(world, LOOKUPS_WINDOW_MS);
+    (void)world_end(world);
+}
+
 /* The second before the hub has answered the first. */
 static void test_two_scans(struct world *world)
 {
@@ -389,6 +423,7 @@ int main(void)
     test_the_limit_outlasts_a_visit(world);
     test_called_off(world);
     test_nobody_reads_who_was_there_before(world);
+    test_a_row_answers(world);
     test_two_scans(world);
     test_a_page_follows_its_ticket(world);
     test_a_slip_of_a_retired_terminal(world);

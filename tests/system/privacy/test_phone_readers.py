@@ -166,6 +166,7 @@ class PhoneReadersTest(StationTest):
         self.shoot(kiosk, "found")
         opened = kiosk.tap("tickets.found.1")
         self.assertTrue(opened.has("tickets.call"))
+        self.assertIn("只凭手机号", opened.text())
         self.assertEqual(opened.ids("ticket."), [])
         self.shoot(kiosk, "found-row")
         kiosk.end_visit()

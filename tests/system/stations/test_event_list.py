@@ -127,7 +127,8 @@ class EventList(test_events.EventTest):
         self.stage.clocks.pass_s(70 * 3600 + 600)
         self.client = sign_in(self.hub.start(), self.own.badge, self.own.pin)
         self.assertIn("去签到", self.read_sessions()[1])
-        ticket = self.book_by_phone(**{"f.seats": 3}).ticket_path().partition("?")[0]
+        ticket = self.book_by_phone(**{"f.seats": 3, "phone": "13812345663", "f.consent": 1}
+                                    ).ticket_path().partition("?")[0]
         self.assertRegex(self.ask(ticket).text, '(?s)class="card receipt".*<dl.*改人数')
         submit(self.client, self.open_list(), 'name="party"', {"party": "-2"})
         self.assertIn("到了 2 位", self.export())
@@ -139,6 +140,11 @@ class EventList(test_events.EventTest):
         self.assertTrue(link.endswith(walk_in), link)
         self.kiosk.start()
         self.assertIn("码签到", self.tap("home.all", "session." + self.session).text())
+        self.kiosk.end_visit()
+        self.tap("menu.tickets", "tickets.phone", *("key." + one for one in "13812345663"),
+                 "tickets.go")
+        found = self.kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list")
+        self.assertIn("约在 1月15日", found.text(), "a check-in does not take it off the list")
         self.kiosk.stop()
 
     def a_finished_session_stays_for_its_day(self):

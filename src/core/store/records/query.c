@@ -600,12 +600,13 @@ void query_contact_json(struct store *store, const unsigned char contact[HASH_SI
             "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), ''),"
             " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), b.state"
             " FROM envelope e JOIN booking b ON b.op = e.op JOIN op o ON o.n = b.op"
-            " WHERE e.contact = ?1 AND " BOOKING_IS_OPEN " AND b.ends_at > ?2"
+            " WHERE e.contact = ?1 AND " BOOKING_IS_CURRENT " AND b.ends_at > ?2"
             /* Of a slip its next date, and those that were moved. */
             " AND (EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket AND m.kind = 'moved')"
             "  OR NOT EXISTS (SELECT 1 FROM ticket t JOIN ticket u ON u.lead = t.lead"
             "  JOIN booking c ON c.op = u.op WHERE t.number = b.ticket AND c.ends_at > ?2"
-            "  AND c.starts_at < b.starts_at AND c.state IN(" BOOKING_OPEN_STATES ")))"
+            "  AND c.starts_at < b.starts_at AND c.state IN(" BOOKING_OPEN_STATES
+            ", 'checked_in')))"
             " UNION ALL SELECT 1, r.kind, r.due_at, '',"
             " coalesce((SELECT station FROM kiosk WHERE id = r.kiosk), ''), r.state"
             " FROM envelope e JOIN request r ON r.op = e.op"

@@ -50,17 +50,45 @@ static struct row help_row(const struct canvas *canvas)
                         .end = ROW_CHEVRON};
 }
 
-/* A request's date is its time limit, which means nothing once it is done. */
+/* What a form promises by its time limit. The hub does not tell the urgency, so a promise counts
+ * only if every urgency makes it. A reply is the least that any form promises. */
+static enum msg find_promise(const struct app *app, const struct lookup_found *found)
+{
+    const struct request_kind *kind =
+        catalogue_find_request(app->setup.catalogue, found->programme);
+    if (kind == NULL) {
+        return MSG_TICKETS_FOUND_DUE;
+    }
+    bool is_work = kind->is_joinable || kind->is_on_the_way, is_visit = false;
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        is_work |= kind->fields[i].kind == FIELD_PLACE && kind->fields[i].place == PLACE_DOOR;
+    }
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        const struct urgency *urgency = &kind->urgencies[i];
+        if (urgency->days_after_contact > 0 || !(urgency->is_arrival || is_work)) {
+            return MSG_TICKETS_FOUND_DUE;
+        }
+        is_visit |= urgency->is_arrival;
+    }
+    return is_visit ? MSG_TICKETS_FOUND_VISIT_BY : MSG_TICKETS_FOUND_DONE_BY;
+}
+
+/* A request's date is its time limit, which means nothing once the promise is kept. */
 static const char *say_date(const struct canvas *canvas, const struct lookup_found *found)
 {
-    if (found->at == 0 || (found->has_state && !request_is_open(found->state))) {
-        return NULL;
+    enum msg words = found->is_waiting ? MSG_TICKETS_FOUND_WAITING : MSG_TICKETS_FOUND_BOOKED;
+    if (found->kind == TICKET_REQUEST) {
+        words = find_promise(canvas->app, found);
+        bool has_come = words == MSG_TICKETS_FOUND_VISIT_BY && found->state == REQUEST_WORKING;
+        if (found->has_state && (has_come || !request_is_open(found->state))) {
+            return NULL;
+        }
+        if (day_of_instant(found->at) < day_of_instant(canvas->app->setup.now)) {
+            words = MSG_TICKETS_FOUND_WAS_DUE;
+        }
     }
-    return TF(canvas,
-              found->kind == TICKET_REQUEST ? MSG_TICKETS_FOUND_DUE
-              : found->is_waiting           ? MSG_TICKETS_FOUND_WAITING
-                                            : MSG_TICKETS_FOUND_BOOKED,
-              text_day(canvas->arena, canvas->lang, found->at));
+    return found->at != 0 ? TF(canvas, words, text_day(canvas->arena, canvas->lang, found->at))
+                          : NULL;
 }
 
 static struct row make_row(const struct canvas *canvas, const struct lookup_found *found)
@@ -90,38 +118,40 @@ static struct row make_row(const struct canvas *canvas, const struct lookup_foun
 
 static void body_row(const struct canvas *canvas, struct column *column)
 {
-    struct row row = make_row(canvas, canvas->subject), ways[2];
+    const struct lookup_found *found = canvas->subject;
+    struct row row = make_row(canvas, found);
     bool has_code = offers_code(canvas->app), can_call = call_is_offered(canvas->app);
-    size_t n = 0;
-    column_title(column, T(canvas, MSG_TICKETS_FOUND_WAYS), NULL);
-    column_rows(column, &row, 1);
-    column_banner(column, &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_TICKETS_FOUND_SCAN),
-                                           T(canvas, MSG_TICKETS_FOUND_SCAN_LINE)});
+    column_title_tag(column, row.title, row.line, row.tag.label != NULL ? &row.tag : NULL);
     if (!(has_code && has_typed_code(canvas->app))) {
-        column_banner(column, &(struct banner){
-                                  TONE_BLUE, has_code ? "sms" : "phone",
-                                  T(canvas, has_code ? MSG_OWN_LOST : MSG_TICKETS_LOST),
-                                  T(canvas, has_code ? MSG_OWN_LOST_LINE : MSG_TICKETS_LOST_LINE)});
+        enum msg limit = found->kind == TICKET_REQUEST ? MSG_TICKETS_FOUND_NO_REPLY
+                                                       : MSG_TICKETS_FOUND_NO_CHANGE;
+        enum msg way = has_code ? MSG_TICKETS_FOUND_BY_CODE : MSG_TICKETS_FOUND_BY_STAFF;
+        column_banner(column, &(struct banner){TONE_BLUE, "lock", T(canvas, limit),
+                                               TF(canvas, MSG_TICKETS_FOUND_WHY, T(canvas, way))});
     }
-    if (has_code && can_call) {
-        ways[n++] = help_row(canvas);
-    } else if (!can_call && desk_phone(canvas->app).number[0] != '\0') {
-        struct desk_phone phone = desk_phone(canvas->app);
-        ways[n++] = (struct row){.icon = "phone",
-                                 .title = phone.number,
-                                 .line = desk_phone_words(canvas, &phone, MSG_SLIP_PHONE)};
+    struct desk_phone phone = desk_phone(canvas->app);
+    if (has_code && can_call) { /* Without a code, the call is the main button. */
+        struct row help = help_row(canvas);
+        column_rows(column, &help, 1);
+    } else if (!can_call && phone.number[0] != '\0') {
+        struct row ring = {.icon = "phone",
+                           .title = phone.number,
+                           .line = desk_phone_words(canvas, &phone, MSG_SLIP_PHONE)};
+        column_rows(column, &ring, 1);
     }
-    if (has_code || can_call) { /* Otherwise it is the main button. */
-        ways[n++] = (struct row){
-            .tap = {.id = "tickets.number", .action = {ACT_GO, SCREEN_TICKET_NUMBER, ""}},
-            .icon = "keyboard",
-            .title = T(canvas, MSG_TICKETS_NUMBER),
-            .line = T(canvas, MSG_TICKETS_NUMBER_WHERE),
-            .end = ROW_CHEVRON};
+}
+
+/* What she most likely wants from staff. `opened` is NULL on the list. */
+static enum msg label_call(const struct lookup_found *opened)
+{
+    if (opened == NULL || opened->is_called_off) {
+        return MSG_NAV_CALL;
     }
-    if (n > 0) {
-        column_rows(column, ways, n);
+    if (opened->kind == TICKET_BOOKING) {
+        return MSG_TICKETS_FOUND_ASK_CHANGE;
     }
+    return opened->has_state && request_is_completed(opened->state) ? MSG_TICKETS_FOUND_ASK_RATING
+                                                                    : MSG_TICKETS_FOUND_ASK_REPLY;
 }
 
 static void body_list(const struct canvas *canvas, struct column *column)
@@ -137,7 +167,7 @@ static void body_list(const struct canvas *canvas, struct column *column)
     }
     bool has_code = offers_code(canvas->app);
     column_title(column, T(canvas, MSG_TICKETS_PHONE_FOUND),
-                 has_code || lookup->found_n == 0 ? NULL : T(canvas, MSG_TICKET_NEEDS_SLIP));
+                 lookup->found_n == 0 ? NULL : T(canvas, MSG_TICKETS_FOUND_UNLISTED));
     if (lookup->found_n == 0) {
         column_banner(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE),
                                                T(canvas, MSG_TICKETS_PHONE_OTHERS)});
@@ -145,11 +175,9 @@ static void body_list(const struct canvas *canvas, struct column *column)
         column_rows(column, rows, (size_t)lookup->found_n);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, lookup->found_more);
     }
-    if (lookup->found_n > 0 && !(has_code && has_typed_code(canvas->app))) {
-        column_banner(column, &(struct banner){
-                                  TONE_BLUE, has_code ? "sms" : "print",
-                                  T(canvas, has_code ? MSG_OWN_LOST : MSG_TICKETS_LOST),
-                                  T(canvas, has_code ? MSG_OWN_LOST_LINE : MSG_TICKETS_LOST_LINE)});
+    if (has_code && !has_typed_code(canvas->app)) {
+        column_banner(column, &(struct banner){TONE_BLUE, "sms", T(canvas, MSG_OWN_LOST),
+                                               T(canvas, MSG_OWN_LOST_LINE)});
     }
     if ((lookup->found_n == 0 || has_code) && call_is_offered(canvas->app)) {
         struct row help = help_row(canvas); /* In the other cases it is the main button. */
@@ -174,7 +202,7 @@ static void view_list(const struct app *app, struct canvas *canvas)
             .kind = BUTTON_FILLED};
     } else if (app->visit.lookup.found_n > 0 && call_is_offered(app)) {
         way = (struct button){.tap = help_row(canvas).tap,
-                              .label = T(canvas, MSG_NAV_CALL),
+                              .label = T(canvas, label_call(find_opened(app))),
                               .icon = "bell",
                               .kind = BUTTON_FILLED};
     }
