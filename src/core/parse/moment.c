@@ -10,6 +10,7 @@
 #define DIGITS "0123456789"
 
 enum { SLIP_DAYS = 31, YEAR_DAYS = 365, MONTHS = 12, YEAR_FIRST = 1900, YEAR_LAST = 2199 };
+enum { RANGE_DAYS_MAX = 31 };
 
 struct moment_window moment_look_ahead(day_number today)
 {
@@ -186,6 +187,50 @@ static const char *respell_day(struct moment_window window, enum lang lang, stru
     return problem;
 }
 
+/* Returns what follows the word for "to" and cuts `text` before it, or returns NULL. */
+static const char *cut_range(char *text)
+{
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        for (const char *list = text_get(lang, MSG_MOMENT_UNTIL); *list != '\0';) {
+            size_t len = strcspn(list, "/");
+            for (char *at = text; *at != '\0'; at++) {
+                if (at > text && strncmp(at, list, len) == 0) {
+                    *at = '\0';
+                    return at + len;
+                }
+            }
+            list += len + (list[len] == '/');
+        }
+    }
+    return NULL;
+}
+
+/* Appends a day, or each day of a range. A range's end may leave out its month. */
+static const char *add_days(char *text, struct moment_window window, enum lang lang,
+                            struct arena *arena, struct buf *all)
+{
+    const char *end = cut_range(text);
+    day_number first = 0;
+    const char *problem = moment_read_day(text, window, lang, arena, &first);
+    day_number last = first;
+    if (problem == NULL && end != NULL) {
+        window.earliest = first;
+        end = typed_word(arena, end);
+        const char *in_month = arena_printf(arena, "%d%s%s", date_of_day(first).month,
+                                            text_get(LANG_ZH, MSG_TYPED_MONTH), end);
+        if (moment_read_day(end, window, lang, arena, &last) != NULL) {
+            problem = moment_read_day(in_month, window, lang, arena, &last);
+        }
+        if (problem != NULL || last < first || last - first >= RANGE_DAYS_MAX) {
+            return text_fmt(arena, lang, MSG_MOMENT_BAD_RANGE, text_number(arena, RANGE_DAYS_MAX));
+        }
+    }
+    for (day_number day = first; problem == NULL && day <= last; day++) {
+        buf_printf(all, "%s%s", all->len > 0 ? ", " : "", moment_write_day(day, arena));
+    }
+    return problem;
+}
+
 const char *moment_respell(enum moment_kind kind, struct moment_window window, enum lang lang,
                            struct arena *arena, const char **text)
 {
@@ -200,10 +245,9 @@ const char *moment_respell(enum moment_kind kind, struct moment_window window, e
         struct buf all = {0};
         const char *at = typed_word(arena, *text);
         for (at += strspn(at, ",;[] "); problem == NULL && *at != '\0'; at += strspn(at, ",;[] ")) {
-            const char *day = arena_strndup(arena, at, strcspn(at, ",;]"));
+            char *day = arena_strndup(arena, at, strcspn(at, ",;]"));
             at += strlen(day);
-            problem = respell_day(window, lang, arena, &day);
-            buf_printf(&all, "%s%s", all.len > 0 ? ", " : "", day);
+            problem = add_days(day, window, lang, arena, &all);
         }
         *text = problem == NULL && all.len > 0 ? arena_strdup(arena, all.data) : *text;
         buf_fini(&all);

@@ -251,9 +251,8 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
     }
     const struct request_kind *form = contact_find_form(call, holder->ticket, holder->person);
     const struct field *door = form != NULL ? ask_phone_or_door(call, holder, form) : NULL;
-    const char *then = (is_missing || holder->is_request) && call->is_browser
-                           ? call->page.up
-                           : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
+    const char *then =
+        call->is_browser ? call->page.up : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
     if (door != NULL) {
         show_door(call, holder, door, then);
         return;

@@ -82,7 +82,12 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
         return SAY(b, MSG_SLIP_CODE_REPLY_WAITS);
     }
     if ((is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)) {
-        return SAY_WITH(b, MSG_TICKET_WAS_AT, ticket_say_time(b, was_at, 0));
+        /* Beside an earlier step's date, "today" would be read as that day. */
+        const char *was = day_of_instant(event->at) == day_of_instant(b->now)
+                              ? ticket_say_time(b, was_at, 0)
+                              : arena_printf(b->arena, "%s %s", text_day(b->arena, b->lang, was_at),
+                                             text_clock(b->arena, was_at));
+        return SAY_WITH(b, MSG_TICKET_WAS_AT, was);
     }
     if ((is_rebook || str_equal(event->kind, "resized")) && event->note[0] != '\0') {
         return SAY_WITH(b, is_rebook ? MSG_REBOOK_PARTY_WAS : MSG_TICKET_WAS_AT, event->note);

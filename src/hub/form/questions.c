@@ -244,7 +244,7 @@ static void put_place(struct intake *intake, const struct field *field, struct i
         const char *part;
         enum msg label;
     } numbers[] = {
-        {"building", MSG_PLACE_BUILDING}, {"unit", MSG_PLACE_UNIT}, {"room", MSG_PLACE_ROOM}};
+        {"building", MSG_INTAKE_BUILDING}, {"unit", MSG_PLACE_UNIT}, {"room", MSG_PLACE_ROOM}};
     const struct phone_in *call = &intake->call;
     const char *at = phone_in_name(call, field, "at");
     bool is_spot = field->place == PLACE_SPOT;

@@ -81,7 +81,9 @@ class Sessions(Station):
             self.assertEqual(any("/move/" in one or "/off/" in one for one in links), may)
 
     def only_bookings_are_disguised(self):
+        self.assertRegex(words(self.greeter.get(LIST)), "名单请找站长看：.*法律咨询日")
         manager = self.manager = self.hire("zhang", "head")
+        self.assertNotIn("名单请找站长看", words(manager.get(LIST)))
         page = manager.get(LIST + "?of=law-thursday")
         self.assertIn("法律咨询日", words(page))
         self.assertNotIn("约个时间", words(page))

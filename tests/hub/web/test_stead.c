@@ -38,7 +38,7 @@ static void test_there(void)
     CHECK_INT(places(&home), 0);
     sign_in(&li, home.badge, pin);
     look(&li, "/guests");
-    CHECK(says(&li, "没预约，现场来的") && says(&li, ">给位子</button>"));
+    CHECK(says(&li, "没预约，现场来的") && says(&li, ">现场补报</button>"));
     for (int i = 0; i < 2; i++) {
         come(&li, today, 2, 1);
         CHECK(says(&li, "有位子，已登记到场"));
@@ -55,7 +55,7 @@ static void test_there(void)
     come(&li, "%3Cb%3E", 1, 5);
     CHECK(says(&li, "notice bad"));
     CHECK_INT(places(&home), 2);
-    for (int turn = 10; strstr(li.html, "给位子") != NULL && turn < 40; turn++) {
+    for (int turn = 10; strstr(li.html, ">现场补报<") != NULL && turn < 40; turn++) {
         come(&li, today, 1, turn);
     }
     CHECK(says(&li, "没有空位了"));

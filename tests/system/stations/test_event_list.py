@@ -62,7 +62,8 @@ class EventList(test_events.EventTest):
 
     def the_desk_asks_too(self):
         page = expect(self.open("new/book/" + self.event["id"]), QUESTION)
-        submit(self.client, page, 'name="f.answer"', {"f.answer": "海鲜", "f.may_answer": "1"})
+        page = submit(self.client, page, 'name="f.answer"', {"f.answer": "海鲜", "f.may_answer": "1"})
+        self.assertRegex(text(page), '#print"[^>]*>打印小票')
 
     def only_the_list_has_the_answers(self):
         self.assertEqual(self.list_answers(), ["没问到", "花生", "没回答", "SOYA", "海鲜"])
@@ -103,6 +104,18 @@ class EventList(test_events.EventTest):
                         "phone": "13812345651", "f.name": "张婷", "f.consent": 1}).ticket_path()
         expect(self.open(f"participants/{event}.2027-01-15"), "也可以来接：张国庆")
 
+    def a_course_is_listed_to_its_end(self):
+        event = self.add({"name": "寒假班", "repeat.dates": "1月25日到29日", "collected": "1"})["id"]
+        page = self.ask(f"/S/{self.own.id}/activities?day=later").text
+        self.assertEqual(re.findall(event + r"\.2027-01-(\d+)", page),
+                         "25 26 27 28 29".split())
+        self.assertNotIn(" · <b", page)
+        path = f"/S/{self.own.id}/activities/{event}.2027-01-25"
+        slip = self.ask(path, {**self.ask(path).hidden(), "f.seats": 1, "f.children": "林乐乐",
+                               "phone": "13812345652", "f.name": "张婷",
+                               "f.consent": 1}).ticket_path()
+        self.assertIn("先到驿站机上加名字", self.ask(slip).text)
+
     def the_look_up_says_that_she_is_waiting(self):
         event = self.add({"name": "春联", "capacity": "1"})["id"]
         path = f"/S/{self.own.id}/activities/{event}.2027-01-15"
@@ -138,6 +151,9 @@ class EventList(test_events.EventTest):
         link, = re.findall(r'<div class="head"><a [^>]*href="([^"]*)".*记下刚才这位', text(page))
         walk_in = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[-1]["ticket"]
         self.assertTrue(link.endswith(walk_in), link)
+        page = submit(self.client, self.client.get(link), "contact.save",
+                      {"part": "contact.save", "f.phone": "13812345636", "f.name": "郑玉华"})
+        self.assertRegex(text(page), "(?s)<h1>叫号和签到.*郑玉华")
         self.kiosk.start()
         self.assertIn("码签到", self.tap("home.all", "session." + self.session).text())
         self.kiosk.end_visit()
@@ -167,6 +183,7 @@ class EventList(test_events.EventTest):
                      self.the_desk_asks_too, self.only_the_list_has_the_answers,
                      self.a_row_changes_its_party, self.a_row_is_cancelled,
                      self.the_list_names_who_may_collect, self.the_look_up_says_that_she_is_waiting,
+                     self.a_course_is_listed_to_its_end,
                      self.a_silent_kiosk_is_named, self.the_export_says_how_many_came,
                      self.a_finished_session_stays_for_its_day):
             with self.subTest(step.__name__):

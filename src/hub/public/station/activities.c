@@ -100,9 +100,9 @@ static void put_session(struct station_visit *page, const struct session_info *i
         .after = html_format(html, "<span class=\"unseen\"> %s</span>", title)};
     html_write(html,
                "<li>%s<span class=\"grow\"><b>%s</b>"
-               "<small>%s<b class=\"%s\">%s</b></small></span>%s</li>\n",
+               "%s<small><b class=\"%s\">%s</b></small></span>%s</li>\n",
                html_some(html, "<span class=\"time\">%s</span>", clock), title,
-               html_some(html, "%s · ", info->where), tone, describe_places(page, info),
+               html_some(html, "<small>%s</small>", info->where), tone, describe_places(page, info),
                markup_button(html, open));
 }
 
@@ -213,6 +213,31 @@ size_t station_put_moves(struct station_visit *page, day_number first, day_numbe
     return n;
 }
 
+static bool meets(const struct station_visit *page, const char *series, day_number from, int days)
+{
+    struct agenda_source source = source_of(page);
+    struct agenda_range range = {
+        .of = AGENDA_ACTIVITIES, .from = from, .days = days, .series = series};
+    return agenda_load(&source, &range, page->visit.html.arena).n > 0;
+}
+
+/* The list goes on to the end of a short course, which would otherwise seem shorter than it is. */
+static day_number find_last_day(const struct station_visit *page, day_number last)
+{
+    enum { WEEK = 7 };
+    struct agenda agenda = load_day(page, last);
+    day_number end = last;
+    for (size_t i = 0; i < agenda.n; i++) {
+        const char *series = agenda.items[i].series->id;
+        day_number day = last;
+        while (day < last + WEEK && meets(page, series, day + 1, 1)) {
+            day++;
+        }
+        end = day > end && !meets(page, series, day + 1, WEEK) ? day : end;
+    }
+    return end;
+}
+
 static enum route_next show_days(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
@@ -221,7 +246,7 @@ static enum route_next show_days(struct station_visit *page)
     html_write(html, "<div class=\"card\">");
     int tab = put_tabs(page);
     day_number today = day_of_instant(html->now);
-    day_number last = today + (tab == DAY_TABS ? DAYS_LISTED - 1 : tab);
+    day_number last = tab == DAY_TABS ? find_last_day(page, today + DAYS_LISTED - 1) : today + tab;
     for (day_number day = today + tab; day <= last; day++) {
         listed += put_day(page, day, tab == DAY_TABS);
     }

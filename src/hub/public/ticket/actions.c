@@ -74,13 +74,14 @@ static void put_verdict_form(struct ticket_work *work)
             html_ratings(html, work->rating, !may_confirm);
             html_write(html, "</fieldset>");
         }
-        put_move_button(html, may_confirm ? OP_CONFIRM : OP_RATE, "full primary large",
+        html_write(html, "<div class=\"verdicts\">");
+        put_move_button(html, may_confirm ? OP_CONFIRM : OP_RATE, "full primary",
                         may_confirm ? MSG_TICKET_CONFIRM : MSG_PHONES_RATE);
-        html_write(html, "</div>");
     }
     if (offers(work, OP_REOPEN)) {
         put_reopening(work);
     }
+    html_write(html, "%s", may_confirm || may_rate ? MARKUP("</div></div>") : MARKUP(""));
     html_write(html, "</form>\n");
 }
 

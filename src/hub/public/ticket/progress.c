@@ -200,8 +200,14 @@ void ticket_put_dates(struct ticket_work *work)
     if (ticket->dates_n < 2) {
         return;
     }
-    html_card_begin(html,
-                    (struct web_card){.title = html_say(html, MSG_DATES_COUNT, ticket->dates_n)});
+    size_t held = 0;
+    for (size_t i = 0; i < ticket->dates_n; i++) {
+        held += !booking_is_cancelled(booking_status_of(ticket->dates[i].state));
+    }
+    const char *title = held == ticket->dates_n
+                            ? html_say(html, MSG_DATES_COUNT, held)
+                            : html_say(html, MSG_PHONES_DATES_LEFT, held, ticket->dates_n - held);
+    html_card_begin(html, (struct web_card){.title = title});
     html_write(html, "<ul class=\"rows\">\n");
     for (size_t i = 0; i < ticket->dates_n; i++) {
         const struct slip_date *date = &ticket->dates[i];

@@ -176,8 +176,12 @@ enum counter_next intake_show_booked(struct turn *turn)
     html_fact(html, html_say(html, MSG_READ_OUT_CODE), short_code_show(html->arena, view.ticket));
     html_write(html, "</dl><p class=\"small\">%s</p></div><footer>",
                html_say(html, view.rank > 0 ? MSG_INTAKE_READ_OUT_WAITING : MSG_INTAKE_READ_OUT));
+    html_button(html,
+                (struct web_button){
+                    html_say(html, MSG_COUNTER_SLIP_PRINT), .classes = "primary",
+                    .href = html_address(html->arena, COUNTER_ROOT "/slip/%s#print", view.ticket)});
     html_button(html, (struct web_button){
-                          html_say(html, MSG_INTAKE_BOOK_ANOTHER), .classes = "primary",
+                          html_say(html, MSG_INTAKE_BOOK_ANOTHER),
                           .href = intake_link(
                               &intake, arena_printf(html->arena, "/new/book/%s", view.programme))});
     if (has_lost_turn || has_dates) {

@@ -187,7 +187,7 @@ static void put_row(struct officer_page *page, const struct request_summary *sum
                "<li data-subject=\"%s\"><span class=\"grow\">%s<small>%s%s%s</small>%s</span>",
                summary->ticket, request_row_format_link(html, summary),
                is_open ? format_urgency(html, summary) : MARKUP(""),
-               html_some(html, "%s · ", summary->where),
+               html_some(html, "%s<br>", summary->where),
                is_open ? format_due(html, summary)
                : summary->rating != 0
                    ? request_row_format_rating(html, summary)

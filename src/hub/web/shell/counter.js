@@ -120,6 +120,11 @@ function showPrintButtons() {
   for (const button of document.querySelectorAll(".print")) {
     button.hidden = false;
     button.onclick = () => window.print();
+    /* A link asks for the printout once, and not again after Back or a reload. */
+    if (location.hash === "#print") {
+      history.replaceState(history.state, "", location.pathname + location.search);
+      setTimeout(button.onclick);
+    }
   }
 }
 showPrintButtons();

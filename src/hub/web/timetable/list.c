@@ -397,6 +397,25 @@ static void put_later(struct timetable *page, const struct view *view, day_numbe
                residents_markup_link(html, "btn little", link, html_say(html, MSG_SESSIONS_LATER)));
 }
 
+/* Anybody can see that these take place, so their absence from the table needs a reason. */
+static void put_withheld(struct timetable *page)
+{
+    struct html *html = &page->html;
+    const struct series *series = NULL;
+    const char *names[2] = {NULL, NULL};
+    for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != NULL; i++) {
+        if (series->is_confidential && catalogue_is_for(series->station, page->station) &&
+            !participants_may_read(&page->turn->member, series)) {
+            names[1] = text_in(series->name, html->lang);
+            names[0] = names[0] != NULL ? text_join(html->arena, html->lang, names, 2) : names[1];
+        }
+    }
+    if (names[0] != NULL) {
+        html_write(html, "<p class=\"small\">%s</p>\n",
+                   html_say(html, MSG_SESSIONS_WITHHELD, names[0]));
+    }
+}
+
 static void put_list(struct timetable *page, const struct desk *desk)
 {
     struct html *html = &page->html;
@@ -417,6 +436,7 @@ static void put_list(struct timetable *page, const struct desk *desk)
         put_later(page, &view, list.next);
     }
     html_card_end(html);
+    put_withheld(page);
 }
 
 enum counter_next timetable_answer(struct turn *turn, enum timetable_sheet sheet,

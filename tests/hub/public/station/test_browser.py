@@ -152,6 +152,7 @@ class BrowserTest(StationTest):
         browser.click("#cancel_some [type=checkbox]")
         browser.follow("#cancel_some form button")
         self.assertEqual(read_row(), "1月19日 周二 19:00 · 共 2 回 约好了")
+        self.assertIn("约着 2 回，取消了 1 回", browser.text())
         browser.click("#cancel_all summary")
         browser.follow("#cancel_all form button")
         self.assertRegex(read_row(), "19:00 .*取消")
@@ -184,7 +185,7 @@ class BrowserTest(StationTest):
         self.browser.wait("document.querySelector('#kept li')"
                           " && !document.querySelector('[aria-busy]')")
         return self.browser.value("""[...document.querySelectorAll('#kept li')].map(row =>
-            ['small', '.state'].map(part => row.querySelector(part).textContent).join(' ').trim())""")
+            ['small', '.state'].map(one => row.querySelector(one).textContent).join(' ').trim())""")
 
     def test_kept_rows_say_what_is_true_now(self):
         self.begin(capacity=5, contact="{phone: none, name: none}")
@@ -209,8 +210,8 @@ class BrowserTest(StationTest):
 
         # Dead links show no state, and do not use up the guesses of her address.
         browser.run("""{ const all = JSON.parse(localStorage["yizhan.tickets"]);
-            for (let i = 0; i < 12; i++) all.push({...all[0], number: "dead" + i, rank: 1e15,
-                                                   ticketPath: all[0].ticketPath.slice(0, -4) + "AAAA"});
+            const ticketPath = all[0].ticketPath.slice(0, -4) + "AAAA";
+            for (let i = 0; i < 12; i++) all.push({...all[0], number: i, rank: 1e15, ticketPath});
             localStorage["yizhan.tickets"] = JSON.stringify(all); }""")
         self.assertEqual(self.list_rows()[1:], ["1月13日 周三 21:00 已取消"] + [""] * 12)
         self.open(slips[1].split(".")[0])

@@ -141,6 +141,9 @@ class TicketTest(FormTest):
         self.open()
         self.assertIn(WORDS, browser.text())
         self.check("done")
+        confirm, reopen = browser.value("""['.rating button', '#reopen summary'].map(
+            one => document.querySelector(one).getBoundingClientRect().top)""")
+        self.assertEqual(confirm, reopen)
         browser.follow("header a[lang=en]")
         self.check("done-en")
         browser.click("#reopen summary")

@@ -42,6 +42,14 @@ int main(void)
     CHECK_STR(respell(MOMENT_DAY, moment_look_back(today), "10月1日", &arena), "2026-10-01");
     CHECK_STR(respell(MOMENT_DAYS, moment_look_ahead(today), "后天、2-20", &arena),
               "2027-01-14, 2027-02-20");
+    const struct moment_window ahead = moment_look_ahead(today);
+    CHECK_STR(respell(MOMENT_DAYS, ahead, "1月25日到27日", &arena),
+              "2027-01-25, 2027-01-26, 2027-01-27");
+    CHECK_STR(respell(MOMENT_DAYS, ahead, "1月31日至2月1日、2月9日", &arena),
+              "2027-01-31, 2027-02-01, 2027-02-09");
+    CHECK_STR(respell(MOMENT_DAYS, ahead, "25 Jan to 26 Jan", &arena), "2027-01-25, 2027-01-26");
+    CHECK(strstr(respell(MOMENT_DAYS, ahead, "1月25日到20日", &arena), "最多 31 天") != NULL);
+    CHECK(strstr(respell(MOMENT_DAYS, ahead, "1月25日到", &arena), "最多 31 天") != NULL);
     CHECK(moment_read_day("5/12", moment_look_ahead(today), LANG_EN, &arena, &day) != NULL);
 
     CHECK_STR(birth_read("1946年", today, &arena), "1946");
