@@ -72,6 +72,12 @@ class PhonesTest(StageTest):
         page = self.own.client.fill(page, "why").body.decode()
         self.assertIn("请发短信，别打电话", page)
         self.assertIn("用英文填的表", page)
+        client, path = self.own.client, "/counter/matter/" + later["ticket"]
+        page = expect(submit(client, client.get(path), 'value="take"'), "可能看不懂中文回复")
+        self.assertRegex(text(page), f'<span class="send"><a [^>]*href="{path}/agree"')
+        self.assertNotIn("系统不会替您发", text(page))
+        page = submit(client, page, 'value="reply"', {"move": "reply", "text": "周四来"})
+        expect(page, "系统不会替您发。请把刚才的内容发短信到 1")
 
     def staff_confirm_a_visit(self):
         form, = self.get(self.find_form("policy-visit")).forms

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/i18n/titled_name.h"
 #include "features/contacts/amendment.h"
+#include "features/notifications/channel.h"
 #include "features/riders/card_errands.h"
 #include "features/sensors/device.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -83,6 +84,33 @@ static void put_person(const struct request_view *view, const json_t *person)
                    has_own_page ? markup_correct_phone(html, view->summary.ticket)
                                 : request_format_amend_link(view->turn, html, view->summary.ticket,
                                                             MSG_DETAILS_CORRECT));
+    }
+}
+
+static bool can_text(const struct request_view *view)
+{
+    struct channel *all = NULL;
+    size_t n = channel_list(view->html->store, view->summary.station, view->html->arena, &all);
+    for (size_t i = 0; i < n; i++) {
+        if (messaging_kind_is_provider(all[i].kind)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void request_put_text_reminder(const struct request_view *view)
+{
+    const struct session *session = view->turn->session;
+    const char *phone = row_text(view->person, "phone");
+    int move = session->outcome == OUTCOME_DONE ? op_kind_parse(session->outcome_word) : -1;
+    bool is_news = move == OP_REPLY || move == OP_AGREE || move == OP_DELAY || move == OP_DONE ||
+                   move == OP_REFUSE;
+    if (is_news && phone[0] != '\0' && str_equal(row_text(view->person, "notify"), "text") &&
+        !can_text(view)) {
+        html_notice(
+            view->html, "warn",
+            html_say(view->html, MSG_REQUESTS_TEXT_BY_HAND, text_phone(view->html->arena, phone)));
     }
 }
 

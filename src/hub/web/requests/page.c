@@ -397,6 +397,7 @@ static void put_page(const struct request_view *view)
     } else {
         page_outcome(html, session, view->details);
     }
+    request_put_text_reminder(view);
     put_earlier_drafts(view);
     request_put_additions(view);
     if (row_int(view->details, "is_visit_unconfirmed") != 0) {

@@ -190,6 +190,22 @@ static bool has_slip(const struct request_view *view)
     return !is_noted;
 }
 
+/* A time in a reply is only words, but an agreed visit is shown in the resident's language. */
+static void put_visit_link(const struct request_view *view)
+{
+    struct html *html = view->html;
+    if (view->summary.place == NULL || view->description->main_move == OP_AGREE ||
+        !request_view_allows(view, OP_AGREE)) {
+        return;
+    }
+    struct web_button link = {request_say_move(html->lang, &view->summary.status, OP_AGREE),
+                              "calendar", "little",
+                              .href = html_address(html->arena, COUNTER_ROOT "/matter/%s/%s",
+                                                   view->summary.ticket, op_kind_word(OP_AGREE))};
+    html_write(html, "<span class=\"send\">%s<span class=\"small\">%s</span></span>",
+               markup_button(html, link), html_say(html, MSG_REQUESTS_AGREE_HINT));
+}
+
 static void put_form(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -202,6 +218,9 @@ static void put_form(const struct request_view *view)
     html_write(html, "<div class=\"body\" id=\"write\">");
     request_view_begin_form(view, OP_KIND_COUNT, "stack close");
     draft_put_permit(html, &draft);
+    if (may_reply && str_equal(row_text(view->person, "lang"), "en")) {
+        html_notice(html, "warn", html_say(html, MSG_REQUESTS_READS_ENGLISH));
+    }
     request_view_put_words(view, &draft, "text",
                            may_reply ? MSG_REQUESTS_WRITE : MSG_REQUESTS_WRITE_NOTE,
                            ATTRIBUTES(" rows=\"1\" required"));
@@ -210,6 +229,7 @@ static void put_form(const struct request_view *view)
     if (may_reply) {
         put_send(html, OP_REPLY, MSG_REQUESTS_REPLY,
                  has_slip(view) ? MSG_REQUESTS_REPLY_HINT : MSG_REQUESTS_REPLY_NO_SLIP);
+        put_visit_link(view);
     }
     html_write(html, "</div></form></div>\n");
 }
