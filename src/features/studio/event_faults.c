@@ -35,6 +35,37 @@ static void note_clash(struct survey *survey, const struct series *event)
     }
 }
 
+static void note_crowding(struct survey *survey, const struct series *event)
+{
+    const struct series *room = catalogue_find_bookable(survey->after, event->room);
+    int32_t most = room != NULL ? event_faults_measure_room(room) : 0;
+    if (most > 0 && event->bookable.turn_s == 0 && event->bookable.capacity > most) {
+        add_note(survey,
+                 SAY(survey, MSG_EVENT_FAULT_CROWDED, text_in(event->name, survey->lang),
+                     text_number(survey->arena, event->bookable.capacity),
+                     text_in(room->name, survey->lang), text_number(survey->arena, most)),
+                 text_get(survey->lang, MSG_EVENT_FAULT_CROWDED_LINE));
+    }
+}
+
+static void note_missing_chinese(struct survey *survey, const struct series *event)
+{
+    const struct text texts[] = {event->name,       event->line,        event->facts.where,
+                                 event->facts.whom, event->facts.bring, event->facts.not_done,
+                                 event->facts.cost, event->question};
+    const char *found = NULL;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const char *words = text_in(texts[i], LANG_ZH);
+        found = event_faults_lacks_chinese(words) ? join(survey, found, words) : found;
+    }
+    if (found != NULL) {
+        add_note(
+            survey,
+            SAY(survey, MSG_EVENT_FAULT_NOT_CHINESE, text_in(event->name, survey->lang), found),
+            text_get(survey->lang, MSG_EVENT_FAULT_NOT_CHINESE_LINE));
+    }
+}
+
 static void note_shut_window(struct survey *survey, const struct series *one, bool is_own)
 {
     const struct studio *studio = survey->studio;
@@ -92,6 +123,8 @@ void survey_note_events(struct survey *survey)
         bool is_own = is_edited(studio, CONTENT_SERIES, event->id);
         if (is_own) {
             note_clash(survey, event);
+            note_crowding(survey, event);
+            note_missing_chinese(survey, event);
             note_passed_deadline(survey, event);
         }
         if (is_own || moves_hours) {

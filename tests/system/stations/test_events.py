@@ -143,6 +143,28 @@ class Events(EventTest):
         self.assertNotIn("同时要用", text(expect(review, "11:00")))
         self.manager.publish(review)
 
+    def a_listed_place_has_both_languages(self):
+        corner = self.add({"name": "英语角", "room": "@阅览室"})
+        self.assertEqual((corner["where"], "room" in corner),
+                         ({"zh": "阅览室", "en": "Reading room"}, False))
+        self.change(corner, {"where": "河边", "where.en": "By the river"})
+        self.assertEqual(self.add({"name": "散步", "room": "@河边"})["where"],
+                         {"zh": "河边", "en": "By the river"})
+        review = self.send({"where": "Library"}, "content/series/edit/" + corner["id"])
+        self.manager.publish(expect(review, "“英语角”的中文栏里写的是“Library”，没有中文"))
+        form = text(expect(self.open("content/series/new"), 'value="@河边"'))
+        self.assertNotRegex(form, 'value="@(Library|东屋)"')
+
+    def a_small_room_is_a_warning(self):
+        self.manager.publish(self.send({"name": "西屋", "line": "8 人，能做饭"}, "content/room/new"))
+        room, = (body["id"] for key, body in self.read_objects().items()
+                 if key.startswith("room/") and body["name"] == "西屋")
+        review = self.send({**PORRIDGE, "name": "做汤圆", "room": room})
+        self.manager.publish(expect(review, "“做汤圆”有 20 个名额，可是西屋只容得下 8 人"))
+        review = self.send({"capacity": "8"}, "content/series/edit/" + self.find("做汤圆")["id"])
+        self.assertNotIn("只容得下", text(expect(review, "做汤圆")))
+        self.manager.publish(review)
+
     def the_canteen_opens_before_each_holiday(self):
         self.start("series.canteen", {"f.series.canteen." + key: value for key, value in {
             "days": "working-day", "hours": "11:00-12:30", "where": "食堂", "cost": "8 元"}.items()})
@@ -190,7 +212,8 @@ class Events(EventTest):
         for step in (self.is_booked_for_two_by_both_ways, self.the_defaults_fit_the_event,
                      self.turns_and_the_deadline_come_back_as_they_were_typed,
                      self.errors_are_plain, self.a_deadline_that_has_passed_is_a_warning,
-                     self.an_event_holds_its_room, self.the_canteen_opens_before_each_holiday,
+                     self.an_event_holds_its_room, self.a_listed_place_has_both_languages,
+                     self.a_small_room_is_a_warning, self.the_canteen_opens_before_each_holiday,
                      self.the_haircut_is_one_row, self.a_day_off_shows_its_event):
             with self.subTest(step.__name__):
                 step()

@@ -1,9 +1,14 @@
 #include "core/content/catalogue/event_faults.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/text.h"
 
 enum { YEAR_DAYS = 366 };
 
@@ -80,4 +85,37 @@ const struct series *event_faults_find_named_room(const struct catalogue *catalo
         }
     }
     return NULL;
+}
+
+bool event_faults_lacks_chinese(const char *text)
+{
+    for (size_t at = 0, len = strlen(text), bytes = 0; at < len; at += bytes) {
+        if (utf8_is_chinese(utf8_next(text + at, len - at, &bytes))) {
+            return false;
+        }
+    }
+    return strpbrk(text, "abcdefghijklmnopqrstuvwxyz") != NULL;
+}
+
+int32_t event_faults_measure_room(const struct series *room)
+{
+    if (room->guests_max > 0 || room->bookable.capacity > 1) {
+        return room->guests_max > 0 ? room->guests_max : room->bookable.capacity;
+    }
+    /* Most rooms state their size only to residents: their line begins with a number and a unit. */
+    char *rest = NULL, unit[8] = "";
+    long people = strtol(text_in(room->line, LANG_ZH), &rest, 10);
+    rest += strspn(rest, " ");
+    size_t len = 0;
+    for (size_t bytes = 0; rest[len] != '\0'; len += bytes) {
+        if (!utf8_is_chinese(utf8_next(rest + len, strlen(rest + len), &bytes))) {
+            break;
+        }
+    }
+    if (len == 0 || len >= sizeof unit || people <= 0 || people > INT32_MAX) {
+        return 0;
+    }
+    memcpy(unit, rest, len);
+    return strstr(text_get(LANG_ZH, MSG_EVENT_FAULT_SIZE_UNITS), unit) != NULL ? (int32_t)people
+                                                                               : 0;
 }

@@ -24,4 +24,10 @@ const struct series *event_faults_find_named_room(const struct catalogue *catalo
                                                   const char *station, const struct series *series,
                                                   instant now);
 
+/* Whether a text that should be Chinese has only words in Latin letters. "KTV" and "201" pass. */
+bool event_faults_lacks_chinese(const char *text);
+
+/* Returns how many people the room holds, or 0 if it does not say. */
+int32_t event_faults_measure_room(const struct series *room);
+
 #endif

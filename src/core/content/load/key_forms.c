@@ -7,7 +7,7 @@
 
 static const struct key_form forms[] = {
     {"series",
-     "#what name name.en | line? | room where | whom bring | not_done | cost? category? icon? "
+     "#what name name.en | line? | room | where | whom bring | not_done | cost? category? icon? "
      "#when repeat | starts ends when? | closes_minutes "
      "#how_many capacity party_max | turn_minutes | question | collected",
      "category=$first icon=calendar cost=@free capacity=20 party_max=4 waiting_max=5 by_phone=1 "

@@ -29,6 +29,13 @@ const char *sheet_label(const struct sheet *sheet, struct level level, const str
     return label != NULL ? sheet_fit_words(sheet, level, label) : rule->key;
 }
 
+const char *sheet_mark_chinese(const struct sheet *sheet, const char *label)
+{
+    return sheet->lang == LANG_ZH
+               ? label
+               : text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_IN_CHINESE, label);
+}
+
 static bool concerns(const struct sheet_problem *problem, const char *path, bool with_inner)
 {
     return with_inner ? values_is_within(problem->path, path) : str_equal(problem->path, path);
@@ -378,6 +385,9 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     }
     if (control == CONTROL_TEXTS || control == CONTROL_LINES) {
         box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);
+    }
+    if (control == CONTROL_TEXT || control == CONTROL_TEXTS) {
+        box.label = sheet_mark_chinese(sheet, box.label);
     }
     if (control == CONTROL_TEXT) {
         /* The end of a notice's long title goes into its body. */

@@ -1,6 +1,9 @@
 /* An event's form asks for the deadline as a day and a time, for the people of one turn, and for a
  * room or another place. These fields become the event's keys before anything else reads them. */
+#include <string.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/event_faults.h"
 #include "core/content/diff/copy.h"
 #include "core/content/facts/follow.h"
 #include "features/studio/event_defaults.h"
@@ -16,7 +19,9 @@
 #define TURN "turn_minutes"
 #define TURN_PEOPLE TURN ".people"
 #define TURN_SHOWN TURN ".shown" /* the people that the page showed */
+#define LISTED "@"               /* in the field of the room, before the Chinese name of a place */
 
+enum { PLACES_MOST = 30 };
 enum { DAY_MINUTES = DAY_S / MINUTE_S, DAYS_OFFERED = 7, DAYS_MOST = 366, PEOPLE_MOST = 500 };
 
 bool sheet_is_fresh(const struct sheet *sheet)
@@ -214,15 +219,72 @@ static void put_turns(struct sheet *sheet, struct html *html)
 
 /* ---- the place ---- */
 
-static struct choices list_rooms(const struct sheet *sheet)
+bool sheet_is_event_place(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
-    return sheet_choices(sheet, sheet_top(sheet), rule_find(sheet->shape, "room"));
+    return sheet->kind == CONTENT_SERIES && level.path[0] == '\0' && str_equal(rule->key, "where");
 }
 
-bool sheet_lacks_rooms(const struct sheet *sheet, const struct rule *rule)
+struct places {
+    struct text all[PLACES_MOST];
+    size_t n;
+};
+
+/* A place that names a room is left out, because only the room itself would be held. */
+static void add_place(const struct sheet *sheet, struct places *places, struct text place)
 {
-    return sheet->kind == CONTENT_SERIES && str_equal(rule->key, "room") &&
-           get(sheet, "room")[0] == '\0' && list_rooms(sheet).n == 0;
+    const struct catalogue *catalogue = store_catalogue(sheet->store);
+    const char *zh = text_in(place, LANG_ZH), *en = text_in(place, LANG_EN);
+    bool is_new = places->n < PLACES_MOST && zh[0] != '\0' && !event_faults_lacks_chinese(zh);
+    for (size_t i = 0; is_new && i < catalogue->rooms_len; i++) {
+        const struct series *room = &catalogue->rooms[i];
+        is_new = !catalogue_is_for(room->station, sheet->station) ||
+                 strstr(zh, text_in(room->name, LANG_ZH)) == NULL;
+    }
+    for (size_t i = 0; is_new && i < places->n; i++) {
+        is_new = !str_equal(zh, places->all[i].zh) && !str_equal(en, places->all[i].en);
+    }
+    if (is_new) {
+        places->all[places->n++] = (struct text){zh, en};
+    }
+}
+
+/* The places that most stations have, and then those of this station's events. */
+static struct places list_places(const struct sheet *sheet)
+{
+    static const enum msg usual[] = {MSG_EVENT_FORM_PLACE_HALL, MSG_EVENT_FORM_PLACE_ACTIVITY_ROOM,
+                                     MSG_EVENT_FORM_PLACE_READING_ROOM,
+                                     MSG_EVENT_FORM_PLACE_COURTYARD, MSG_EVENT_FORM_PLACE_ENTRANCE};
+    const struct catalogue *catalogue = store_catalogue(sheet->store);
+    struct places places = {0};
+    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
+        add_place(sheet, &places,
+                  (struct text){text_get(LANG_ZH, usual[i]), text_get(LANG_EN, usual[i])});
+    }
+    for (size_t i = 0; i < catalogue->series_len; i++) {
+        const struct series *event = &catalogue->series[i];
+        if (catalogue_is_for(event->station, sheet->station) && event->room[0] == '\0') {
+            add_place(sheet, &places, event->facts.where);
+        }
+    }
+    return places;
+}
+
+/* A listed place holds no room. It only fills in the place, in both languages. */
+static void settle_place(struct sheet *sheet)
+{
+    if (!str_starts(get(sheet, "room"), LISTED)) {
+        return;
+    }
+    const char *zh = arena_strdup(sheet->arena, get(sheet, "room") + strlen(LISTED)), *en = "";
+    struct places places = list_places(sheet);
+    for (size_t i = 0; i < places.n; i++) {
+        if (str_equal(places.all[i].zh, zh) && !str_equal(places.all[i].en, zh)) {
+            en = places.all[i].en;
+        }
+    }
+    values_set(sheet->values, "room", "");
+    values_set(sheet->values, "where", zh);
+    values_set(sheet->values, "where.en", en);
 }
 
 static void put_rooms(struct sheet *sheet, struct html *html)
@@ -230,7 +292,7 @@ static void put_rooms(struct sheet *sheet, struct html *html)
     const struct web_field field = {html_say(html, MSG_KEY_ANY_WHERE), VALUES_PREFIX "room",
                                     .more = describe(sheet, html, "room")};
     const char *chosen = get(sheet, "room");
-    struct choices rooms = list_rooms(sheet);
+    struct choices rooms = sheet_choices(sheet, sheet_top(sheet), rule_find(sheet->shape, "room"));
     bool is_found = chosen[0] == '\0';
     html_select_begin(html, &field);
     for (size_t i = 0; i < rooms.n; i++) {
@@ -241,12 +303,17 @@ static void put_rooms(struct sheet *sheet, struct html *html)
     if (!is_found) {
         html_option(html, chosen, html_say(html, MSG_EDITOR_GONE), true);
     }
+    struct places places = list_places(sheet);
+    for (size_t i = 0; i < places.n; i++) {
+        html_option(html, arena_printf(sheet->arena, LISTED "%s", places.all[i].zh),
+                    text_in(places.all[i], sheet->lang), false);
+    }
     html_option(html, "", html_say(html, MSG_EVENT_FORM_ELSEWHERE), chosen[0] == '\0');
     html_select_end(html, &field);
     sheet_put_problems(sheet, html, "room", true);
 }
 
-/* The field is hidden while a room is chosen, unless it says more than the room's name. */
+/* The fields are hidden while a room is chosen, unless they say more than the room's name. */
 static void put_other_place(struct sheet *sheet, struct html *html)
 {
     const char *room = get(sheet, "room"), *where = get(sheet, "where");
@@ -254,12 +321,20 @@ static void put_other_place(struct sheet *sheet, struct html *html)
     bool is_own =
         where[0] != '\0' && !str_equal(where, json_text(json_object_get(object, "name"), LANG_ZH));
     json_decref(object);
-    html_write(html, "<div data-on=\"" VALUES_PREFIX "room\" data-words=\"- %s\"%a>",
+    html_write(html,
+               "<div class=\"key-pair\" data-on=\"" VALUES_PREFIX
+               "room\" data-words=\"- %s\"%a><div>",
                is_own ? room : "", html_flag(room[0] != '\0' && !is_own, "hidden"));
-    html_input(html,
-               (struct web_field){html_say(html, MSG_EVENT_FORM_OTHER_PLACE), VALUES_PREFIX "where",
-                                  where, .more = describe(sheet, html, "where")});
-    html_write(html, "</div>");
+    const char *label = html_say(html, MSG_EVENT_FORM_OTHER_PLACE);
+    html_input(html, (struct web_field){sheet_mark_chinese(sheet, label), VALUES_PREFIX "where",
+                                        where, .more = describe(sheet, html, "where")});
+    html_write(html, "</div><div>");
+    html_input(html, (struct web_field){html_say(html, MSG_EDITOR_IN_ENGLISH, label),
+                                        VALUES_PREFIX "where.en", get(sheet, "where.en"),
+                                        .beside = html_some(html, " <small>%s</small>",
+                                                            html_say(html, MSG_EDITOR_OPTIONAL)),
+                                        .more = ATTRIBUTES(" lang=\"en\"")});
+    html_write(html, "</div></div>");
     sheet_put_problems(sheet, html, "where", true);
 }
 
@@ -300,7 +375,7 @@ bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct leve
         put_service(sheet, html);
     } else if (str_equal(rule->key, "room")) {
         put_rooms(sheet, html);
-    } else if (str_equal(rule->key, "where") && list_rooms(sheet).n > 0) {
+    } else if (sheet_is_event_place(sheet, level, rule)) {
         put_other_place(sheet, html);
     } else {
         return str_equal(rule->key, CLOSES) && put_deadline(sheet, html);
@@ -312,6 +387,7 @@ void sheet_settle_event(struct sheet *sheet)
 {
     settle_deadline(sheet);
     settle_turns(sheet);
+    settle_place(sheet);
 }
 
 static bool is_newly_set(const struct sheet *sheet, const json_t *event, const char *flag)

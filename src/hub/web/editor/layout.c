@@ -173,7 +173,7 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
     enum control control = sheet_control(rule);
     bool is_compound = control == CONTROL_OBJECT || control == CONTROL_ENTRIES;
     const char *instead = key_words(sheet->lang, "editor_instead", level.shape->word, rule->key);
-    if (!sheet_offers(sheet, level, rule) || sheet_lacks_rooms(sheet, rule)) {
+    if (!sheet_offers(sheet, level, rule)) {
         return;
     }
     begin_cell(sheet, html, level, rule,
@@ -268,7 +268,7 @@ static void put_english(struct sheet *sheet, struct html *html, struct level lev
 {
     for (size_t i = 0; i < level.shape->len; i++) {
         const struct rule *rule = &level.shape->rules[i];
-        if (!sheet_offers(sheet, level, rule) ||
+        if (!sheet_offers(sheet, level, rule) || sheet_is_event_place(sheet, level, rule) ||
             key_list_has(key_form_of(level.shape).front,
                          values_path(sheet->arena, rule->key, "en"))) {
             continue;

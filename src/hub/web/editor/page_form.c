@@ -274,11 +274,7 @@ static struct markup make_buttons(const struct editor_place *place, const struct
 static void put_notes(const struct sheet *sheet, struct html *html)
 {
     const char *note = text_word(html->lang, "editor_note", content_kind_word(sheet->kind));
-    bool is_foreign =
-        html->lang != LANG_ZH && sheet->kind != CONTENT_SUBJECT && sheet->kind != CONTENT_LOOK;
-    html_write(html, "%s%s", html_some(html, "<p class=\"small form-note\">%s</p>", note),
-               html_some(html, "<p class=\"small form-note\">%s</p>",
-                         is_foreign ? html_say(html, MSG_EDITOR_IN_CHINESE) : NULL));
+    html_write(html, "%s", html_some(html, "<p class=\"small form-note\">%s</p>", note));
 }
 
 static void put_week(const struct sheet *sheet, struct html *html)

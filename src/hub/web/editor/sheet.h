@@ -137,12 +137,12 @@ void sheet_read_implied_flag(struct level level, json_t *object);
 /* ---- event.c: the fields of an event that are not simply keys ---- */
 /* Whether the form began with no object, not even a model. */
 bool sheet_is_fresh(const struct sheet *sheet);
-/* Turns the deadline's day and time, and the people of a turn, into the values of their keys. */
+/* Turns the deadline, the people of a turn and a listed place into the values of their keys. */
 void sheet_settle_event(struct sheet *sheet);
 /* Adds what follows from an event's keys, and the problems of fields that could not be settled. */
 void sheet_read_event(struct sheet *sheet, json_t *event);
-/* Whether the key is an event's room, and there is none to choose. */
-bool sheet_lacks_rooms(const struct sheet *sheet, const struct rule *rule);
+/* Whether the key is an event's place, whose control includes the English. */
+bool sheet_is_event_place(const struct sheet *sheet, struct level level, const struct rule *rule);
 /* Returns false, and writes nothing, if the key has an ordinary control. */
 bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct level level,
                              const struct rule *rule);
@@ -193,6 +193,8 @@ bool sheet_choices_follow(const struct rule *rule);
 
 /* ---- controls.c and layout.c: HTML ---- */
 const char *sheet_label(const struct sheet *sheet, struct level level, const struct rule *rule);
+/* On a page in another language, adds to the label that the field takes Chinese. */
+const char *sheet_mark_chinese(const struct sheet *sheet, const char *label);
 /* Writes the problems and warnings of exactly this path, or also those below it. */
 void sheet_put_problems(struct sheet *sheet, struct html *html, const char *path, bool with_inner);
 /* Returns " autofocus" for the first control that the focus belongs to. */
