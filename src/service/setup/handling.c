@@ -107,6 +107,14 @@ static void set_limit(const struct fitting *fitting, json_t *urgency, const char
     json_object_set_new(urgency, "promise", make_text(fitting, promise, n));
 }
 
+/* A reply keeps this limit, however long the work takes. Earlier wizards did not record that. */
+static void mark_reply(const struct fitting *fitting, json_t *urgency)
+{
+    if (fitting->words == NULL) {
+        json_object_set_new(urgency, "reply", json_true());
+    }
+}
+
 static void fit_urgency(const struct fitting *fitting, json_t *urgency, enum handling handling,
                         bool is_last)
 {
@@ -120,6 +128,7 @@ static void fit_urgency(const struct fitting *fitting, json_t *urgency, enum han
         set_text(fitting, urgency, "name", is_last ? "usual" : "soon");
         set_limit(fitting, urgency, is_last ? "relay_days" : "relay_hours",
                   is_last ? "working-days" : "desk-hours", 1);
+        mark_reply(fitting, urgency);
     } else if (hours >= DAY_HOURS) {
         set_limit(fitting, urgency, comes ? "come_days" : "deal_days", "working-days",
                   hours / DAY_HOURS);
@@ -160,6 +169,7 @@ void handling_fit_form(const struct station_kinds *kinds, const struct example *
         json_t *urgency = json_array_get(urgencies, i);
         if (is_concern) {
             set_limit(&fitting, urgency, "reply", "working-days", 1);
+            mark_reply(&fitting, urgency);
         } else {
             fit_urgency(&fitting, urgency, handling, i + 1 == n);
         }
