@@ -258,8 +258,8 @@ requests:
     found_by: {zh: 提意见, en: complain}
     whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
     when: {zh: 随时, en: "Any time"}
-    who: {zh: 驿站工作人员去找管这件事的部门, en: Our own staff take it to the office in charge}
-    not_done: {zh: 不问您在哪个平台，也不看身份证, en: "We do not ask who you work for, or for your ID"}
+    who: {zh: 驿站去找管这件事的部门。工钱的事也可打工会 12351, en: "We take it to the office in charge. Union help with pay: 12351"}
+    not_done: {zh: 不会通知您的站点和平台，也不问是哪家，不看身份证, en: "We do not tell your depot or platform, or ask for its name or your ID"}
     fields:
       - id: words
         kind: text

@@ -112,7 +112,7 @@ static void visit(enum weekday weekday)
     CHECK(world_escalate(&world, "channel"));
     check_search(&world);
     open_screen(&world, SCREEN_REQUEST, "message");
-    CHECK(shows(&world, "1 个办公日") && !shows(&world, "工作日"));
+    CHECK(shows(&world, "1 个值班日") && !shows(&world, "工作日"));
     open_screen(&world, SCREEN_REQUEST, "rider-voice");
     CHECK_INT(shows(&world, "12 小时"), weekday == WEDNESDAY);
     check_report(&world, weekday == WEDNESDAY);
@@ -127,7 +127,7 @@ static void test_joining_a_team(void)
     world_publish_changed(&world, "kiosk-config", "station", "demo",
                           "{\"week\":{\"mon\":" KEPT "}}");
     open_screen(&world, SCREEN_TEAM, "repair-group");
-    CHECK(shows(&world, "3 个办公日内") && !shows(&world, "工作日"));
+    CHECK(shows(&world, "3 个值班日内") && !shows(&world, "工作日"));
     world_close(&world);
 }
 

@@ -418,7 +418,7 @@ static void check_due_times(struct history *h, const struct station *station, in
     /* A closure on a weekday of the limit makes "working days" untrue. */
     for (int at = slot; at < due; at += DAY) {
         CHECK(!h->model.is_away[at] ||
-              str_equal(promise_words_fit(station, "工作日", at_slot(slot), &h->arena), "办公日"));
+              str_equal(promise_words_fit(station, "工作日", at_slot(slot), &h->arena), "值班日"));
     }
     term.unit = TERM_DESK_HOURS;
     due = to_slot(catalogue_due(catalogue, station, &term, at_slot(slot)));

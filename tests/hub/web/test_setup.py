@@ -115,7 +115,7 @@ class WizardTest(PageTest):
 
 class RestStop(WizardTest):
     def test_it_opens_on_the_riders_screen(self):
-        kiosk = self.start_station(stations.REST_STOP, "1 个办公日内转给负责单位", "随手报")
+        kiosk = self.start_station(stations.REST_STOP, "1 个值班日内转给负责单位", "随手报")
         self.assertIn("签到", kiosk.tree().text())
         self.assertFalse(kiosk.tree().has("menu.book"))
         self.assertNotIn("积水淹水", kiosk.tap("menu.report").text())

@@ -86,7 +86,7 @@ class FirstWeek(StationTest):
         self.kiosk = self.own.start_kiosk()
         self.assertIn("现在没人值班", self.kiosk.settled().text())
         form = self.tap("menu.request", "kind.talks", "约个时间").text()
-        self.assertIn("时间 1 个办公日内", form)
+        self.assertIn("时间 1 个值班日内", form)
         self.assertNotIn("工作日", form)
         for hour, strips in ((11, ["现在有人值班，到 12:00"]),
                              (13, ["现在没人值班，1月16日 周六 14:00 起有人。"])):
@@ -105,7 +105,7 @@ class FirstWeek(StationTest):
         self.hub.start()
         for form in (self.own.id + "-appointment", "praise"):
             page = self.client.get(f"/S/{self.own.id}/services/request/{form}")
-            self.assertNotIn("工作日", text(expect(page, "个办公日内")))
+            self.assertNotIn("工作日", text(expect(page, "个值班日内")))
 
     def test_today_lists_a_confidential_session_by_its_real_name(self):
         self.begin(stations.CENTRE)

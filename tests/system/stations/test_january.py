@@ -47,6 +47,49 @@ class January(test_programmes.StationTest):
         self.assertIn("井盖松了", self.choose("menu.report").text())
         self.assertFalse(self.choose(".loose", "place.other").has("pad.building"))
 
+    def test_a_courier_reports_hot_water_and_cups_together(self):
+        self.begin(stations.REST_STOP)
+        self.kiosk = self.own.start_kiosk()
+        self.assertIn("纸杯没了", self.choose("water").text())
+        self.assertIn("厕纸没了", self.choose("amenity.form").text())
+        self.kiosk.end_visit()
+        tree = self.choose("menu.broken", "what.hot-water", "what.cups", "form.next",
+                           "field.agree")
+        self.assertRegex(tree.text(), "不出热水.*纸杯没了")
+
+    def test_a_courier_learns_when_staff_ring_and_who_is_not_told(self):
+        self.begin(stations.REST_STOP)
+        self.kiosk = self.own.start_kiosk()
+        page = self.choose("menu.voice").text()
+        for words in ("不会通知您的站点", "工会 12351", "值班日"):
+            self.assertIn(words, page)
+        self.assertRegex(page, "只在.*10:00–14:00 打，别的时间没人")
+        self.choose("item.go", "words.pay", "form.next", "about.rights")
+        tree = self.choose(*(f"key.{digit}" for digit in "13812345611"), "contact.agree")
+        self.assertRegex(tree.text(), "只在值班时打：.*10:00–14:00")
+
+    def test_a_reply_keeps_the_promise_of_a_station_that_only_passes_reports_on(self):
+        self.begin(stations.REST_STOP)
+        forms = [body for body in self.read_objects().values()
+                 if body.get("replaces") in ("road", "rider-voice")]
+        self.assertEqual(len(forms), 2)
+        for form in forms:
+            for urgency in form["urgencies"]:
+                self.assertIn("回话", urgency["promise"]["zh"])
+                self.assertTrue(urgency.get("reply"), urgency)
+
+    def test_the_only_supply_leads_to_no_other(self):
+        self.begin(stations.REST_STOP)
+        self.start("supplies.masks")
+        self.kiosk = self.own.start_kiosk()
+        self.choose("menu.supplies")
+        if not self.kiosk.settled().has("submit"):
+            self.choose("masks")
+        self.choose("submit")
+        tree = self.kiosk.wait_handed_over()
+        self.assertTrue(tree.has("result.done"))
+        self.assertFalse(tree.has("supply.more"))
+
 
 if __name__ == "__main__":
     ending.main()

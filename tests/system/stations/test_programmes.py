@@ -131,9 +131,9 @@ class Growing(StationTest):
         expect(self.open("content/estate/new"), "content/grid/new")
         for path in ("hours", "programmes/requests.praise", "programmes/services.lend-a-hand",
                      "new/request/message", "new/request/praise"):
-            self.assertNotRegex(text(expect(self.open(path), "个办公日")), r"\d 个?工作日", path)
-        expect(self.open("content/request/new"), ">办公日<")
-        self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个办公日内")
+            self.assertNotRegex(text(expect(self.open(path), "个值班日")), r"\d 个?工作日", path)
+        expect(self.open("content/request/new"), ">值班日<")
+        self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个值班日内")
         self.manager.edit_form(self.own.id + "-property", {"f.line": "楼里的事"})
         self.assertEqual(text(self.open("content")).count("本站改过</span>"), 1)
 

@@ -12,6 +12,7 @@
 #include "features/teams/content.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/app/scan.h"
+#include "kiosk/layout/call_hours.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/layout/sentences.h"
@@ -223,11 +224,17 @@ static void body_request(const struct canvas *canvas, struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const struct request_kind *kind = kind_of(canvas->app);
-    struct fact facts[FACTS_MAX];
+    struct fact facts[FACTS_MAX + 1];
     const struct facts stated =
         services_word_facts(catalogue_find_station(catalogue, canvas->app->setup.station),
                             kind->facts, canvas->app->setup.now, canvas->arena);
     size_t n = facts_of(canvas, &stated, facts);
+    const char *hours = call_hours_say(canvas, kind, &kind->urgencies[kind->urgencies_len - 1]);
+    if (hours != NULL && text_is_empty(stated.when)) {
+        facts[n++] = (struct fact){.icon = "phone",
+                                   .label = T(canvas, MSG_REVIEW_CALL_WHEN),
+                                   .value = TF(canvas, MSG_REVIEW_CALL_HOURS, hours)};
+    }
     column_facts(column, FACTS_BESIDE, facts, n);
     put_promises(canvas, kind, column);
     put_disguise(canvas, column, kind->is_confidential ? canvas_text(canvas, kind->shown) : NULL);

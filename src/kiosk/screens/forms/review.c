@@ -10,6 +10,7 @@
 #include "features/tickets/description.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
+#include "kiosk/layout/call_hours.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/layout/spoken.h"
@@ -436,7 +437,10 @@ static void put_after(const struct canvas *canvas, struct column *column,
         bool is_answered = !wording->is_untimed;
         if (is_answered && is_called && !app->visit.draft.card.is_used &&
             app->visit.draft.contact.way == NOTIFY_OWN) {
-            lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
+            const char *hours =
+                call_hours_say(canvas, kind, draft_urgency(&app->visit.draft, kind));
+            lines[n++] = hours != NULL ? TF(canvas, MSG_REVIEW_STEP_CALL_HOURS, hours)
+                                       : T(canvas, MSG_REVIEW_STEP_CALL);
         } else if (is_answered && app->visit.draft.contact.way == NOTIFY_TEXT) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
         }

@@ -133,7 +133,8 @@ static void view(const struct app *app, struct canvas *canvas)
          .label = T(canvas, MSG_SUPPLY_DONE),
          .kind = BUTTON_FILLED},
     };
-    chrome_bottom(canvas, &rest, buttons, 2);
+    bool has_others = supplies_are_offered_besides(app, supply);
+    chrome_bottom(canvas, &rest, has_others ? buttons : buttons + 1, has_others ? 2 : 1);
     chrome_outcome(canvas, rest,
                    &(struct page_hero){.title = T(canvas, title),
                                        .line = is_good ? what_of(canvas, supply)

@@ -38,6 +38,7 @@ void thing_put_none(const struct canvas *canvas, struct column *column,
 
 /* Whether something is handed out here these days. */
 bool supplies_are_offered(const struct app *app);
+bool supplies_are_offered_besides(const struct app *app, const struct supply *taken);
 /* “每人每天 1 次” */
 const char *supply_quota(const struct canvas *canvas, const struct supply *supply);
 /* Says when staff are back, if it must be signed for and nobody is there. */

@@ -17,14 +17,20 @@ static bool is_offered(const struct app *app, const struct supply *supply)
             supply_is_in_season(&supply->terms, day_of_instant(app->setup.now)));
 }
 
-bool supplies_are_offered(const struct app *app)
+bool supplies_are_offered_besides(const struct app *app, const struct supply *taken)
 {
     for (size_t i = 0; i < catalogue_len(app->setup.catalogue, CONTENT_SUPPLY); i++) {
-        if (is_offered(app, &catalogue_supplies(app->setup.catalogue)[i])) {
+        const struct supply *supply = &catalogue_supplies(app->setup.catalogue)[i];
+        if (supply != taken && is_offered(app, supply)) {
             return true;
         }
     }
     return false;
+}
+
+bool supplies_are_offered(const struct app *app)
+{
+    return supplies_are_offered_besides(app, NULL);
 }
 
 const char *supply_quota(const struct canvas *canvas, const struct supply *supply)

@@ -322,12 +322,39 @@ static void put_bottom(const struct canvas *canvas, struct box *rest, const stru
     chrome_bottom(canvas, rest, buttons, n);
 }
 
+/* What goes with an amenity, such as its cups, is reported on the form. The row quotes the form's
+ * ready-made phrases. */
+static void put_form(const struct canvas *canvas, struct column *column)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    const struct request_kind *kind = catalogue_find_repair(setup->catalogue, setup->station);
+    if (kind == NULL || kind->visitors == 0 || kind->fields_len == 0 ||
+        kind->fields[0].options_len == 0) {
+        return;
+    }
+    enum { MOST = 3 };
+    const char *phrases[MOST];
+    size_t n = 0;
+    for (; n < MOST && n < kind->fields[0].options_len; n++) {
+        phrases[n] = canvas_text(canvas, kind->fields[0].options[n].name);
+    }
+    const struct row row = {
+        .tap = {.id = "amenity.form", .action = {ACT_GO, SCREEN_REQUEST, kind->id}},
+        .icon = kind->icon,
+        .title = canvas_text(canvas, kind->name),
+        .line = text_join(canvas->arena, canvas->lang, phrases, n),
+        .end = ROW_CHEVRON};
+    column_space(column);
+    column_rows(column, &row, 1);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct amenity *amenity = amenity_of(canvas->app);
     column->is_changing = true;
     put_state(canvas, column, amenity);
     put_says(canvas, column, amenity);
+    put_form(canvas, column);
 }
 
 static void put_lacking(const struct canvas *canvas, struct column *column)

@@ -305,6 +305,11 @@ static void view(const struct app *app, struct canvas *canvas)
         buttons[0].kind = BUTTON_OUTLINE;
         buttons[1] = bookings[0];
         n = 2;
+    } else if (n == 2) {
+        /* The page leaves by itself, and the home screen has its emergency button at the right. */
+        const struct button print = buttons[0];
+        buttons[0] = buttons[1];
+        buttons[1] = print;
     }
     struct page_hero hero = {
         .title = T(canvas, title),

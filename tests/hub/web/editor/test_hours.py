@@ -80,7 +80,7 @@ class HoursTest(Station):
         before = self.list_content("request")["rider-voice"]
         self.open("/content/request/edit/rider-voice")
         self.check_page(browser, "hours-shared")
-        for words in ("再给几个办公日", "只算办公日", "会说成“办公日”"):
+        for words in ("再给几个值班日", "只算值班日", "会说成“值班日”"):
             self.assertIn(words, browser.value("document.body.textContent"))
         self.fill("line", "下次值班时回话")
         browser.follow(".head [value=publish]")
