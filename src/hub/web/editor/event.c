@@ -248,7 +248,8 @@ static void add_place(const struct sheet *sheet, struct places *places, struct t
     }
 }
 
-/* The places that most stations have, and then those of this station's events. */
+/* The places of this station's events, and then those that most stations have. The open list
+ * shows its end first, because "elsewhere" is chosen. */
 static struct places list_places(const struct sheet *sheet)
 {
     static const enum msg usual[] = {MSG_EVENT_FORM_PLACE_HALL, MSG_EVENT_FORM_PLACE_ACTIVITY_ROOM,
@@ -256,15 +257,15 @@ static struct places list_places(const struct sheet *sheet)
                                      MSG_EVENT_FORM_PLACE_COURTYARD, MSG_EVENT_FORM_PLACE_ENTRANCE};
     const struct catalogue *catalogue = store_catalogue(sheet->store);
     struct places places = {0};
-    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
-        add_place(sheet, &places,
-                  (struct text){text_get(LANG_ZH, usual[i]), text_get(LANG_EN, usual[i])});
-    }
     for (size_t i = 0; i < catalogue->series_len; i++) {
         const struct series *event = &catalogue->series[i];
         if (catalogue_is_for(event->station, sheet->station) && event->room[0] == '\0') {
             add_place(sheet, &places, event->facts.where);
         }
+    }
+    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
+        add_place(sheet, &places,
+                  (struct text){text_get(LANG_ZH, usual[i]), text_get(LANG_EN, usual[i])});
     }
     return places;
 }
