@@ -37,7 +37,7 @@ together: [vocabulary, categories, texts, figures, overviews, hardships, helps, 
 reasons:
   - {edition: 8, of: [requests], why: {zh: 平常的事，居民在自己的手机上也能办了。服务器开通了手机页面、本站有海报，才会对外开放。, en: Residents can now send ordinary forms from their own phones. They open only if the hub has phone pages and the station has a poster.}}
   - {edition: 8, of: [requests/steward-call], why: {zh: 居民可以选哪个半天方便接电话，也能在自己的手机上填这张表。, en: "Residents can choose a half-day for the call, and send this form from their own phones."}}
-  - {edition: 8, of: [requests/property], why: {zh: 居民可以报暖气不热了，也能在自己的手机上填这张表。, en: "Residents can report cold radiators, and send this form from their own phones."}}
+  - {edition: 8, of: [requests/property], why: {zh: 居民可以报暖气不热了，名字里也写上了暖气。还能在自己的手机上填这张表。, en: "Residents can report cold radiators, as the new name says, and send this form from their own phones."}}
   - {edition: 8, of: [requests/road], why: {zh: 井盖松了、翘了也能直接点，还能在手机上填这张表。, en: "A loose manhole cover has an answer of its own, and the form can be sent from a phone."}}
   - {edition: 8, of: [requests/errand-shop], why: {zh: 居民可以约十天以内的日子，也能在自己的手机上填这张表。, en: "Residents can choose among ten days, and send this form from their own phones."}}
   - {edition: 8, of: [requests/rider-voice], why: {zh: 新版答应骑手不通知他的站点和平台，请告诉办事的同事。小票印上了工会热线，手机上也能填这张表。, en: "The form now promises not to tell the courier's depot or platform, so please tell your colleagues. The receipt gives the union's help line, and the form can be sent from a phone."}}

@@ -462,10 +462,10 @@ requests:
     joinable: true
     by_phone: true
     icon: building
-    name: {zh: 楼道灯和楼里的问题, en: Stair lights and building faults}
+    name: {zh: 楼道灯、暖气等楼里的问题, en: "Stair lights, heating and lifts"}
     line: {zh: 电梯、门禁、暖气，3 个工作日, en: "Lift, door, heating: 3 working days"}
     subjects: [building, heating, outage]
-    found_by: {zh: 报修 物业 电梯 码上提 随手拍 楼里院里 扶手, en: rails lift stairs}
+    found_by: {zh: 报修 物业 电梯 码上提 随手拍 楼里院里 扶手, en: rails lift stairs building fault}
     whom: {zh: 居民, en: Residents}
     when: {zh: 随时, en: Any time}
     who: {zh: 网格员和物业, en: Community workers and the property manager}

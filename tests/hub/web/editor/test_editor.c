@@ -163,7 +163,7 @@ static void test_a_partner_gets_its_routes(void)
     check_key(
         "partner", "电梯维保", "routes",
         "[{\"estates\": [\"xuefu\"], \"member\": \"qian\", \"request\": \"property\", \"straight\": true}]");
-    go(&head, link_to("request", "edit", "楼道灯和楼里的问题"));
+    go(&head, link_to("request", "edit", "楼道灯、暖气等楼里的问题"));
     send_form(&head, "do=save|f.confidential=1|f.shown=约个时间|f.by_phone=|f.joinable=");
     CHECK(says(&head, "是保密的事，不能派给"));
 }
