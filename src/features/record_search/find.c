@@ -354,7 +354,7 @@ static void put_namesakes_first(struct finder *finder)
     *others = finder->namesakes;
 }
 
-struct record_results record_search_run(const struct record_search *search, const char *typed)
+static struct record_results run(const struct record_search *search, const char *typed)
 {
     struct finder finder = {.search = search,
                             .terms = terms_parse(typed, search->arena),
@@ -383,6 +383,36 @@ struct record_results record_search_run(const struct record_search *search, cons
         buf_fini(&finder.joined);
     }
     return finder.results;
+}
+
+/* Returns the last word of a name such as "Emma Carter", or NULL for any other text. */
+static const char *find_surname(const char *typed)
+{
+    const char *last = NULL;
+    size_t words = 0;
+    for (const char *at = typed + strspn(typed, " "); *at != '\0'; at += strspn(at, " ")) {
+        size_t small = strspn(at + 1, "abcdefghijklmnopqrstuvwxyz");
+        if (*at < 'A' || *at > 'Z' || small == 0) {
+            return NULL;
+        }
+        if (at == typed || at[-1] == ' ') {
+            last = at;
+            words++;
+        }
+        at += 1 + small;
+    }
+    return words > 1 ? last : NULL;
+}
+
+/* Many forms ask only for the surname, but staff are told the whole name. */
+struct record_results record_search_run(const struct record_search *search, const char *typed)
+{
+    struct record_results results = run(search, typed);
+    const char *surname = find_surname(typed);
+    for (int kind = 0; kind < RECORD_KINDS; kind++) {
+        surname = results.of[kind].n > 0 ? NULL : surname;
+    }
+    return surname != NULL ? run(search, surname) : results;
 }
 
 bool record_search_read_loan(const struct record_search *search, const char *ticket, enum lang lang,

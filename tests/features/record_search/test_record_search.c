@@ -249,6 +249,10 @@ static const struct {
     {&head, "纺机新村 501", "2100"},
     {&head, "望河3栋", "0000"},
     {&head, "1201", "1000"},
+    /* A whole name in Latin letters falls back to its surname, but other words do not. */
+    {&head, "Emma Wet", "0100"},
+    {&head, "Emma wet", "0000"},
+    {&greeter, "Emma Wet", "0000"},
     /* Rights */
     {&greeter, "王", "0011"},
     {&greeter, "0021", "0111"},
