@@ -23,7 +23,9 @@ class January(test_programmes.StationTest):
         tree = self.choose("menu.report", "property", "estate-1", "place.3", "place.1",
                            "what.heating")
         self.assertIn("12345", tree.text())
-        tree = self.choose("form.next", ".evening", "form.next", "contact.none", "contact.agree")
+        self.assertRegex(tree.text(), "2 ?/ ?3")
+        self.assertRegex(self.choose("form.next").text(), "3 ?/ ?3")
+        tree = self.choose(".evening", "form.next", "contact.none", "contact.agree")
         self.assertIn("下午 5 点后在家", tree.text())
         self.kiosk.end_visit()
         # These are the steps of 0.7, so no page may come between them.

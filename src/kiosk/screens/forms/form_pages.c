@@ -50,7 +50,8 @@ static bool is_to_ask(const struct draft *draft, const struct request_kind *kind
 }
 
 /* No answer changes the total: a question that one answer brings up is part of the step before it,
- * and one that an answer leaves out has its number all the same. */
+ * and one that an answer leaves out has its number all the same. Where an answer does both, the
+ * question that is asked takes the number of the one after it that is left out. */
 void form_progress(const struct draft *draft, const struct request_kind *kind, size_t field,
                    size_t *at, size_t *total)
 {
@@ -61,7 +62,8 @@ void form_progress(const struct draft *draft, const struct request_kind *kind, s
             condition->kind != CONDITION_NONE && !draft->answers[condition->field].is_settled;
         if (is_open ? condition->kind != CONDITION_IF : i == field || is_to_ask(draft, kind, i)) {
             ++*total;
-            *at += i <= field;
+            *at += i <= field || (i == field + 1 && is_open && !draft_applies(draft, kind, i) &&
+                                  kind->fields[field].condition.kind == CONDITION_IF);
         }
     }
 }

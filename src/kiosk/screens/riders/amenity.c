@@ -97,6 +97,15 @@ struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenit
                         .tone = TONE_GOOD};
 }
 
+/* Makes the spaces unbreakable, so that a line ends only between two facilities. */
+static const char *keep_together(struct arena *arena, const char *words)
+{
+    for (const char *space; (space = strchr(words, ' ')) != NULL;) {
+        words = arena_printf(arena, "%.*s\u00a0%s", (int)(space - words), words, space + 1);
+    }
+    return words;
+}
+
 const char *amenities_line(const struct canvas *canvas)
 {
     enum { MOST = 3 };
@@ -108,7 +117,9 @@ const char *amenities_line(const struct canvas *canvas)
         const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         const char *state = amenity_tag(canvas, amenity, AMENITY_BRIEF).label;
         if (state) {
-            parts[n++] = TF(canvas, MSG_AMENITY_IS, canvas_text(canvas, amenity->name), state);
+            const char *part =
+                TF(canvas, MSG_AMENITY_IS, canvas_text(canvas, amenity->name), state);
+            parts[n++] = canvas->lang == LANG_EN ? keep_together(canvas->arena, part) : part;
         }
     }
     return text_join(canvas->arena, canvas->lang, parts, n);
