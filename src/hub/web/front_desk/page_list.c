@@ -14,7 +14,9 @@ static void put_call(struct html *html, const json_t *call, const char *chosen)
     const char *by = row_text(call, "by");
     const char *kiosk = kiosk_name(html->store, html->arena, html->lang, row_text(call, "kiosk"));
     const char *name = is_answered && member_find(html->store, by, &member) ? member.name : by;
-    const char *goes = is_answered ? html_say(html, MSG_COUNTER_GOES, name) : NULL;
+    bool is_recent = html->now - row_int(call, "answered_at") < HOUR_S;
+    const char *goes =
+        is_answered ? html_say(html, is_recent ? MSG_COUNTER_GOES : MSG_COUNTER_WENT, name) : NULL;
     html_write(html, "<li><span>%s %s%s</span>", html_say(html, MSG_COUNTER_CALLS, kiosk),
                markup_time(html, row_int(call, "called_at")), html_some(html, " <b>%s</b>", goes));
     html_form(html, "/call", "");
