@@ -176,7 +176,7 @@ class OperatingTest(StageTest):
              " DROP COLUMN is_rating_noted CASCADE, DROP COLUMN corrected_body CASCADE;"
              "DROP TABLE drill; DROP INDEX notification_called; DROP INDEX op_waits_for_step;"
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
-             "ALTER TABLE concern DROP COLUMN words;"
+             "ALTER TABLE concern DROP COLUMN words; ALTER TABLE member DROP COLUMN editing;"
              "DROP TABLE heard, session_place;"
              "ALTER TABLE booking DROP COLUMN came CASCADE, DROP COLUMN came_which,"
              " DROP COLUMN came_at;"
