@@ -140,12 +140,22 @@ static void compare_progress(struct walk *walk, int slip)
     }
 }
 
+const char *walk_predict_heading(struct walk *walk, int slip, const char *state)
+{
+    bool is_just_sent = db_int(store_db(walk->hub), 0,
+                               "SELECT 1 FROM request WHERE ticket = ?1 AND filed_at > ?2 UNION"
+                               " SELECT 1 FROM ticket_event WHERE ticket = ?1 AND at > ?2"
+                               " AND kind = 'reopen'",
+                               "si", walk->tickets[slip], walk->home.world.clock.wall - HOUR_S);
+    return is_just_sent && str_equal(state, "还没人接") ? "收到了" : state;
+}
+
 static void compare_descriptions(struct walk *walk, int slip)
 {
     compare_progress(walk, slip);
     walk_expect(walk, slip, "the phone",
                 walk_find_text(walk, walk_read(walk, ON_PHONE, slip), "<h1"),
-                describe(walk, slip, walk->hub)->state);
+                walk_predict_heading(walk, slip, describe(walk, slip, walk->hub)->state));
     if (hides_details(walk, slip)) {
         return;
     }

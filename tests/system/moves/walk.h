@@ -135,6 +135,9 @@ const char *walk_find_element(struct walk *walk, const char *html, const char *n
                               const char *text);
 /* The first value that the hub selects for the slip's ticket ?1; or "". */
 const char *walk_select(struct walk *walk, int slip, const char *sql);
+/* The phone's heading for this state. For an hour after a request was sent or reopened, the phone
+ * says that it was received instead of that nobody has taken it. */
+const char *walk_predict_heading(struct walk *walk, int slip, const char *state);
 /* The ticket's state in the copy that a resident gets of her data. */
 const char *walk_read_copy(struct walk *walk, int slip, const char *kind);
 

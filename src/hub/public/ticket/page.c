@@ -311,6 +311,7 @@ static const char *choose_heading(const struct ticket_work *work,
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
     bool is_plain = view->is_request && view->status.state == REQUEST_FILED &&
+                    !view->status.is_assigned && view->status.passed == PASSED_NO &&
                     str_equal(told->state, request_say(html->lang, &view->status, TOLD_RESIDENT));
     instant sent_at = view->created_at;
     for (size_t i = 0; i < view->events_len; i++) {
