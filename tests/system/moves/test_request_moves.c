@@ -257,11 +257,12 @@ static void check_words(struct walk *walk, int slip)
     query_end(row);
     const char *tag = strstr(walk_read(walk, ON_WEB, slip), "class=\"tag state");
     for (size_t i = 0; tag != NULL && i < sizeof words / sizeof words[0]; i++) {
-        is_told |= str_equal(words[i].facts, facts) &&
-                   strstr(walk_read(walk, ON_PHONE, slip),
-                          arena_printf(arena, "<h1>%s<",
-                                       walk_predict_heading(walk, slip, words[i].resident))) != NULL &&
-                   str_starts(tag + strcspn(tag, ">") + 1, words[is_untaken ? 0 : i].staff);
+        is_told |=
+            str_equal(words[i].facts, facts) &&
+            strstr(walk_read(walk, ON_PHONE, slip),
+                   arena_printf(arena, "<h1>%s<",
+                                walk_predict_heading(walk, slip, words[i].resident))) != NULL &&
+            str_starts(tag + strcspn(tag, ">") + 1, words[is_untaken ? 0 : i].staff);
     }
     if (!is_told) {
         walk_fail(walk, slip, "the words do not suit the facts", facts);

@@ -62,17 +62,16 @@ static int32_t read_number(const struct sheet *sheet, const char *path, int32_t 
 /* Returns the minutes before the start, or -1. *problem stays NULL if the start is to blame. */
 static int32_t compute_deadline(const struct sheet *sheet, const char **problem)
 {
-    int32_t starts = 0, closes = 0;
+    int32_t starts = 0, closes_s = 0;
     int64_t days = 0;
-    if (!str_to_int(get(sheet, CLOSES_DAY), 0, DAYS_MOST, &days) ||
-        !read_minute(sheet, CLOSES_TIME, &closes)) {
-        *problem = text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_TIME);
+    const char *time = get(sheet, CLOSES_TIME);
+    *problem = str_to_int(get(sheet, CLOSES_DAY), 0, DAYS_MOST, &days) && time[0] != '\0'
+                   ? moment_read_time(time, sheet->lang, sheet->arena, &closes_s)
+                   : text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_TIME);
+    if (*problem != NULL || !read_minute(sheet, "starts", &starts)) {
         return -1;
     }
-    if (!read_minute(sheet, "starts", &starts)) {
-        return -1;
-    }
-    int32_t minutes = (int32_t)days * DAY_MINUTES + starts - closes;
+    int32_t minutes = (int32_t)days * DAY_MINUTES + starts - closes_s / MINUTE_S;
     *problem = minutes < 0 ? text_get(sheet->lang, MSG_EVENT_FORM_DEADLINE_LATE) : NULL;
     return minutes < 0 ? -1 : minutes;
 }

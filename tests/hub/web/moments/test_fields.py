@@ -20,7 +20,8 @@ SKIPPED = re.compile(r"lang=|\.(xlsx|csv|ics|pdf|png|webp|svg)"
 CHOICES = {"date": "own", "when": "later"}
 # The reason for a move is too long, so that the session stays where it is.
 CONDITIONS = {"f.repeat.dates": {"f.repeat.every": "date"}, "date": {"note": "长" * 40},
-              "f.kinds.0.until": {"f.kinds.0.way": "call"}}
+              "f.kinds.0.until": {"f.kinds.0.way": "call"},
+              "f.closes_minutes.time": {"f.closes_minutes.day": "1"}}
 STRIDE = 7 if IS_SAMPLE else 1
 # The pages of the programmes are many and slow, and one function draws all their date fields.
 UNSAMPLED = re.compile(r"/programmes/(?!series\.(holiday-care|feast-show)|gifts\.ginger-tea)")
