@@ -118,9 +118,10 @@ class CareFollowTest(PageTest):
         self.take_pictures(boss, today="/counter", alerts=LEDGER + "care/alerts?station=demo",
                            failed=LEDGER + "care/enter/" + self.people[2],
                            hospital=LEDGER + "care/enter/" + self.people[0],
-                           storm=LEDGER + "response/who", rota=LEDGER + "rota/2027-01-18")
+                           storm=LEDGER + "response/who?station=demo",
+                           rota=LEDGER + "rota/2027-01-18")
         self.take_pictures(self.liu, late="/counter")
-        self.assertIn("1月12日起住院", Page(client, LEDGER + "response/who").text())
+        self.assertIn("1月12日起住院", Page(client, LEDGER + "response/who?station=demo").text())
         page = Page(client, LEDGER + "care/alerts").press("follow.1.home")
         self.assertTrue(page.row("宋金花") and not page.row("王秀英"))
         self.assertIn("宋金花", page.press("follow.3.raise").text())
