@@ -68,6 +68,8 @@ questions:
   - {id: places, of: rooms, if: party_max, key: capacity, folded: true, label: {zh: 名额, en: Places}, says: {zh: "# 个位子", en: "room for #"}}
   - {id: turn, of: series, key: turn_minutes, folded: true, label: {zh: 每位几分钟, en: Minutes each}, says: {zh: "每位 # 分钟", en: "# minutes each"}}
   - {id: places, of: series, if: turn_minutes, key: capacity, type: turns, folded: true, label: {zh: 名额, en: Places}, hint: {zh: 不填就按钟点排满, en: As many as there are turns}, says: {zh: "# 个位子", en: "room for #"}}
+  - {id: people, for: services.haircut, of: series, if: turn_minutes, key: capacity, type: people, folded: true, unsaid: true, label: {zh: 每档几人, en: People at a time}}
+  - {id: note, for: services.haircut, of: series, key: not_done, type: text, folded: true, unsaid: true, label: {zh: 请留意, en: Please note}}
   - {id: whom, of: series rooms requests services supplies, unless: target, key: whom, type: text, folded: true, unsaid: true, label: {zh: 适合谁, en: For whom}}
   - {id: who, of: series rooms requests services, unless: target, key: who, type: text, folded: true, unsaid: true, label: {zh: 谁来办, en: Run by}}
 

@@ -255,6 +255,26 @@ static const char *write_turns(struct slot slot, const char *typed)
     return NULL;
 }
 
+static const char *read_people(struct slot slot)
+{
+    json_int_t turns = question_count_turns(slot.holder, slot.arena),
+               places = get_number(slot.holder, slot.key);
+    return turns < 0                          ? NULL
+           : turns > 0 && places % turns == 0 ? text_number(slot.arena, places / turns)
+                                              : "";
+}
+
+static const char *write_people(struct slot slot, const char *typed)
+{
+    json_int_t turns = question_count_turns(slot.holder, slot.arena);
+    const char *problem = write_value(slot, typed);
+    if (problem == NULL && turns > 0) {
+        json_object_set_new(slot.holder, slot.key,
+                            json_integer(turns * get_number(slot.holder, slot.key)));
+    }
+    return problem;
+}
+
 static const char *read_eve(struct slot slot)
 {
     return stated_say_eve(slot.holder, slot.arena);
@@ -346,6 +366,7 @@ static const struct {
     [QUESTION_NAME] = {"name", "", read_words, write_words},
     [QUESTION_TURNS] = {"turns", "", read_turns, write_turns},
     [QUESTION_EVE] = {"eve", "", read_eve, write_eve},
+    [QUESTION_PEOPLE] = {"people", "", read_people, write_people},
 };
 
 enum question_type question_parse_type(const char *word)

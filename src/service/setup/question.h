@@ -18,6 +18,7 @@ enum question_type {
     QUESTION_NAME,     /* a text, which a service shares with the event or form that it opens */
     QUESTION_TURNS,    /* a number of places, or "" for one in each turn */
     QUESTION_EVE,      /* "16:00" on the day before, which is stored as minutes before the start */
+    QUESTION_PEOPLE,   /* "2" in each turn, which is stored as the number of places */
     QUESTION_TYPES
 };
 

@@ -169,6 +169,8 @@ static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
     CHECK(says(head, "name=\"f.take.lendables.raincoats\" checked"));
     CHECK(strstr(head->html, "value=\"any_hour\"") == NULL);
     CHECK(says(head, "Answered within 1 working day") && strstr(head->html, "in 12 hours") == NULL);
+    answer(head, "move=find&f.take.requests.rider-voice=", "/setup/programmes");
+    CHECK(says(head, "Tell us your problems") && strstr(head->html, "in 12 hours") == NULL);
     CHECK_INT(count_stations(bench), 0);
     end(bench);
 }

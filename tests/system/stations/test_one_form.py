@@ -37,6 +37,11 @@ class OneForm(test_programmes.StationTest):
         self.manager.publish(submit(self.client, form, 'id="editor"',
                                     {"f.name": "便民理发", "do": "publish"}))
         self.assertEqual(self.read_haircut(), ({"便民理发"}, 12))
+        self.publish(self.open("programmes/services.haircut"), "change",
+                     {"f.services.haircut.turn": "30", "f.services.haircut.people": "2",
+                      "f.services.haircut.note": "请先洗头"})
+        self.assertEqual(self.read_haircut(), ({"便民理发"}, 8))
+        self.assertIn("请先洗头", str(self.read_objects()[f"series/{self.own.id}-haircut-day"]))
 
     def a_loan_shows_its_terms_and_leads_to_labels(self):
         page = expect(self.open("programmes/lendables.wheelchairs"), "不用押金，哪个驿站都能还")

@@ -83,7 +83,12 @@ static const char *say_promise(const struct trial *trial, struct html *html,
         return html_say_word(html, "setup_handled", setup_handling_words[trial->rows.handling]);
     }
     if (!row->is_ticked || !row->is_answered || row->members != NULL || trial->station == NULL) {
-        return row->line;
+        /* An example's own line may name a time limit that this station would never promise. */
+        const struct node *line = str_starts(row->key, "requests.")
+                                      ? yaml_get(yaml_get(trial->wizard->kinds.root, "lines"),
+                                                 row->key + strlen("requests."))
+                                      : NULL;
+        return line != NULL ? examples_text(line, html->lang) : row->line;
     }
     /* A shared form that was fitted to the hours no longer promises what its example says. */
     const char *own =
