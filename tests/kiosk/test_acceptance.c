@@ -113,7 +113,7 @@ static void go_through_scanner_and_sound(struct world *world)
     check_pass(world, ACCEPT_MICROPHONE, false);
     struct buf page = {0};
     dump_page(NULL, app_frame(&world->app), &page);
-    CHECK(strstr(page.data, "microphone: true") != NULL);
+    CHECK(strstr(page.data, "驿站机有话筒") != NULL);
     buf_fini(&page);
     CHECK(world_tap(world, "#accept.skip"));
 }
