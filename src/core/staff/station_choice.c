@@ -8,13 +8,22 @@ bool station_choice_is_offered(const struct catalogue *catalogue, const struct m
     return member->station[0] == '\0' && catalogue != NULL && catalogue->stations_len > 1;
 }
 
-const struct station *station_find_oldest(struct store *store, const struct catalogue *catalogue)
+/* Appends the station unless it is unknown, or the list has it or is full. */
+static void add_once(const struct station **list, size_t *n, size_t most, const struct station *one)
 {
-    const struct station *oldest = NULL;
-    if (catalogue == NULL || catalogue->stations_len == 0) {
-        return NULL;
+    for (size_t i = 0; i < *n; i++) {
+        one = list[i] != one ? one : NULL;
     }
-    if (catalogue->stations_len > 1) {
+    if (one != NULL && *n < most) {
+        list[(*n)++] = one;
+    }
+}
+
+size_t station_list_oldest(struct store *store, const struct catalogue *catalogue,
+                           const struct station **out, size_t most)
+{
+    size_t n = 0;
+    if (catalogue != NULL && catalogue->stations_len > 1) {
         struct query *query = db_query(
             store->db,
             "SELECT station FROM (SELECT station, enrolled_at AS began_at, number FROM kiosk"
@@ -22,11 +31,20 @@ const struct station *station_find_oldest(struct store *store, const struct cata
             " ORDER BY began_at, number, station",
             "");
         while (query_next(query)) {
-            oldest =
-                oldest != NULL ? oldest : catalogue_find_station(catalogue, query_text(query, 0));
+            add_once(out, &n, most, catalogue_find_station(catalogue, query_text(query, 0)));
         }
     }
-    return oldest != NULL ? oldest : &catalogue->stations[0];
+    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+        add_once(out, &n, most, &catalogue->stations[i]);
+    }
+    return n;
+}
+
+const struct station *station_find_oldest(struct store *store, const struct catalogue *catalogue)
+{
+    const struct station *oldest = NULL;
+    (void)station_list_oldest(store, catalogue, &oldest, 1);
+    return oldest;
 }
 
 const char *station_name_on_button(const struct catalogue *catalogue, const char *station,

@@ -13,6 +13,9 @@ bool station_choice_is_offered(const struct catalogue *catalogue, const struct m
  * is as old as its first kiosk or its first poster, which the wizard makes. The order of the ids
  * says nothing, because the wizard's ids are hashes. */
 const struct station *station_find_oldest(struct store *store, const struct catalogue *catalogue);
+/* Lists up to `most` stations in that order, and returns their number. */
+size_t station_list_oldest(struct store *store, const struct catalogue *catalogue,
+                           const struct station **out, size_t most);
 
 /* Returns the label of a button with the name of the station that it changes. A station of "" means
  * all of them. */

@@ -92,5 +92,9 @@ const char *apart_send_unless_warned(struct studio *studio, struct store *store,
             return NULL;
         }
     }
-    return review.body != NULL && apart_begin_sending(studio, review.body) ? review.body : NULL;
+    if (review.body == NULL || !apart_begin_sending(studio, review.body)) {
+        return NULL;
+    }
+    studio_say(studio, OUTLINE_INFO, NULL); /* It was about an earlier publication. */
+    return review.body;
 }

@@ -27,11 +27,46 @@ static bool contains(const json_t *edits, const json_t *edit, size_t from)
     return does;
 }
 
+static bool is_same_in_chinese(const json_t *a, const json_t *b)
+{
+    const char *words = json_text(a, LANG_ZH);
+    return a == b || (words[0] != '\0' && str_equal(words, json_text(b, LANG_ZH)));
+}
+
+static bool follows(const json_t *copy, const struct thing *follower, const struct thing *leader)
+{
+    if (thing_kind(follower) == CONTENT_SERVICE && thing_kind(leader) == CONTENT_SERIES) {
+        return str_equal(json_word(copy_holder(copy, follower), "ref"), leader->id);
+    }
+    return thing_kind(follower) == CONTENT_GRID && thing_kind(leader) == CONTENT_ESTATE &&
+           str_equal(json_word(copy_holder(copy, leader), "grid"), follower->id);
+}
+
+bool fold_is_echo(const json_t *copy, const json_t *edits, const struct edit *edit)
+{
+    enum content_kind kind = thing_kind(&edit->thing);
+    bool is = false;
+    if ((kind != CONTENT_SERVICE && kind != CONTENT_GRID) || edit->thing.key[0] == '\0') {
+        return false;
+    }
+    for (size_t i = 0; !is && i < json_array_size(edits); i++) {
+        struct edit other = edit_at(edits, i);
+        is = str_equal(other.thing.key, edit->thing.key) &&
+             follows(copy, &edit->thing, &other.thing) &&
+             is_same_in_chinese(other.was, edit->was) && is_same_in_chinese(other.now, edit->now);
+    }
+    return is;
+}
+
 const bool *fold_put(struct maker *maker, const json_t *edits)
 {
     const struct studio *studio = maker->studio;
     bool *is_folded = arena_array(maker->arena, json_array_size(edits), sizeof *is_folded);
     struct thing whole = maker->place.thing;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        is_folded[i] = fold_is_echo(studio->copy, edits, &edit);
+    }
     if (str_equal(whole.kind, UNFOLDED) || !has_many_updates(studio->copy, edits)) {
         return is_folded;
     }

@@ -9,4 +9,8 @@
  * The edits are those of the draft or of a publication. */
 const bool *fold_put(struct maker *maker, const json_t *edits);
 
+/* Whether the edit only repeats one of `edits`: a service follows its event, and a grid the estate
+ * that it is named after. The two are listed and dropped as one. */
+bool fold_is_echo(const json_t *copy, const json_t *edits, const struct edit *edit);
+
 #endif

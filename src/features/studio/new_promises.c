@@ -1,5 +1,6 @@
 #include "features/studio/new_promises.h"
 
+#include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/facts/stated.h"
 #include "core/content/load/key_forms.h"
@@ -89,6 +90,33 @@ static json_int_t get_number(const json_t *object, const char *key)
     return json_integer_value(json_object_get(object, key));
 }
 
+/* A unit is written in Chinese only. */
+static const char *say_amount(const struct wording *wording, const json_t *supply, json_int_t n)
+{
+    const char *number = text_number(wording->arena, n), *unit = json_word(supply, "unit");
+    return wording->lang == LANG_ZH && unit[0] != '\0'
+               ? arena_printf(wording->arena, "%s %s", number, unit)
+               : number;
+}
+
+static const char *say_supply(const struct wording *wording, const json_t *supply)
+{
+    const json_t *quota = json_object_get(supply, "quota");
+    const char *per = json_word(quota, "per");
+    json_int_t each = get_number(supply, "each") > 0 ? get_number(supply, "each") : 1;
+    enum msg limit = str_equal(per, "day")    ? MSG_SUPPLY_A_DAY
+                     : str_equal(per, "week") ? MSG_SUPPLY_A_WEEK
+                                              : MSG_SUPPLY_A_SEASON;
+    const char *line = text_fmt(wording->arena, wording->lang, MSG_PROGRAMMES_STOCK,
+                                say_amount(wording, supply, get_number(supply, "count")));
+    line = join(wording, line,
+                quota == NULL
+                    ? text_get(wording->lang, MSG_SUPPLY_NO_QUOTA)
+                    : text_fmt(wording->arena, wording->lang, limit,
+                               say_amount(wording, supply, get_number(quota, "times") * each)));
+    return join(wording, line, text_get(wording->lang, MSG_QUESTIONS_FREE));
+}
+
 /* say_times has a deadline on the day before. */
 static const char *say_deadline(const struct wording *wording, const json_t *event)
 {
@@ -167,6 +195,6 @@ const char *new_promises_append(const struct wording *wording, const struct stat
     }
     return join(wording, line,
                 kind == CONTENT_LENDABLE ? say_loan(wording, edit->now)
-                : kind == CONTENT_SUPPLY ? text_get(wording->lang, MSG_QUESTIONS_FREE)
+                : kind == CONTENT_SUPPLY ? say_supply(wording, edit->now)
                                          : "");
 }

@@ -51,6 +51,8 @@ static void drop(struct doing *doing, const struct studio_deed *deed)
         struct edit edit = edit_at(edits, i);
         const char *own = repointed_find(edits, edit.was, edit.now);
         if ((own != NULL && str_equal(own, deed->thing.id)) ||
+            (fold_is_echo(doing->studio->copy, edits, &edit) &&
+             !fold_is_echo(doing->studio->copy, draft, &edit)) ||
             (repointed_is_photo(edits, &edit) && !repointed_is_photo(draft, &edit))) {
             without(draft, &edit.thing);
         }
@@ -343,14 +345,31 @@ bool studio_make_when(struct maker *maker)
     return true;
 }
 
-/* "No end date" would be false for a draft of dated notices, duties and events. A kiosk does not
- * list the dates of an event. */
+/* Whether the edit adds the tile of a new object, which ends with that object. */
+static bool adds_own_tile(const json_t *edits, const struct edit *edit)
+{
+    bool does = false;
+    for (size_t i = 0; thing_has_tiles(&edit->thing) && i < json_array_size(edits); i++) {
+        struct edit other = edit_at(edits, i);
+        does = does || (edit->was == NULL && edit_is_whole(&other) && other.was == NULL &&
+                        str_equal(other.thing.id, json_word(edit->now, "ref")));
+    }
+    return does;
+}
+
+/* "No end date" would be false for a draft of dated notices, duties, events and supplies. A kiosk
+ * does not list the dates of an event. */
 static enum msg name_open_end(const struct studio *studio)
 {
     const json_t *edits = studio->edits;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
+        if (adds_own_tile(edits, &edit) || (edit_is_order(&edit) && edit_is_silent(&edit))) {
+            continue;
+        }
         bool is_dated = thing_kind(&edit.thing) == CONTENT_NOTICE ||
+                        (thing_kind(&edit.thing) == CONTENT_SUPPLY &&
+                         json_object_get(edit.now, "until") != NULL) ||
                         json_object_get(edit.now, "dates") != NULL ||
                         (!studio->is_at_kiosk &&
                          json_object_get(json_object_get(edit.now, "repeat"), "dates") != NULL);

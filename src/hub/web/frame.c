@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
+#include "core/staff/station_choice.h"
 #include "core/store/disk/damage.h"
 #include "hub/web/alerts.h"
 #include "hub/web/guide_link.h"
@@ -95,8 +96,11 @@ static struct markup make_switch(struct html *html, const struct navigation *nav
         "<details class=\"menu stations %s\"><summary><b>%s</b><small>%s</small>%s</summary><ul>",
         classes, name_station(html, navigation->station), html_say(html, MSG_WEB_STATIONS),
         markup_icon_as(html, "down", "i caret"));
-    for (size_t i = 0; i < catalogue->stations_len; i++) {
-        const struct station *station = &catalogue->stations[i];
+    const struct station **all =
+        arena_array(html->arena, catalogue->stations_len, sizeof(const struct station *));
+    size_t n = station_list_oldest(html->store, catalogue, all, catalogue->stations_len);
+    for (size_t i = 0; i < n; i++) {
+        const struct station *station = all[i];
         bool is_chosen = str_equal(station->id, navigation->station);
         html_write(html,
                    "<li><a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" LEDGER_AT_STATION

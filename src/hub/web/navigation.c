@@ -278,8 +278,9 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
             navigation->entry = NAV_REQUESTS;
         }
     }
-    /* The review shows the changes from every tab, so it belongs to none. */
-    if (str_starts(path, COUNTER_STUDIO "/") && str_equal(strrchr(path, '/'), "/" STUDIO_REVIEW)) {
+    /* The review and a publication's record show changes from every tab, so they belong to none. */
+    if (str_starts(path, COUNTER_STUDIO "/") &&
+        (str_equal(strrchr(path, '/'), "/" STUDIO_REVIEW) || strstr(path, "/record/") != NULL)) {
         return;
     }
     for (size_t i = 0; i < navigation->n; i++) {

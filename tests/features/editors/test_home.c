@@ -270,7 +270,9 @@ static void test_days_that_a_text_names(struct office *office)
                  {"15号上午停水", true},    {"本月15日停水", true},    {"下月3号停水", true},
                  {"1.15停水", true},        {"星期五义诊", true},      {"下周一义诊", true},
                  {"幸福路15日封路", true},  {"1月15日楼道清理", true}, {"楼下1月15日施工", true},
-                 {"幸福路18号", false},     {"身高1.20米以下", false}, {"上周五修好了", false}};
+                 {"幸福路18号", false},     {"身高1.20米以下", false}, {"上周五修好了", false},
+                 {"一月十五日停水", true},  {"二月三号停水", true},    {"改到十五号", true},
+                 {"一月十四日停水", false}, {"十五号楼停水", false},   {"一日游", false}};
     day_number today = day_of_date((struct date){2027, 1, 12});
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *warning =

@@ -58,6 +58,20 @@ class HomeClicks(PageTest):
         browser.switch_language()
         self.move_a_tile_on_a_phone(browser)
         self.post_a_notice(browser, kiosk)
+        self.follow_a_link_in_a_form(browser, own)
+
+    def follow_a_link_in_a_form(self, browser, own):
+        browser.open(f"{self.page}/counter/content/station/edit/{own.id}")
+        browser.wait("document.readyState === 'complete' && document.querySelector('#editor')")
+        browser.click("[name='f.address']")
+        browser.run("document.activeElement.select()")
+        browser.type("幸福路18号")
+        browser.follow(".form-note [href*='/content/estate']")
+        self.assertEqual(browser.value("location.pathname"), "/counter/content/estate")
+        browser.open(f"{self.page}/counter/studio/{own.id}/review")
+        browser.wait_for("[data-part=publish]")
+        self.assertIn("改为“幸福路18号”", browser.text())
+        self.look(browser, "review")
 
     def check_picture(self, browser, kiosk):
         """The picture has the change and fits the window, and the kiosk is as it was."""
@@ -96,11 +110,16 @@ class HomeClicks(PageTest):
         for name, typed in ("title", "后天上午停水"), ("until", "1月14日"):
             browser.click(f"[name='f.{name}']")
             browser.type(typed)
+        browser.press("Enter", 13, "\r")
+        browser.wait("document.body.innerText.includes('还没发布')")
         self.look(browser, "notice")
+        self.assertTrue(browser.value(
+            "document.querySelector('[value=post]').getBoundingClientRect().bottom <= innerHeight"))
         browser.follow("#editor [value=post]")
         kiosk.wait(lambda tree: "1月14日上午停水" in tree.text(), "the notice")
         self.assertIn("1月12日发布", kiosk.tap("home.notices").text())
         browser.wait_for(".notice.good")
+        self.assertNotIn("挪到", browser.text())
         self.look(browser, "record")
 
 

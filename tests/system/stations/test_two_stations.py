@@ -128,6 +128,8 @@ class TwoStations(MemberTest):
         self.check_all_pages(self.stop)
         self.assertEqual(read_station(self.sign_in_again()), self.names[self.stop])
         self.check_all_pages(self.centre)
+        switch = [one for one in self.client.get("/counter").links if "/ledger/at/" in one]
+        self.assertIn("/at/%s?" % self.centre, switch[0])
         self.check_two_tabs()
         self.check_the_review()
         self.check_the_other_stations_alarm()

@@ -107,13 +107,14 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
                : TILE_ON_OFFER;
 }
 
+/* A tile that staff have hidden counts too, or hiding one tile would bring up another. */
 static bool has_tile_for(instant now, const struct menu *menu, const struct request_kind *form)
 {
     for (size_t i = 0; form != NULL && i < menu->items_len; i++) {
         const struct menu_item *item = &menu->items[i];
         bool opens = (item->target == MENU_REQUESTS && str_equal(item->ref, form->category)) ||
                      (item->target == MENU_REQUEST && str_equal(item->ref, form->id));
-        if (opens && menu_item_is_shown(item, now)) {
+        if (opens && (item->is_hidden || menu_item_is_shown(item, now))) {
             return true;
         }
     }

@@ -8,6 +8,7 @@
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/i18n/text.h"
+#include "core/parse/numerals.h"
 
 enum { WEEK_DAYS = 7 };
 
@@ -152,6 +153,34 @@ static const char *next_entry(const char *entry)
     return entry + (*entry == '|');
 }
 
+static bool starts_with_entry(const char *text, const char *list)
+{
+    while (*list != '\0' && strncmp(text, list, strcspn(list, "|")) != 0) {
+        list = next_entry(list);
+    }
+    return *list != '\0';
+}
+
+/* Turns 一月十五日 into 1月15日. A small number without a month stays, as in 一日游. */
+static const char *write_digits(const char *text, struct arena *arena)
+{
+    const char *month = text_get(LANG_ZH, MSG_NOTICE_DATES_MONTH_MARK);
+    const char *done = "", *rest = text, *after_month = NULL;
+    for (const char *at = text, *end = text; *at != '\0'; at = end) {
+        after_month = str_starts(at, month) ? at + strlen(month) : after_month;
+        int number = numerals_take(&end);
+        if (number < 0) {
+            end++;
+        } else if (str_starts(end, month) ||
+                   ((number >= 10 || at == after_month) &&
+                    starts_with_entry(end, text_get(LANG_ZH, MSG_NOTICE_DATES_DAY_MARKS)))) {
+            done = arena_printf(arena, "%s%.*s%d", done, (int)(at - rest), rest, number);
+            rest = end;
+        }
+    }
+    return arena_printf(arena, "%s%s", done, rest);
+}
+
 /* 5日 is not found in 15日, 15日 not in 2月15日, 周五 not in 每周五, and 15号 not in 15号楼. */
 static bool stands_alone(const char *text, const char *at, size_t len, struct spellings spellings)
 {
@@ -241,7 +270,7 @@ const char *notices_warn_of_later_day(const char *title, const char *body, day_n
     enum { AHEAD_DAYS = 120 };
     const char *text = arena_printf(arena, "%s\n%s", title, body);
     const char *dated = notices_write_dates(text, today, LANG_ZH, arena);
-    text = drop_spaces(dated != NULL ? dated : text, arena);
+    text = write_digits(drop_spaces(dated != NULL ? dated : text, arena), arena);
     for (day_number day = today + AHEAD_DAYS; last >= today && day > last; day--) {
         if (names_day(text, day, today, arena)) {
             return text_fmt(arena, lang, MSG_NOTICE_DATES_NAMES_LATER,

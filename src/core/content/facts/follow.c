@@ -271,6 +271,19 @@ static void follow_change(const struct change *change, json_t *after, enum follo
     }
 }
 
+/* The wizard names a grid after its estate, and staff choose the grid by that name. */
+static void follow_estate(const struct change *change, json_t *after)
+{
+    const struct thing name = {"grid", json_word(change->now, "grid"), "", "name"};
+    const json_t *grid = copy_holder(after, &name);
+    if (copy_is_of_kind(change->name, "estate") && grid != NULL &&
+        stated_is_same(change->was, change->now, "grid") &&
+        str_equal(get_chinese(grid, "name"), get_chinese(change->was, "name")) &&
+        !str_equal(get_chinese(grid, "name"), get_chinese(change->now, "name"))) {
+        (void)copy_set(after, &name, json_object_get(change->now, "name"));
+    }
+}
+
 /* Returns the object, with the English price changed if the edit has left it behind. */
 static json_t *translate_price(const json_t *was, json_t *now, struct arena *arena)
 {
@@ -305,7 +318,11 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
             was = shared_find(before, json_word(now, "replaces"));
         }
         if (was != NULL && !json_equal(was, now)) {
-            follow_change(&(struct change){before, arena, name, was, now}, after, scope);
+            const struct change change = {before, arena, name, was, now};
+            follow_change(&change, after, scope);
+            if (scope == FOLLOW_EVERYWHERE) {
+                follow_estate(&change, after);
+            }
         }
     }
     json_decref(edited);

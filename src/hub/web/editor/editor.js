@@ -134,6 +134,16 @@
       showCells();
       forgetError(event.target);
     });
+    /* A link in the form's notes leads to more of the same job, so the form is saved on the way. */
+    form.addEventListener("click", event => {
+      const link = event.target.closest(".form-note a"), save = form.querySelector("[name=do][value=save]");
+      if (!link || !save || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      const onward = form.appendChild(Object.assign(save.cloneNode(),
+        {hidden: true, name: "then", value: link.getAttribute("href")}));
+      onward.click();
+      onward.remove();
+    });
     /* Arrow keys make clicks too, but those have no detail, and leave the picker open. */
     form.addEventListener("click", event => {
       const picker = event.target.matches("[type=radio]") && event.target.closest(".icon-picker");

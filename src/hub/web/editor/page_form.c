@@ -420,6 +420,8 @@ static void put_notices(const struct sheet *sheet, struct html *html, const stru
         html_outcome(html, "warn", html_say(html, MSG_EDITOR_WARNED));
     } else if (checked == NULL && turn_query(sheet->turn, "focus") == NULL) {
         draft_put_notice(html, draft);
+    } else if (checked != NULL && sheet->kind == CONTENT_NOTICE) {
+        html_outcome(html, "warn", html_say(html, MSG_LIVE_HOME_WAITS)); /* Enter only checks. */
     }
     for (size_t i = 0; i < sheet->warnings_len; i++) {
         html_notice(html, "warn",
@@ -676,7 +678,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
     size_t file_len = 0;
     (void)form_find(form, PICTURES_FILE_FIELD, &file_len);
     const char *query = file_len > 0 ? CHECKED "=" PICTURES_FILE_FIELD : CHECKED "=1";
-    if (is_to_review || str_equal(command, "save")) {
+    if (is_to_review || str_equal(command, "save") || place_find_onward(place) != NULL) {
         sheet_prune(sheet);
         saving = save(place, sheet);
         query = saving == SAVING_WARNED ? CHECKED "=" WARNED : query;

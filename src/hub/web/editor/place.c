@@ -1,4 +1,5 @@
 #include "hub/web/editor/place.h"
+#include "hub/form/form.h"
 
 #include <string.h>
 
@@ -99,12 +100,24 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
                names_station ? html_some(html, " <small>%s</small>", station->name) : MARKUP(""));
 }
 
+const char *place_find_onward(const struct editor_place *place)
+{
+    const struct turn *turn = place->turn;
+    const char *link = form_take_pasted(turn->request->form, "then", false, turn->arena);
+    return str_starts(link, COUNTER_ROOT "/") &&
+                   link[strspn(link, "abcdefghijklmnopqrstuvwxyz0123456789-_/?=")] == '\0'
+               ? link + strlen(COUNTER_ROOT)
+               : NULL;
+}
+
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)
 {
     struct turn *turn = place->turn;
     struct sitting *sitting = place->sitting;
+    const char *onward = place_find_onward(place);
     const char *link =
-        is_to_review
+        onward != NULL ? onward
+        : is_to_review
             ? place_review_link(place)
             : counter_add_query(turn->arena, place_link(place, EDITOR_LIST, ""), "saved=1");
     /* A review page that is open in another tab must not publish this step unseen. */

@@ -70,4 +70,7 @@ bool editor_post_notice(const struct editor_place *place, const json_t *content,
 /* Goes on to the page that shows how the publication has fared, and takes it back. */
 enum counter_next editor_go_to_outcome(const struct editor_place *place);
 
+/* Returns the page that the sent form asks to be saved for, without COUNTER_ROOT, or NULL. */
+const char *place_find_onward(const struct editor_place *place);
+
 #endif

@@ -2,6 +2,7 @@
 #include "hub/web/page_studio.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "base/utf8.h"
@@ -131,6 +132,22 @@ static void put_outdated(struct html *html, const struct studio_view *view)
                                               .more = ATTRIBUTES(" role=\"alert\"")});
 }
 
+/* What was typed into an editor's form and not saved is no part of the draft under review. */
+static void put_unsaved_forms(struct html *html, const struct studio_view *view)
+{
+    struct web_draft *all = NULL;
+    size_t n = str_equal(view->path, STUDIO_REVIEW) ? drafts_list(html->author, &all) : 0;
+    const char *station = arena_printf(html->arena, "station=%s", view->station);
+    for (size_t i = 0; i < n; i++) {
+        if (str_starts(all[i].link, COUNTER_CONTENT "/") && strstr(all[i].link, station) != NULL) {
+            struct markup link =
+                html_format(html, "<a href=\"" COUNTER_ROOT "%s\">%s</a>", ENCODED(all[i].link),
+                            html_say(html, MSG_EDITOR_UNSAVED));
+            html_notice_box(html, (struct web_notice){"warn", .content = link});
+        }
+    }
+}
+
 /* ---- the frame ---- */
 
 void page_put_top(struct html *html, const char *up, const char *title, const char *line)
@@ -171,6 +188,7 @@ void page_studio(struct html *html, const struct studio_view *view)
     struct markup tools = html_cut(html, mark);
     html_write(html, "%s</div>\n", html_some(html, "<div class=\"line end\">%s</div>", tools));
     put_outdated(html, view);
+    put_unsaved_forms(html, view);
     after_publishing_put(html, view);
     if (has_draft(view)) {
         draft_put_notice(html, view->draft);

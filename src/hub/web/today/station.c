@@ -96,7 +96,9 @@ void today_put_duty(const struct turn *turn, struct html *html)
                   : NULL;
         if (presence.is_exact) {
             now = now != NULL ? now : say_staffing(html, found);
-            link = html_some(html, " · <a href=\"" COUNTER_ROOT HOURS_PAGE "?station=%s\">%s</a>",
+            link = html_some(html,
+                             "<span class=\"dot-between\"> · </span>"
+                             "<a href=\"" COUNTER_ROOT HOURS_PAGE "?station=%s\">%s</a>",
                              turn->member.role == MEMBER_HEAD ? station : NULL,
                              html_say(html, MSG_HOURS_CHANGE));
         }
@@ -107,15 +109,22 @@ void today_put_duty(const struct turn *turn, struct html *html)
             link = html_format(
                 html,
                 "%s%s<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER
-                "/closures?station=%s\">%s</a> · <a class=\"whole\" href=\"" COUNTER_ROOT
-                    COUNTER_STUDIO
-                "/%s/home\">%s</a> · <a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
+                "/closures?station=%s\">%s</a>"
+                "<span class=\"dot-between\"> · </span>"
+                "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_STUDIO "/%s/home\">%s</a>"
+                "<span class=\"dot-between\"> · </span>"
+                "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
                 "/series?station=%s\">%s</a>",
-                link, now != NULL || relief != 0 ? " · " : "", station,
-                html_say(html, MSG_CLOSURE_TITLE), station, html_say(html, MSG_LIVE_HOME_OPEN),
-                station, html_say(html, MSG_EDITOR_ACTIVITIES));
+                link,
+                now != NULL || relief != 0
+                    ? html_format(html, "<span class=\"dot-between\"> · </span>")
+                    : MARKUP(""),
+                station, html_say(html, MSG_CLOSURE_TITLE), station,
+                html_say(html, MSG_LIVE_HOME_OPEN), station, html_say(html, MSG_EDITOR_ACTIVITIES));
             link = html_format(html,
-                               "%s · <a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
+                               "%s"
+                               "<span class=\"dot-between\"> · </span>"
+                               "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
                                "/notice?station=%s\">%s</a>",
                                link, station, html_say(html, MSG_TODAY_LINK_NOTICE));
         }
@@ -127,7 +136,8 @@ void today_put_duty(const struct turn *turn, struct html *html)
         }
     }
     html_write(html, "<p class=\"small end\" id=\"duty\" data-live>%s%s%s%s%s</p>", now,
-               now != NULL && next != NULL ? " · " : "", next, link,
+               now != NULL && next != NULL ? " · " : "", next,
+               html_format(html, "<span class=\"shortcuts\">%s</span>", link),
                html_some(html, "<br><b>%s</b>", closures));
 }
 
