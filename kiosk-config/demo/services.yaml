@@ -49,7 +49,7 @@ services:
     found_by: {zh: 体检 检查身体 高血压 糖尿病, en: check-ups checkups diabetes}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每天 8:30–10:30, en: "Daily 8:30–10:30"}
-    where: {zh: 一楼健康角，直接来；要上门，点下面的按钮, en: "Walk in to the health corner, or use the button below for a home visit"}
+    where: {zh: 一楼健康角，直接来；要上门，请先填写, en: "Walk in to the health corner, or request a home visit"}
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站护士, en: A nurse from the health centre}
     not_done: {zh: 测血糖的话，请先别吃早饭, en: "For a blood sugar test, please come before breakfast"}
@@ -332,7 +332,7 @@ services:
     found_by: {zh: 补贴 退休金 政策明白人, en: allowance}
     whom: {zh: 居民, en: Residents}
     when: {zh: 服务台开着就能问，也能约上门, en: "At the desk, or at home"}
-    where: {zh: 服务台直接问；要上门，点下面的按钮, en: "Ask at the desk, or use the button below for a home visit"}
+    where: {zh: 服务台直接问；要上门，请先填写, en: "Ask at the desk, or request a home visit"}
     cost: {zh: 免费, en: Free}
     who: {zh: 懂政策的工作人员，能说方言, en: "Our advisers, in dialect if you like"}
     not_done: {zh: 能领多少各人不一样，服务台帮您算, en: "Amounts vary; the desk will work out yours"}

@@ -108,9 +108,12 @@ static void add_facts(struct ticket_builder *b)
     bool is_ahead = b->out->is_open && view->starts_at > b->now;
     instant at = has_turn ? view->turn_at : view->starts_at;
     enum msg label = is_off ? MSG_TICKET_WAS : has_turn ? MSG_BOOKED_TURN : MSG_FIELD_WHEN;
+    /* A cancelled booking has lost its turn, and the session's hours were never her time. */
+    bool had_turn = is_off && b->reading->series != NULL && b->reading->series->bookable.turn_s > 0;
     ticket_add_line(b, (struct ticket_line){
                            LINE_TIME, "calendar", SAY(b, label),
-                           ticket_say_time(b, at, has_turn ? 0 : view->ends_at),
+                           had_turn ? text_day(b->arena, b->lang, at)
+                                    : ticket_say_time(b, at, has_turn ? 0 : view->ends_at),
                            .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : NULL});
     const char *use =
         b->shows_programme && !is_off

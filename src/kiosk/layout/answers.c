@@ -37,6 +37,17 @@ const char *answer_words(const struct canvas *canvas, const struct request_kind 
     return answer_text(&as, &canvas->app->visit.draft, kind, index);
 }
 
+bool answer_leads_to_day(const struct request_kind *kind, size_t index)
+{
+    const struct field *field = &kind->fields[index], *next = field + 1;
+    bool is_so = index + 1 < kind->fields_len && next->kind == FIELD_HALFDAYS &&
+                 next->condition.kind == CONDITION_IF && next->condition.field == index;
+    for (size_t i = 0; is_so && i < field->options_len; i++) {
+        is_so = field->options[i].urgency >= 0;
+    }
+    return is_so;
+}
+
 const char *phone_masked(struct arena *arena, const char *phone)
 {
     char dialled[PHONE_SIZE];

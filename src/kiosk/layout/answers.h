@@ -7,6 +7,9 @@
 /* In the canvas's language; "" when nothing was answered. */
 const char *answer_words(const struct canvas *canvas, const struct request_kind *kind,
                          size_t field);
+/* Whether the question asks when, and one of its options only opens the next question, which asks
+ * for the day. Once that is answered, the option adds nothing. */
+bool answer_leads_to_day(const struct request_kind *kind, size_t index);
 const char *place_words(const struct canvas *canvas, const struct draft_place *place);
 /* The two roads alone, for a key among crossings. */
 const char *crossing_words(const struct canvas *canvas, const struct road *road,

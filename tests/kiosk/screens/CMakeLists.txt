@@ -61,6 +61,11 @@ add_test(NAME screens_legal_advice COMMAND run_screens --print ${PROJECT_SOURCE_
 add_test(NAME screens_saved_card COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/card.script)
 
+add_test(NAME screens_own_day COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
+  ${CMAKE_CURRENT_SOURCE_DIR}/demo/own-day.script)
+set_tests_properties(screens_own_day PROPERTIES
+  FAIL_REGULAR_EXPRESSION "别的日子;请填称呼;17:30 前;周四 8:30–")
+
 add_test(NAME screens_trapped COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/trapped.script)
 

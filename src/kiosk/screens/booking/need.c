@@ -1,7 +1,8 @@
 /* One need, several ways: “来驿站，还是上门？”, each with when it can be had. */
 #include "base/str.h"
+#include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/services.h"
-#include "kiosk/layout/answers.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/screens/booking/sessions.h"
 
 enum { DATES = 2, LOOKED_AT = 4 };
@@ -49,7 +50,7 @@ static size_t date_rows(const struct canvas *canvas, const struct service_way *w
     return n;
 }
 
-/* Its time is the ordinary one of what is asked for, counted from now. */
+/* It gives the ordinary promise without a date, which would read as the last day to apply. */
 static size_t service_row(const struct canvas *canvas, const struct service_way *way,
                           struct row *row)
 {
@@ -60,17 +61,14 @@ static size_t service_row(const struct canvas *canvas, const struct service_way 
         return 0;
     }
     const struct request_kind *kind = services_find_form(catalogue, service, app->setup.station);
-    const char *due =
-        kind != NULL ? urgency_due_words(canvas, &kind->urgencies[kind->urgencies_len - 1]) : NULL;
-    /* The promise comes first, because a bare date would read as the last day to apply. */
-    const char *title =
-        due != NULL
-            ? due_words(canvas, kind->id, kind->urgencies[kind->urgencies_len - 1].id)
-            : canvas_text(canvas, services_read_line(catalogue, service, app->setup.station));
+    const struct urgency *usual = kind != NULL ? &kind->urgencies[kind->urgencies_len - 1] : NULL;
+    const char *title = promise_say(app, usual, canvas->lang, canvas->arena);
+    if (title[0] == '\0' || promise_words_ask_to_ring(usual)) {
+        title = canvas_text(canvas, services_read_line(catalogue, service, app->setup.station));
+    }
     *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", service->id),
                                 .action = {ACT_GO, SCREEN_SERVICE, service->id}},
                         .title = title,
-                        .line2 = due,
                         .line = canvas_text(canvas, service->facts.whom),
                         .end = ROW_CHEVRON};
     return 1;

@@ -84,7 +84,11 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
         phone.name = T(canvas, MSG_NAMED_PHONE);
         phone.hint = T(canvas, MSG_NAMED_PHONE_HINT);
     }
-    enum msg own_name = policy->name == NAME_FULL ? MSG_CONTACT_YOUR_FULL_NAME : MSG_CONTACT_NAME;
+    /* Beside a relative's number, it must be clear whose name is meant. */
+    enum msg own_name = policy->name == NAME_FULL ? MSG_CONTACT_YOUR_FULL_NAME
+                        : canvas->app->visit.draft.contact.way == NOTIFY_FAMILY
+                            ? MSG_CONTACT_OWN_NAME
+                            : MSG_CONTACT_NAME;
     if (!is_naming && !has_title(&canvas->app->style) &&
         draft_is_for_children(&canvas->app->visit.draft, canvas->app->setup.catalogue)) {
         own_name = MSG_CHILDREN_WHO_COLLECTS;
@@ -140,6 +144,7 @@ static const char *say_missing(const struct canvas *canvas)
     int64_t lacks = (int64_t)phone_lacks(contact->phone);
     if (asks_name(app)) {
         return T(canvas, draft_policy(app)->name == NAME_FULL ? MSG_CONTACT_FULL_NAME_FIRST
+                         : contact->way == NOTIFY_FAMILY      ? MSG_CONTACT_OWN_NAME_FIRST
                                                               : MSG_CONTACT_NAME_FIRST);
     }
     if (contact->phone[0] == '\0') {

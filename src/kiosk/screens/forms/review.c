@@ -58,6 +58,7 @@ struct lines {
     bool is_advice[DRAFT_ANSWERS_MAX + 9]; /* good to know, and nothing that is agreed to */
     struct fact further[FACT_ROWS_MAX];
     size_t n, skipped, further_n;
+    size_t hidden; /* answers without a line, which still count for the ids of the buttons */
 };
 
 /* arg: a page of the form, or below 0 the contact step. */
@@ -80,7 +81,7 @@ static void add_line(const struct canvas *canvas, struct lines *lines, const cha
     if (edit != EDIT_NONE) {
         lines->buttons[lines->n] = (struct button){
             .tap = {.id = arena_printf(canvas->arena, "edit.%d",
-                                       (int)(lines->n + 1 - lines->skipped)),
+                                       (int)(lines->n + 1 + lines->hidden - lines->skipped)),
                     .action = {ACT_EDIT, edit, NULL}},
             .label = T(canvas, MSG_NAV_CHANGE),
             .icon = "pencil",
@@ -154,6 +155,11 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
             } else if (draft_applies(&canvas->app->visit.draft, kind, i)) {
                 add_skipped(canvas, lines, &kind->fields[i], edit);
             }
+            continue;
+        }
+        if (answer_leads_to_day(kind, i) && i + 1 < DRAFT_ANSWERS_MAX &&
+            answer_words(canvas, kind, i + 1)[0] != '\0') {
+            lines->hidden++;
             continue;
         }
         add_line(canvas, lines, field_icon(&kind->fields[i]),

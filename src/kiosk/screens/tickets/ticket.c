@@ -226,18 +226,24 @@ static void put_news_and_rating(const struct canvas *canvas, struct column *colu
     }
 }
 
-/* What is asked stands first: the answers are in the bottom bar. */
+/* The question stands last, right above its answers in the bottom bar. */
 static void put_sure(const struct canvas *canvas, struct column *column)
 {
     enum lookup_sure sure = sure_of(canvas);
-    bool is_cancel = sure == SURE_CANCEL;
-    enum msg hint = is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY : MSG_TICKET_CANCEL_CONFIRM;
-    if (sure != SURE_NO) {
-        column_banner(column,
-                      &(struct banner){TONE_YELLOW, "info",
-                                       T(canvas, find_move(canvas, sure_moves[sure]).question),
-                                       is_cancel ? T(canvas, hint) : NULL});
+    if (sure == SURE_NO) {
+        return;
     }
+    enum msg hint = is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY : MSG_TICKET_CANCEL_CONFIRM;
+    struct banner question = {TONE_YELLOW, "info",
+                              T(canvas, find_move(canvas, sure_moves[sure]).question),
+                              sure == SURE_CANCEL ? T(canvas, hint) : NULL};
+    struct column trial = column_trial(column);
+    column_banner(&trial, &question);
+    if (trial.chunk == column->chunk) {
+        column_gap(column, column_room(&trial));
+    }
+    column_banner(column, &question);
+    column_note_matter(column); /* She cannot say yes on a page before it. */
 }
 
 /* The bottom bar has room for two buttons. After words were sent, its second one ends the visit. */
@@ -251,7 +257,7 @@ static bool is_adding_in_bar(const struct canvas *canvas)
 
 static void put_adding(const struct canvas *canvas, struct column *column)
 {
-    if (may_move(canvas, OP_ADD_WORDS) && !is_adding_in_bar(canvas) && sure_of(canvas) == SURE_NO) {
+    if (may_move(canvas, OP_ADD_WORDS) && !is_adding_in_bar(canvas)) {
         ticket_words_put_button(canvas, column);
     }
 }
@@ -272,20 +278,37 @@ static void put_top(const struct canvas *canvas, struct column *column,
         reopen_put_question(canvas, column);
         return;
     }
-    put_sure(canvas, column);
     work_put_guest(canvas, column, ticket_slip_is_by_staff(app));
-    if (sure_of(canvas) == SURE_NO && !arrive_put(canvas, column)) {
+    if (sure_of(canvas) != SURE_NO) {
+        return;
+    }
+    if (!arrive_put(canvas, column)) {
         put_move(canvas, column);
     }
     put_changed(canvas, column);
     ticket_put_home(canvas, column);
-    if (ticket->is_state_only && sure_of(canvas) == SURE_NO) {
+    if (ticket->is_state_only) {
         ticket_put_state_only(canvas, column, told->state);
     }
-    if (sure_of(canvas) == SURE_NO) {
-        ticket_slip_put_news(canvas, column);
-    }
+    ticket_slip_put_news(canvas, column);
     put_news_and_rating(canvas, column, told);
+}
+
+/* Before she takes something back, the page shows only which one it is. */
+static void put_asking(const struct canvas *canvas, struct column *column,
+                       const struct ticket_description *told)
+{
+    for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
+        if (line->role == LINE_TIME) {
+            column_figure(column, &(struct readout){.icon = line->icon,
+                                                    .label = line->promise != NULL ? line->promise
+                                                                                   : line->label,
+                                                    .value = line->value,
+                                                    .type = TYPE_TITLE});
+        }
+    }
+    put_caveats(canvas, column);
+    put_sure(canvas, column);
 }
 
 static void body_found(const struct canvas *canvas, struct column *column)
@@ -303,12 +326,14 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (sure_of(canvas) == SURE_REOPEN) {
         return;
     }
-    ticket_put_lines(canvas, column, told);
-    if (sure_of(canvas) == SURE_NO) {
-        dates_put_row(canvas, column);
-        named_put_row(canvas, column);
-        rebook_put_ways(canvas, column);
+    if (sure_of(canvas) != SURE_NO) {
+        put_asking(canvas, column, told);
+        return;
     }
+    ticket_put_lines(canvas, column, told);
+    dates_put_row(canvas, column);
+    named_put_row(canvas, column);
+    rebook_put_ways(canvas, column);
     put_caveats(canvas, column);
     if (!has_moved(app)) {
         asked_put_joined(canvas, column);
@@ -317,9 +342,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (!ticket->is_state_only) {
         ticket_put_steps(canvas, column, told);
     }
-    if (sure_of(canvas) == SURE_NO) {
-        ticket_slip_put_again(canvas, column);
-    }
+    ticket_slip_put_again(canvas, column);
     asked_put_unless(canvas, column, has_answers);
     put_adding(canvas, column);
     ticket_put_guide(column, told);
@@ -381,8 +404,13 @@ static void body_other(const struct canvas *canvas, struct column *column)
     number_show(ticket->number, number);
     column_title(column, T(canvas, MSG_TICKETS_TITLE), number);
     column->is_informing = true;
-    put_sure(canvas, column);
     work_put_guest(canvas, column, false);
+    if (sure_of(canvas) != SURE_NO) {
+        struct banner unknown = trouble_of(canvas);
+        column_banner(column, &(struct banner){TONE_BLUE, "info", unknown.title, NULL});
+        put_sure(canvas, column);
+        return;
+    }
     put_move(canvas, column);
     if (app->visit.lookup.state == LOOKUP_PROVEN_ONLY) {
         ticket_put_home(canvas, column);

@@ -6,6 +6,7 @@
 #include "core/domain/request.h"
 #include "features/wall/answered.h"
 #include "features/wall/content.h"
+#include "kiosk/layout/answers.h"
 
 const char *asked_find_posting(const struct canvas *canvas, const char *shown)
 {
@@ -35,7 +36,8 @@ size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind,
         const json_t *pair = json_object_get(all, field->id);
         const char *question = json_string_value(json_array_get(pair, 0));
         const char *answer = json_string_value(json_array_get(pair, 1));
-        if (field->class == FIELD_CLASS_OPEN && question && answer) {
+        bool has_day = answer_leads_to_day(kind, i) && json_object_get(all, field[1].id) != NULL;
+        if (field->class == FIELD_CLASS_OPEN && question && answer && !has_day) {
             bool is_place = field->kind == FIELD_PLACE;
             out[n++] = (struct fact){.icon = is_place ? "pin" : "list",
                                      .label = arena_strdup(canvas->arena, question),
