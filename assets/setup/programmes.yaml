@@ -292,7 +292,7 @@ content:
     - id: steward-call
       line: {zh: 留个话，网格员来联系您, en: A community worker will get in touch}
       when: ""
-      fields.time: {id: halves, kind: halfdays, min: 0, max: 3, working: true, label: {zh: 什么时候方便, en: "When can we contact you?"}, hint: {zh: 不选就是尽快, en: Leave empty for the earliest}}
+      fields.time: {id: halves, kind: halfdays, min: 0, max: 3, working: true, on_review: true, label: {zh: 什么时候方便, en: "When can we contact you?"}, hint: {zh: 不选就是尽快, en: Leave empty for the earliest}}
       urgencies.morning: ""
       urgencies.afternoon: ""
       urgencies.evening: ""

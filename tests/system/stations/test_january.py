@@ -32,6 +32,22 @@ class January(test_programmes.StationTest):
         self.choose("menu.services", "errand-shop", "item.go", "goods.rice")
         self.assertIn("1月20日", self.kiosk.tap("form.next").text())
 
+    def test_a_call_back_offers_its_half_days_on_the_review(self):
+        self.begin(stations.CENTRE)
+        self.kiosk = self.own.start_kiosk()
+        # These are the steps of 0.7, so no page may come between them.
+        tree = self.choose("menu.report", "kind.voice", "steward-call", "estate-1", "place.3")
+        self.assertEqual(tree.screen, "contact", str(tree))
+        self.choose(*("key." + digit for digit in "13800376021"), "field.name", "key.王",
+                    "name.done")
+        self.assertIn("不选就是尽快", self.choose("contact.agree").text())
+        tree = self.choose("edit.halves")
+        halves = [one for one in tree.ids("field.halves.") if tree.node(one).enabled]
+        tree = self.choose(halves[-1], "form.next")
+        self.assertEqual(tree.screen, "review", str(tree))
+        self.assertNotIn("不选就是尽快", tree.text())
+        self.assertRegex(self.choose("submit").text(), "1月1[3-5]日")
+
     def test_a_fire_hazard_waits_for_two_working_hours_at_most(self):
         self.begin(stations.CENTRE)
         limits = [urgency["within"] for name, form in self.read_objects().items()

@@ -230,6 +230,7 @@ struct field {
     enum field_kind kind;
     enum field_class class;
     bool is_required;
+    bool is_on_review; /* Unless it must be answered, only the kiosk's review offers it. */
     struct text label, hint;
     int32_t min, max;         /* see FIELD_KIND_LIST */
     struct service_days days; /* FIELD_DATE, FIELD_HALFDAYS */

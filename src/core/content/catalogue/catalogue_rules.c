@@ -338,6 +338,7 @@ static void read_fields(struct reader *reader, const json_t *row, struct request
                                                    is_private ? (int)FIELD_CLASS_PERSONAL
                                                               : (int)FIELD_CLASS_OPEN);
         field->is_required = read_bool(reader, object, "required");
+        field->is_on_review = read_bool(reader, object, "on_review");
         field->label = read_text(reader, object, "label");
         field->hint = read_text(reader, object, "hint");
         field->min = read_int(reader, object, "min", 0, 0, SEATS_MAX);

@@ -189,6 +189,7 @@ static const struct rule field_rules[] = {
     LIST_OF("options", OPTIONAL, &option_item, 1, 40),
     {.key = "asked_if", .type = VALUE_NAME},
     {.key = "asked_unless", .type = VALUE_NAME},
+    FLAG("on_review"),
 };
 SHAPE(field, "a field", check_field);
 static const struct rule field_item = {.type = VALUE_OBJECT, .shape = &field_shape};

@@ -45,8 +45,10 @@ static bool is_to_ask(const struct draft *draft, const struct request_kind *kind
 {
     bool is_declined = draft->has_declined && kind->fields[field].class == FIELD_CLASS_PERSONAL &&
                        !kind->fields[field].is_required;
+    bool is_left_to_review = kind->fields[field].is_on_review && !kind->fields[field].is_required &&
+                             kind->fields[field].condition.kind != CONDITION_IF;
     return draft_applies(draft, kind, field) && !draft->answers[field].is_settled && !is_declined &&
-           draft->card.door != field + 1;
+           !is_left_to_review && draft->card.door != field + 1;
 }
 
 /* No answer changes the total: a question that one answer brings up is part of the step before it,

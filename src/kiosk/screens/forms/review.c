@@ -122,9 +122,10 @@ static void add_skipped(const struct canvas *canvas, struct lines *lines, const 
                         int edit)
 {
     struct button *button = &lines->buttons[lines->n];
-    lines->is_advice[lines->n] = true;
+    bool has_hint = field->is_on_review && !text_is_empty(field->hint);
+    lines->is_advice[lines->n] = !field->is_on_review;
     add_line(canvas, lines, field_icon(field), canvas_text(canvas, field->label),
-             T(canvas, MSG_REVIEW_SKIPPED), edit);
+             has_hint ? canvas_text(canvas, field->hint) : T(canvas, MSG_REVIEW_SKIPPED), edit);
     button->tap.id = arena_printf(canvas->arena, "edit.%s", field->id);
     button->label = T(canvas, MSG_REVIEW_FILL_IN);
     lines->skipped++;

@@ -62,6 +62,7 @@ static const struct {
     MEMBER("field.class", field, class),
     MEMBER("field.max", field, max),
     MEMBER("field.min", field, min),
+    MEMBER("field.on_review", field, is_on_review),
     MEMBER("field.place", field, place),
     MEMBER("field.required", field, is_required),
     MEMBER("field.working", field, days.are_working),
