@@ -68,6 +68,7 @@ class HomeClicks(PageTest):
         browser.type("幸福路18号")
         browser.follow(".form-note [href*='/content/estate']")
         self.assertEqual(browser.value("location.pathname"), "/counter/content/estate")
+        self.assertIn("您的改动还没发布", browser.text())
         browser.open(f"{self.page}/counter/studio/{own.id}/review")
         browser.wait_for("[data-part=publish]")
         self.assertIn("改为“幸福路18号”", browser.text())

@@ -139,6 +139,7 @@
       const link = event.target.closest(".form-note a"), save = form.querySelector("[name=do][value=save]");
       if (!link || !save || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
+      event.stopPropagation(); /* counter.js would follow the link before the form is sent. */
       const onward = form.appendChild(Object.assign(save.cloneNode(),
         {hidden: true, name: "then", value: link.getAttribute("href")}));
       onward.click();
