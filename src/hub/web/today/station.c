@@ -77,6 +77,22 @@ static const char *say_staffing(const struct html *html, const struct station *s
                    : state;
 }
 
+static struct markup format_editor_links(struct html *html, const char *station)
+{
+    return html_format(
+        html,
+        "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER "/closures?station=%s\">%s</a>"
+        "<span class=\"dot-between\"> · </span>"
+        "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_STUDIO "/%s/home\">%s</a>"
+        "<span class=\"dot-between\"> · </span>"
+        "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT "/series?station=%s\">%s</a>"
+        "<span class=\"dot-between\"> · </span>"
+        "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT "/notice?station=%s\">%s</a>",
+        station, html_say(html, MSG_CLOSURE_TITLE), station, html_say(html, MSG_LIVE_HOME_OPEN),
+        station, html_say(html, MSG_EDITOR_ACTIVITIES), station,
+        html_say(html, MSG_TODAY_LINK_NOTICE));
+}
+
 void today_put_duty(const struct turn *turn, struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -106,27 +122,11 @@ void today_put_duty(const struct turn *turn, struct html *html)
                                                         html->lang, html->arena)
                                  : NULL;
         if (found != NULL && publication_may(turn->store, &turn->member, station)) {
-            link = html_format(
-                html,
-                "%s%s<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_LEDGER
-                "/closures?station=%s\">%s</a>"
-                "<span class=\"dot-between\"> · </span>"
-                "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_STUDIO "/%s/home\">%s</a>"
-                "<span class=\"dot-between\"> · </span>"
-                "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
-                "/series?station=%s\">%s</a>",
-                link,
-                now != NULL || relief != 0
-                    ? html_format(html, "<span class=\"dot-between\"> · </span>")
-                    : MARKUP(""),
-                station, html_say(html, MSG_CLOSURE_TITLE), station,
-                html_say(html, MSG_LIVE_HOME_OPEN), station, html_say(html, MSG_EDITOR_ACTIVITIES));
-            link = html_format(html,
-                               "%s"
-                               "<span class=\"dot-between\"> · </span>"
-                               "<a class=\"whole\" href=\"" COUNTER_ROOT COUNTER_CONTENT
-                               "/notice?station=%s\">%s</a>",
-                               link, station, html_say(html, MSG_TODAY_LINK_NOTICE));
+            link = html_format(html, "%s%s%s", link,
+                               now != NULL || relief != 0
+                                   ? html_format(html, "<span class=\"dot-between\"> · </span>")
+                                   : MARKUP(""),
+                               format_editor_links(html, station));
         }
         if (relief != 0) {
             const char *when = day_of_instant(relief) == day_of_instant(html->now)
