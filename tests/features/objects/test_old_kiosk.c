@@ -20,7 +20,7 @@ static const char later_keys[] = " subjects urgency.before duty.member by_phone 
                                  " station.week station.declines request.replaces"
                                  " urgency.danger_to_life estate.labels duty.attends"
                                  " duty.during building.typed_doors also_in urgency.reply"
-                                 " series.meals series.question ";
+                                 " series.meals series.question field.on_review ";
 /* These texts were required then. Kiosks of every release read a missing text as an empty one.
  * They leave out a duty without hours or a phone, and show the station's own. */
 static const char optional_since[] =
