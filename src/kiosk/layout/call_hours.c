@@ -11,6 +11,11 @@ static bool asks_for_time(const struct request_kind *kind)
             return true;
         }
     }
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        if (kind->urgencies[i].term.unit == TERM_SAME_DAY) {
+            return true; /* It offers a call by some hour, which may be after the staffed ones. */
+        }
+    }
     return false;
 }
 

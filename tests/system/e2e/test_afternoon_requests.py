@@ -20,6 +20,15 @@ class RequestsTest(AfternoonTest):
         rows = self.hub.rows("SELECT body FROM op WHERE kind = 'file' ORDER BY n")
         return json.loads(rows[-1]["body"])
 
+    def test_a_form_that_offers_an_evening_call_does_not_rule_one_out(self):
+        times = self.touch("menu.report", "kind.voice", "item.steward-call", "place.fangji",
+                           "place.3")
+        self.assertIn("晚上", times.text())
+        review = self.touch("field.time.any", "field.name", "key.王", "name.done",
+                            *keys("13800001234"), "contact.agree")
+        self.assertIn("电话", review.text())
+        self.assertNotIn("只在", review.text())
+
     def test_a_haircut_and_then_rice(self):
         self.touch("visitor.elder", "home.large")
         self.touch("menu.haircut", "session.haircut-day.2027-03-10", "session.book")
