@@ -271,6 +271,17 @@ static const char *find_error(const struct question *question, const json_t *obj
     return NULL;
 }
 
+/* Whether she has typed a new number of places, which her people at a time have then replaced. */
+static bool is_overruled(const struct question *question, const json_t *object)
+{
+    int64_t typed = 0;
+    const char *present = question->present[question->lang];
+    return question->type == QUESTION_TURNS && question->typed != NULL &&
+           (present == NULL || !str_equal(present, question->typed)) &&
+           str_to_int(question->typed, 1, INT32_MAX, &typed) &&
+           typed != get_number(object, "capacity");
+}
+
 /* Answers the questions about one object. A fault that takes several answers is reported at the
  * last one that is always in view. */
 static bool fill_object(struct question *first, size_t n, json_t *content)
@@ -284,6 +295,12 @@ static bool fill_object(struct question *first, size_t n, json_t *content)
         is_sound = is_sound && one->problem == NULL;
         last = one->is_folded ? last : one;
         hours = one->type == QUESTION_HOURS ? one : hours;
+    }
+    for (struct question *one = first; is_sound && one < first + n; one++) {
+        if (is_overruled(one, now)) {
+            one->problem = text_get(one->lang, MSG_QUESTIONS_PLACES_TWICE);
+            is_sound = false;
+        }
     }
     if (is_sound && !fit_places(was, now, arena)) {
         hours->problem = text_fmt(arena, first->lang, MSG_QUESTIONS_TURNS,

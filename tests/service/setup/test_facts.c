@@ -58,6 +58,8 @@ static const struct {
     {"places", {{"1", "", ""}, {"37", "", ""}}},
     {"deadline", {{"15:10", "", ""}, {"下午5点", "", ""}}},
     {"turn", {{"30", "", ""}, {"45", "", ""}}},
+    {"people", {{"1", "", ""}, {"3", "", ""}}},
+    {"note", {{"甲字条", "甲字条", "甲字条"}, {"乙字条", "乙字条", "乙字条"}}},
     {"months", {{"3、4", "", ""}, {"10", "", ""}}},
     {"period", {{"days:14", "", ""}, {"hours:2", "", ""}}},
 };
@@ -247,6 +249,13 @@ static size_t try_programme(const struct programme *programme)
         questions.all[i].typed = find_answer(&questions.all[i], 0).typed;
     }
     CHECK_STR(questions_check(&questions) ? "" : programme->key, "");
+    for (struct question *one = questions.all; one < questions.all + questions.n; one++) {
+        if (one->type == QUESTION_PEOPLE) { /* Two in each turn contradict the one place. */
+            one->typed = "2";
+            CHECK(!questions_check(&questions));
+            one->typed = find_answer(one, 0).typed;
+        }
+    }
     fill(&questions, content);
     CHECK_STR(questions_summarise(&questions, NULL), questions_summarise(&questions, content));
     check_adopted(content, &questions, 0);
