@@ -207,7 +207,6 @@ content:
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 有什么，换电提示, en: And battery tips}, target: page, ref: facilities}
-        - {id: broken, icon: cracked, name: {zh: 坏了、没了, en: Broken?}, line: {zh: 站里的热水、纸杯, en: "Or run out, here"}, target: request, ref: amenity-repair}
         - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
         - {id: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有问题，问驿站, en: Ask us a question}, target: request, ref: message}

@@ -70,9 +70,7 @@ class January(test_programmes.StationTest):
         self.kiosk = self.own.start_kiosk()
         self.assertIn("纸杯没了", self.choose("water").text())
         self.assertIn("厕纸没了", self.choose("amenity.form").text())
-        self.kiosk.end_visit()
-        tree = self.choose("menu.broken", "what.hot-water", "what.cups", "form.next",
-                           "field.agree")
+        tree = self.choose("what.hot-water", "what.cups", "form.next", "field.agree")
         self.assertRegex(tree.text(), "不出热水.*纸杯没了")
 
     def test_a_courier_learns_when_staff_ring_and_who_is_not_told(self):

@@ -72,8 +72,7 @@ class WalkTest(StageTest):
     def check_tile(self, tile, screen, *values):
         *controls, text_bytes = values
         is_read = screen == "page" and int(text_bytes) >= TEXT_PAGE_BYTES
-        has_offer = screen == "form" or any(one.startswith(OFFERS) for one in controls)
-        if screen == "home" or not (is_read or has_offer):
+        if screen == "home" or not (is_read or any(one.startswith(OFFERS) for one in controls)):
             self.faults["%s leads to nothing" % tile] = screen
 
     def walk_kiosk(self, content):
