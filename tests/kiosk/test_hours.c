@@ -44,7 +44,8 @@ static void test_every_panel(struct world *world, const char *phone)
         begin_at(world, SCREEN_ATTRACT, SUNDAY, 12);
         for (size_t i = 0; i <= sizeof taps / sizeof taps[0]; i++) {
             CHECK(i == 0 || world_tap(world, taps[i - 1]));
-            CHECK(shows(world, "6:00–24:00") && shows(world, phone));
+            CHECK(shows(world, world->app.visit.lang == LANG_ZH ? "6:00–24:00" : "6:00–midnight"));
+            CHECK(shows(world, phone));
             CHECK(shows(world,
                         world->app.visit.lang == LANG_ZH ? "现在没人值班" : "Nobody is on duty"));
         }

@@ -107,7 +107,8 @@ static void test_answer(enum way way, enum answer answer)
     bool has_other_building = way != BY_DOOR && way != BY_LEAVING;
     start(&stage);
     change_address(&stage, way);
-    check_alarm(&stage, has_other_building ? "Elm1栋或2栋" : "Elm1栋", true, way != BY_LEAVING);
+    check_alarm(&stage, has_other_building ? "Elm1号楼或2号楼" : "Elm1号楼", true,
+                way != BY_LEAVING);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM sensor_task"), 1);
     CHECK(push(&stage, "\"door\":1", 0));
     CHECK((world_int(stage.hub, "SELECT life_at FROM sensor_seen") != 0) == (way == BY_DOOR));
@@ -115,7 +116,7 @@ static void test_answer(enum way way, enum answer answer)
         press(&stage, "/detach", "sensor.detach");
     } else {
         press(&stage, "", answer == MOVED ? "sensor.moved" : "sensor.stayed");
-        check_alarm(&stage, answer == MOVED && has_other_building ? "Elm2栋" : "Elm1栋",
+        check_alarm(&stage, answer == MOVED && has_other_building ? "Elm2号楼" : "Elm1号楼",
                     answer == STAYED, answer == MOVED);
         CHECK(!shows(&stage, &stage.manager, find_page(&stage), "sensor.stayed"));
         CHECK(shows(&stage, &stage.manager, find_page(&stage), "Secret") == (answer == MOVED));
@@ -143,7 +144,7 @@ static void test_the_same_address_asks_nothing(bool is_undone)
         json_object_set_new(body, "household", json_string(stage.person));
         enter(&stage, OP_RESIDENT, body, json_pack("{ss ss}", "name", "Secret 2", "room", "9Z9"));
     }
-    check_alarm(&stage, "Elm1栋", true, false);
+    check_alarm(&stage, "Elm1号楼", true, false);
     CHECK(!shows(&stage, &stage.manager, find_page(&stage), "sensor.stayed"));
     CHECK_INT(world_int(stage.hub, OLD_ENTRY), is_undone);
     stop(&stage);
@@ -162,7 +163,7 @@ static void test_refusals_and_erasure(void)
     CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH, stale), REASON_RESIDENT_CHANGED);
     change_address(&stage, BY_LEAVING);
     pass_days(&stage, PEOPLE_ERASE_DAYS + 1);
-    check_alarm(&stage, "Elm1栋", false, false);
+    check_alarm(&stage, "Elm1号楼", false, false);
     CHECK_INT(world_int(stage.hub, OLD_ENTRY), 0);
     stop(&stage);
 }

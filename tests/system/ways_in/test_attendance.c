@@ -157,7 +157,7 @@ static void test_a_confidential_booking_for_a_caller(void)
     if (link == NULL) {
         return;
     }
-    link = arena_strndup(&arena, link, strcspn(link, "\""));
+    link = arena_strndup(&arena, link, strcspn(link, "\"#"));
     const char *number = link + strlen("/slip/");
     CHECK(HAS(web_get(link), "打印小票"));
     sign_in_as(MEMBER_GREETER);
