@@ -91,8 +91,8 @@ class TutorialPictures(WizardTest):
             self.browser.follow("[value=next]")
         self.browser.follow("main [href*='/admin/enrol']")
 
-    def make_code(self):
-        self.browser.follow("#enrolment button")
+    def make_code(self, button="#enrolment button"):
+        self.browser.follow(button)
         self.browser.screenshot(shot := self.name_shot())
         return read_codes(pathlib.Path(shot).read_bytes()).strip()
 
@@ -110,7 +110,8 @@ class TutorialPictures(WizardTest):
         second.wait(lambda tree: "已经用过" in tree.text() or "already used" in tree.text())
         self.store("code-used", self.shoot(second), "-crop", "1080x660+0+0", "+repage",
                    "-resize", "40%", *FRAME)
-        self.scan(second, self.make_code())
+        self.browser.follow("#enrolment a[href*='where']")
+        self.scan(second, self.make_code("main form button"))
         self.wait_home(second)
         return second
 
