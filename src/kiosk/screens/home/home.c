@@ -445,8 +445,9 @@ static void mention_scanning(const struct canvas *canvas, struct button *button)
     struct button one_line = *button;
     one_line.label = arena_printf(canvas->arena, "%s %s", button->label, button->line);
     one_line.line = NULL;
+    int percent = listen_is_offered(app) && spoken_is_in_bar(app) ? 20 : 29; /* of the bar */
     if (app->style.orientation == LANDSCAPE &&
-        widget_button_width(&canvas->ui, &one_line) < app->style.width_px * 29 / 100 &&
+        widget_button_width(&canvas->ui, &one_line) < app->style.width_px * percent / 100 &&
         app->visit.visitor != VISITOR_RIDER) {
         *button = one_line;
     }
