@@ -106,11 +106,10 @@ static void put_events(struct store *store, const struct hub_keys *keys, const c
         store->db,
         "SELECT turn, at, kind, note FROM ticket_event WHERE ticket = ?1"
         " AND kind NOT IN('hand_over','join','mended','reprint')"
-        " UNION ALL SELECT w.turn, w.at, w.kind, '' FROM request r CROSS JOIN ticket_event w ON w.kind = 'work'"
+        " UNION ALL SELECT DISTINCT w.turn, w.at, w.kind, '' FROM request r CROSS JOIN ticket_event w ON w.kind = 'work'"
         " WHERE r.ticket = ?1 AND r.state <> 'withdrawn' AND w.ticket IN " MERGED_TICKETS
         " AND w.turn = (SELECT min(a.turn) FROM ticket_event a"
         " WHERE a.ticket = w.ticket AND a.kind = 'work')"
-        " AND w.ticket = (SELECT min(a.ticket) FROM ticket_event a WHERE a.turn = w.turn)"
         " AND NOT EXISTS (SELECT 1 FROM ticket_event own WHERE own.ticket = ?1 AND own.turn = w.turn)"
         " ORDER BY 1",
         "s", number);
