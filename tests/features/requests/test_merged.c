@@ -157,6 +157,28 @@ static void test_groups_are_merged_whole_and_never_in_a_circle(struct stage *s)
               1);
 }
 
+/* The second arrival is the first one only of the request with the higher number. */
+static void test_a_late_duplicate_is_told_each_first_arrival(struct stage *s)
+{
+    char late[TICKET_SIZE];
+    const char *lower = strcmp(s->a, s->b) < 0 ? s->a : s->b;
+    const char *higher = lower == s->a ? s->b : s->a;
+    move(s, OP_TAKE, lower, "");
+    move(s, OP_WORK, lower, "");
+    CHECK_INT(merge(s, higher, lower), REASON_NONE);
+    move(s, OP_DONE, lower, WORDS);
+    CHECK_INT(say(s, OP_REOPEN, lower, "").code, VERDICT_ACCEPTED);
+    move(s, OP_TAKE, lower, "");
+    move(s, OP_WORK, lower, "");
+    file_as(&s->world, "leak", "", "", late);
+    CHECK_INT(merge(s, late, lower), REASON_NONE);
+    int arrivals = 0;
+    for (const char *at = told(s, hub_of(s), late); (at = strstr(at, "\"work\"")); at++) {
+        arrivals++;
+    }
+    CHECK_INT(arrivals, 2);
+}
+
 static void test_the_lead_withdraws(struct stage *s)
 {
     struct test_kiosk *kiosk = &s->world.kiosks[0];
@@ -523,6 +545,7 @@ int main(void)
         test_both_slips_follow_and_neither_reads_the_other,
         test_the_higher_urgency_and_the_earlier_times_hold,
         test_groups_are_merged_whole_and_never_in_a_circle,
+        test_a_late_duplicate_is_told_each_first_arrival,
         test_the_lead_withdraws,
         test_an_offline_kiosk_leaves_the_job_to_the_lead,
         test_staff_must_take_over_from_a_withdrawn_job,
