@@ -191,6 +191,7 @@ static struct vitals vitals_of(const struct shell *shell)
                    printer_state_name((enum printer_state)shell->app.printer));
     (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));
     vitals.has_voice_failed = shell->app.setup.has_voice_failed;
+    vitals.has_sound_failed = shell->app.setup.has_sound_failed;
     vitals.lacks_syllables = shell->speak && speak_thread_lacks_syllables(shell->speak);
     /* The example content claims a microphone everywhere, but a recogniser shows that one is meant.
      */

@@ -277,6 +277,14 @@ static void test_a_loudspeaker_that_fails(void)
     /* One that hangs holds nobody's visit. */
     world_wait(world, 10 * MINUTE_S * 1000);
     CHECK_STR(screen(), "attract");
+    /* Staff are told of the fault until the loudspeaker has played something. */
+    CHECK(world->app.setup.has_sound_failed);
+    begin();
+    key(EVENT_KEY_PAD_PLUS);
+    world_event(world, (struct event){.kind = EVENT_SPEECH,
+                                      .speech = SPEECH_OVER,
+                                      .speech_id = world->app.visit.speaking.id});
+    CHECK(!world->app.setup.has_sound_failed);
 }
 
 static void look_up(const char *digits)

@@ -65,9 +65,10 @@ size_t troubles_of(const struct fleet_status *status, const struct vitals *vital
         of_printer(vitals->desk_printer, true),
         vitals->disk_free < 0 ? "disk_error" : of_disk(vitals->disk_free),
         llabs(vitals->clock_ahead_s) >= CLOCK_OFF_S ? "clock_off" : NULL,
-        vitals->has_voice_failed  ? "voice_failed"
-        : vitals->lacks_syllables ? "no_syllables"
-                                  : NULL,
+        vitals->has_sound_failed   ? "sound_failed"
+        : vitals->has_voice_failed ? "voice_failed"
+        : vitals->lacks_syllables  ? "no_syllables"
+                                   : NULL,
         vitals->has_microphone_failed ? "microphone_failed" : NULL,
         vitals->has_recogniser_failed ? "recogniser_failed" : NULL,
         update_state_is_failure(vitals->update_state) ? "update_failed" : NULL,

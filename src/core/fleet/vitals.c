@@ -32,6 +32,7 @@ void vitals_put(const struct vitals *vitals, struct buf *out)
         vitals->clock_ahead_s, vitals->queue, vitals->touched_at,
         vitals->has_voice_failed ? ",\"voice_failed\":true" : "");
     buf_puts(out, vitals->lacks_syllables ? ",\"no_syllables\":true" : "");
+    buf_puts(out, vitals->has_sound_failed ? ",\"sound_failed\":true" : "");
     buf_puts(out, vitals->has_microphone_failed ? ",\"microphone_failed\":true" : "");
     buf_puts(out, vitals->has_recogniser_failed ? ",\"recogniser_failed\":true" : "");
     if (vitals->takes_commands) {
@@ -104,6 +105,7 @@ bool vitals_take(const json_t *object, struct vitals *out)
     out->crashed_at = take_number(object, "crashed_at", 0, SECONDS_MAX, 0);
     out->has_voice_failed = json_is_true(json_object_get(object, "voice_failed"));
     out->lacks_syllables = json_is_true(json_object_get(object, "no_syllables"));
+    out->has_sound_failed = json_is_true(json_object_get(object, "sound_failed"));
     out->has_microphone_failed = json_is_true(json_object_get(object, "microphone_failed"));
     out->has_recogniser_failed = json_is_true(json_object_get(object, "recogniser_failed"));
     out->takes_commands = json_is_true(json_object_get(object, "commands"));
@@ -136,6 +138,7 @@ bool vitals_differ(const struct vitals *a, const struct vitals *b)
            a->height_px != b->height_px || !str_equal(a->update_id, b->update_id) ||
            a->update_state != b->update_state || a->monitor != b->monitor ||
            a->crashed_at != b->crashed_at || a->lacks_syllables != b->lacks_syllables ||
+           a->has_sound_failed != b->has_sound_failed ||
            a->has_microphone_failed != b->has_microphone_failed ||
            a->has_recogniser_failed != b->has_recogniser_failed;
 }

@@ -41,6 +41,7 @@ struct vitals {
     instant crashed_at;                  /* by its own clock; 0: not in the day before its start */
     bool has_voice_failed;               /* the command of --voice or --voice-en */
     bool lacks_syllables;                /* the recordings of the built-in Mandarin voice */
+    bool has_sound_failed;               /* at its last use the loudspeaker did not open */
     bool has_microphone_failed;          /* at its last use it did not open, or gave no signal */
     bool has_recogniser_failed;          /* the server of --recogniser */
     bool takes_commands;                 /* of remote help */

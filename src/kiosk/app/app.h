@@ -581,6 +581,7 @@ struct app_setup {
     int width_px, height_px;
     bool is_alone;         /* hub and kiosk in one */
     bool can_speak;        /* there is a voice and, as far as can be told, a loudspeaker */
+    bool has_sound_failed; /* the loudspeaker did not open at its last use */
     bool has_voice_failed; /* the station's own voice has, so the built-in one speaks */
     bool has_two_switches; /* both are built in: holding the first never acts */
     bool can_record;       /* the station has a microphone, and this machine seems to have it */

@@ -188,6 +188,7 @@ void speak_news(struct app *app, const struct event *event)
     } else if (event->speech_id != speaking->id || !app->is_speaking) {
         return; /* about what was stopped since */
     }
+    app->setup.has_sound_failed = event->speech == SPEECH_NO_SOUND;
     if (event->speech == SPEECH_LINE) {
         speaking->line =
             speaking->is_aside ? speaking->line : speaking->first_line + event->speech_line;

@@ -285,6 +285,12 @@ class SpeechTest(StageTest):
         self.assertIn("好", kiosk.tap("nav.speak").speech["text"])
         wait_until(is_named, "the damaged recording")
 
+    def test_doctor_names_a_loudspeaker_that_does_not_open(self):
+        hub = self.stage.start_hub()
+        self.stage.start_kiosk(env={"SDL_AUDIODRIVER": "none of these"}).tap("nav.speak")
+        wait_until(lambda: "loudspeaker is not working" in hub.ctl("doctor", check=False).stdout,
+                   "the doctor's line")
+
     def test_without_a_voice(self):
         kiosk = self.start(ESPEAK_DATA_PATH="/nonexistent/voices")
         self.assertFalse(kiosk.settled().has("nav.speak"))
