@@ -17,16 +17,19 @@ from sampling import IS_SAMPLE
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
 # The English test begins on a Saturday night that is the first day of the Spring Festival.
 HOLIDAY_NIGHT = datetime.datetime(2027, 2, 13, 2, 30, tzinfo=BEIJING)
-# The test's own words in each language: an activity six days later, and a tile's new name.
-ACTIVITY = {"zh": ("police-hour", "民警在驿站"), "en": ("opera-corner", "Opera corner")}
-NEW_NAME = {"zh": "借房间", "en": "Halls"}
+# The test's own words in each language: the day of a water cut, and what the kiosk says of it.
+TOMORROW = {"zh": "明天", "en": "tomorrow"}
+WATER_CUT = {"zh": "8:00–16:00 3号楼停水", "en": "8:00–16:00: building 3"}
+NEW_NAME = "借房间"
+PHONE = "document.querySelector('dialog iframe')?.contentDocument"
 TOO_WIDE = """[...document.querySelectorAll(
     "html, .column, .card, .tray, .groups, .messages, button")]
     .filter(box => box.scrollWidth > box.clientWidth + 1).map(box => box.innerText)"""
 # Marks the first visible control with this label. A count may follow the label, as in "Review (1)".
 MARK = """(label => {
     document.querySelector("[data-named]")?.removeAttribute("data-named");
-    const control = [...document.querySelectorAll("a, button")].find(one => one.checkVisibility()
+    const control = [...document.querySelectorAll("a, button, label")].find(one =>
+        one.checkVisibility()
         && one.innerText.trim().split("\\n")[0].replace(/\\s*[(（]?\\d.*/, "") === label);
     control?.setAttribute("data-named", "");
     return control; })(%s)"""
@@ -89,20 +92,39 @@ class PageTest(DemoBrowserTest):
 
     # ---- the five things ----
 
-    def book(self, events):
-        self.tap_label(events)
-        self.tap("day.6")
-        series, name = ACTIVITY[self.lang]
-        self.tap(self.wait_kiosk(lambda tree: tree.ids("session." + series), "the activity")
-                 .ids("session." + series)[0], "session.book")
+    def book(self, haircut):
+        """Takes the last time on the next day with haircuts. Returns the receipt's code."""
+        self.tap_label(haircut)
+        today = self.clocks.now().astimezone(BEIJING).date().isoformat()
+        tree = self.wait_kiosk(lambda tree: tree.ids("session.haircut-"), "the days")
+        self.tap(next(one for one in tree.ids("session.haircut-") if one[-len(today):] > today))
+        turn = self.wait_kiosk(lambda tree: tree.ids("turn."), "the times").ids("turn.")[-1]
+        self.tap(turn, "session.book")
         code = self.submit()
         self.assertEqual(self.read_slip("receipts", 1), code)
         self.assertTrue(code.startswith("HTTP://127.0.0.1:%d/T/" % self.port), code)
         self.wait_synced()
-        self.assertEqual(self.rows("SELECT state FROM report_booking WHERE ticket = ?",
-                                   ticket_of(code)), [("booked",)])
+        self.assertEqual(self.booked_time(code).strftime("turn.%H%M"), turn)
         self.keep_picture("booked")
-        self.assertIn(name, self.read_phone("#phone-page"))
+        return code
+
+    def booked_time(self, code):
+        (at,), = self.rows("SELECT starts_at + turn_s FROM booking"
+                           " WHERE ticket = ? AND state = 'booked'", ticket_of(code))
+        return datetime.datetime.fromtimestamp(at, BEIJING)
+
+    def change_the_booking(self, code, receipt, change_time):
+        before = self.booked_time(code)
+        self.browser.click(self.find_label(receipt))
+        fold = PHONE + "?.querySelector('#change_time summary')"
+        self.browser.wait("%s && %s.readyState === 'complete'" % (fold, PHONE))
+        self.assertEqual(self.browser.value(fold + ".innerText").strip(), change_time)
+        self.browser.value(fold + ".click()")
+        self.keep_picture("change-time")
+        self.browser.value(PHONE + ".querySelector('button[name=turn]').click()")
+        self.wait_until(lambda: self.booked_time(code) < before, "the earlier time")
+        self.browser.click("dialog button")
+        self.assertIn(self.booked_time(code).strftime("%-H:%M"), self.read_phone("#phone-page"))
 
     def report_without_a_network(self, report, street_light):
         self.begin_visit()
@@ -157,38 +179,41 @@ class PageTest(DemoBrowserTest):
         self.browser.click("#receipts .paper")
         self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
 
-    def change_home(self, today, home, rename, publish):
+    def post_notice(self, today, post, water, publish):
         self.follow_label(today)
-        self.follow_label(home)
-        self.browser.follow("[data-part='tile.rooms']")
-        self.follow_label(rename)
-        self.browser.click("#" + self.lang)
-        self.browser.run("document.querySelector('#%s').select()" % self.lang)
-        self.browser.type(NEW_NAME[self.lang])
-        self.browser.follow(".write button")
-        self.assertIn(publish, self.browser.text())
-        self.browser.follow("[data-part=release]")
+        self.follow_label(post)
+        self.browser.click(self.find_label(water))
+        for field, typed in (("day", TOMORROW[self.lang]), ("starts", "8:00"), ("ends", "16:00"),
+                             ("place", "3号楼")):
+            self.browser.run("document.querySelector('[name=\"f.outage_%s\"]').select()" % field)
+            self.browser.type(typed)
+        self.keep_picture("notice-form")
+        button = "#editor [value=post]"
+        self.assertIn(publish, self.browser.value("document.querySelector(%r).innerText" % button))
+        self.browser.follow(button)
+        self.browser.use_tab(self.demo_tab)
+        self.begin_visit()
+        self.wait_kiosk(lambda tree: WATER_CUT[self.lang] in tree.text(), "the notice")
+        self.keep_picture("notice")
 
     def follow_the_guide(self):
         """Returns the tab of the staff web page."""
-        booking, reporting, checking_in, handling, changing = self.read_guide()
-        self.book(*booking)
+        booking, reporting, checking_in, handling, posting = self.read_guide()
+        self.change_the_booking(self.book(booking[0]), *booking[1:])
         code = self.report_without_a_network(*reporting)
         self.check_in(*checking_in)
         staff_tab = self.handle_request(code, *handling)
         self.browser.use_tab(self.demo_tab)
         self.see_the_result()
         self.browser.use_tab(staff_tab)
-        self.change_home(*changing)
-        self.browser.use_tab(self.demo_tab)
-        self.begin_visit()
-        self.wait_kiosk(lambda tree: tree.has(NEW_NAME[self.lang]), "the renamed tile")
+        self.post_notice(*posting)
         return staff_tab
 
     def test_the_five_things(self):
         self.start_demo()
         self.open_page()
         staff_tab = self.follow_the_guide()
+        self.rename_a_tile(staff_tab)
         self.accept_as_the_repairer(self.report_by_poster(), staff_tab)
         self.hold_a_drill()
         self.take_an_alarm()
@@ -202,20 +227,34 @@ class PageTest(DemoBrowserTest):
         before = self.rows(dated)
         self.start_demo()
         self.assertNotEqual(self.rows(dated), before, "weeks later, the content is new")
-        self.wait_kiosk(lambda tree: tree.has(NEW_NAME["zh"]), "the renamed tile, weeks later")
+        self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile, weeks later")
 
     # ---- the rest of the page ----
 
+    def rename_a_tile(self, staff_tab):
+        self.browser.use_tab(staff_tab)
+        self.follow_label("今天")
+        self.follow_label("改首页")
+        self.browser.follow("[data-part='tile.rooms']")
+        self.follow_label("改名")
+        self.browser.click("#zh")
+        self.browser.run("document.querySelector('#zh').select()")
+        self.browser.type(NEW_NAME)
+        self.browser.follow(".write button")
+        self.browser.follow("[data-part=release]")
+        self.browser.use_tab(self.demo_tab)
+        self.begin_visit()
+        self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile")
+
     def report_by_poster(self):
-        page = "document.querySelector('dialog iframe')?.contentDocument"
         self.browser.click("#poster-press")
         for selector in ("a[href$='/street-light']", "[value=out]", "form > button.primary"):
-            control = "%s?.querySelector(%s)" % (page, json.dumps(selector))
-            self.browser.wait("%s && %s.readyState === 'complete'" % (control, page))
+            control = "%s?.querySelector(%s)" % (PHONE, json.dumps(selector))
+            self.browser.wait("%s && %s.readyState === 'complete'" % (control, PHONE))
             self.keep_picture("poster")
             self.browser.value(control + ".click()")
-        self.browser.wait(page + "?.location.pathname.startsWith('/T/')")
-        path = self.browser.value(page + ".location.pathname")
+        self.browser.wait(PHONE + "?.location.pathname.startsWith('/T/')")
+        path = self.browser.value(PHONE + ".location.pathname")
         self.assertEqual(self.request_state(path), "filed")
         self.browser.click("dialog button")
         self.assertIn("梧桐里", self.read_phone("#station-page"))
@@ -228,12 +267,11 @@ class PageTest(DemoBrowserTest):
         self.browser.click("[value^='job:']")
         self.browser.follow(".dock .primary")
         self.browser.use_tab(self.demo_tab)
-        page = "document.querySelector('dialog iframe')?.contentDocument"
         self.browser.click("#repairer-press")
-        self.browser.wait(page + "?.querySelector('.dock button')")
+        self.browser.wait(PHONE + "?.querySelector('.dock button')")
         self.keep_picture("repairer")
-        self.browser.value(page + ".querySelector('.dock button').click()")
-        self.browser.wait(page + "?.querySelector('[value=job_finish]')")
+        self.browser.value(PHONE + ".querySelector('.dock button').click()")
+        self.browser.wait(PHONE + "?.querySelector('[value=job_finish]')")
         accepted = "SELECT 1 FROM report_job WHERE ticket = ? AND state = 'accepted'"
         self.assertEqual(len(self.rows(accepted, ticket_of(code))), 1)
         self.browser.click("dialog button")
@@ -246,14 +284,13 @@ class PageTest(DemoBrowserTest):
     def take_by_link(self):
         """Returns the name of the member who has taken it."""
         self.browser.click("#phone .alarm-link")
-        page = "document.querySelector('dialog iframe')?.contentDocument"
-        self.browser.wait(page + "?.querySelector('input[name=member]')")
+        self.browser.wait(PHONE + "?.querySelector('input[name=member]')")
         self.keep_picture("alarm-link")
         name = self.browser.value("""(() => {
             const choice = %s.querySelector("input[name=member]");
             choice.click();
             choice.form.querySelector("button").click();
-            return choice.value; })()""" % page)
+            return choice.value; })()""" % PHONE)
         (name,), = self.rows("SELECT name FROM member WHERE id = ?", name)
         return name
 
@@ -336,7 +373,7 @@ class PageTest(DemoBrowserTest):
         """The one warning is true: the demo's backup stays on this machine."""
         self.open_staff_page("#staff-page")
         self.assertEqual(self.browser.value("""[...document.querySelectorAll("#health li")].map(
-            row => /backups/.test(row.textContent))"""), [True])
+            row => /Backups are not copied/.test(row.textContent))"""), [True])
         for path, words, fault in (("", "Hall kiosk", "broken"),
                                    ("/alarm_chain", "OK", "Failed|Untested|needs? attention"),
                                    ("/ledger/rota", "Mr Li", "Nobody"),

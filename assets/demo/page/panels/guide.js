@@ -6,19 +6,20 @@ export const column = "guide";
 // Each step is a title and a sentence. Words between asterisks are labels on a screen, in the
 // order in which they are pressed. tests/system/demo/test_page.py presses them by these words.
 const STEPS = [
-  { zh: ["预约一场活动", "点*预约活动*，挑一场约上。小票会从打印机出来。"],
-    en: ["Book an event", "Tap *Events* and book one. The printer gives you a receipt."] },
+  { zh: ["预约，再改时间", "点*理发*，挑好日子和钟点约上。再打开*手机上的小票*，点*改时间*。"],
+    en: ["Book a time, then change it",
+         "Tap *Haircut* and book a day and time. Then open *Receipt on a phone* and press *Change time*."] },
   { zh: ["反映一个问题", "点*反映问题*，比如*室外路灯坏了*。服务台会收到一张接单条。"],
-    en: ["Report a problem", "Tap *Report*, then *Street light*. The desk gets a work order."] },
+    en: ["Report a problem", "Tap *Problems*, then *Street light*. The desk gets a work order."] },
   { zh: ["骑手签到", "点一张骑手卡，就签好到了。"],
-    en: ["Check in as a rider", "Click a rider's card. The scan alone checks him in."] },
+    en: ["Check in as a courier", "Click a courier's card to scan it."] },
   { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
     en: ["Handle the request as staff",
-         "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Complete*. Then click its receipt."] },
-  { zh: ["改首页", "在*今天*点*改首页*，选一格*改名*，再*发布*。驿站机没人用时就换上。"],
-    en: ["Change the home screen",
-         "On *Today*, click *Change home screen*. Choose a tile, *Rename* it and *Publish*. "
-         + "The kiosk follows between visits."] },
+         "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Complete*, then click its receipt."] },
+  { zh: ["发一条停水通知", "在*今天*点*发通知*，选*停水*，填好再*发布*。驿站机没人用时就会显示。"],
+    en: ["Announce a water cut",
+         "On *Today*, click *Post a notice* and *No water*, fill it in and *Publish*. "
+         + "The kiosk shows it between visits."] },
 ];
 
 function withLabels(sentence) {
@@ -34,7 +35,7 @@ function intro(demo) {
   if (demo.lang === demo.kioskLang) {
     return el("p", { class: "intro hint" }, demo.text(
       "居民和骑手用驿站机，工作人员用值班台。这里都可以试，还能演练一次报警。",
-      "Residents and riders use the kiosk, and staff use a web page. Try both, and an alarm drill."));
+      "Residents and couriers use the kiosk, and staff use a web page. Try both, and an alarm drill."));
   }
   return el("p", { id: "kiosk-lang", role: "note" },
     withLabels(demo.text(
