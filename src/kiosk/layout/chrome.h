@@ -57,8 +57,8 @@ bool chrome_has_low_tools(const struct canvas *canvas);
 bool chrome_is_low(const struct canvas *canvas);
 /* Between the header and low content: for what is only read. */
 struct box chrome_reading_room(const struct canvas *canvas);
-/* What is drawn between the two is only read while the content is low, and looks so: the page
- * offers below what could be touched of it. */
+/* While the content is low, controls that are drawn between these two calls become plain text.
+ * The page must offer their actions again in the low content. */
 size_t chrome_reading_begin(const struct canvas *canvas);
 void chrome_reading_end(const struct canvas *canvas, size_t mark);
 /* A page's title on its own, taken off *box; where the content is low it stands above, for reading.

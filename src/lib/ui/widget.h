@@ -3,7 +3,7 @@
  * natural height. With ui->list NULL nothing is drawn and only the height is worked out. Texts come
  * in already translated; NULL or "" leaves a part out. See also page.h and input.h.
  *
- * Only what can be touched has an outline or round corners. A statement stands on the page itself,
+ * Only a control has an outline or round corners. A statement stands on the page itself,
  * or on a square band of colour. */
 #ifndef LIB_UI_WIDGET_H
 #define LIB_UI_WIDGET_H

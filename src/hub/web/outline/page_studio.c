@@ -132,7 +132,7 @@ static void put_outdated(struct html *html, const struct studio_view *view)
                                               .more = ATTRIBUTES(" role=\"alert\"")});
 }
 
-/* What was typed into an editor's form and not saved is no part of the draft under review. */
+/* The review links to each unsaved form of the editor, because the draft lacks its changes. */
 static void put_unsaved_forms(struct html *html, const struct studio_view *view)
 {
     struct web_draft *all = NULL;
