@@ -51,18 +51,37 @@ static bool is_to_ask(const struct draft *draft, const struct request_kind *kind
            !is_left_to_review && draft->card.door != field + 1;
 }
 
+/* Whether the answer that leaves this question out brings up the one before it instead. */
+static bool has_stand_in(const struct request_kind *kind, size_t field)
+{
+    const struct field_condition *own = &kind->fields[field].condition;
+    const struct field_condition *before = &kind->fields[field - 1].condition;
+    return before->kind == CONDITION_IF && before->field == own->field &&
+           before->option == own->option;
+}
+
 /* No answer changes the total: a question that one answer brings up is part of the step before it,
  * and one that an answer leaves out has its number all the same. Where an answer does both, the
- * question that is asked takes the number of the one after it that is left out. */
+ * question that is asked takes the number of the one after it that is left out. If an answer
+ * may leave out the last question, the total is 0 until that answer is given. */
 void form_progress(const struct draft *draft, const struct request_kind *kind, size_t field,
                    size_t *at, size_t *total)
 {
+    bool is_last = true;
     *at = *total = 0;
-    for (size_t i = 0; i < form_fields_len(kind); i++) {
+    for (size_t i = form_fields_len(kind); i-- > 0;) {
         const struct field_condition *condition = &kind->fields[i].condition;
         bool is_open =
             condition->kind != CONDITION_NONE && !draft->answers[condition->field].is_settled;
-        if (is_open ? condition->kind != CONDITION_IF : i == field || is_to_ask(draft, kind, i)) {
+        bool may_end =
+            is_last && is_open && condition->kind != CONDITION_IF && !has_stand_in(kind, i);
+        if (may_end && field <= condition->field) {
+            *at = *total = 0;
+            return;
+        }
+        if (is_open && !may_end ? condition->kind != CONDITION_IF
+                                : i == field || is_to_ask(draft, kind, i)) {
+            is_last = may_end;
             ++*total;
             *at += i <= field || (i == field + 1 && is_open && !draft_applies(draft, kind, i) &&
                                   kind->fields[field].condition.kind == CONDITION_IF);
