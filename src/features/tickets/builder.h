@@ -18,6 +18,7 @@ struct ticket_builder {
     const struct request_wording *wording; /* It is empty unless the programme is shown. */
     struct request_limit limit;
     instant answered_at; /* of the first reply within that limit, if a reply was promised; or 0 */
+    instant replied_at;  /* of the first reply within that limit, while nobody has taken it; or 0 */
     bool had_job;
     enum booking_status booking;
 };

@@ -72,7 +72,8 @@ struct ticket_step {
     bool is_news;            /* history: it still matters, so a folded history shows it outside */
     bool is_reply;           /* history: staff wrote it to the visitor */
     bool is_done;            /* history: staff have finished the work */
-    bool is_own;             /* progress: the programme has named it */
+    bool is_stock;           /* history: its note says no more than that the work is finished */
+    bool is_own;             /* progress: the programme has named it, as if it had happened */
     bool is_state;           /* progress: it only says what the state says */
 };
 
@@ -89,6 +90,7 @@ struct ticket_description {
     const char *remark; /* "Due soon", the rank on a waiting list, or NULL */
     const char *next;   /* What happens next, or NULL. */
     bool is_open;       /* Staff or the holder still have something to do. */
+    bool is_answered;   /* The state only says that staff have replied. */
     bool is_timed;      /* The holder was promised a time that still counts. */
     struct ticket_line lines[TICKET_LINES_MAX];
     size_t lines_n;

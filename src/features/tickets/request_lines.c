@@ -69,6 +69,16 @@ static instant find_answer(const struct ticket_builder *b)
     return is_promised ? find_in_limit(b->view, OP_REPLY) : 0;
 }
 
+/* Staff may reply without taking the request, and the holder then no longer waits for a sign. */
+static instant find_early_reply(const struct ticket_builder *b)
+{
+    const struct request_status *status = &b->view->status;
+    bool is_waiting = status->state == REQUEST_FILED && status->passed == PASSED_NO &&
+                      !status->is_following && !b->limit.is_posted;
+    return is_waiting && (b->shows_programme || b->shows_history) ? find_in_limit(b->view, OP_REPLY)
+                                                                  : 0;
+}
+
 /* Returns when staff came or answered, if that is the present promise, and otherwise 0. */
 static instant find_arrival(const struct ticket_builder *b)
 {
@@ -133,11 +143,12 @@ static void set_mark(struct ticket_builder *b)
     }
 }
 
-/* The holder has all that she was promised, although staff have not closed the request. */
+/* A reply is the state of an open request if it is all that was promised, or all that happened. */
 static bool is_answered(const struct ticket_builder *b)
 {
-    return b->answered_at != 0 && !b->limit.is_replaced && request_is_open(b->view->status.state) &&
-           b->view->status.passed == PASSED_NO;
+    return b->replied_at != 0 ||
+           (b->answered_at != 0 && !b->limit.is_replaced &&
+            request_is_open(b->view->status.state) && b->view->status.passed == PASSED_NO);
 }
 
 /* Returns NULL where the usual sentence applies, and "" where none does. */
@@ -237,8 +248,11 @@ static void add_due(struct ticket_builder *b)
     } else if (find_arrival(b) != 0 && (!is_completed || view->came_at == 0)) {
         add_arrival(b, view->due_at, find_arrival(b));
     } else if (is_judged && b->limit.done_at != 0 && b->shows_history) {
-        add_outcome(b, view->first_due_at, time.judged_at, MSG_TICKET_DONE_IN_TIME,
-                    MSG_TICKET_DONE_LATE, MSG_TICKET_DONE_LINE);
+        /* The state says that it is done, so only lateness is news. */
+        if (request_is_late(view->first_due_at, time.judged_at)) {
+            add_outcome(b, view->first_due_at, time.judged_at, MSG_COUNT, MSG_TICKET_DONE_LATE,
+                        MSG_TICKET_DONE_LINE);
+        }
     } else if (time.deadline != 0) {
         const char *left = b->out->tone == TICKET_BAD
                                ? SAY(b, MSG_MARK_RED)
@@ -275,9 +289,11 @@ void ticket_build_request(struct ticket_builder *b)
     const struct wording_step *own =
         wording_find(b->wording, wording_stage_of(request_told_word(status), b->limit.is_posted));
     b->answered_at = find_answer(b);
-    b->out->state = is_answered(b) ? SAY(b, MSG_TICKET_REPLIED)
-                    : own != NULL  ? text_in(own->name, b->lang)
-                                   : request_say(b->lang, status, TOLD_RESIDENT);
+    b->replied_at = find_early_reply(b);
+    b->out->is_answered = is_answered(b);
+    b->out->state = b->out->is_answered ? SAY(b, MSG_TICKET_REPLIED)
+                    : own != NULL       ? text_in(own->name, b->lang)
+                                        : request_say(b->lang, status, TOLD_RESIDENT);
     b->out->next = say_next(b, own);
     b->out->is_open = (status->is_unrated ? request_is_open : request_is_current)(status->state);
     b->out->is_timed = has_times && !b->limit.is_open_ended;

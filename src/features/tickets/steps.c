@@ -1,6 +1,7 @@
 /* A ticket's history, and the steps from its beginning to its end. */
 #include "base/str.h"
 #include "core/i18n/helped.h"
+#include "core/i18n/phrase.h"
 #include "features/tickets/builder.h"
 #include "features/wall/content.h"
 
@@ -116,7 +117,8 @@ void ticket_build_history(struct ticket_builder *b)
                                      event->at,
                                      .is_news = is_news(view, event, &outdated),
                                      .is_reply = str_equal(event->kind, "reply"),
-                                     .is_done = str_equal(event->kind, op_kind_word(OP_DONE))};
+                                     .is_done = str_equal(event->kind, op_kind_word(OP_DONE)),
+                                     .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1)};
         }
     }
     /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */
@@ -152,14 +154,20 @@ static void add_request_steps(struct ticket_builder *b)
     const struct request_status *status = &b->view->status;
     bool is_done = request_is_completed(status->state);
     bool has_own_end = wording_find(b->wording, WORDING_DONE) != NULL;
+    bool has_own_take = wording_find(b->wording, WORDING_TAKEN) != NULL;
+    bool is_taken = !request_is_untaken(status->state) || b->limit.is_posted;
     bool names_station = b->had_job && !status->has_system;
-    add_step(b, "", true, MSG_PHONES_STEP_RECEIVED, MSG_COUNT)->at = b->limit.began_at;
+    add_step(b, "", true, MSG_PHONES_STEP_RECEIVED, MSG_COUNT)->at = b->view->created_at;
     if (b->answered_at != 0 && !is_done && status->passed == PASSED_NO) {
         add_step(b, "", true, MSG_TICKET_REPLIED, MSG_COUNT)->at = b->answered_at;
         return;
     }
-    if (!has_own_end || wording_find(b->wording, WORDING_TAKEN) != NULL) {
-        add_step(b, op_kind_word(OP_TAKE), !request_is_untaken(status->state) || b->limit.is_posted,
+    if (b->replied_at != 0) {
+        add_step(b, "", true, MSG_TICKET_REPLIED, MSG_COUNT)->at = b->replied_at;
+    } else if (has_own_take && !is_taken) {
+        add_step(b, "", false, MSG_COUNT, MSG_PHONES_STEP_READ)->is_state = true;
+    } else if (has_own_take || !has_own_end) {
+        add_step(b, op_kind_word(OP_TAKE), is_taken,
                  names_station ? MSG_PASSED_STEP_TAKEN : MSG_PHONES_STEP_TAKEN,
                  names_station ? MSG_PASSED_STEP_TAKE : MSG_PHONES_STEP_TAKE)
             ->is_state = !has_own_end;

@@ -15,10 +15,13 @@ static void put_steps(struct html *html, const struct ticket_description *told)
     for (size_t i = 0; i < told->progress_n; i++) {
         instant at = told->progress[i].at;
         if (i >= told->reached) {
-            html_write(html, "<li%a><span class=\"ring\"></span>%s</li>",
-                       i == told->reached ? ATTRIBUTES(" aria-current=\"step\"")
-                                          : ATTRIBUTES(" class=\"ahead\""),
-                       told->progress[i].name);
+            html_write(
+                html, "<li%a><span class=\"ring\"></span>%s%s</li>",
+                i == told->reached ? ATTRIBUTES(" aria-current=\"step\"")
+                                   : ATTRIBUTES(" class=\"ahead\""),
+                told->progress[i].name,
+                html_some(html, "<small>%s</small>",
+                          told->progress[i].is_own ? html_say(html, MSG_WALL_NOT_YET) : NULL));
             continue;
         }
         bool is_same_day = i > 0 && day_of_instant(at) == day_of_instant(told->progress[i - 1].at);
@@ -109,15 +112,17 @@ static void put_photos(struct ticket_work *work, const struct request_photo *pho
     html_write(html, "%s", count > 0 ? MARKUP("</ul></div>\n") : MARKUP(""));
 }
 
+/* The heading and the steps say that a request is done, so only the words of staff are news. */
 static void put_news(struct html *html, const struct ticket_description *told, bool are_replies)
 {
     for (size_t i = 0; i < told->history_n; i++) {
         const struct ticket_step *step = &told->history[i];
-        if (step->is_news && step->is_reply == are_replies) {
+        if (step->is_news && step->is_reply == are_replies && !(step->is_done && step->is_stock)) {
             html_write(html, "<div%a><h2 class=\"small\">%s · %s</h2>%s</div>\n",
                        are_replies ? ATTRIBUTES(" class=\"body reply\"")
                                    : ATTRIBUTES(" class=\"body\""),
-                       step->name, ticket_moment(html, step->at),
+                       step->is_done ? html_say(html, MSG_EVENT_REPLY) : step->name,
+                       ticket_moment(html, step->at),
                        html_some(html, "<p class=\"lines\">%s</p>", step->note));
         }
     }

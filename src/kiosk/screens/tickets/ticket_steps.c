@@ -189,8 +189,7 @@ static void put_finished(const struct canvas *canvas, struct column *column,
     for (size_t i = 0; i < told->history_n; i++) {
         const struct ticket_step *step = &told->history[i];
         if (step->is_done) {
-            bool adds_nothing = phrase_find(canvas->lang, step->note) == MSG_STAFF_WORDS_DONE_1;
-            words = adds_nothing ? NULL : say_news(canvas, step);
+            words = step->is_stock ? NULL : say_news(canvas, step);
         }
     }
     if (column->result_page == 0) {
@@ -256,11 +255,14 @@ void ticket_put_steps(const struct canvas *canvas, struct column *column,
     /* A booking that has its place waits for nothing but its time, which is the next step. */
     bool is_booked = ticket_of(canvas)->kind == TICKET_BOOKING && told->tone == TICKET_GOOD &&
                      told->remark == NULL;
-    if (told->is_open && !is_booked) {
+    /* A reply is among the ticked steps already. */
+    if (told->is_open && !is_booked && (!told->is_answered || told->remark != NULL)) {
         bool has_next = is_completed(canvas) && told->reached < told->progress_n;
         moments[n++] =
-            (struct moment){"", has_next ? told->progress[told->reached].name : told->state,
-                            told->remark, .state = MOMENT_OPEN};
+            told->is_answered
+                ? (struct moment){"", told->remark, .state = MOMENT_OPEN}
+                : (struct moment){"", has_next ? told->progress[told->reached].name : told->state,
+                                  told->remark, .state = MOMENT_OPEN};
     }
     for (size_t i = told->reached; i < told->progress_n; i++) {
         if (!told->progress[i].is_state) {

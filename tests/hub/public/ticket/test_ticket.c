@@ -634,6 +634,45 @@ static void test_what_each_reader_is_told(struct stage *stage)
     }
 }
 
+static void test_the_steps_are_true(struct stage *stage)
+{
+    struct ticket_event events[] = {{TEST_NOW - 30, "reply", "REPLY", "", false},
+                                    {TEST_NOW - 20, "done", "", "", false},
+                                    {TEST_NOW - 10, "reopen", "", "", false}};
+    struct ticket_view view = {.is_request = true,
+                               .programme = "hazard",
+                               .created_at = TEST_NOW - 90,
+                               .status.state = REQUEST_FILED,
+                               .events = events,
+                               .events_len = 1};
+    struct ticket_reading reading =
+        public_ticket_read(stage->hub, &view, LANG_ZH, TEST_NOW, &stage->phone.arena);
+    reading.audience = READER_SLIP;
+    const struct ticket_description *told = ticket_describe(&reading);
+    CHECK_STR(told->state, "回话了");
+    CHECK(told->next == NULL && told->reached == 2);
+    CHECK_STR(told->progress[2].name, "等办好");
+
+    /* A phone does not reveal that a confidential request has a reply. */
+    struct ticket_reading secret = reading;
+    secret.kind = catalogue_find_request(reading.catalogue, "legal");
+    CHECK_STR(ticket_describe(&secret)->state, "还没人接");
+
+    reading.view.events_len = 3;
+    told = ticket_describe(&reading);
+    CHECK_STR(told->state, "还没人接");
+    CHECK_INT(told->progress[0].at, view.created_at);
+}
+
+static void test_done_is_not_repeated(struct stage *stage)
+{
+    settle(stage, stage->ticket, "已经办好了。");
+    phone_get(&stage->phone, stage->page);
+    CHECK(phone_shows(&stage->phone, "办好了，等您确认"));
+    CHECK(!phone_shows(&stage->phone, "<p class=\"lines\">已经办好") &&
+          !phone_shows(&stage->phone, "约定"));
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
@@ -655,6 +694,8 @@ int main(void)
         test_an_english_slip_opens_an_english_page,
         test_a_confidential_booking_sends_her_to_the_desk,
         test_what_each_reader_is_told,
+        test_the_steps_are_true,
+        test_done_is_not_repeated,
     };
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
