@@ -24,6 +24,9 @@ struct json_t;
 
 /* The staff page is CONTACT_PATH, the ticket, a slash and this. */
 #define AMENDMENT_STEP "answers"
+/* After a further slash, this makes the page show the holder's added words and suggest their phone
+ * number. */
+#define AMENDMENT_AS_ADDED "added"
 
 /* Whoever may read a request may correct it. So may the member who noted it down, unless it is
  * confidential, but she reads its personal answers again only if the form is the staff's note. */

@@ -16,6 +16,7 @@
 #include "features/contacts/phone.h"
 #include "features/contacts/place.h"
 #include "features/jobs/job.h"
+#include "features/requests/additions.h"
 #include "features/riders/amenity.h"
 
 struct answers_page {
@@ -293,13 +294,34 @@ static bool has_live_job(struct ledger_call *call, const char *ticket)
            job_is_live(call->store, &job);
 }
 
+/* Shows the holder's latest words. Returns the phone number that they suggest, or NULL. */
+static const char *show_addition(const struct answers_page *page)
+{
+    struct ledger_call *call = page->revision.call;
+    const char *ticket = page->revision.ticket;
+    const struct addition *list =
+        additions_list(call->store, call->keys, call->member, ticket, call->arena);
+    if (list == NULL) {
+        return NULL;
+    }
+    call->page.has_opened = true;
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_ADDITION_CARD), text_said(call->lang, list->text));
+    const char *phone = additions_find_phone(call->store, list, ticket,
+                                             row_text(page->person, "phone"), call->arena);
+    return phone != NULL && phone[0] != '\0' ? phone : NULL;
+}
+
 static void show_form(struct answers_page *page)
 {
     struct answer_revision *revision = &page->revision;
     struct ledger_call *call = revision->call;
     ledger_form(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE,
                 LP(call, CONTACT_PATH "%s/" AMENDMENT_STEP, revision->ticket));
+    const char *suggested =
+        str_equal(call->args[2], AMENDMENT_AS_ADDED) ? show_addition(page) : NULL;
     ask_answers(page);
+    /* A request for a call may have nothing else to correct. */
+    page->asked += call->is_browser && row_text(page->person, "phone")[0] != '\0';
     if (page->has_unread_part || page->asked == 0) {
         ledger_note(call, OUTLINE_INFO,
                     LT(call, page->has_unread_part ? MSG_AMEND_UNREAD : MSG_AMEND_NO_ANSWERS),
@@ -310,7 +332,8 @@ static void show_form(struct answers_page *page)
     }
     /* A kiosk makes one op at a time, so it has a page of its own for the phone number. */
     struct ledger_deed *deed =
-        call->is_browser ? contact_ask_phone(call, revision->ticket, page->person) : NULL;
+        call->is_browser ? contact_ask_phone(call, revision->ticket, page->person, suggested)
+                         : NULL;
     struct ledger_deed *words = ask_job_words(page);
     deed = words != NULL ? ledger_deed_join(deed, words) : deed;
     if (row_int(revision->body, "amends") != 0) {

@@ -28,7 +28,8 @@ struct slip_holder {
     int32_t seats;
     bool is_request, has_envelope;
     json_t *person, *changes;
-    const char *hint; /* for the first question */
+    const char *hint;      /* for the first question */
+    const char *suggested; /* a phone number from the holder's added words, or NULL */
 };
 
 static bool find_holder(struct ledger_call *call, struct slip_holder *out)
@@ -103,6 +104,9 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
     bool leads_to_door = is_optional && holder->is_request && !call->is_browser;
+    enum msg hint = holder->suggested != NULL ? MSG_ADDITION_CHECK_PHONE
+                    : leads_to_door           ? MSG_CARDS_PHONE_OR_DOOR
+                                              : MSG_DETAILS_STORED;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
     const char *typed =
         ask(call, holder,
@@ -110,10 +114,9 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
                 .kind = LEDGER_FIELD_PHONE,
                 .name = "phone",
                 .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
-                .hint = len > PHONE_END
-                            ? LF(call, leads_to_door ? MSG_CARDS_PHONE_OR_DOOR : MSG_DETAILS_STORED,
-                                 stored + len - PHONE_END)
-                            : NULL,
+                .hint = len > PHONE_END ? LF(call, hint, stored + len - PHONE_END) : NULL,
+                .stored = holder->suggested,
+                .is_default = holder->suggested != NULL,
                 .is_optional = is_optional,
                 .is_prompted = leads_to_door});
     if (typed[0] == '\0') {
@@ -183,9 +186,10 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
     }
 }
 
-struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *ticket, json_t *person)
+struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *ticket, json_t *person,
+                                      const char *suggested)
 {
-    struct slip_holder holder = {.is_request = true, .person = person};
+    struct slip_holder holder = {.is_request = true, .person = person, .suggested = suggested};
     if (row_text(person, "phone")[0] == '\0' ||
         !contact_may_correct(call->store, call->member, ticket)) {
         return NULL;

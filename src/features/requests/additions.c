@@ -1,8 +1,12 @@
 #include "features/requests/additions.h"
 
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/phone.h"
+#include "core/domain/public_words.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/open_envelope.h"
@@ -165,6 +169,41 @@ const char *additions_join_unread(const struct addition *list, struct arena *are
         all = list->is_read ? all : arena_printf(arena, "%s%s\n", all, list->text);
     }
     return all;
+}
+
+/* Returns the only phone number in the words as it is dialled, or "". */
+static const char *read_phone(const char *words, struct arena *arena)
+{
+    char *dialled = arena_alloc(arena, PHONE_SIZE);
+    int count = 0;
+    dialled[0] = '\0';
+    for (size_t len = 0; *(words += strcspn(words, "+0123456789")) != '\0'; words += len) {
+        len = strspn(words, "+0123456789 -()");
+        const char *run = arena_strndup(arena, words, len);
+        if (public_words_have_phone(run)) {
+            count++;
+            (void)phone_dial(run, dialled);
+        }
+    }
+    return count == 1 ? dialled : "";
+}
+
+const char *additions_find_phone(struct store *store, const struct addition *list,
+                                 const char *ticket, const char *stored, struct arena *arena)
+{
+    while (list != NULL &&
+           !(str_equal(list->ticket, ticket) && public_words_have_phone(list->text))) {
+        list = list->next;
+    }
+    const char *phone = list != NULL && stored[0] != '\0' ? read_phone(list->text, arena) : stored;
+    if (list == NULL || str_equal(phone, stored) ||
+        db_int(store->db, 0,
+               "SELECT 1 FROM op WHERE n > ?2 AND kind = 'contact' AND code = 'accepted'"
+               " AND body ->> 'ticket' = ?1 AND body ->> 'amends' IS NULL LIMIT 1",
+               "si", ticket, list->op) != 0) {
+        return NULL;
+    }
+    return phone;
 }
 
 static bool is_with_colleague(struct store *store, const struct member *member, const char *ticket)

@@ -54,6 +54,11 @@ const struct addition *additions_list(struct store *store, const struct hub_keys
                                       struct arena *arena);
 /* Returns the texts of the unread ones, each on a line. */
 const char *additions_join_unread(const struct addition *list, struct arena *arena);
+/* Returns NULL unless this ticket's holder has written a phone number other than `stored`, and
+ * staff have not corrected the number since. The result is that number, or "" if her words hold
+ * several. It is only a suggestion to staff, because a finder of the slip can add words too. */
+const char *additions_find_phone(struct store *store, const struct addition *list,
+                                 const char *ticket, const char *stored, struct arena *arena);
 /* Makes a reading that `access` describes mark the list as read. It does nothing while a colleague
  * works on the request, because she must still see the mark. */
 void additions_note_reading(struct store *store, const struct member *member,

@@ -300,7 +300,7 @@ static struct ticket_move describe_addition(const struct ticket_reading *reading
     struct ticket_move move = {reading->audience == READER_SLIP &&
                                    additions_find_objection(&view->status, view->additions) ==
                                        REASON_NONE,
-                               MSG_ADDITION_TITLE, .done = MSG_ADDITION_DONE};
+                               MSG_ADDITION_OR_CORRECT, .done = MSG_ADDITION_DONE_IN_FULL};
     /* A phone must not reveal whether a confidential request has a reply. */
     bool shows_replies = !reading->is_kept || ticket_shows_programme(reading);
     for (size_t i = 0; shows_replies && i < view->events_len; i++) {

@@ -277,6 +277,77 @@ static void test_the_event_for_an_older_kiosk(struct scene *s)
     buf_fini(&out);
 }
 
+/* Files a request with a phone number, and makes it the scene's. `more` has further members. */
+static void file_with_phone(struct scene *s, const char *more)
+{
+    struct test_kiosk *kiosk = &s->home.world.kiosks[0];
+    struct op_maker maker = {.store = kiosk->store, .env = &kiosk->env, .keys = &kiosk->keys};
+    struct intent intent = {.kind = OP_FILE,
+                            .file = {.request = "hazard", .urgency = "urgent"},
+                            .person = {.erase_days = 30}};
+    struct intent_answer answer;
+    str_copy(intent.person.json, sizeof intent.person.json,
+             FORMAT("{\"phone\":\"13800000220\"%s}", more));
+    intent_submit(&maker, &intent, &answer);
+    world_settle(&s->home.world);
+    struct ticket said = {.kind = TICKET_REQUEST, .issued_at = TEST_NOW};
+    str_copy(said.number, sizeof said.number, answer.ticket);
+    ticket_sign(&said, &kiosk->keys, s->token);
+    s->ticket = FORMAT("%s", answer.ticket);
+    s->page = FORMAT("/T/%s.%s", s->ticket, s->token);
+}
+
+static void test_staff_correct_the_phone_number(struct scene *s)
+{
+    static const struct {
+        const char *words;
+        bool warns, suggests;
+    } notes[] = {{"Since+2027-01-13,+flat+803", false, false},
+                 {"Call+13800000220", false, false},
+                 {"Not+13800000220+but+13800000202", true, false},
+                 {"电话改成138+0000+0202。", true, true},
+                 {"Thanks", true, true}};
+    const char *warning = text_get(LANG_ZH, MSG_ADDITION_OTHER_PHONE);
+    file_with_phone(s, "");
+    work(s, OP_TAKE, s->ticket, "");
+    const char *plain = FORMAT("/ledger/contact/%s/answers", s->ticket);
+    const char *added = FORMAT("%s/added", plain);
+    for (size_t i = 0; i < sizeof notes / sizeof notes[0]; i++) {
+        phone_send(&s->phone, open_form(s), FORMAT("words=%s", notes[i].words));
+        phone_follow(&s->phone);
+        CHECK(phone_shows(&s->phone, "工作人员看过后给您改"));
+        CHECK_INT(reads(s, &s->handler, s->ticket, warning), notes[i].warns);
+        CHECK(says(&s->handler, "tel:13800000220") && says(&s->handler, added));
+        look(&s->handler, added);
+        CHECK_INT(strstr(s->handler.html, "value=\"13800000202\"") != NULL, notes[i].suggests);
+    }
+    look(&s->handler, plain);
+    CHECK(says(&s->handler, "正确的电话") && strstr(s->handler.html, "13800000202") == NULL);
+    look(&s->greeter, added);
+    CHECK(strstr(s->greeter.html, "13800000202") == NULL);
+    /* She rings back, and learns that the note had a wrong digit too. */
+    look(&s->handler, added);
+    submit(&s->handler, "contact.save", "f.phone=13800000203&part=contact.save");
+    world_settle(&s->home.world);
+    CHECK(!reads(s, &s->handler, s->ticket, warning) && says(&s->handler, "tel:13800000203"));
+}
+
+static void test_her_wishes_stand_by_the_reply(struct scene *s)
+{
+    const char *english = text_get(LANG_ZH, MSG_REQUESTS_READS_ENGLISH);
+    CHECK(!reads(s, &s->manager, s->ticket, english));
+    file_with_phone(s, ",\"notify\":\"text\",\"lang\":\"en\"");
+    CHECK(reads(s, &s->manager, s->ticket, english));
+    CHECK(says(&s->manager, text_get(LANG_ZH, MSG_REQUESTS_WANTS_TEXT_BY_HAND)));
+    CHECK(strstr(s->manager.html, "13800000220") == NULL);
+    CHECK(!reads(s, &s->greeter, s->ticket, english));
+    work(s, OP_TAKE, s->ticket, "");
+    look(&s->handler, FORMAT("/matter/%s/done", s->ticket));
+    submit(&s->handler, "value=\"done\"", "why=2");
+    phone_get(&s->phone, FORMAT("%s?lang=en", s->page));
+    CHECK(phone_shows(&s->phone, text_get(LANG_EN, MSG_STAFF_WORDS_DONE_2)));
+}
+
 int main(void)
 {
     static void (*const tests[])(struct scene *) = {
@@ -284,6 +355,8 @@ int main(void)
         test_the_mark_stays_until_the_handler_reads,
         test_bad_forms_keep_the_words,
         test_a_crisis,
+        test_staff_correct_the_phone_number,
+        test_her_wishes_stand_by_the_reply,
         test_a_card_stops_announcing_a_reply_that_she_has_seen,
         test_the_limit_and_the_slip,
         test_offline_words_outlast_the_closing,

@@ -6,6 +6,7 @@
 #include "core/domain/number.h"
 #include "features/requests/additions.h"
 #include "hub/web/front_desk/front_desk.h"
+#include "hub/web/requests/amend_link.h"
 #include "hub/web/requests/rows.h"
 #include "service/search/crisis_form.h"
 
@@ -52,6 +53,12 @@ void request_put_additions(const struct request_view *view)
         for (const struct addition *one = list; one != NULL; one = one->next) {
             put_addition(view, one);
         }
+        if (request_is_open(view->summary.status.state) &&
+            str_equal(list->ticket, view->summary.ticket)) {
+            html_write(html, "%s",
+                       html_some(html, "<p>%s</p>",
+                                 request_format_amend_button(view->turn, html, list->ticket)));
+        }
         html_write(
             html, "%s</div>",
             html_some(html, "<p class=\"small\">%s</p>",
@@ -59,6 +66,13 @@ void request_put_additions(const struct request_view *view)
         html_card_end(html);
     }
     html_write(html, "</div>\n");
+}
+
+bool request_has_added_phone(const struct request_view *view, const char *stored)
+{
+    return request_is_open(view->summary.status.state) &&
+           additions_find_phone(view->reader.store, list_additions(view), view->summary.ticket,
+                                stored, view->reader.arena) != NULL;
 }
 
 /* A page that refreshes itself may have no reader. */

@@ -6,14 +6,26 @@
 
 #include "base/str.h"
 #include "core/i18n/titled_name.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "features/contacts/amendment.h"
 #include "features/notifications/channel.h"
 #include "features/riders/card_errands.h"
 #include "features/sensors/device.h"
 #include "hub/web/front_desk/front_desk.h"
+#include "hub/web/requests/additions.h"
 #include "hub/web/requests/amend_link.h"
 #include "hub/web/requests/parts.h"
 #include "service/search/crisis_form.h"
+
+static bool wants_text(const json_t *person)
+{
+    return str_equal(row_text(person, "notify"), "text");
+}
+
+static bool reads_english(const json_t *person)
+{
+    return str_equal(row_text(person, "lang"), "en");
+}
 
 static void put_phone(const struct request_view *view, const char *phone)
 {
@@ -21,6 +33,9 @@ static void put_phone(const struct request_view *view, const char *phone)
     if (phone[0] == '\0') {
         html_write(html, "<p class=\"muted\">%s</p>", html_say(html, MSG_STAFF_NO_PHONE));
         return;
+    }
+    if (request_has_added_phone(view, phone)) {
+        html_notice(html, "warn", html_say(html, MSG_ADDITION_OTHER_PHONE));
     }
     html_write(html, "<div class=\"line\">");
     if (phone[strspn(phone, "0123456789")] == '\0') {
@@ -68,7 +83,7 @@ static void put_person(const struct request_view *view, const json_t *person)
                                : html_say(html, MSG_STAFF_NO_NAME),
                html_some(html, "<p><span class=\"tag yellow\">%s</span> %s</p>", notify,
                          row_text(person, "home")));
-    if (str_equal(row_text(person, "lang"), "en")) {
+    if (reads_english(person)) {
         html_write(html, "<p><span class=\"tag yellow\">%s</span></p>",
                    html_say(html, MSG_NOTIFY_STAFF_ENGLISH));
     }
@@ -99,6 +114,36 @@ static bool can_text(const struct request_view *view)
     return false;
 }
 
+/* A member may reply before she opens the contact details. Her reading is recorded if there is a
+ * wish to show. */
+static json_t *open_for_wishes(const struct request_view *view)
+{
+    const struct request_reader *reader = &view->reader;
+    if (view->person != NULL || reader->keys == NULL || view->rights.is_confidential ||
+        !member_may(reader->member->role, RIGHT_OPEN_REQUEST, &view->rights)) {
+        return json_incref(view->person);
+    }
+    json_t *person = envelope_open(reader->store, reader->keys, view->summary.op, NULL);
+    bool has_wish = wants_text(person) || reads_english(person);
+    json_decref(person);
+    return has_wish ? request_reader_open(reader, view->summary.ticket, view->summary.op) : NULL;
+}
+
+void request_put_wishes(const struct request_view *view)
+{
+    struct html *html = view->html;
+    json_t *person = open_for_wishes(view);
+    if (reads_english(person)) {
+        html_notice(html, "warn", html_say(html, MSG_REQUESTS_READS_ENGLISH));
+    }
+    if (wants_text(person)) {
+        html_notice(html, "warn",
+                    html_say(html, can_text(view) ? MSG_REQUESTS_WANTS_TEXT
+                                                  : MSG_REQUESTS_WANTS_TEXT_BY_HAND));
+    }
+    json_decref(person);
+}
+
 void request_put_text_reminder(const struct request_view *view)
 {
     const struct session *session = view->turn->session;
@@ -106,8 +151,7 @@ void request_put_text_reminder(const struct request_view *view)
     int move = session->outcome == OUTCOME_DONE ? op_kind_parse(session->outcome_word) : -1;
     bool is_news = move == OP_REPLY || move == OP_AGREE || move == OP_DELAY || move == OP_DONE ||
                    move == OP_REFUSE;
-    if (is_news && phone[0] != '\0' && str_equal(row_text(view->person, "notify"), "text") &&
-        !can_text(view)) {
+    if (is_news && phone[0] != '\0' && wants_text(view->person) && !can_text(view)) {
         html_notice(
             view->html, "warn",
             html_say(view->html, MSG_REQUESTS_TEXT_BY_HAND, text_phone(view->html->arena, phone)));

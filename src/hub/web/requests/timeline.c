@@ -218,8 +218,8 @@ static void put_form(const struct request_view *view)
     html_write(html, "<div class=\"body\" id=\"write\">");
     request_view_begin_form(view, OP_KIND_COUNT, "stack close");
     draft_put_permit(html, &draft);
-    if (may_reply && str_equal(row_text(view->person, "lang"), "en")) {
-        html_notice(html, "warn", html_say(html, MSG_REQUESTS_READS_ENGLISH));
+    if (may_reply) {
+        request_put_wishes(view);
     }
     request_view_put_words(view, &draft, "text",
                            may_reply ? MSG_REQUESTS_WRITE : MSG_REQUESTS_WRITE_NOTE,

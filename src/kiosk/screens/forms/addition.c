@@ -137,10 +137,9 @@ static void put_field(const struct canvas *canvas, struct column *column)
     const struct field field = make_field(app);
     const char *question =
         find_question(canvas, form_text_has_title(canvas, column) && !chrome_is_low(canvas));
-    const char *hint = question != NULL ? question
-                       : is_for_ticket(app)
-                           ? TF(canvas, MSG_ADDITION_HINT, TN(canvas, ADDITIONS_MAX))
-                           : T(canvas, MSG_ADDITION_NONE);
+    const char *hint = question != NULL     ? question
+                       : is_for_ticket(app) ? T(canvas, MSG_ADDITION_HINT)
+                                            : T(canvas, MSG_ADDITION_NONE);
     if (canvas->has_keys && app->visit.draft_crisis != CRISIS_NONE &&
         draft_has_addition(&app->visit.draft)) {
         form_help_put_above_field(column);

@@ -11,7 +11,7 @@ struct button ticket_words_button(const struct canvas *canvas, enum button_kind 
     return (struct button){.tap = {.id = "ticket.add",
                                    .action = {.kind = ACT_WRITE},
                                    .state = is_busy ? TAP_BUSY : TAP_NORMAL},
-                           .label = T(canvas, MSG_ADDITION_TITLE),
+                           .label = T(canvas, MSG_ADDITION_OR_CORRECT),
                            .icon = "pencil",
                            .kind = kind};
 }
@@ -46,7 +46,8 @@ bool ticket_words_were_stored(const struct app *app)
 void ticket_words_put_outcome(const struct canvas *canvas, struct column *column)
 {
     const struct verdict *verdict = &canvas->app->visit.submission.answer.verdict;
-    struct banner banner = {TONE_GOOD, "check", T(canvas, MSG_ADDITION_DONE), NULL};
+    struct banner banner = {TONE_GOOD, "check", T(canvas, MSG_ADDITION_DONE),
+                            T(canvas, MSG_ADDITION_STAFF_CORRECT)};
     if (verdict->code == VERDICT_PROVISIONAL) {
         banner = (struct banner){TONE_YELLOW, "clock", T(canvas, MSG_ADDITION_STORED),
                                  TF(canvas, MSG_ADDITION_STORED_HINT, ticket_say_phone(canvas))};
