@@ -204,11 +204,13 @@ class FailoverTest(FailoverScene):
         page = clerk.send("POST", form.action, body)
         self.assertEqual((page.status, "不会重复办理" in page.body.decode()), (503, True))
         wait_until(lambda: Path(hub.log).read_text().count("leads now") == 2, "a fresh start")
-        booking, = hub.report("booking")
+        bookings = hub.report("booking")
+        # Every date is ticked, and the chosen session is one of them.
+        self.assertEqual(len(bookings), sum(name.startswith("f.date.") for name in values))
         for _ in range(2):
             page = clerk.follow(clerk.send("POST", form.action, body))
-            self.assertIn(booking["ticket"], page.body.decode())
-            self.assertEqual(hub.report("booking"), [booking])
+            self.assertTrue(any(one["ticket"] in page.body.decode() for one in bookings))
+            self.assertEqual(hub.report("booking"), bookings)
             hub.kill9()
             hub.start()
 
