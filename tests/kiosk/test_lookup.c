@@ -152,7 +152,7 @@ static void test_a_row_answers(struct world *world)
         (void)world_end(world);
         world->asked = answer;
         look_up(world, "13800376020");
-        CHECK(shows(world, cases[i].row) && shows(world, "有几类事从不在这里列出"));
+        CHECK(shows(world, cases[i].row) && shows(world, "有的事这里不显示"));
         CHECK(world_tap(world, "#tickets.found.0"));
         CHECK(shows(world, "看不到回复，也不能评价") && shows(world, cases[i].button));
         CHECK(world_end(world));

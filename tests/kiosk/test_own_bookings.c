@@ -287,6 +287,38 @@ static void test_the_summary_leads_there(struct stage *s)
     CHECK_STR(world_written(&s->world, "field.phone"), MINE);
 }
 
+/* A scan would check her in by itself, but she has nothing to scan. */
+static void test_a_code_checks_in(struct stage *s)
+{
+    static const char number[] = "13800376031";
+    world_publish_changed(
+        &s->world, content_dir, "series", "drill",
+        "{\"name\":\"Drill\",\"check_in\":true,\"station\":\"demo\",\"icon\":\"talk\","
+        "\"capacity\":9,\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
+        "\"opens_days\":14,\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}");
+    const char *ticket = book(s, "drill.2026-11-24", number);
+    come(s);
+    app_go(&s->world.app, SCREEN_SESSION, "drill.2026-11-24");
+    tap(s, "#session.check_in");
+    tap(s, "#tickets.own");
+    enter(s, number);
+    enter(s, receive_text(s, number, MESSAGING_SENT));
+    tap(s, "#own.1");
+    tap(s, "#ticket.arrive");
+    CHECK_INT(db_int(store_db(s->world.store), 0,
+                     "SELECT count(*) FROM booking WHERE state = 'checked_in' AND ticket = ?1", "s",
+                     ticket),
+              1);
+
+    world_wait(&s->world, 6 * (int64_t)MINUTE_MS); /* An earlier test's call still stands. */
+    come(s);
+    app_go(&s->world.app, SCREEN_TICKETS, "drill.2026-11-24");
+    tap(s, "#arrive.call");
+    CHECK_INT(db_int(store_db(s->world.store), 0,
+                     "SELECT count(*) FROM call WHERE screen = 'check_in'", ""),
+              1);
+}
+
 /* ---- the look-up by number ---- */
 
 /* Kiosks of every release ask this question. */
@@ -527,6 +559,7 @@ int main(void)
     test_it_is_offered_only_where_it_works(&s);
     test_a_code_confirms_a_card(&s);
     test_a_station_protects_its_tickets_everywhere(&s);
+    test_a_code_checks_in(&s);
     test_she_cancels(&s);
     test_a_confidential_booking_leaves_no_trace(&s);
     test_wrong_codes_are_limited(&s);

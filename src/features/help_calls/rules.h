@@ -16,6 +16,9 @@ enum {
     CALL_LATE_S = 10 * MINUTE_S, /* heard of later than this nobody is sent: whoever called left */
 };
 
+/* A call has this in place of a screen's name if its visitor wants staff to check her in. */
+#define CALL_TO_CHECK_IN "check_in"
+
 struct call_facts {
     bool is_known;    /* moves: the call is here */
     bool is_own;      /* call_off: it is this kiosk's */

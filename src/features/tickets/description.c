@@ -94,6 +94,9 @@ static const char *say_usual_next(const struct ticket_builder *b)
     if (!b->reading->is_kept || (is_request && !is_usual(b))) {
         return NULL;
     }
+    if (!is_request && b->booking == BOOKING_STATUS_WAITING && !b->view->has_phone) {
+        return SAY(b, MSG_PAGE_WAITING_WITHOUT_PHONE);
+    }
     const char *state =
         is_request ? request_told_word(&b->view->status) : booking_status_word(b->booking);
     const char *here = b->reading->may_move ? text_word(b->lang, "phones_next", state) : NULL;

@@ -188,7 +188,7 @@ void call_answered(struct app *app, const struct event *event, struct effects *e
     if (call->is_again) {
         call->is_again = false;
         call_load(app);
-        call_desk(app, app_screen(app)->name, effects);
+        call_desk(app, call->last.screen, effects);
     }
 }
 

@@ -423,13 +423,23 @@ static bool is_worth_keeping(const struct draft *draft)
     return draft->kind == DRAFT_BOOKING;
 }
 
+/* The hub has said that the number in the form has booked this session already. */
+static bool is_booked_already(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct lookup_advice *advice = &app->visit.lookup.advice;
+    return draft->kind == DRAFT_BOOKING && draft->advised != 0 && !draft->extras.is_sharer &&
+           advice->reason == REASON_ALREADY_BOOKED && str_equal(advice->session, draft->ref);
+}
+
 /* The way to the form that is being filled in; of length 1 when there is none. What lies over it is
  * not come back to, and a recording has ended by then. */
 static struct trail trail_to_form(const struct app *app)
 {
     struct trail trail = app->visit.trail;
     bool is_sent = app->visit.submission.state == SUBMISSION_SENT ||
-                   app_is_on_trail(app, SCREEN_RESULT) || app_is_on_trail(app, SCREEN_JOINED);
+                   app_is_on_trail(app, SCREEN_RESULT) || app_is_on_trail(app, SCREEN_JOINED) ||
+                   is_booked_already(app);
     while (trail.n > 1 && (is_sent || !app_is_step_of_form(trail.locations[trail.n - 1].screen) ||
                            trail.locations[trail.n - 1].screen == SCREEN_NOTE)) {
         trail.n--;

@@ -159,7 +159,7 @@ class PhoneReadersTest(StationTest):
             kiosk.tap(target)
         found = kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list")
         self.assertEqual(len(found.ids("tickets.found.")), 2)
-        for words in ("楼道灯", "最晚", "约在", "从不在这里列出"):
+        for words in ("楼道灯", "最晚", "约在", "有的事这里不显示"):
             self.assertIn(words, found.text())
         for words in ("骑手有话说", BOARD_WORDS, NAME):
             self.assertNotIn(words, found.text())

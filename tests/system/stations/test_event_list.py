@@ -123,6 +123,9 @@ class EventList(test_events.EventTest):
             slip = self.ask(path, {**self.ask(path).hidden(), "f.seats": 1, "phone": phone,
                                    "f.consent": 1}).ticket_path()
         self.assertRegex(self.ask(slip.split("?")[0] + "?row=1").text, '"state":"[^"]*候补')
+        self.assertIn("会打电话或发短信", self.ask(slip).text)
+        nameless = self.ask(path, {**self.ask(path).hidden(), "f.seats": 1}).ticket_path()
+        self.assertIn("不会有人打给您", self.ask(nameless).text)
         self.kiosk.end_visit()
         self.tap("menu.tickets", "tickets.phone", *("key." + one for one in phone), "tickets.go")
         found = self.kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list").text()
@@ -155,7 +158,11 @@ class EventList(test_events.EventTest):
                       {"part": "contact.save", "f.phone": "13812345636", "f.name": "郑玉华"})
         self.assertRegex(text(page), "(?s)<h1>叫号和签到.*郑玉华")
         self.kiosk.start()
-        self.assertIn("码签到", self.tap("home.all", "session." + self.session).text())
+        ways = self.tap("home.all", "session." + self.session, "session.check_in")
+        self.assertIn("码签到", ways.text())
+        self.tap("arrive.call")
+        self.kiosk.wait(lambda tree: tree.has("call.off"), "the call to arrive")
+        self.assertRegex(text(self.open("")), "有人叫.*没带小票，要签到")
         self.kiosk.end_visit()
         self.tap("menu.tickets", "tickets.phone", *("key." + one for one in "13812345663"),
                  "tickets.go")

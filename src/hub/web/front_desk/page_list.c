@@ -1,9 +1,11 @@
 /* The visitors who call the desk. */
 #include <jansson.h>
 
+#include "base/str.h"
 #include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "features/help_calls/rules.h"
 #include "hub/web/front_desk/front_desk.h"
 
 /* Whoever answers stays at the matter that is open. */
@@ -17,8 +19,12 @@ static void put_call(struct html *html, const json_t *call, const char *chosen)
     bool is_recent = html->now - row_int(call, "answered_at") < HOUR_S;
     const char *goes =
         is_answered ? html_say(html, is_recent ? MSG_COUNTER_GOES : MSG_COUNTER_WENT, name) : NULL;
-    html_write(html, "<li><span>%s %s%s</span>", html_say(html, MSG_COUNTER_CALLS, kiosk),
-               markup_time(html, row_int(call, "called_at")), html_some(html, " <b>%s</b>", goes));
+    const char *purpose = str_equal(row_text(call, "screen"), CALL_TO_CHECK_IN)
+                              ? html_say(html, MSG_COUNTER_CALLS_TO_CHECK_IN)
+                              : NULL;
+    html_write(html, "<li><span>%s %s%s%s</span>", html_say(html, MSG_COUNTER_CALLS, kiosk),
+               markup_time(html, row_int(call, "called_at")), html_some(html, " · %s", purpose),
+               html_some(html, " <b>%s</b>", goes));
     html_form(html, "/call", "");
     html_hidden(html, "op", row_text(call, "op"));
     html_hidden(html, "ticket", chosen);

@@ -254,7 +254,9 @@ static bool may_say_so(const struct app *app, const struct series *series)
     if (lookup->state == LOOKUP_PROVEN_ONLY) {
         return app->link.state == LINK_OFFLINE && !lookup->ticket.is_pending && may_record(app);
     }
-    return lookup->state == LOOKUP_FOUND && series != NULL && !series->bookable.has_check_in &&
+    /* A booking that was opened with a texted code was not scanned. */
+    return lookup->state == LOOKUP_FOUND && series != NULL &&
+           (!series->bookable.has_check_in || app_is_on_trail(app, SCREEN_OWN_LIST)) &&
            !lookup->ticket.view.is_offered && is_in_time(app);
 }
 

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/phone_lookup.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
+#include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 
@@ -34,6 +35,10 @@ void limit_follow(struct app *app, struct effects *effects)
         lookup_limit(app, draft->ref, draft->contact.phone, effects);
     } else if (lookup->advice.is_news) {
         lookup->advice.is_news = false;
+        if (lookup->advice.reason == REASON_ALREADY_BOOKED &&
+            str_equal(app->visit.kept.draft.ref, draft->ref)) {
+            app_drop_kept(app);
+        }
         /* Staff may book beyond the cap. */
         if (lookup->advice.reason != REASON_TOO_MANY_BOOKINGS || !app_is_helped(app)) {
             app_go(app, SCREEN_LIMIT, "");
@@ -127,18 +132,19 @@ static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     bool is_booked = app->visit.lookup.advice.reason == REASON_ALREADY_BOOKED;
-    struct page_hero hero = {
-        .title = title_of(canvas),
-        .line = T(canvas, is_booked ? MSG_LIMIT_ALREADY_LINE : MSG_LIMIT_TOO_MANY_LINE),
-        .icon = "info"};
-    chrome_bottom(canvas, &rest, NULL, 0);
+    bool checks_in = is_booked && no_slip_is_in_time(app, app->visit.lookup.advice.session);
+    enum msg line = checks_in   ? MSG_ARRIVE_HOW
+                    : is_booked ? MSG_LIMIT_ALREADY_LINE
+                                : MSG_LIMIT_TOO_MANY_LINE;
+    struct page_hero hero = {.title = title_of(canvas), .line = T(canvas, line), .icon = "info"};
+    struct button call;
+    chrome_bottom(canvas, &rest, &call, checks_in && no_slip_make_button(canvas, &call) ? 1 : 0);
     chrome_outcome(canvas, rest, &hero, "list.limit", body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
-    (void)effects;
-    return limit_act(app, action);
+    return no_slip_act(app, action, effects) || limit_act(app, action);
 }
 
 const struct screen screen_limit = {.name = "limit", .view = view, .act = act};

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/rhythm_words.h"
+#include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 
@@ -305,11 +306,13 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     column_moved(canvas, column);
     /* A visitor who comes to check in taps her event on the home screen. */
-    instant now = canvas->app->setup.now;
-    if (info->capacity > 0 && !info->series->is_room && info->mark != SESSION_WITHDRAWN &&
-        booking_check_in_opens(info->starts_at) <= now && now < info->ends_at) {
-        column_banner(column, &(struct banner){TONE_BLUE, "scan",
-                                               T(canvas, MSG_SESSION_CHECK_IN_HERE), NULL});
+    if (info->mark != SESSION_WITHDRAWN && no_slip_is_in_time(canvas->app, info->id)) {
+        struct row check_in = {
+            .tap = {.id = "session.check_in", .action = {ACT_GO, SCREEN_TICKETS, info->id}},
+            .icon = "scan",
+            .title = T(canvas, MSG_SESSION_CHECK_IN_HERE),
+            .end = ROW_CHEVRON};
+        column_rows(column, &check_in, 1);
     }
     /* What a room is like stood on the page before; who gets no place wants to know what else.
      * In large type the facts would push the choice of a time to the next page. */

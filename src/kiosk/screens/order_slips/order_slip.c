@@ -55,7 +55,7 @@ static void put_person(const struct canvas *canvas, struct slip_data *out)
     }
     out->who = (struct slip_field){T(canvas, MSG_ORDER_WHO),
                                    name[0] != '\0' ? name : T(canvas, MSG_ORDER_UNNAMED)};
-    out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE),
+    out->phone = (struct slip_field){T(canvas, MSG_CONTACT_PHONE),
                                      has_phone ? text_phone(canvas->arena, dialled)
                                                : T(canvas, MSG_CONTACT_NONE_CHOSEN)};
     if (contact->way == NOTIFY_FAMILY) {

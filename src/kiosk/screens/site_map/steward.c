@@ -81,7 +81,7 @@ static void list_facts(const struct canvas *canvas, const struct grid *grid,
                            .value = canvas_text(canvas, grid->steward)};
     out[1] =
         (struct fact){.icon = "phone",
-                      .label = T(canvas, MSG_SLIP_PHONE),
+                      .label = T(canvas, MSG_CONTACT_PHONE),
                       .value = grid->steward_phone[0] != '\0' ? grid->steward_phone
                                                               : desk_phone(canvas->app).number};
     out[2] = (struct fact){.icon = "clock",

@@ -1,8 +1,18 @@
 #include "kiosk/screens/tickets/refusal.h"
 
+#include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
+
+/* She may have booked again only because she found no way to check in. */
+static bool is_to_check_in(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    return submission->intent.kind == OP_BOOK && submission->answer.status == OK &&
+           submission->answer.verdict.reason == REASON_ALREADY_BOOKED &&
+           no_slip_is_in_time(app, submission->intent.book.session);
+}
 
 void refusal_put(const struct canvas *canvas, struct column *column)
 {
@@ -12,7 +22,7 @@ void refusal_put(const struct canvas *canvas, struct column *column)
         return;
     }
     const char *reason = text_word(canvas->lang, "reason", reason_word(verdict->reason));
-    const char *more = NULL;
+    const char *more = is_to_check_in(app) ? T(canvas, MSG_ARRIVE_HOW) : NULL;
     if (verdict->reason == REASON_NOT_OPEN) {
         more = TF(canvas, MSG_REASON_UNTIL_OPEN,
                   text_moment(canvas->arena, canvas->lang, verdict->until, app->setup.now));
@@ -46,6 +56,9 @@ void refusal_put(const struct canvas *canvas, struct column *column)
 bool refusal_button(const struct canvas *canvas, struct button *out)
 {
     const struct submission *submission = &canvas->app->visit.submission;
+    if (is_to_check_in(canvas->app)) {
+        return no_slip_make_button(canvas, out);
+    }
     struct session_ref ref;
     enum reason reason = submission->answer.verdict.reason;
     bool is_of_date = reason == REASON_UNKNOWN_SESSION || reason == REASON_FULL ||

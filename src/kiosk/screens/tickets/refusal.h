@@ -5,7 +5,7 @@
 #include "kiosk/layout/chrome.h"
 
 void refusal_put(const struct canvas *canvas, struct column *column);
-/* The way to other dates; false: another date would not help. */
+/* The way to other dates, or to check in. False: neither would help. */
 bool refusal_button(const struct canvas *canvas, struct button *out);
 
 #endif

@@ -12,6 +12,7 @@
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/layout/promise_text.h"
+#include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/screens.h"
@@ -387,10 +388,18 @@ static bool offers_card(const struct app *app)
            !submission_is_untold(&app->visit.submission);
 }
 
+/* In large type the number fills an upright first page, so the heading tells of the slip. */
+static bool is_slip_in_heading(const struct app *app)
+{
+    return app->style.type_scale == SCALE_LARGE && has_number(app) &&
+           app->visit.submission.job != 0 && has_good_slip(app) &&
+           !submission_is_untold(&app->visit.submission);
+}
+
 static void put_slip(const struct canvas *canvas, struct column *column)
 {
     struct slip_card card;
-    if (canvas->app->visit.submission.job == 0) {
+    if (canvas->app->visit.submission.job == 0 || is_slip_in_heading(canvas->app)) {
         return;
     }
     /* Where a page has room for more than words. */
@@ -640,9 +649,12 @@ static void view(const struct app *app, struct canvas *canvas)
     /* A warning or a number to ring may fill the first page, so the heading says this. */
     bool asks_to_note =
         slip_is_missing(app) && has_number_beside(app) && app->style.type_scale == SCALE_LARGE;
+    const char *eyebrow = asks_to_note              ? T(canvas, MSG_PRINT_NO_SLIP)
+                          : is_slip_in_heading(app) ? T(canvas, slip_news_of(app).title)
+                                                    : NULL;
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.title = T(canvas, outcome.title),
-                                    .eyebrow = asks_to_note ? T(canvas, MSG_PRINT_NO_SLIP) : NULL,
+                                    .eyebrow = eyebrow,
                                     .line = line,
                                     .icon = outcome.icon,
                                     .icon_kind = HERO_SEAL});
@@ -662,7 +674,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     if (action->kind == ACT_HOME) {
         app->visit.rider.is_spent = false; /* 再办一件 keeps the card. */
     }
-    return result_keys_act(app, action, effects) || limit_act(app, action);
+    return result_keys_act(app, action, effects) || no_slip_act(app, action, effects) ||
+           limit_act(app, action);
 }
 
 const struct screen screen_result = {.name = "result", .view = view, .act = act};

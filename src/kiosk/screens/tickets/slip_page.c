@@ -193,6 +193,17 @@ static const char *remark(const struct app *app, struct arena *arena, enum lang 
     }
 }
 
+/* The hub texts a visitor who gets a place, or lists her for staff to call. An offline kiosk does
+ * not know whether a ticket that was looked up has a phone number. */
+static const char *say_how_told(const struct app *app, enum lang lang)
+{
+    const struct submission *submission = &app->visit.submission;
+    if (submission->is_recalled ? app->visit.lookup.ticket.view.has_phone : submission->has_phone) {
+        return text_get(lang, MSG_RESULT_WAITING_HINT);
+    }
+    return submission->is_recalled ? NULL : text_get(lang, MSG_CONTACT_NONE_HINT);
+}
+
 static bool takes_photos(const struct app *app)
 {
     const struct intent *intent = &app->visit.submission.intent;
@@ -263,6 +274,10 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     /* One that is printed again may be another station's. */
     out->uses[0] =
         submission->is_recalled ? NULL : short_code_say(arena, lang, submission->answer.ticket);
+    if (submission->answer.verdict.code == VERDICT_WAITING &&
+        (submission->answer.dates_n == 0 || out->uses[1] == NULL)) {
+        out->uses[1] = say_how_told(app, lang);
+    }
     out->uses[2] = text_get(lang, footer_of(app));
     out->printed_at = slip_printed_at(&canvas);
 }

@@ -148,8 +148,15 @@ void ticket_put_guide(struct column *column, const struct ticket_description *to
 {
     struct fact facts[TICKET_LINES_MAX];
     size_t n = list_facts(told, LINE_GUIDE, facts);
-    if (n > 0 && told->is_open) {
-        column_facts_if_room(column, FACTS_BESIDE, facts, n);
+    /* What to bring and to mind come last, and stay if not all fit. The steps name the place. */
+    int room = column_room(column) - column->canvas->app->style.gap_px;
+    size_t first = 0;
+    while (column->air != AIR_WIDE && first < n &&
+           column_height(column, widget_facts, FACTS_BESIDE, facts + first, n - first) > room) {
+        first++;
+    }
+    if (first < n && told->is_open) {
+        column_facts(column, FACTS_BESIDE, facts + first, n - first);
     }
 }
 

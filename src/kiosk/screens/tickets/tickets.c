@@ -1,5 +1,6 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
+#include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/forms/flow.h"
 
 #include <string.h>
@@ -95,11 +96,25 @@ static struct row phone_row(const struct canvas *canvas, bool needs_code)
                         .end = ROW_CHEVRON};
 }
 
+/* With a session as its ref, the screen shows only the ways that check in. */
+static bool is_to_check_in(const struct app *app)
+{
+    struct session_ref ref;
+    return session_id_parse(app_location(app)->ref, &ref);
+}
+
+static const char *say_title(const struct canvas *canvas)
+{
+    return T(canvas, is_to_check_in(canvas->app) ? MSG_ARRIVE_TITLE : MSG_TICKETS_TITLE);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     bool is_online = app->link.state == LINK_ONLINE;
-    enum phone_lookup lookup = phone_lookup_find(app->setup.catalogue, app->setup.station);
+    bool checks_in = is_to_check_in(app);
+    enum phone_lookup lookup =
+        checks_in ? PHONE_LOOKUP_OFF : phone_lookup_find(app->setup.catalogue, app->setup.station);
     struct row *rows = arena_array(canvas->arena, 4, sizeof *rows);
     size_t n = 2;
     rows[0] = (struct row){.icon = "scan",
@@ -121,11 +136,11 @@ static void body(const struct canvas *canvas, struct column *column)
                                          .action = {ACT_GO, SCREEN_OWN_PHONE, ""},
                                          .state = is_online ? TAP_NORMAL : TAP_DISABLED},
                                  .icon = "sms",
-                                 .title = T(canvas, MSG_OWN_ROW),
+                                 .title = T(canvas, checks_in ? MSG_ARRIVE_BY_CODE : MSG_OWN_ROW),
                                  .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
                                  .end = ROW_CHEVRON};
     }
-    column_title(column, T(canvas, MSG_TICKETS_TITLE), NULL);
+    column_title(column, say_title(canvas), checks_in ? T(canvas, MSG_ARRIVE_HOW) : NULL);
     if (app->visit.rider.has_card) { /* it takes the place of the hint to scan */
         rows[0] =
             (struct row){.tap = {.id = "tickets.card", .action = {ACT_GO, SCREEN_REPORTS, ""}},
@@ -144,12 +159,15 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button help = help_button(canvas);
     /* The open look-up offers help with its result. A visitor may be unable to use any other. */
     bool is_open = phone_lookup_find(app->setup.catalogue, app->setup.station) == PHONE_LOOKUP_OPEN;
-    chrome_bottom(canvas, &rest, &help, !is_open && call_is_offered(app) ? 1 : 0);
+    bool has_help =
+        is_to_check_in(app) ? no_slip_make_button(canvas, &help) : !is_open && call_is_offered(app);
+    chrome_bottom(canvas, &rest, &help, has_help ? 1 : 0);
     view_sample_beside(canvas, &rest);
-    chrome_column(canvas, rest, "list.tickets", T(canvas, MSG_TICKETS_TITLE), body);
+    chrome_column(canvas, rest, "list.tickets", say_title(canvas), body);
 }
 
-const struct screen screen_tickets = {.name = "tickets", .load = own_lookup_load, .view = view};
+const struct screen screen_tickets = {
+    .name = "tickets", .load = own_lookup_load, .view = view, .act = no_slip_act};
 
 /* ---- by number ---- */
 
