@@ -251,7 +251,12 @@ content:
           request: amenity-repair
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}
-      sections.0.body: {zh: 给本地户口的高龄老人，多数地方满 80 岁能领。本地的年龄和钱数，请带身份证、户口簿、银行卡，到服务台问。, en: "For locally registered residents, in most places from 80. Ask at the desk about the local age and amount, with your ID card, household register and bank card."}
+      # These paragraphs lead to guides, which alone name the conditions, the papers and the place.
+      sections.0.body: {zh: 给高龄老人的补贴。带什么、去哪里，点开就能看。, en: "An allowance for the very old. Open the guide for what to bring and where to go."}
+      sections.1.body: {zh: 去外地看病，请先备案。带什么、去哪里，点开就能看。, en: "Register before treatment elsewhere. Open the guide for what to bring and where to go."}
+      sections.4.body: {zh: 家里日子紧，有工作也能问。带什么、去哪里，点开就能看。, en: "You can ask even if you work. Open the guide for what to bring and where to go."}
+      sections.9.body: {zh: 从外地来住的，可以办。带什么、去哪里，点开就能看。, en: "For Chinese citizens from elsewhere. Open the guide for what to bring and where to go."}
+      sections.11.body: {zh: 先去看医生，留好单据。带什么、去哪里，点开就能看。, en: "See a doctor first, and keep all records. Open the guide for what to bring and where to go."}
     - {id: old-age, sections.0.body: {zh: 给本地户口的高龄老人，多数地方满 80 岁能领。本地的年龄和钱数，请问服务台。, en: "For locally registered residents, in most places from 80. Ask at the desk about the local age and amount."}}
     - id: low-income
       sections.0.body: {zh: 给人均收入低于本地标准的家庭。标准是多少，服务台帮您算。, en: "For families whose income per person is below the local limit. The desk will work it out with you."}
