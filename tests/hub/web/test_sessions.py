@@ -154,7 +154,7 @@ class Sessions(Station):
         asked = self.change("place", place="dance", note="屋顶漏水")
         self.assertIn("有居民约了", words(asked))
         self.change("place", asked, place="dance", note="屋顶漏水",
-                    anyway=offered(asked, "anyway")[0])
+                    anyway=re.search('<button[^>]* name="anyway" value="([^"]*)"', text(asked))[1])
         calls = self.wait_for_calls("改在共享舞蹈室")
         self.assertEqual([row["state"] for row in
                           self.hub.rows("SELECT state FROM booking ORDER BY op")],

@@ -103,9 +103,11 @@ static void put_problem(struct html *html, const struct move_form *form)
     html_outcome(html, "bad", form->error);
     html_outcome(html, "warn", form->clash);
     if (form->clash != NULL) {
-        html_write(html, "<div class=\"choices\">");
-        html_choose(html, (struct web_choice){html_say(html, MSG_SESSIONS_ANYWAY), "anyway",
-                                              form->clash, .is_tick = true});
+        /* The focus scrolls the warning into view, however far down the list its session is. */
+        html_write(html, "<div class=\"line\">");
+        html_button(html, (struct web_button){html_say(html, MSG_SESSIONS_ANYWAY), "check",
+                                              "primary", .name = "anyway", .value = form->clash,
+                                              .more = ATTRIBUTES(" autofocus")});
         html_write(html, "</div>");
     }
 }
@@ -149,7 +151,7 @@ void timetable_put_move(struct timetable *page, const struct listed_session *ses
     timetable_put_reach(page, session, is_move ? "session_moved" : "session_relocated");
     struct web_button save = {
         html_say(html, is_move ? MSG_SESSIONS_MOVE_DO : MSG_SESSIONS_RELOCATE_DO), "check",
-        .classes = "primary"};
+        .classes = form->clash == NULL ? "primary" : NULL};
     html_write(html, "</div><footer>%s%s</footer></form>", markup_button(html, save),
                timetable_markup_close(page, MSG_SESSIONS_LEAVE));
 }

@@ -171,7 +171,7 @@ static const char *find_room_clash(const struct move *move)
                         : NULL;
 }
 
-/* One tick overrules all warnings, so they are shown together. */
+/* One press overrules all warnings, so they are shown together. */
 static const char *find_clash(const struct move *move)
 {
     const struct session_plan *plan = &move->wanted;
@@ -200,12 +200,12 @@ static const char *find_clash(const struct move *move)
     return clash;
 }
 
-/* The tick carries the warning that it was given for. */
+/* The button carries the warning that it was given for. */
 static bool is_overruled(const struct move *move, const char *clash)
 {
-    char ticked[FIELD_SIZE];
-    return form_take(move->turn->request->form, "anyway", ticked, sizeof ticked) &&
-           str_equal(ticked, clash);
+    char accepted[FIELD_SIZE];
+    return form_take(move->turn->request->form, "anyway", accepted, sizeof accepted) &&
+           str_equal(accepted, clash);
 }
 
 /* ---- the publication ---- */
