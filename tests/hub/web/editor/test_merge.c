@@ -94,6 +94,33 @@ static void test_removed_ticks_and_texts_stay_removed(void)
               "\"until\": \"2027-06-01\", \"weekdays\": [\"tue\"]}");
 }
 
+static void check_guide_date(const char *name, const char *expected)
+{
+    const char *id = NULL;
+    json_t *page = published("page", name, &id);
+    CHECK_STR(json_string_value(json_object_get(json_object_get(page, "card"), "checked")),
+              expected);
+    json_decref(page);
+}
+
+static void test_a_changed_guide_gets_todays_date(void)
+{
+    open_both("page", "高龄津贴");
+    change(&first, "do=publish|f.line=L");
+    check_guide_date("高龄津贴", "2026-11-02");
+    open_both("page", "高龄津贴");
+    change(&first, "do=publish|f.card.bring=B");
+    check_guide_date("高龄津贴", "2026-11-24");
+    change(&second, "do=publish|f.card.where=W");
+    check_guide_date("高龄津贴", "2026-11-24");
+    open_both("page", "高龄津贴");
+    change(&first, "do=publish|f.card.bring=C|f.card.checked=2026-11-20");
+    check_guide_date("高龄津贴", "2026-11-20");
+    open_both("page", "高龄津贴");
+    change(&first, "do=publish|f.sections.0.body=T");
+    check_guide_date("高龄津贴", "2026-11-24");
+}
+
 int main(void)
 {
     struct content_report report;
@@ -111,6 +138,7 @@ int main(void)
 
     test_removed_entries_stay_removed();
     test_removed_ticks_and_texts_stay_removed();
+    test_a_changed_guide_gets_todays_date();
 
     close_browser(&first);
     close_browser(&second);
