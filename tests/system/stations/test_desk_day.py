@@ -97,7 +97,8 @@ class DeskDay(test_programmes.StationTest):
         submit(self.client, self.open(f"sessions/move/{self.find_single_event()}.2027-01-22"),
                'name="version"', {"date": "1月25日"})
         for path in "content/series", "content":
-            self.assertRegex(text(self.open(path)), "1月22日（已改到 1月25日 周一 0?9:30）")
+            self.assertRegex(text(self.open(path)),
+                             r"1月22日（已改到 1月25日 周一 0?9:30–\d+:\d+）(?! · \d)")
 
     def a_resident_leads_to_a_first_visit(self):
         page = submit(self.client, self.open(f"ledger/people/new/{self.own.id}-estate-1/3"),

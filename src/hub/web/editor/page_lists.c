@@ -207,8 +207,10 @@ static const char *say_rhythm(const struct html *html, const json_t *repeat)
     return word != NULL ? word : "";
 }
 
-/* A date of an event, and what has become of its session if that was moved or called off. */
-static const char *say_date(const struct html *html, const json_t *object, day_number day)
+/* A date of an event, and what has become of its session if that was moved or called off. A moved
+ * session has hours of its own, and adds one to `*moved`. */
+static const char *say_date(const struct html *html, const json_t *object, day_number day,
+                            size_t *moved)
 {
     const char *date = text_date_year(html->arena, html->lang, instant_of_day(day, 0));
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -222,11 +224,14 @@ static const char *say_date(const struct html *html, const json_t *object, day_n
     if (!catalogue_find_session(catalogue, id, &plan)) {
         return date;
     }
-    return plan.is_withdrawn ? html_say(html, MSG_EDITOR_DATE_OFF, date)
-           : plan.was_at != 0
-               ? html_say(html, MSG_EDITOR_DATE_MOVED, date,
-                          text_moment(html->arena, html->lang, plan.starts_at, html->now))
-               : date;
+    if (plan.is_withdrawn || plan.was_at == 0) {
+        return plan.is_withdrawn ? html_say(html, MSG_EDITOR_DATE_OFF, date) : date;
+    }
+    ++*moved;
+    return html_say(html, MSG_EDITOR_DATE_MOVED, date,
+                    arena_printf(html->arena, "%s %s",
+                                 text_day_near(html->arena, html->lang, plan.starts_at, html->now),
+                                 text_span(html->arena, plan.starts_at, plan.ends_at)));
 }
 
 /* Says enough to tell two objects of the same name apart, such as two duties. */
@@ -235,7 +240,7 @@ const char *editor_summarise(const struct html *html, const json_t *object)
     const json_t *repeat = json_object_get(object, "repeat");
     const json_t *weekdays = json_object_get(repeat != NULL ? repeat : object, "weekdays");
     const char *days[SUMMARY_MOST], *summary = "";
-    size_t n = 0;
+    size_t n = 0, moved = 0;
     for (size_t i = 0; i < json_array_size(weekdays) && n < SUMMARY_MOST; i++) {
         days[n] = text_word(html->lang, "key_word.weekdays",
                             json_text_only(json_array_get(weekdays, i), LANG_ZH));
@@ -243,9 +248,9 @@ const char *editor_summarise(const struct html *html, const json_t *object)
     }
     const json_t *dates = json_object_get(repeat != NULL ? repeat : object, "dates");
     for (size_t i = 0; i < json_array_size(dates) && n < SUMMARY_MOST; i++) {
-        days[n++] = say_date(html, object, json_day(json_array_get(dates, i)));
+        days[n++] = say_date(html, object, json_day(json_array_get(dates, i)), &moved);
     }
-    const char *starts = json_word(object, "starts");
+    const char *starts = moved > 0 && moved == n ? "" : json_word(object, "starts");
     const char *parts[] = {
         n > 0 ? text_join(html->arena, html->lang, days, n) : say_rhythm(html, repeat),
         starts[0] != '\0' ? arena_printf(html->arena, "%s–%s", starts, json_word(object, "ends"))
