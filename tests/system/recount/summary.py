@@ -8,7 +8,8 @@ from books import tenths
 from jobs import JobBooks
 
 SUMS = {"骑手签到": "check-ins", "借用物品": "loans", "发放物资": "hand-outs", "活动场次": "events",
-        "参加人次": "attendance", "受理事项": "filed", "办好的事": "settled", "居民评价": "rated"}
+        "预约人次": "booked", "参加人次": "attendance", "受理事项": "filed", "办好的事": "settled",
+        "居民评价": "rated"}
 SERVICES = ("check-ins", "attendance", "filed", "loans", "hand-outs")
 RATES = {"按时办好率": ("settled-in-time", "due"), "满意率": ("satisfied", "rated")}
 

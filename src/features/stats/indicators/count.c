@@ -190,7 +190,7 @@ static bool is_selected(struct count *count, const struct figure *figure, const 
 }
 
 /* An office's sum is imported only for months without recorded events. It includes the events at
- * which people only checked in. */
+ * which people only checked in. A week has no part of the sum, and so keeps those events. */
 struct imported_sum {
     struct months days;
     const char *grid; /* "": the whole station */
@@ -201,7 +201,8 @@ static const struct imported_sum *
 read_imported_sums(const struct count *count, const struct figure *figure, struct months months)
 {
     const struct imported_sum *all = NULL;
-    if (figure->measure != MEASURE_EVENTS && figure->measure != MEASURE_ATTENDANCE) {
+    if (months_is_week(months) ||
+        (figure->measure != MEASURE_EVENTS && figure->measure != MEASURE_ATTENDANCE)) {
         return NULL;
     }
     struct query *query =

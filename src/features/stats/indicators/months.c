@@ -5,7 +5,7 @@
 
 #include "core/i18n/text.h"
 
-enum { FIRST_YEAR = 2000, LAST_YEAR = 2099 };
+enum { FIRST_YEAR = 2000, LAST_YEAR = 2099, WEEK_DAYS = 7 };
 
 /* Months since the year 0. */
 static int index_of(day_number day)
@@ -45,6 +45,34 @@ struct months months_of_year_so_far(struct months months)
     return (struct months){months_around(months.last, A_YEAR).first, months.last};
 }
 
+struct months months_week_around(day_number day)
+{
+    day_number monday = day - (day_number)weekday_of_day(day);
+    return (struct months){monday, monday + WEEK_DAYS - 1};
+}
+
+bool months_is_week(struct months months)
+{
+    return months.last - months.first + 1 == WEEK_DAYS;
+}
+
+struct months months_before(struct months months)
+{
+    return months_is_week(months) ? months_week_around(months.first - 1)
+                                  : months_move(months, -months_count(months));
+}
+
+bool months_parse_week(const char *word, struct months *out)
+{
+    struct date date;
+    if (!date_parse(word, &date) || date.year < FIRST_YEAR || date.year > LAST_YEAR ||
+        weekday_of_day(day_of_date(date)) != MONDAY) {
+        return false;
+    }
+    *out = months_week_around(day_of_date(date));
+    return true;
+}
+
 bool months_parse(const char *word, struct months *out)
 {
     static const char digits[] = "0123456789";
@@ -73,6 +101,9 @@ bool months_parse(const char *word, struct months *out)
 const char *months_word(struct months months, struct arena *arena)
 {
     struct date date = date_of_day(months.first);
+    if (months_is_week(months)) {
+        return arena_printf(arena, "%d-%02d-%02d", (int)date.year, (int)date.month, (int)date.day);
+    }
     switch (months_count(months)) {
     case A_MONTH:
         return arena_printf(arena, "%d-%02d", (int)date.year, (int)date.month);
@@ -90,6 +121,11 @@ static const char *month_words(day_number day, enum lang lang)
 
 const char *months_words(struct months months, enum lang lang, struct arena *arena)
 {
+    if (months_is_week(months)) {
+        return text_fmt(arena, lang, MSG_FIGURES_WEEK,
+                        text_date_year(arena, lang, instant_of_day(months.first, 0)),
+                        text_date_year(arena, lang, instant_of_day(months.last, 0)));
+    }
     struct date date = date_of_day(months.first);
     const char *year = text_number(arena, date.year), *first = month_words(months.first, lang);
     switch (months_count(months)) {

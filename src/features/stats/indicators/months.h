@@ -8,7 +8,7 @@
 
 enum months_length { A_MONTH = 1, A_QUARTER = 3, A_YEAR = 12 }; /* in months */
 
-/* Whole months; both days are in it. */
+/* Whole months; both days are in it. Only the key figures also take a week. */
 struct months {
     day_number first, last;
 };
@@ -23,6 +23,14 @@ int months_count(struct months months);
 struct months months_move(struct months months, int by);
 /* From January to its end. */
 struct months months_of_year_so_far(struct months months);
+
+/* The week from Monday to Sunday. */
+struct months months_week_around(day_number day);
+bool months_is_week(struct months months);
+/* The period of the same length that ends just before this one. */
+struct months months_before(struct months months);
+/* A week's word is the date of its Monday. */
+bool months_parse_week(const char *word, struct months *out);
 
 /* As it stands in paths and commands: 2026-11, 2026-q4, 2026; of the years 2000 to 2099. */
 bool months_parse(const char *word, struct months *out);

@@ -150,7 +150,7 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
 {
     size_t regions = key_station_count_regions(station);
     struct key_sums *total = arena_array(arena, regions, sizeof *total);
-    if (!is_sum_of_months(station, months)) {
+    if (months_is_week(months) || !is_sum_of_months(station, months)) {
         key_station_count(station, months, total);
         return total;
     }

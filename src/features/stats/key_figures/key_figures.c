@@ -139,7 +139,7 @@ struct region key_station_region(const struct key_station *station, size_t index
     return IN_GRID(index <= station->grids.n ? station->grids.all[index - 1]->id : "");
 }
 
-static void add_amount(struct amount *sum, struct amount more)
+void key_amount_add(struct amount *sum, struct amount more)
 {
     sum->n += more.n;
     sum->noted += more.noted;
@@ -165,17 +165,38 @@ void key_station_count(const struct key_station *station, struct months months,
     for (size_t i = 0; i < key_station_count_regions(station); i++) {
         out[i].of[KEY_SERVICES] = (struct amount){0};
         for (size_t part = 0; part < KEY_SERVICE_PARTS; part++) {
-            add_amount(&out[i].of[KEY_SERVICES], out[i].of[key_service_parts[part]]);
+            key_amount_add(&out[i].of[KEY_SERVICES], out[i].of[key_service_parts[part]]);
         }
     }
     arena_wipe(&arena);
     arena_fini(&arena);
 }
 
+struct amount key_station_count_booked(const struct key_station *station, struct months months,
+                                       struct region region)
+{
+    const struct catalogue *catalogue = store_catalogue(station->store);
+    struct figure figure = build_in(MEASURE_BOOKED, false);
+    for (size_t i = catalogue_len(catalogue, CONTENT_FIGURE); i-- > 0;) {
+        const struct figure *own = &catalogue_figures(catalogue)[i];
+        if (catalogue_is_for(own->station, station->id) && own->measure == MEASURE_BOOKED &&
+            own->of.len == 0 && own->share_of[0] == '\0') {
+            figure = *own;
+        }
+    }
+    struct arena arena = {0};
+    struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
+    struct amount amount = count_amount(count, &figure, months, region);
+    amount.attention = ATTENTION_NONE;
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return amount;
+}
+
 void key_sums_add(struct key_sums *total, const struct key_sums *more)
 {
     for (enum key_figure key = 0; key < KEY_SUMS; key++) {
-        add_amount(&total->of[key], more->of[key]);
+        key_amount_add(&total->of[key], more->of[key]);
     }
 }
 

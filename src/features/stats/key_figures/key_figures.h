@@ -61,7 +61,11 @@ struct region key_station_region(const struct key_station *station, size_t index
 /* Counts the sums of every region anew. features/stats/key_figures/cache.h avoids that. */
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out);
+/* The booked places are not among the sums, because a booking does not tell the cache. */
+struct amount key_station_count_booked(const struct key_station *station, struct months months,
+                                       struct region region);
 
+void key_amount_add(struct amount *sum, struct amount more);
 void key_sums_add(struct key_sums *total, const struct key_sums *more);
 /* A rate has the colour that the station's figure gives it. `station` is NULL for a total of
  * several stations, which has no colour. */

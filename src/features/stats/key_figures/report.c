@@ -29,6 +29,27 @@ static struct paper_cell make_cell(struct making *making, const struct key_row *
     return making_amount(making, &figure, key_amount(NULL, &row->sums, key));
 }
 
+static void put_booked(struct making *making, struct paper_table *table,
+                       const struct key_summary *summary, size_t stations)
+{
+    const struct figure figure = {.share_of = ""};
+    struct paper_cell *cells = making_row(making, table);
+    struct amount total = {0};
+    cells[0].text = MT(making, MSG_TREND_BOOKED);
+    cells[1].text = MT(making, MSG_TREND_UNIT_TIMES);
+    if (summary->chosen.station != NULL) {
+        total = key_station_count_booked(summary->chosen.station, making->order->months,
+                                         summary->chosen.region);
+    }
+    for (size_t i = 0; i < stations; i++) {
+        struct amount own = key_station_count_booked(summary->rows[i].station,
+                                                     making->order->months, WHOLE_STATION);
+        cells[HEAD_COLUMNS + 1 + i] = making_amount(making, &figure, own);
+        key_amount_add(&total, own);
+    }
+    cells[HEAD_COLUMNS] = making_amount(making, &figure, total);
+}
+
 /* The first column of numbers is what was asked for, and `stations` more follow. */
 static void put_table(struct making *making, const struct key_summary *summary, size_t stations)
 {
@@ -57,6 +78,9 @@ static void put_table(struct making *making, const struct key_summary *summary, 
         cells[HEAD_COLUMNS] = make_cell(making, &summary->chosen, lines[n].key);
         for (size_t i = 0; i < stations; i++) {
             cells[HEAD_COLUMNS + 1 + i] = make_cell(making, &summary->rows[i], lines[n].key);
+        }
+        if (lines[n].key == KEY_EVENTS) {
+            put_booked(making, table, summary, stations);
         }
     }
 }
@@ -96,6 +120,10 @@ void key_report_make(const struct key_question *question, const struct key_summa
     put_table(&making, summary, stations);
     making_note(&making, MT(&making, MSG_TREND_SERVICES_SUM));
     making_note(&making, MT(&making, MSG_TREND_SERVICES_NOTE));
+    making_note(&making, MT(&making, MSG_TREND_BOOKED_NOTE));
+    if (months_is_week(question->months)) {
+        making_note(&making, MT(&making, MSG_TREND_WEEK_NOTE));
+    }
     const char *apart =
         ratings_say_apart(sums->of[KEY_RATED], sums->of[KEY_SATISFIED], lang, arena);
     if (apart != NULL) {

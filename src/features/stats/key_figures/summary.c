@@ -15,8 +15,8 @@ static struct key_row *read_rows(const struct builder *builder, const struct key
 {
     struct months months = builder->question->months;
     const struct key_sums *sums = key_cache_read(builder->cache, station, months, builder->arena);
-    const struct key_sums *before = key_cache_read(
-        builder->cache, station, months_move(months, -months_count(months)), builder->arena);
+    const struct key_sums *before =
+        key_cache_read(builder->cache, station, months_before(months), builder->arena);
     struct key_row *rows = arena_array(builder->arena, n, sizeof *rows);
     for (size_t i = 0; i < n; i++) {
         struct region region = key_station_region(station, i);

@@ -137,7 +137,7 @@ static struct paper_table *begin_table(struct making *making, struct scopes scop
 
 static struct months months_of_span(struct months months, enum report_span span)
 {
-    return span == SPAN_BEFORE        ? months_move(months, -months_count(months))
+    return span == SPAN_BEFORE        ? months_before(months)
            : span == SPAN_YEAR_SO_FAR ? months_of_year_so_far(months)
            : span == SPAN_YEAR_BEFORE ? months_move(months, -A_YEAR)
                                       : months;

@@ -1,7 +1,7 @@
 /* The ledger of papers. It keeps nothing. Its paths, where MONTHS is a word of
  * features/stats/indicators/months.h:
  *
- *   reports/MONTHS                      what there is
+ *   reports/MONTHS[/others]             what there is, with or without the summary
  *   reports/MONTHS/form/ID[/PART]       a form with its figures; a large one has parts
  *   reports/MONTHS/overview/ID
  *   reports/MONTHS/events, …/coming     what was noted; where the sign-in sheets are
@@ -91,10 +91,11 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
     ledger_title(call, LT(call, MSG_PAPER_TITLE), months_of(call, order));
     call->page.up = "";
     offer_months(call, order);
-    if (call->is_browser) {
+    bool has_summary = call->is_browser && !str_equal(call->args[1], REPORTS_OTHERS);
+    if (has_summary) {
         offer_summary(call, order);
     }
-    for (size_t i = 0, n = call->is_browser; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+    for (size_t i = 0, n = has_summary; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
         const struct report *report = &catalogue_reports(catalogue)[i];
         if (catalogue_is_for(report->station, call->station)) {
             if (n++ == 0) {
@@ -377,10 +378,10 @@ static bool show(struct ledger_call *call)
                                 .months = months_asked(call)};
     call->page.up = LP(call, REPORTS_WORD "/%s", months_word(order.months, call->arena));
     if (id[0] == '\0') {
-        return page[0] == '\0'                  ? show_all(call, &order)
-               : str_equal(page, "events")      ? show_events(call, &order)
-               : str_equal(page, OUTCOMES_WORD) ? show_outcomes(call, &order)
-               : str_equal(page, "coming")      ? show_coming(call)
+        return page[0] == '\0' || str_equal(page, REPORTS_OTHERS) ? show_all(call, &order)
+               : str_equal(page, "events")                        ? show_events(call, &order)
+               : str_equal(page, OUTCOMES_WORD)                   ? show_outcomes(call, &order)
+               : str_equal(page, "coming")                        ? show_coming(call)
                                            : str_equal(page, "rows") && show_figures(call, &order);
     }
     return paper_order_parse(LP(call, "%s/%s", page, id), &order) &&

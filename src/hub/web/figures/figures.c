@@ -30,11 +30,29 @@ static const char *name_period(const struct html *html, struct months months)
                : words;
 }
 
+/* Returns whether the page is of one of the two weeks. */
+static bool put_weeks(const struct figures_page *page)
+{
+    static const enum msg names[] = {MSG_TREND_THIS_WEEK, MSG_TREND_LAST_WEEK};
+    struct html *html = page->html;
+    struct months week = months_week_around(day_of_instant(html->now));
+    bool is_offered = false;
+    html_write(html, "<optgroup label=\"%s\">", html_say(html, MSG_FIGURES_BY_WEEK));
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++, week = months_before(week)) {
+        const char *monday = text_date(html->arena, html->lang, instant_of_day(week.first, 0));
+        is_offered = is_offered || months_equal(week, page->months);
+        html_option(html, months_word(week, html->arena), html_say(html, names[i], monday),
+                    months_equal(week, page->months));
+    }
+    html_write(html, "</optgroup>");
+    return is_offered;
+}
+
 static void put_periods(const struct figures_page *page)
 {
     struct html *html = page->html;
-    bool is_offered = false;
     begin_select(html, "period", MSG_TREND_PERIOD);
+    bool is_offered = put_weeks(page);
     for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++) {
         struct months running = months_around(day_of_instant(html->now), periods[i].length);
         html_write(html, "<optgroup label=\"%s\">", html_say(html, periods[i].group));
@@ -112,8 +130,11 @@ static void put_printing(const struct figures_page *page)
     html_button(html, (struct web_button){html_say(html, MSG_TREND_PRINT), NULL, "print plain",
                                           .more = ATTRIBUTES(" type=\"button\" hidden")});
     if (has_form) {
-        const char *path =
-            arena_printf(html->arena, REPORTS_WORD "/%s", months_word(page->months, html->arena));
+        struct months months = months_is_week(page->months)
+                                   ? months_around(page->months.first, A_MONTH)
+                                   : page->months;
+        const char *path = arena_printf(html->arena, REPORTS_WORD "/%s/" REPORTS_OTHERS,
+                                        months_word(months, html->arena));
         html_button(html, (struct web_button){html_say(html, MSG_TREND_REPORTS), NULL, "plain",
                                               .href = figures_ledger_link(page, station, path)});
     }
@@ -171,7 +192,10 @@ static void put_body(const struct figures_page *page)
         figures_put_bars(page);
     }
     figures_put_months(page);
-    html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_TREND_SIGNS));
+    html_write(
+        html, "<p class=\"small\">%s%s</p>", html_say(html, MSG_TREND_SIGNS),
+        html_some(html, " %s",
+                  months_is_week(page->months) ? html_say(html, MSG_TREND_WEEK_NOTE) : NULL));
 }
 
 /* Returns false if the address names a period or a station that cannot be shown. The question then
@@ -184,7 +208,9 @@ static bool read_question(const struct turn *turn, struct key_question *out, boo
     const char *period = turn_query(turn, "period"), *grid = turn_query(turn, "grid");
     day_number today = day_of_instant(out->now);
     bool has_period =
-        period != NULL && months_parse(period, &out->months) && out->months.first <= today;
+        period != NULL &&
+        (months_parse(period, &out->months) || months_parse_week(period, &out->months)) &&
+        out->months.first <= today;
     *is_usual_period = !has_period;
     if (!has_period) {
         out->months = months_move(months_around(today + LAST_DAYS, A_MONTH), -1);
@@ -261,12 +287,15 @@ enum counter_next figures_export(struct turn *turn)
         counter_refuse(turn, 400, MSG_COUNTER_BAD_ADDRESS);
         return COUNTER_ANSWERS;
     }
+    int64_t failures = store_failures(turn->store);
     const struct key_summary *summary = summarise(turn, &question, is_usual_period);
-    if (summary == NULL) {
+    if (summary != NULL) {
+        key_report_make(&question, summary, turn->lang, &turn->job->paper_arena, &turn->job->paper);
+    }
+    if (summary == NULL || store_failures(turn->store) != failures) {
         counter_refuse(turn, 503, MSG_FIGURES_FAILED);
         return COUNTER_ANSWERS;
     }
-    key_report_make(&question, summary, turn->lang, &turn->job->paper_arena, &turn->job->paper);
     turn->job->format = FORMAT_XLSX;
     return COUNTER_WRITES;
 }

@@ -46,9 +46,10 @@ struct markup figures_markup_link(struct html *html, const char *link, struct ma
 const char *figures_before_word(const struct figures_page *page)
 {
     int length = months_count(page->months);
-    return text_get(page->html->lang, length == A_MONTH     ? MSG_TREND_MONTH_BEFORE
-                                      : length == A_QUARTER ? MSG_TREND_QUARTER_BEFORE
-                                                            : MSG_TREND_YEAR_BEFORE);
+    return text_get(page->html->lang, months_is_week(page->months) ? MSG_TREND_WEEK_BEFORE
+                                      : length == A_MONTH          ? MSG_TREND_MONTH_BEFORE
+                                      : length == A_QUARTER        ? MSG_TREND_QUARTER_BEFORE
+                                                                   : MSG_TREND_YEAR_BEFORE);
 }
 
 const char *figures_month_word(const struct figures_page *page, struct months month)
@@ -69,7 +70,8 @@ const char *figures_detail_link(const struct figures_page *page, const struct ke
                                 enum key_figure key)
 {
     struct arena *arena = page->html->arena;
-    if (row->station == NULL || row->station->figures[key] == NULL) {
+    if (row->station == NULL || row->station->figures[key] == NULL ||
+        months_is_week(page->months)) {
         return NULL;
     }
     const char *grid = row->region.grid;

@@ -26,14 +26,15 @@ struct markup figures_markup_number(const struct figures_page *page,
                                     enum key_figure key);
 /* … the content as a link, or by itself if `link` is NULL. */
 struct markup figures_markup_link(struct html *html, const char *link, struct markup content);
-/* … "上月", "上季" or "上年". */
+/* … "前一周", "上月", "上季" or "上年". */
 const char *figures_before_word(const struct figures_page *page);
 /* … "12月". */
 const char *figures_month_word(const struct figures_page *page, struct months month);
 /* … the address of a ledger's path at that station. */
 const char *figures_ledger_link(const struct figures_page *page, const struct key_station *station,
                                 const char *path);
-/* … the address of the figure's definition and rows, or NULL if the content has no such figure. */
+/* … the address of the figure's definition and rows, or NULL if the content has no such figure.
+ * Those pages take no week. */
 const char *figures_detail_link(const struct figures_page *page, const struct key_row *row,
                                 enum key_figure key);
 /* … the row's requests that are overdue now. The list of requests counts them, so that the number

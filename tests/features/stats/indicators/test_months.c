@@ -43,6 +43,14 @@ int main(void)
     CHECK_STR(days_of(months, &arena), "2028-01-01 2028-03-31");
     CHECK_STR(days_of(months_move(months_move(months, -1), -A_YEAR), &arena),
               "2026-12-01 2027-02-28");
+    CHECK(months_parse_week("2027-01-04", &months));
+    months = months_before(months);
+    CHECK_STR(days_of(months, &arena), "2026-12-28 2027-01-03");
+    CHECK(months_equal(months_week_around(months.last), months));
+    CHECK_STR(months_word(months, &arena), "2026-12-28");
+    CHECK_STR(months_words(months, LANG_ZH, &arena), "2026年12月28日至2027年1月3日");
+    /* The API, the commands and all other pages take only months. */
+    CHECK(!months_parse("2027-01-04", &months) && !months_parse_week("2027-01-05", &months));
     arena_fini(&arena);
     return check_done();
 }

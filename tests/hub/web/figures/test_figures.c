@@ -245,7 +245,7 @@ static void test_street(struct scene *scene)
     CHECK_STR(card(scene, street, "按时办好率"), "— 上月 — 这段时间还没有记录");
     CHECK(says(street, "还没有到期的事"));
     look(street, "/figures?station=demo");
-    CHECK(says(street, "/ledger/reports/2026-11?station=demo"));
+    CHECK(says(street, "/ledger/reports/2026-11/others?station=demo"));
 }
 
 /* The station's own name for a figure is used on its whole page, and the usual one for the street.
@@ -275,10 +275,28 @@ static void test_a_new_station(struct scene *scene)
     CHECK(says(&scene->street, "2026年11月") && strstr(scene->street.html, "2026年12月") == NULL);
 }
 
+/* All requests are of the week from 23 November. The running week lies in two months. */
+static void test_weeks(struct scene *scene)
+{
+    struct browser *head = &scene->head;
+    look(head, "/figures?period=2026-11-23");
+    CHECK(says(head, "<option value=\"2026-11-23\" selected>上周（11月23日起）"));
+    CHECK_STR(card(scene, head, "来件"), "5 前一周 — 同期办好 4 件");
+    look(head, "/figures?period=2026-11-30");
+    CHECK(says(head, "<option value=\"2026-11-30\" selected>本周（11月30日起）"));
+    CHECK_STR(card(scene, head, "来件"), "0 前一周 5 同期办好 0 件");
+    CHECK(says(head, "/ledger/reports/2026-11/others") && strstr(head->html, "/one/") == NULL);
+    look(head, "/ledger/reports/2026-11/others");
+    CHECK(says(head, "/form/monthly") && strstr(head->html, "工作情况汇总表") == NULL);
+    look(head, "/ledger/reports/2026-11");
+    CHECK(says(head, "工作情况汇总表"));
+}
+
 static void test_rights_and_bad_addresses(struct scene *scene)
 {
-    static const char *const wrong[] = {"station=s2", "station=nowhere", "period=2026-13",
-                                        "period=2027-01", "period=%3Cb%3E"};
+    static const char *const wrong[] = {"station=s2",     "station=nowhere",   "period=2026-13",
+                                        "period=2027-01", "period=2026-11-24", "period=2026-12-07",
+                                        "period=%3Cb%3E"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         look(&scene->head, arena_printf(&scene->arena, "/figures?%s", wrong[i]));
         CHECK(says(&scene->head, "时间或站点看不了"));
@@ -422,6 +440,7 @@ int main(void)
     test_street(&scene);
     test_one_name(&scene);
     test_a_new_station(&scene);
+    test_weeks(&scene);
     test_rights_and_bad_addresses(&scene);
     test_only_changed_months_are_counted(&scene);
     test_later_changes_show(&scene);
