@@ -408,6 +408,17 @@ static void require_phone(json_t *event)
     }
 }
 
+/* Whoever looks after children must know of allergies. Staff can reword or clear the question. */
+static void ask_about_child(json_t *event)
+{
+    if (json_object_get(event, "question") == NULL) {
+        json_object_set_new(event, "question",
+                            json_pack("{s:s, s:s}", "zh",
+                                      text_get(LANG_ZH, MSG_EVENT_FORM_CHILD_QUESTION), "en",
+                                      text_get(LANG_EN, MSG_EVENT_FORM_CHILD_QUESTION)));
+    }
+}
+
 void sheet_read_event(struct sheet *sheet, json_t *event)
 {
     const char *problem = NULL;
@@ -422,6 +433,7 @@ void sheet_read_event(struct sheet *sheet, json_t *event)
     }
     if (is_newly_set(sheet, event, "collected")) {
         require_phone(event);
+        ask_about_child(event);
     }
     if (!is_booked || is_newly_set(sheet, event, "confidential")) {
         json_object_del(event, "by_phone");

@@ -461,6 +461,20 @@ static void test_later_changes_are_not_lost_silently(void)
     CHECK(says(&head, warning));
 }
 
+static void test_care_for_children_asks_about_allergies(void)
+{
+    const char *question = text_get(LANG_ZH, MSG_EVENT_FORM_CHILD_QUESTION);
+    go(&head, "/content/series/new");
+    send_form(&head, "do=publish|" CLASS "|f.name=托管|f.collected=1");
+    publish(&head);
+    go(&head, link_to("series", "edit", "托管"));
+    CHECK(says(&head, question));
+    send_form(&head, "do=publish|f.question=|f.question.en=");
+    publish(&head);
+    go(&head, link_to("series", "edit", "托管"));
+    CHECK(strstr(head.html, question) == NULL);
+}
+
 static void test_errors_do_not_speak_of_files(void)
 {
     static const char *const cases[][2] = {
@@ -607,6 +621,7 @@ int main(void)
     test_twins_need_the_same_time_limit();
     test_an_activity_takes_place_in_its_room();
     test_later_changes_are_not_lost_silently();
+    test_care_for_children_asks_about_allergies();
     test_errors_do_not_speak_of_files();
     test_recordings_name_no_file();
     test_rights_and_wrong_addresses();
