@@ -6,18 +6,27 @@
 #include "base/utf8.h"
 
 enum { WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000 };
-enum { GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7 };
+enum { GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7, PHONE_END = 4 };
+
+static bool is_digit(uint32_t point)
+{
+    return (point >= '0' && point <= '9') || (point >= WIDE_ZERO && point <= WIDE_ZERO + 9);
+}
+
+static bool is_gap(uint32_t point)
+{
+    return point == ' ' || point == '-' || point == WIDE_DASH || point == WIDE_SPACE;
+}
 
 size_t public_words_count_digits(const char *words)
 {
     size_t most = 0, before = 0, group = 0;
     for (size_t len = strlen(words), bytes = 0; len > 0; words += bytes, len -= bytes) {
         uint32_t point = utf8_next(words, len, &bytes);
-        bool parts = point == ' ' || point == '-' || point == WIDE_DASH || point == WIDE_SPACE;
-        if ((point >= '0' && point <= '9') || (point >= WIDE_ZERO && point <= WIDE_ZERO + 9)) {
+        if (is_digit(point)) {
             group++;
         } else {
-            before = parts && (group == 0 || group >= GROUP_LEAST) ? before + group : 0;
+            before = is_gap(point) && (group == 0 || group >= GROUP_LEAST) ? before + group : 0;
             group = 0;
         }
         if (group >= GROUP_LEAST && before + group > most) {
@@ -30,4 +39,29 @@ size_t public_words_count_digits(const char *words)
 bool public_words_have_phone(const char *words)
 {
     return public_words_count_digits(words) >= PHONE_DIGITS_LEAST;
+}
+
+void public_words_shorten_phones(const char *words, char *out)
+{
+    static const char dots[] = "\xe2\x80\xa6";
+    char *last[PHONE_END], *first = out; /* where the run's digits were copied to */
+    size_t digits = 0;
+    for (size_t len = strlen(words) + 1, bytes = 0; len > 0; words += bytes, len -= bytes) {
+        uint32_t point = utf8_next(words, len, &bytes);
+        if (is_digit(point)) {
+            first = digits == 0 ? out : first;
+            last[digits++ % PHONE_END] = out;
+        } else if (!is_gap(point)) {
+            if (digits >= PHONE_DIGITS_LEAST) {
+                const char *end = last[digits % PHONE_END];
+                size_t kept = (size_t)(out - end);
+                memcpy(first, dots, sizeof dots - 1);
+                memmove(first + sizeof dots - 1, end, kept);
+                out = first + sizeof dots - 1 + kept;
+            }
+            digits = 0;
+        }
+        memcpy(out, words, bytes);
+        out += bytes;
+    }
 }

@@ -10,5 +10,8 @@
  * spaces or dashes between them. Dates and hours have shorter groups. */
 size_t public_words_count_digits(const char *words);
 bool public_words_have_phone(const char *words);
+/* Copies the words with "…" for all but the last four digits of each phone number in them. `out`
+ * has room for as many bytes as the words. */
+void public_words_shorten_phones(const char *words, char *out);
 
 #endif

@@ -48,3 +48,15 @@ const char *slip_dates_find_meant(struct store *store, const char *ticket, insta
     }
     return arena_strdup(arena, meant);
 }
+
+const char *slip_dates_find_number(struct store *store, const char *ticket, struct arena *arena)
+{
+    struct query *query =
+        db_query(store->db, "SELECT lead FROM ticket WHERE number = ?1 LIMIT 1", "s", ticket);
+    if (!query_next(query)) {
+        return ticket;
+    }
+    const char *lead = arena_strdup(arena, query_text(query, 0));
+    query_end(query);
+    return lead;
+}

@@ -21,5 +21,8 @@ size_t slip_dates_list(struct store *store, const char *ticket, instant now, str
  * means that date until it has passed. Returns `ticket` if it is no booking. */
 const char *slip_dates_find_meant(struct store *store, const char *ticket, instant now,
                                   struct arena *arena);
+/* Each date has a ticket of its own, but the holder knows only the number on her slip. This
+ * returns that number, which is the one to show. */
+const char *slip_dates_find_number(struct store *store, const char *ticket, struct arena *arena);
 
 #endif

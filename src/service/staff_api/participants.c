@@ -125,7 +125,8 @@ enum {
     AT_BOX,
     AT_CAME,
     AT_THERE,
-    AT_ENVELOPE
+    AT_ENVELOPE,
+    AT_SLIP
 };
 
 /* Appends the children who were named after the booking was made, and who may collect them. */
@@ -154,6 +155,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
     bool is_open = person != NULL;
     *out = (struct participant){
         .ticket = arena_strdup(arena, query_text(query, AT_TICKET)),
+        .slip = arena_strdup(arena, query_text(query, AT_SLIP)),
         .name = titled_name_say(arena, row_text(person, "name"), row_text(person, "address")),
         .phone = arena_strdup(arena, row_text(person, "phone")),
         .children = arena_strdup(arena, row_text(person, "children")),
@@ -233,7 +235,8 @@ enum status participants_read(const struct desk *desk, const char *session, cons
         " CASE WHEN b.turn_s >= 0 AND b.state <> 'waiting' THEN b.starts_at + b.turn_s ELSE 0 END,"
         " b.ends_at, b.purpose, e.box,"
         " CASE WHEN b.state = 'checked_in' THEN " PARTY_CAME_SQL " ELSE 0 END,"
-        " (SELECT o.body ->> 'there' FROM op o WHERE o.n = b.op), e.op"
+        " (SELECT o.body ->> 'there' FROM op o WHERE o.n = b.op), e.op,"
+        " coalesce((SELECT t.lead FROM ticket t WHERE t.op = b.op), b.ticket)"
         " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
         " WHERE b.session = ?1 AND (" BOOKING_IS_LISTED " OR " BOOKING_WAS_CALLED_OFF
         ") ORDER BY CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END, 4, b.op",

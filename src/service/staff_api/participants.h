@@ -34,6 +34,7 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
 
 struct participant {
     const char *ticket;
+    const char *slip; /* the number on her slip, which may have several dates */
     const char *name, *phone, *children, *notify; /* "": not given, or erased */
     const char *collectors;     /* further adults who may collect the children, or "" */
     const char *former;         /* children's names that the holder replaced */

@@ -4,6 +4,7 @@
 #include "core/i18n/passed_words.h"
 #include "core/store/records/retired.h"
 #include "features/booking/by_phone.h"
+#include "features/booking/slip_dates.h"
 #include "features/requests/photos.h"
 #include "features/requests/seen_reply.h"
 #include "hub/form/losses.h"
@@ -219,7 +220,7 @@ static struct markup make_subtitle(struct ticket_work *work)
     struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
     char *number = arena_alloc(html->arena, NUMBER_SHOWN_SIZE);
-    number_show(work->ticket.number, number);
+    number_show(slip_dates_find_number(html->store, work->ticket.number, html->arena), number);
     struct text name =
         retired_find_title(html->store, view->is_request, view->programme, html->arena);
     return work->ticket.access != ACCESS_CODE || text_is_empty(name)

@@ -8,6 +8,7 @@
 #include "core/domain/number.h"
 #include "core/store/body.h"
 #include "features/booking/party.h"
+#include "features/booking/slip_dates.h"
 #include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
 #include "features/tickets/description.h"
@@ -197,7 +198,8 @@ const char *guest_say_name(struct html *html, const json_t *guest)
     const char *name = row_text(guest, "name"), *end = row_text(guest, "phone_end");
     name = name[0] != '\0' ? name : guest_name_children(html, guest);
     if (row_int(guest, "is_known") == 0 || (name[0] == '\0' && end[0] == '\0')) {
-        number_show(row_text(guest, "ticket"), shown);
+        number_show(slip_dates_find_number(html->store, row_text(guest, "ticket"), html->arena),
+                    shown);
         return html_say(html, MSG_STAFF_SLIP_NUMBER, shown);
     }
     name = name[0] != '\0' ? name : html_say(html, MSG_STAFF_NO_NAME);

@@ -122,7 +122,8 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
 {
     char shown[NUMBER_SHOWN_SIZE], qr[QR_TEXT_MAX + 1];
     const char *ticket = row_text(slip, "ticket");
-    number_show(ticket, shown);
+    const char *number = slip_dates_find_number(html->store, ticket, html->arena);
+    number_show(number, shown);
     token_qr_text(html->store, ticket, row_text(slip, "token"), qr);
     public_ticket_link_language(qr, html->lang);
     html_write(html, "<div class=\"card slip\">");
@@ -155,7 +156,7 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
     use = found.view.status.is_unrated ? MSG_WORDING_FOOTER : use;
     html_write(html, "</dl>\n%s<p>%s</p><dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
                markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)),
-               short_code_say(html->arena, html->lang, ticket), facts, html_say(html, use));
+               short_code_say(html->arena, html->lang, number), facts, html_say(html, use));
 }
 
 /* ---- what else can be done for them ---- */

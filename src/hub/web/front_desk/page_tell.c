@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "core/store/body.h"
+#include "features/booking/slip_dates.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
@@ -79,7 +80,7 @@ static void put_news(struct html *html, const json_t *who, const json_t *before)
 {
     char shown[NUMBER_SHOWN_SIZE];
     const char *name = read_title(html, who, "name");
-    number_show(row_text(who, "ticket"), shown);
+    number_show(slip_dates_find_number(html->store, row_text(who, "ticket"), html->arena), shown);
     html_write(html, "%s<small>%s · %s%s%s</small>",
                html_some(html, "<b>%s</b>",
                          str_equal(name, read_title(html, before, "name")) ? NULL : name),

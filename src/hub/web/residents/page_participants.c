@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/domain/public_words.h"
 #include "core/i18n/booking_words.h"
 #include "features/booking/attendance.h"
 #include "features/booking/crowded_turns.h"
@@ -51,6 +52,21 @@ static struct markup markup_phone(struct html *html, const struct participant *o
     return html_format(html, "%s%s%s", residents_markup_phone(html, "whole on-screen", one->phone),
                        html_some(html, "<span class=\"on-paper\">… %s</span>", end),
                        html_some(html, "<br><small>%s</small>", wish));
+}
+
+/* People also type phone numbers into names and answers. `typed` may be NULL. */
+static struct markup markup_typed(struct html *html, const char *typed)
+{
+    if (typed == NULL) {
+        return MARKUP("");
+    }
+    char *printed = arena_strdup(html->arena, typed);
+    public_words_shorten_phones(typed, printed);
+    return str_equal(printed, typed)
+               ? html_format(html, "%s", typed)
+               : html_format(
+                     html, "<span class=\"on-screen\">%s</span><span class=\"on-paper\">%s</span>",
+                     typed, printed);
 }
 
 /* ---- attendance ---- */
@@ -250,12 +266,16 @@ static struct markup markup_who(struct html *html, const struct listed_session *
     const char *name = one->name[0] != '\0' ? one->name : one->children;
     struct markup who = html_format(
         html, "<b>%s</b>%s%s%s",
-        name[0] != '\0'
-            ? name
-            : html_say(html, one->is_walk_in ? MSG_ATTENDANCE_WALK_IN : MSG_PARTICIPANTS_NO_NAME),
-        html_some(html, " <small>%s</small>", name != one->children ? one->children : NULL),
+        markup_typed(html, name[0] != '\0'
+                               ? name
+                               : html_say(html, one->is_walk_in ? MSG_ATTENDANCE_WALK_IN
+                                                                : MSG_PARTICIPANTS_NO_NAME)),
         html_some(html, " <small>%s</small>",
-                  one->former[0] != '\0' ? html_say(html, MSG_RENAME_FORMER, one->former) : NULL),
+                  markup_typed(html, name != one->children ? one->children : NULL)),
+        html_some(html, " <small>%s</small>",
+                  markup_typed(html, one->former[0] != '\0'
+                                         ? html_say(html, MSG_RENAME_FORMER, one->former)
+                                         : NULL)),
         html_some(html, " <small>%s</small>", one->purpose));
     if (one->is_walk_in && name[0] == '\0' && one->phone[0] == '\0' &&
         contact_is_taken(session->plan.series)) {
@@ -266,12 +286,14 @@ static struct markup markup_who(struct html *html, const struct listed_session *
     }
     return html_format(
         html, "%s%s%s", who,
-        html_some(html, " <small>%s</small>",
-                  one->collectors[0] != '\0'
-                      ? html_say(html, MSG_PARTICIPANTS_COLLECTORS, one->collectors)
-                      : NULL),
+        html_some(
+            html, " <small>%s</small>",
+            markup_typed(html, one->collectors[0] != '\0'
+                                   ? html_say(html, MSG_PARTICIPANTS_COLLECTORS, one->collectors)
+                                   : NULL)),
         html_some(html, "<span class=\"answer\">%s</span>",
-                  participants_say_answer(session->plan.series, one, html->lang, html->arena)));
+                  markup_typed(html, participants_say_answer(session->plan.series, one, html->lang,
+                                                             html->arena))));
 }
 
 static void put_participant(struct html *html, const struct listed_session *session,
@@ -288,7 +310,7 @@ static void put_participant(struct html *html, const struct listed_session *sess
             ? arena_printf(html->arena, "%s on-screen", booking_tag_tone(one->status))
         : party_is_unconfirmed(&one->party) ? "yellow"
                                             : booking_tag_tone(one->status);
-    number_show(one->ticket, number);
+    number_show(one->slip, number);
     bool is_ticked = ticked != NULL && str_equal(one->ticket, ticked);
     struct markup tick = ticked != NULL ? markup_tick(html, session, one) : MARKUP("");
     struct markup tag = one->status == BOOKING_STATUS_OVER && !markup_is_empty(tick)
@@ -308,7 +330,8 @@ static void put_participant(struct html *html, const struct listed_session *sess
         html_say(html, MSG_SESSION_PARTY_COUNT, one->people), html_some(html, " · %s", when),
         markup_phone(html, one), one->ticket, number, moves,
         html_some(html, "<small>%s</small>",
-                  residents_say_who_came(session->plan.series, one, html->lang, html->arena)));
+                  markup_typed(html, residents_say_who_came(session->plan.series, one, html->lang,
+                                                            html->arena))));
 }
 
 /* `ticked` is the ticket that she has just ticked, "" for none, or NULL while she cannot tick. */

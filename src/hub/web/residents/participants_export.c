@@ -25,7 +25,7 @@ static void add_participant(struct turn *turn, const struct participants *list, 
     const char *status = booking_say_to_staff(turn->lang, one->status);
     const char *came = residents_say_who_came(plan->series, one, turn->lang, turn->arena);
     char number[NUMBER_SHOWN_SIZE];
-    number_show(one->ticket, number);
+    number_show(one->slip, number);
     const char *const texts[] = {
         text_number(turn->arena, (int64_t)place + 1),
         one->name,

@@ -8,6 +8,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
+#include "features/booking/slip_dates.h"
 #include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
 #include "kiosk/layout/who_came.h"
@@ -19,7 +20,8 @@ const char *work_guest_name(const struct canvas *canvas, const struct clerk_gues
     const char *name = guest->name[0] != '\0' ? guest->name : guest->children;
     /* Whether they left a name is not known here, or nothing else tells them from the next one. */
     if (!guest->is_known || (name[0] == '\0' && guest->phone_end[0] == '\0')) {
-        number_show(guest->ticket, number);
+        number_show(slip_dates_find_number(canvas->app->setup.store, guest->ticket, canvas->arena),
+                    number);
         return TF(canvas, MSG_STAFF_SLIP_NUMBER, number);
     }
     name = name[0] != '\0' ? arena_strdup(canvas->arena, name) : T(canvas, MSG_STAFF_NO_NAME);
