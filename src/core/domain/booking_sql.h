@@ -12,6 +12,9 @@
 /* It is on the list by which staff check visitors in. */
 #define BOOKING_IS_LISTED "b.state NOT IN('cancelled', 'refused')"
 
+/* When the holder is to come: at her turn, or else at the session's start. */
+#define BOOKING_OWN_TIME "b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END"
+
 /* The last event of a cancelled booking says why it was cancelled. */
 #define BOOKING_LAST_EVENT                                                                         \
     "(SELECT e.kind FROM ticket_event e WHERE e.ticket = b.ticket ORDER BY e.turn DESC LIMIT 1)"

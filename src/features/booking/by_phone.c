@@ -43,8 +43,8 @@ size_t by_phone_list_changes(struct store *store, const char *ticket, struct are
     size_t first = CHANGES_MAX;
     struct query *row = db_query(
         store->db,
-        "SELECT o.kind, o.judged_at, CAST(o.body ->> 'turn_at' AS INTEGER), o.body ->> 'session',"
-        " CAST(o.body ->> 'seats' AS INTEGER), o.body ->> 'who', b.starts_at"
+        "SELECT o.kind, o.judged_at, CAST(o.data ->> 'turn_at' AS INTEGER), o.body ->> 'session',"
+        " CAST(o.body ->> 'seats' AS INTEGER), o.body ->> 'who', " BOOKING_OWN_TIME
         " FROM op o LEFT JOIN booking b ON b.ticket = o.ticket WHERE o.n IN"
         " (SELECT e.turn / 1024 FROM ticket t JOIN ticket_event e ON e.ticket = t.number"
         "   WHERE t.op IN " SLIP_OPS_SQL " AND e.kind IN('cancel', 'rebook', 'accept')"

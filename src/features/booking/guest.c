@@ -118,14 +118,13 @@ size_t guest_today(struct store *store, const char *station, instant now, struct
                    struct guest_row *out, size_t max)
 {
     instant midnight = instant_of_day(day_of_instant(now), 0);
-    return read_guests(
-        store,
-        db_query(store->db,
-                 BOOKING_COLUMNS
-                 " WHERE b.starts_at < ?2 AND b.ends_at > ?1 AND " BOOKING_IS_LISTED
-                 " ORDER BY b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.op",
-                 "ii", midnight, midnight + DAY_S),
-        station, arena, out, max);
+    return read_guests(store,
+                       db_query(store->db,
+                                BOOKING_COLUMNS
+                                " WHERE b.starts_at < ?2 AND b.ends_at > ?1 AND " BOOKING_IS_LISTED
+                                " ORDER BY " BOOKING_OWN_TIME ", b.op",
+                                "ii", midnight, midnight + DAY_S),
+                       station, arena, out, max);
 }
 
 size_t guest_others(struct store *store, const char *station, instant now, struct arena *arena,

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/domain/number.h"
 #include "core/domain/phone.h"
 #include "core/i18n/phrase.h"
@@ -102,8 +103,9 @@ static const char *describe(struct ledger_call *call, struct rights_record *reco
     }
     if (is_booking) {
         const struct series *series = retired_find_bookable(call->store, ref.bookable, call->arena);
-        record->at = db_int(store_db(call->store), record->at,
-                            "SELECT starts_at FROM booking WHERE op = ?1", "i", record->op);
+        record->at =
+            db_int(store_db(call->store), record->at,
+                   "SELECT " BOOKING_OWN_TIME " FROM booking b WHERE op = ?1", "i", record->op);
         return series != NULL && series->station[0] != '\0' ? series->station : station;
     }
     if (str_equal(record->kind, "loan")) {

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "features/requests/outside_ticket.h"
@@ -151,9 +152,10 @@ static bool find_station(struct application *a, char station[KIOSK_ID_SIZE])
 static bool put_booking(struct application *a, struct buf *says)
 {
     instant now = a->context->arrived_at;
-    struct query *query = db_query(
-        a->store->db, "SELECT programme, starts_at, ends_at, seats FROM booking WHERE ticket = ?1",
-        "s", a->body.ticket);
+    struct query *query = db_query(a->store->db,
+                                   "SELECT programme, " BOOKING_OWN_TIME
+                                   ", ends_at, seats FROM booking b WHERE ticket = ?1",
+                                   "s", a->body.ticket);
     if (!query_next(query)) {
         return false;
     }

@@ -142,7 +142,7 @@ struct own_lookup {
     struct own_date {
         char ticket[TICKET_SIZE], lead[TICKET_SIZE], state[LOOKUP_WORD_SIZE];
         struct lookup_title title;
-        instant starts_at, ends_at;
+        instant starts_at, ends_at, turn_at;
     } dates[OWN_BOOKINGS_MAX];
     int dates_n, dates_more;
     int opened; /* the date whose page was opened last, from 1 */

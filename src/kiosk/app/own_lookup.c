@@ -64,7 +64,8 @@ static void take_dates(struct own_lookup *own, const json_t *answer)
         const json_t *row = json_array_get(rows, i);
         struct own_date *date = &own->dates[own->dates_n++];
         *date = (struct own_date){.starts_at = row_int(row, "starts_at"),
-                                  .ends_at = row_int(row, "ends_at")};
+                                  .ends_at = row_int(row, "ends_at"),
+                                  .turn_at = row_int(row, "turn_at")};
         (void)str_copy(date->ticket, sizeof date->ticket, row_text(row, "ticket"));
         (void)str_copy(date->lead, sizeof date->lead, row_text(row, "lead"));
         (void)str_copy(date->state, sizeof date->state, row_text(row, "state"));

@@ -11,7 +11,8 @@ struct own_booking *own_bookings_find(struct store *store, const unsigned char c
     struct query *query = db_query(
         store->db,
         "SELECT t.lead, b.ticket, " BOOKING_SHOWN_WORD ","
-        " b.programme, b.starts_at, b.ends_at"
+        " b.programme, b.starts_at, b.ends_at,"
+        " CASE WHEN b.turn_s >= 0 AND " BOOKING_HAS_PLACE " THEN b.starts_at + b.turn_s ELSE 0 END"
         " FROM envelope v JOIN booking b ON b.op = v.op JOIN ticket t ON t.op = b.op"
         " WHERE v.contact = ?1 AND b.ends_at > ?2"
         " AND (" BOOKING_IS_CURRENT "  OR " BOOKING_WAS_CALLED_OFF ") ORDER BY b.starts_at, b.op",
@@ -27,7 +28,8 @@ struct own_booking *own_bookings_find(struct store *store, const unsigned char c
                                      .state = arena_strdup(arena, query_text(query, 2)),
                                      .title = retired_find_title(store, false, programme, arena),
                                      .starts_at = query_int(query, 4),
-                                     .ends_at = query_int(query, 5)};
+                                     .ends_at = query_int(query, 5),
+                                     .turn_at = query_int(query, 6)};
         end = &(*end)->next;
     }
     return first;

@@ -11,6 +11,7 @@ struct own_booking {
     const char *state;  /* a booking_status_word */
     struct text title;
     instant starts_at, ends_at;
+    instant turn_at; /* 0: the holder has no time of her own */
     struct own_booking *next;
 };
 

@@ -164,7 +164,7 @@ static void gather_bookings(struct gathering *gathering)
 {
     struct query *query =
         db_query(store_db(gathering->call->store),
-                 "SELECT b.starts_at, b.op, b.ticket, b.programme, " BOOKING_SHOWN_WORD
+                 "SELECT " BOOKING_OWN_TIME ", b.op, b.ticket, b.programme, " BOOKING_SHOWN_WORD
                  ", b.seats, b.ends_at"
                  " FROM envelope e JOIN booking b ON b.op = e.op WHERE e.contact = ?1"
                  " AND b.state <> 'refused'",

@@ -197,9 +197,10 @@ static size_t sort_bookings(struct store *store, struct card_errands errands, in
 {
     size_t n = 0;
     for (size_t i = 0; i < errands.n; i++) {
-        instant at = db_int(store_db(store), 0,
-                            "SELECT starts_at FROM booking WHERE op = ?1 AND ends_at > ?2", "ii",
-                            errands.ops[i], now);
+        instant at =
+            db_int(store_db(store), 0,
+                   "SELECT " BOOKING_OWN_TIME " FROM booking b WHERE op = ?1 AND ends_at > ?2",
+                   "ii", errands.ops[i], now);
         if (at != 0) {
             size_t k = n++;
             for (; k > 0 && out[k - 1].at >= at; k--) {
@@ -221,12 +222,11 @@ static int64_t put_bookings(struct store *store, struct card_errands errands, bo
     size_t found = sort_bookings(store, errands, now, sorted);
     buf_puts(out, is_full ? ",\"booking_rows\":[" : ",\"bookings\":[");
     for (size_t i = 0; i < found; i++) {
-        struct query *query =
-            db_query(store_db(store),
-                     "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
-                     " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END, b.ticket,"
-                     " b.session FROM booking b WHERE b.op = ?1",
-                     "i", sorted[i].op);
+        struct query *query = db_query(store_db(store),
+                                       "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
+                                       " " BOOKING_OWN_TIME ", b.ticket,"
+                                       " b.session FROM booking b WHERE b.op = ?1",
+                                       "i", sorted[i].op);
         while (query_next(query)) {
             enum booking_status status = booking_status_of(query_text(query, 2));
             bool is_lost = status == BOOKING_STATUS_MISSED || status == BOOKING_STATUS_CALLED_OFF;

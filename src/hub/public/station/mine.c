@@ -34,10 +34,11 @@ static void put_booking(struct station_visit *page, const struct own_booking *bo
     const char *path = arena_printf(
         html->arena, "%s?date=%s",
         public_ticket_path(&page->visit, booking->lead, TICKET_BOOKING, verdict), booking->ticket);
-    const char *line = arena_printf(html->arena, "%s %s · %s",
-                                    text_day(html->arena, html->lang, booking->starts_at),
-                                    text_span(html->arena, booking->starts_at, booking->ends_at),
-                                    booking_say(html->lang, status));
+    const char *line = arena_printf(
+        html->arena, "%s %s · %s", text_day(html->arena, html->lang, booking->starts_at),
+        booking->turn_at != 0 ? text_clock(html->arena, booking->turn_at)
+                              : text_span(html->arena, booking->starts_at, booking->ends_at),
+        booking_say(html->lang, status));
     station_put_row(page,
                     (struct station_row){path, "calendar", SAY_TEXT(page, booking->title), line});
 }

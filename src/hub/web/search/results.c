@@ -133,7 +133,7 @@ static void put_request(const struct results_page *page, const char *ticket, con
 static void put_booking(const struct results_page *page, const char *ticket, const json_t *guest)
 {
     struct html *html = page->html;
-    instant starts_at = row_int(guest, "starts_at");
+    instant starts_at = row_int(guest, row_int(guest, "turn_at") != 0 ? "turn_at" : "starts_at");
     if (!json_is_object(guest)) {
         return;
     }

@@ -107,8 +107,9 @@ static void put_others(const struct canvas *canvas, struct column *column)
         rows[i].icon = other->is_request ? "doc" : "calendar";
         rows[i].line = rows[i].title;
         rows[i].title = title_of(canvas, other);
-        rows[i].line2 =
-            text_moment(canvas->arena, canvas->lang, other->starts_at, canvas->app->setup.now);
+        rows[i].line2 = text_moment(canvas->arena, canvas->lang,
+                                    other->turn_at != 0 ? other->turn_at : other->starts_at,
+                                    canvas->app->setup.now);
     }
     column_section(column, T(canvas, MSG_STAFF_OTHERS), NULL);
     column_rows(column, rows, (size_t)clerk->others_n);

@@ -215,6 +215,9 @@ static void load_list(struct app *app)
     for (struct own_date *date = own->dates; date < own->dates + own->dates_n; date++) {
         if (str_equal(date->ticket, ticket->number)) {
             (void)str_copy(date->state, sizeof date->state, ticket->state);
+            date->starts_at = ticket->view.starts_at;
+            date->ends_at = ticket->view.ends_at;
+            date->turn_at = ticket->view.turn_at;
             return;
         }
     }
@@ -224,6 +227,7 @@ static void load_list(struct app *app)
         (void)str_copy(opened->state, sizeof opened->state, ticket->state);
         opened->starts_at = ticket->view.starts_at;
         opened->ends_at = ticket->view.ends_at;
+        opened->turn_at = ticket->view.turn_at;
     }
 }
 
@@ -232,7 +236,8 @@ static struct row date_row(const struct canvas *canvas, int i)
     const struct own_date *date = &canvas->app->visit.lookup.own.dates[i];
     const char *when =
         arena_printf(canvas->arena, "%s %s", text_day(canvas->arena, canvas->lang, date->starts_at),
-                     text_span(canvas->arena, date->starts_at, date->ends_at));
+                     date->turn_at != 0 ? text_clock(canvas->arena, date->turn_at)
+                                        : text_span(canvas->arena, date->starts_at, date->ends_at));
     struct row row = {.tap = {.id = arena_printf(canvas->arena, "own.%d", i + 1),
                               .action = {ACT_CHOOSE, i, NULL}},
                       .icon = "calendar",
