@@ -97,6 +97,13 @@ static const char *say_usual_next(const struct ticket_builder *b)
     if (!is_request && b->booking == BOOKING_STATUS_WAITING && !b->view->has_phone) {
         return SAY(b, MSG_PAGE_WAITING_WITHOUT_PHONE);
     }
+    for (size_t i = b->view->events_len;
+         !is_request && b->booking == BOOKING_STATUS_CHECKED_IN && i > 0; i--) {
+        if (str_equal(b->view->events[i - 1].kind, op_kind_word(OP_CHECK_IN))) {
+            return SAY_WITH(b, MSG_PAGE_BOOKING_CHECKED_IN_AT,
+                            ticket_say_time(b, b->view->events[i - 1].at, 0));
+        }
+    }
     const char *state =
         is_request ? request_told_word(&b->view->status) : booking_status_word(b->booking);
     const char *here = b->reading->may_move ? text_word(b->lang, "phones_next", state) : NULL;

@@ -44,7 +44,7 @@ static const struct {
     enum told told;
     const char *words;
 } phrases[] = {{FACTS, "二楼东厅"},       {FACTS, "每次五元"},   {FACTS, "自带水杯"},
-               {WARNING, "请先拉下电闸"}, {ARRIVAL, "扫码签到"}, {COLLECTION, "没登记的人来接"}};
+               {WARNING, "请先拉下电闸"}, {ARRIVAL, "扫码签到"}, {COLLECTION, "要再添人来接"}};
 
 static struct world world;
 static struct paper paper;

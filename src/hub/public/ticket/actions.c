@@ -168,8 +168,11 @@ static void put_cancel_all(struct ticket_work *work)
     for (size_t i = 0; i < work->ticket.dates_n; i++) {
         left += ticket_may_cancel_date(work, &work->ticket.dates[i]);
     }
-    if (left > 1) {
+    /* The page's own date has its own button. */
+    if (left > (offers(work, OP_CANCEL) ? 1 : 0)) {
         put_cancel_some(work);
+    }
+    if (left > 1) {
         const char *text =
             text_fmt(html->arena, html->lang, MSG_DATES_SURE, text_number(html->arena, left));
         put_question(work, &(struct question){TICKET_CANCEL_ALL, "close", MSG_DATES_ALL, text,
