@@ -16,6 +16,11 @@ static void give_back(const struct rebook_facts *facts, struct booking_facts *to
     }
 }
 
+bool rebook_joins_late(const struct booking_facts *to, bool is_room, instant now)
+{
+    return to->by_staff && !is_room && to->starts_at <= now && now < to->ends_at;
+}
+
 struct verdict rebook_judge(const struct rebook_facts *facts, int32_t seats, instant judged_at)
 {
     struct booking_facts to = facts->to;

@@ -20,6 +20,9 @@ struct rebook_facts {
     struct booking_facts to;
 };
 
+/* Staff may move a booking into an event that is under way, as they may let somebody in there. */
+bool rebook_joins_late(const struct booking_facts *to, bool is_room, instant now);
+
 /* What may be cancelled may be changed. Fewer people are always possible; all else by the rules of
  * booking, with the places that are held already counted as free. A phone may change any booking,
  * within the phones' share of the places. Who waits for a place may go on

@@ -73,15 +73,15 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
         absence_count_scans(store, due->key, now);
     }
     while (has_visitors) {
-        struct query *query =
-            db_query(store->db,
-                     "SELECT ticket, is_offered FROM booking b WHERE session = ?1"
-                     " AND state = 'booked' AND (ends_at <= ?2 OR"
-                     " (turn_s <= 0 OR starts_at + turn_s + ?3 <= ?2) AND NOT EXISTS"
-                     "  (SELECT 1 FROM ticket_event e JOIN op o ON o.n = e.turn / 1024"
-                     "   WHERE e.ticket = b.ticket AND e.kind = 'promoted'"
-                     "   AND o.arrived_at >= b.starts_at)) ORDER BY op LIMIT 1",
-                     "sii", due->key, now, late_s);
+        struct query *query = db_query(
+            store->db,
+            "SELECT ticket, is_offered FROM booking b WHERE session = ?1"
+            " AND state = 'booked' AND (ends_at <= ?2 OR"
+            " (turn_s <= 0 OR starts_at + turn_s + ?3 <= ?2) AND NOT EXISTS"
+            "  (SELECT 1 FROM ticket_event e JOIN op o ON o.n = e.turn / 1024"
+            "   WHERE e.ticket = b.ticket AND (e.kind = 'promoted' AND o.arrived_at >= b.starts_at"
+            "   OR e.kind = 'rebook' AND instr(e.note, '-') > 0 AND e.at >= b.starts_at))) ORDER BY op LIMIT 1",
+            "sii", due->key, now, late_s);
         if (!query_next(query)) {
             break;
         }

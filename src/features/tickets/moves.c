@@ -3,6 +3,7 @@
 #include "core/content/catalogue/alternatives.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
+#include "core/domain/rebook.h"
 #include "core/domain/turn.h"
 #include "features/requests/additions.h"
 #include "features/tickets/description.h"
@@ -100,11 +101,15 @@ static bool has_other_date(const struct ticket_reading *reading, const struct se
         timetable_walk(reading->catalogue, series, today, today + series->bookable.opens_days);
     while (timetable_next(&walk)) {
         const struct session_plan *plan = &walk.plan;
+        const struct booking_facts to = {.by_staff = reading->is_by_staff,
+                                         .starts_at = plan->starts_at,
+                                         .ends_at = plan->ends_at};
         char id[CONTENT_ID_SIZE];
         session_id_make(series->id, walk.ref.day, walk.ref.start_s, id);
         if (!plan->is_withdrawn && plan->series->bookable.capacity > 0 &&
             !str_equal(id, reading->view.session) && !is_on_slip(reading, plan->starts_at) &&
-            takes_bookings(reading, &plan->series->bookable, plan->starts_at)) {
+            (rebook_joins_late(&to, series->is_room, reading->now) ||
+             takes_bookings(reading, &plan->series->bookable, plan->starts_at))) {
             return true;
         }
     }

@@ -11,6 +11,7 @@
 #include "features/booking/advice.h"
 #include "features/booking/by_phone.h"
 #include "features/booking/guest.h"
+#include "lib/db/rehearsal.h"
 #include "service/staff_api/guests.h"
 
 static bool is_called_off(const struct held *held)
@@ -63,6 +64,8 @@ struct verdict held_judge(const struct held *held, const struct session_info *in
                                      held->catalogue, held->programme, info->series->id),
                                  .to = info->facts};
     facts.held.has_clock = held->has_clock;
+    facts.to.is_there =
+        !facts.is_same_session && rebook_joins_late(&facts.to, info->series->is_room, now);
     return rebook_judge(&facts, seats, now);
 }
 
@@ -111,6 +114,17 @@ size_t held_list_turns(const struct held *held, const struct taken_turns *taken,
     return n;
 }
 
+size_t held_list_turns_of(const struct held *held, const struct session_info *info,
+                          const struct taken_turns *taken, instant now, instant out[TURNS_MAX])
+{
+    const struct turn_seeker seeker = {.bookable = &info->series->bookable,
+                                       .starts_at = info->starts_at,
+                                       .ends_at = info->ends_at,
+                                       .seats = held->seats,
+                                       .now = now};
+    return free_turns_list(taken, &seeker, out);
+}
+
 bool held_has_later_dates(const struct agenda *agenda)
 {
     return agenda->n >= HELD_DATES_MAX && agenda->items[agenda->n - 1].mark != SESSION_NOT_YET;
@@ -139,6 +153,26 @@ static void limit_to_way(struct store *store, const struct ticket_reading *readi
     }
 }
 
+static void list_turns_of_dates(const struct ticket_reading *reading, struct store *store,
+                                struct held_choices *out)
+{
+    const struct held held = held_from(reading->catalogue, &reading->view);
+    struct taken_turns taken;
+    for (struct rehearsal r = db_rehearse(store_db(store), out->dates_n); rehearsal_next(&r);) {
+        if (out->dates[r.i].info->series->bookable.turn_s > 0) {
+            taken_turns_read(store, out->dates[r.i].info->id, &taken);
+        }
+    }
+    for (struct held_date *date = out->dates; date < out->dates + out->dates_n; date++) {
+        if (date->is_free && date->info->series->bookable.turn_s > 0) {
+            taken_turns_read(store, date->info->id, &taken);
+            date->turns = arena_array(reading->arena, TURNS_MAX, sizeof *date->turns);
+            date->turns_n =
+                held_list_turns_of(&held, date->info, &taken, reading->now, date->turns);
+        }
+    }
+}
+
 /* The other dates of the same slip are left out, because nobody can book a session twice. */
 static void list_dates(const struct ticket_reading *reading, const struct agenda_source *source,
                        struct held_choices *out)
@@ -153,9 +187,10 @@ static void list_dates(const struct ticket_reading *reading, const struct agenda
         }
         bool is_free = held_judge(&held, info, held.seats, source->now).code == VERDICT_ACCEPTED;
         if (held_lists(&held, info, is_free) && !is_on_slip(reading, info->starts_at)) {
-            out->dates[out->dates_n++] = (struct held_date){info, is_free};
+            out->dates[out->dates_n++] = (struct held_date){.info = info, .is_free = is_free};
         }
     }
+    list_turns_of_dates(reading, source->store, out);
 }
 
 static void list_parties(const struct ticket_reading *reading, const struct agenda_source *source,
@@ -208,6 +243,15 @@ struct held_choices held_list_choices(struct store *store, const struct ticket_r
 
 /* ---- the question ---- */
 
+static void put_turns(const instant *turns, size_t n, struct buf *out)
+{
+    buf_puts(out, ",\"turns\":[");
+    for (size_t i = 0; i < n; i++) {
+        buf_printf(out, "%s%lld", i > 0 ? "," : "", (long long)turns[i]);
+    }
+    buf_putc(out, ']');
+}
+
 static void put_dates(const char *programme, const struct held_choices *choices, struct buf *out)
 {
     for (size_t i = 0; i < choices->dates_n; i++) {
@@ -223,17 +267,15 @@ static void put_dates(const char *programme, const struct held_choices *choices,
         put_int(out, "is_free", choices->dates[i].is_free);
         put_int(out, "is_withdrawn", info->mark == SESSION_WITHDRAWN);
         put_int(out, "has_later", choices->has_later_dates);
+        put_turns(choices->dates[i].turns, choices->dates[i].turns_n, out);
         buf_putc(out, '}');
     }
 }
 
 static void put_turns_and_parties(const struct held_choices *choices, struct buf *out)
 {
-    buf_puts(out, ",\"turns\":[");
-    for (size_t i = 0; i < choices->turns_n; i++) {
-        buf_printf(out, "%s%lld", i > 0 ? "," : "", (long long)choices->turns[i]);
-    }
-    buf_puts(out, "],\"parties\":[");
+    put_turns(choices->turns, choices->turns_n, out);
+    buf_puts(out, ",\"parties\":[");
     for (int32_t i = 0; i < choices->parties_n; i++) {
         buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d,\"reason\":%d}", i > 0 ? "," : "",
                    (int)i + 1, choices->parties[i] == REASON_NONE, (int)choices->parties[i]);

@@ -47,6 +47,10 @@ int32_t held_party_most(const struct held *held, const struct series *series);
 size_t held_list_turns(const struct held *held, const struct taken_turns *taken, instant now,
                        instant out[TURNS_MAX]);
 
+/* The same for another session. */
+size_t held_list_turns_of(const struct held *held, const struct session_info *info,
+                          const struct taken_turns *taken, instant now, instant out[TURNS_MAX]);
+
 /* All that the holder can choose from on a web page. A list is empty if its move is not offered. */
 struct held_choices {
     bool offers_time; /* another turn or date, even if none is free */
@@ -55,6 +59,8 @@ struct held_choices {
     struct held_date {
         const struct session_info *info;
         bool is_free;
+        instant *turns; /* If there are any, she chooses the date by one of them. */
+        size_t turns_n;
     } dates[HELD_DATES_MAX];
     size_t dates_n;
     bool has_later_dates;
@@ -67,7 +73,7 @@ struct held_choices held_list_choices(struct store *store, const struct ticket_r
 /* The question “held” of service/staff_api/desk.h, for who may give the ticket's slip to its
  * holder:
  * {"held":{session seats is_changeable is_called_off may_cancel may_rename turns:[TURN_AT…]
- *          dates:[{session starts_at ends_at is_free is_withdrawn}…]
+ *          dates:[{session starts_at ends_at is_free is_withdrawn turns}…]
  *          parties:[{seats is_free reason}…] ends:[ENDS_AT…] has_hours} or null}
  * A date of an alternative programme also has that programme's name, as `zh` and `en`.
  * With `has_hours` the booking has several slots of a room, and a change names the date's end. */

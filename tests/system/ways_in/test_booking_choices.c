@@ -1,7 +1,9 @@
 /* What a visitor chooses when she books: her time, her company and her days. Also the names that
  * she corrects, and the limits that she meets. */
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "core/store/internal.h"
+#include "core/store/records/query.h"
 #include "hub/form/staff_phone.h"
 #include "kiosk/app/screen.h"
 #include "support/check.h"
@@ -255,6 +257,77 @@ static void test_staff_pass_the_deadline_but_not_the_capacity(void)
     CHECK_INT(count_booked(session), 2);
 }
 
+static void test_each_way_asks_the_time_of_another_date(void)
+{
+    struct slip slip = holder_book_at_desk(name_session("barber", 11), 1, "");
+    come(slip.qr);
+    go(TEXT("ticket.date times.%s", name_session("barber", 12)));
+    CHECK_INT(count_booked(name_session("barber", 11)), 1);
+    go("turn.1800");
+    CHECK(HAS(read_screen(), "改好了"));
+    CHECK_INT(holder_read_int(&slip, "starts_at + turn_s"), holder_find_time(12, 18, 0));
+
+    const char *value = TEXT("%s@%s", name_session("barber", 13), name_time(13, 18, 30));
+    holder_open_page(slip.link);
+    CHECK(holder_send(value, TEXT("session=%s", value)));
+    CHECK_INT(holder_read_int(&slip, "starts_at + turn_s"), holder_find_time(13, 18, 30));
+
+    CHECK(HAS(web_get(TEXT("/slip/%s", slip.number)), "改成 12月7日 周一 18:30"));
+    (void)web_send(name_time(11, 17, 30), "");
+    CHECK_INT(holder_read_int(&slip, "starts_at + turn_s"), holder_find_time(11, 17, 30));
+}
+
+static void test_staff_see_her_own_time(void)
+{
+    const char *session = name_session("barber", 12);
+    struct slip slip = holder_book_at_desk(session, 1, TEXT("f.turn=%s&", name_time(12, 18, 30)));
+    holder_open_page(slip.link);
+    CHECK(holder_send("name=\"session\"", TEXT("session=%s", name_session("barber", 13))));
+    const char *page = web_get(TEXT("/slip/%s", slip.number));
+    CHECK(HAS(page, "改成 12月7日 周一 18:30"));
+    page = web_send("id=\"search\"", TEXT("find=%s", slip.phone));
+    CHECK(HAS(page, "18:30") && !HAS(page, "17:00"));
+}
+
+static void test_staff_see_the_number_of_her_slip(void)
+{
+    char shown[NUMBER_SHOWN_SIZE];
+    const char *number = holder_make_phone();
+    struct slip slip = book_on_phone(name_session("care", 11), number,
+                                     TEXT("%sf.collector=Sun+138-0000-0304&", tick(12)));
+    number_show(slip.number, shown);
+    CHECK(phone_shows(&phone, shown));
+    struct slip_date dates[BOOKING_DATES_MAX];
+    CHECK_INT(query_dates(world.store, slip.number, dates), 2);
+    CHECK(!str_equal(dates[1].ticket, slip.number));
+    CHECK(HAS(web_get(TEXT("/slip/%s", dates[1].ticket)), shown));
+    const char *list = web_get(TEXT("/participants/%s", name_session("care", 12)));
+    CHECK(HAS(list, shown));
+    CHECK(HAS(list, "Sun 138-0000-0304</span><span class=\"on-paper\">") &&
+          HAS(list, "Sun …0304</span>"));
+}
+
+static void test_staff_move_her_into_a_running_session(void)
+{
+    const char *running = name_session("barber", 14);
+    phone.origin.cookies = NULL;
+    holder_set_time(14, 17, 40);
+    struct slip slip = holder_book_at_desk(name_session("barber", 15), 1, "");
+    holder_open_page(slip.link);
+    CHECK(!phone_shows(&phone, running));
+    CHECK(holder_send("name=\"session\"", TEXT("session=%s", running)));
+    CHECK_INT(count_booked(running), 0);
+    const char *page = web_get(TEXT("/slip/%s", slip.number));
+    CHECK(HAS(page, "正在进行") && !HAS(page, name_time(14, 17, 30)));
+    (void)web_send(name_time(14, 18, 0), "");
+    world_wait(&world, 60 * 1000);
+    CHECK_INT(holder_read_int(&slip, "starts_at + turn_s"), holder_find_time(14, 18, 0));
+    (void)web_send("value=\"check_in\"", "");
+    CHECK_INT(holder_read_int(&slip, "state = 'checked_in'"), 1);
+    holder_open_page(slip.link);
+    CHECK(phone_shows(&phone, "17:41 已经签到"));
+}
+
 static void test_a_scan_on_a_staff_phone(void)
 {
     holder_set_time(10, 16, 45);
@@ -291,6 +364,10 @@ int main(void)
     test_a_phone_changes_no_collector();
     test_meals_count_once();
     test_staff_pass_the_deadline_but_not_the_capacity();
+    test_each_way_asks_the_time_of_another_date();
+    test_staff_see_her_own_time();
+    test_staff_see_the_number_of_her_slip();
     test_a_scan_on_a_staff_phone();
+    test_staff_move_her_into_a_running_session();
     return holder_close();
 }

@@ -219,7 +219,13 @@ static void try_on_phone(const struct move_trial *trial, enum holder_move move)
     holder_open_page(trial->slip.link);
     CHECK_INT(phone.status, 200);
     if (move == HOLDER_CHANGE_DATE) {
-        press_on_phone("session", trial->other, "");
+        const char *timed = TEXT("name=\"session\" value=\"%s@", trial->other);
+        const char *at = strstr(phone.body, timed);
+        press_on_phone("session",
+                       at != NULL
+                           ? TEXT("%s@%lld", trial->other, strtoll(at + strlen(timed), NULL, 10))
+                           : trial->other,
+                       "");
     } else if (move == HOLDER_CHANGE_TURN) {
         press_on_phone("turn", TEXT("%lld", (long long)holder_find_time(trial->day, 18, 30)), "");
     } else if (move == HOLDER_CHANGE_HOURS) {

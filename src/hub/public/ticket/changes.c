@@ -1,7 +1,12 @@
 /* 改时间 and 改人数 on a phone. Each button says one thing, and all else stays as it is by then. */
+#include <string.h>
+
 #include "base/str.h"
 #include "hub/public/ticket/parts.h"
 #include "service/staff_api/held.h"
+
+/* A button sends one value, so a time on another date is SESSION@TURN_AT. */
+enum { TURN_MARK = '@' };
 
 static const char *get_posted(const struct ticket_work *work, const char *name)
 {
@@ -14,8 +19,13 @@ bool ticket_take_change(struct ticket_work *work, struct intent *intent)
     const char *session = get_posted(work, "session"), *seats = get_posted(work, "seats");
     const char *turn = get_posted(work, "turn");
     int64_t count = view->seats;
-    if (work->reading.series == NULL || work->reading.series->is_room ||
-        (session[0] != '\0') + (seats[0] != '\0') + (turn[0] != '\0') != 1 ||
+    int said = (session[0] != '\0') + (seats[0] != '\0') + (turn[0] != '\0');
+    const char *mark = strchr(session, TURN_MARK);
+    if (mark != NULL) {
+        turn = mark + 1;
+        session = arena_strndup(work->visit.html.arena, session, (size_t)(mark - session));
+    }
+    if (work->reading.series == NULL || work->reading.series->is_room || said != 1 ||
         (seats[0] != '\0' && !str_to_int(seats, 1, INT16_MAX, &count)) ||
         (turn[0] != '\0' && !str_to_int(turn, 1, INT64_MAX, &work->wanted.turn_at)) ||
         !str_copy(work->wanted.session, sizeof work->wanted.session,
@@ -34,12 +44,6 @@ bool ticket_is_as_changed(const struct ticket_work *work)
     return str_equal(view->session, work->wanted.session) && view->seats == work->wanted.seats &&
            (work->wanted.turn_at == 0 || view->turn_at == work->wanted.turn_at) &&
            public_ticket_is_open(&work->ticket, work->visit.html.now);
-}
-
-bool ticket_has_changed_date(const struct ticket_work *work)
-{
-    return work->kind == OP_REBOOK && work->ticket.view.turn_at != 0 &&
-           get_posted(work, "session")[0] != '\0';
 }
 
 static struct markup make_button(struct html *html, const char *label, const char *name,
@@ -68,6 +72,24 @@ static void put_turns(struct html *html, const struct held_choices *choices)
     html_write(html, "</div>");
 }
 
+static struct markup make_times(struct html *html, const struct held_date *date, const char *day)
+{
+    size_t mark = html_mark(html);
+    html_write(
+        html,
+        "<details><summary class=\"btn little\">%s<span class=\"unseen\"> %s</span></summary><div class=\"times\">",
+        html_say(html, MSG_TURN_CHOOSE), day);
+    for (size_t i = 0; i < date->turns_n; i++) {
+        const char *value = arena_printf(html->arena, "%s%c%lld", date->info->id, TURN_MARK,
+                                         (long long)date->turns[i]);
+        html_write(
+            html, "%s",
+            make_button(html, text_clock(html->arena, date->turns[i]), "session", value, day));
+    }
+    html_write(html, "</div></details>");
+    return html_cut(html, mark);
+}
+
 static void put_dates(struct ticket_work *work, const struct held_choices *choices)
 {
     struct html *html = &work->visit.html;
@@ -79,11 +101,13 @@ static void put_dates(struct ticket_work *work, const struct held_choices *choic
         const struct session_info *info = date->info;
         const char *day = text_day(html->arena, html->lang, info->starts_at);
         bool is_other = !str_equal(info->series->id, work->ticket.view.programme);
+        struct markup times = date->turns_n > 0 ? make_times(html, date, day) : MARKUP("");
         html_write(
             html, "<li><span class=\"grow\">%s<small>%s%s</small></span>%s</li>", day,
             text_span(html->arena, info->starts_at, info->ends_at),
             html_some(html, " · %s", is_other ? text_in(info->series->shown, html->lang) : NULL),
-            date->is_free
+            date->turns_n > 0 ? times
+            : date->is_free
                 ? make_button(html, html_say(html, MSG_REBOOK_TO_DATE), "session", info->id, day)
                 : make_tag(html, info->mark == SESSION_WITHDRAWN ? MSG_SESSION_WITHDRAWN
                                                                  : MSG_REBOOK_NO_ROOM));
@@ -118,9 +142,7 @@ void ticket_put_changes(struct ticket_work *work)
     bool was_party = was_refused && get_posted(work, "seats")[0] != '\0';
     if (choices.offers_time) {
         ticket_begin_ask(html, "change_time", "calendar", MSG_REBOOK_DATE,
-                         work->has_lost_turn ||
-                             route_query(work->visit.call, TICKET_ASK_TURN)[0] != '\0' ||
-                             (was_refused && !was_party));
+                         work->has_lost_turn || (was_refused && !was_party));
         ticket_begin_form(work, op_kind_word(OP_REBOOK), "card stack change", false);
         if (choices.turns != NULL) {
             put_turns(html, &choices);

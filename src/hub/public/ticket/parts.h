@@ -82,9 +82,6 @@ bool ticket_may_cancel_date(const struct ticket_work *work, const struct slip_da
 
 /* changes.c: another time or number of people. False: the form says nothing that can be sent. */
 bool ticket_take_change(struct ticket_work *work, struct intent *intent);
-/* After a change of date, the page that has this in its query offers the new day's times. */
-#define TICKET_ASK_TURN "turns"
-bool ticket_has_changed_date(const struct ticket_work *work);
 void ticket_put_changes(struct ticket_work *work);
 /* … Whether the booking is as that form wanted it. */
 bool ticket_is_as_changed(const struct ticket_work *work);

@@ -408,10 +408,9 @@ static void finish_ticket(struct public_visit *visit)
     enum op_kind last = work->kind == OP_REOPEN && work->words != NULL ? OP_ADD_WORDS : work->kind;
     (void)public_redirect(
         visit,
-        ticket_path(work, arena_printf(
-                              visit->html.arena, "%sdid=%s%s", ticket_date_query(work, work->about),
-                              work->is_for_some ? TICKET_CANCEL_SOME : op_kind_word(last),
-                              ticket_has_changed_date(work) ? "&" TICKET_ASK_TURN "=1" : "")));
+        ticket_path(
+            work, arena_printf(visit->html.arena, "%sdid=%s", ticket_date_query(work, work->about),
+                               work->is_for_some ? TICKET_CANCEL_SOME : op_kind_word(last))));
 }
 
 static void end_ticket(struct public_visit *visit)

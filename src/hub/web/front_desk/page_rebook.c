@@ -23,14 +23,37 @@ static void put_tag(struct html *html, enum msg words)
     html_write(html, "<span class=\"tag\">%s</span>", html_say(html, words));
 }
 
+/* `session` is NULL for the booking's own. */
+static void put_times(struct html *html, const char *ticket, const char *session,
+                      const json_t *turns)
+{
+    html_write(html, "<div class=\"line\">");
+    for (size_t i = 0; i < json_array_size(turns); i++) {
+        instant at = json_integer_value(json_array_get(turns, i));
+        begin_change(html, ticket, "turn_at", text_number(html->arena, at));
+        if (session != NULL) {
+            html_hidden(html, "session", session);
+        }
+        html_submit(html, text_clock(html->arena, at), "little");
+    }
+    html_write(html, "</div>\n");
+}
+
 static void put_date(struct html *html, const char *ticket, const json_t *date, bool has_hours)
 {
     instant starts_at = row_int(date, "starts_at");
-    html_write(html, "<li><span><b>%s</b><br>%s%s</span>",
+    html_write(html, "<li><span><b>%s</b><br>%s%s%s</span>",
                text_day(html->arena, html->lang, starts_at),
                text_span(html->arena, starts_at, row_int(date, "ends_at")),
-               html_some(html, " %s", row_text(date, html->lang == LANG_EN ? "en" : "zh")));
-    if (row_int(date, "is_free") != 0) {
+               html_some(html, " %s", row_text(date, html->lang == LANG_EN ? "en" : "zh")),
+               html_some(html, " · %s",
+                         starts_at <= html->now ? html_say(html, MSG_SESSION_RUNNING) : NULL));
+    if (json_array_size(json_object_get(date, "turns")) > 0) {
+        html_write(html, "<details class=\"drop\"><summary class=\"btn little\">%s</summary>",
+                   html_say(html, MSG_TURN_CHOOSE));
+        put_times(html, ticket, row_text(date, "session"), json_object_get(date, "turns"));
+        html_write(html, "</details>");
+    } else if (row_int(date, "is_free") != 0) {
         begin_change(html, ticket, "session", row_text(date, "session"));
         if (has_hours) {
             html_hidden(html, "ends_at", text_number(html->arena, row_int(date, "ends_at")));
@@ -50,13 +73,8 @@ static size_t put_turns(struct html *html, const char *ticket, const json_t *tur
     if (json_array_size(turns) == 0) {
         return 0;
     }
-    html_write(html, "<p><b>%s</b></p><div class=\"line\">", html_say(html, MSG_TURN_CHANGE));
-    for (size_t i = 0; i < json_array_size(turns); i++) {
-        instant at = json_integer_value(json_array_get(turns, i));
-        begin_change(html, ticket, "turn_at", text_number(html->arena, at));
-        html_submit(html, text_clock(html->arena, at), "little");
-    }
-    html_write(html, "</div>\n");
+    html_write(html, "<p><b>%s</b></p>", html_say(html, MSG_TURN_CHANGE));
+    put_times(html, ticket, NULL, turns);
     return json_array_size(turns);
 }
 

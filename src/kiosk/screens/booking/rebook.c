@@ -10,7 +10,7 @@
 #include "kiosk/layout/more.h"
 #include "service/staff_api/held.h"
 
-/* What the screen asks, in its location's ref. */
+/* What the screen asks, in its location's ref. A session's id asks for a time on that date. */
 #define ASKS_DATE "date"
 #define ASKS_PARTY "party"
 
@@ -22,6 +22,12 @@ static const struct lookup_ticket *ticket_of(const struct app *app)
 static bool asks_party(const struct app *app)
 {
     return str_equal(app_location(app)->ref, ASKS_PARTY);
+}
+
+static bool asks_time(const struct app *app)
+{
+    struct session_ref ref;
+    return session_id_parse(app_location(app)->ref, &ref);
 }
 
 static struct held held_of(const struct app *app)
@@ -156,7 +162,9 @@ static void load(struct app *app)
 {
     struct agenda_source source = app_agenda_source(app);
     const struct lookup_ticket *ticket = ticket_of(app);
-    app->model.has_session = agenda_find(&source, ticket->view.session, &app->model.session);
+    app->model.has_session =
+        agenda_find(&source, asks_time(app) ? app_location(app)->ref : ticket->view.session,
+                    &app->model.session);
     const struct held held = held_of(app);
     app->model.agenda = held_load_dates(&held, &source, &app->model.arena);
 }
@@ -196,12 +204,62 @@ static const char *say_alternative(const struct canvas *canvas, const struct ses
                               canvas_text(canvas, info->series->facts.cost));
 }
 
+/* The row and its two buttons are one block, so that no page ends between them. The row's own
+ * button stays, because released scripts change the date with that one touch. */
+static void put_with_times(const struct canvas *canvas, struct column *column, struct row row)
+{
+    enum { BESIDE_PX = 1400 };
+    const char *session = row.button->tap.action.ref;
+    struct button buttons[] = {
+        {.tap = {.id = arena_printf(canvas->arena, "times.%s", session),
+                 .action = {ACT_GO, SCREEN_REBOOK, session}},
+         .label = T(canvas, MSG_TURN_CHOOSE),
+         .kind = BUTTON_FILLED,
+         .size = BUTTON_INLINE},
+        {.tap = row.button->tap, .label = T(canvas, MSG_TURN_ANY), .size = BUTTON_INLINE}};
+    const struct button_line line = {buttons, 2};
+    const struct ui measuring = column_measuring(column);
+    int gap_px = canvas->app->style.key_gap_px;
+    int across = column->box.w >= style_px(&canvas->app->style, BESIDE_PX) ? 2 : 1;
+    struct box words = box_column(column_natural(column), 0, across, gap_px);
+    buttons[0].tap.about = buttons[1].tap.about = row.title;
+    row.button = NULL;
+    int words_px = widget_rows(&measuring, words, ROWS_BARE, &row, 1);
+    int keys_px = put_line(&measuring, words, &line);
+    struct box box = column_take(column, across == 1          ? words_px + keys_px
+                                         : words_px > keys_px ? words_px
+                                                              : keys_px);
+    struct box keys = box_column(box, across - 1, across, gap_px);
+    words = box_column(box, 0, across, gap_px);
+    words.h = words_px;
+    keys.y += (box.h - keys_px) / across;
+    keys.h = keys_px;
+    (void)widget_rows(&column->ui, words, ROWS_BARE, &row, 1);
+    (void)put_line(&column->ui, keys, &line);
+    column_gap(column, gap_px);
+}
+
+static void put_date_rows(const struct canvas *canvas, struct column *column,
+                          const struct row *rows, const bool *has_times, size_t n)
+{
+    for (size_t first = 0, i = 0; i <= n; i++) {
+        if (i > first && (i == n || has_times[i])) {
+            column_rows(column, rows + first, i - first);
+        }
+        if (i < n && has_times[i]) {
+            put_with_times(canvas, column, rows[i]);
+            first = i + 1;
+        }
+    }
+}
+
 static void put_dates(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct agenda *agenda = &app->model.agenda;
     const struct held held = held_of(app);
     struct row *rows = arena_array(canvas->arena, HELD_DATES_MAX, sizeof *rows);
+    bool has_times[HELD_DATES_MAX] = {false};
     size_t n = 0, free_n = 0;
     for (size_t i = 0; i < agenda->n && n < HELD_DATES_MAX; i++) {
         const struct session_info *info = &agenda->items[i];
@@ -221,6 +279,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
         }
         if (can_have) {
             free_n++;
+            has_times[n] = info->series->bookable.turn_s > 0 && app_can_choose_turn(app);
             rows[n].button =
                 change_button(canvas, arena_printf(canvas->arena, "date.%s", info->id), info,
                               ticket_of(app)->view.seats, T(canvas, MSG_REBOOK_TO_DATE));
@@ -240,9 +299,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
                                   .end = ROW_CHEVRON},
                     1);
     }
-    if (n > 0) {
-        column_rows(column, rows, n);
-    }
+    put_date_rows(canvas, column, rows, has_times, n);
     if (held_has_later_dates(agenda)) {
         more_put_note(canvas, column, MSG_LIST_DATES_MORE, HELD_DATES_MAX);
     }
@@ -275,6 +332,28 @@ static void put_times(const struct canvas *canvas, struct column *column)
             column_section(column, T(canvas, MSG_TURN_OTHER_DAYS), NULL);
         }
         put_dates(canvas, column);
+    }
+}
+
+static void put_times_of_date(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct session_info *info = &app->model.session;
+    const struct held held = held_of(app);
+    struct taken_turns room;
+    instant times[TURNS_MAX];
+    const struct taken_turns *taken = turns_find_taken(app, &room);
+    size_t n = taken != NULL ? held_list_turns_of(&held, info, taken, app->setup.now, times) : 0;
+    if (n > 0) {
+        turns_put_keys(canvas, column, text_day(canvas->arena, canvas->lang, info->starts_at),
+                       times, n, 0);
+        column_banner_if_room(
+            column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REBOOK_GIVES), NULL});
+    } else if (taken != NULL || !app->visit.lookup.is_asking) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "info",
+                                               T(canvas, taken != NULL ? MSG_REBOOK_NO_ROOM
+                                                                       : MSG_REBOOK_OFFLINE),
+                                               T(canvas, MSG_REBOOK_STANDS)});
     }
 }
 
@@ -313,6 +392,7 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     column_title(column,
                  T(canvas, asks_party(app)                       ? MSG_REBOOK_WHICH_PARTY
+                           : asks_time(app)                      ? MSG_TURN_WHICH
                            : holder_may(app, HOLDER_CHANGE_TURN) ? MSG_REBOOK_WHICH_TIME
                                                                  : MSG_REBOOK_WHICH_DATE),
                  TF(canvas,
@@ -329,6 +409,8 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REBOOK_OFFLINE),
                                        T(canvas, MSG_REBOOK_STANDS)});
+    } else if (asks_time(app)) {
+        put_times_of_date(canvas, column);
     } else if (!asks_party(app)) {
         put_times(canvas, column);
     } else if (app->model.has_session) {
@@ -356,9 +438,14 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     str_copy(intent.move.token, sizeof intent.move.token, ticket->token);
     bool is_turn = str_equal(action->ref, TURN_REF);
     str_copy(intent.move.session, sizeof intent.move.session,
-             is_turn ? ticket->view.session : action->ref);
+             asks_time(app) ? app_location(app)->ref
+             : is_turn      ? ticket->view.session
+                            : action->ref);
     intent.move.seats = is_turn ? ticket->view.seats : (int32_t)action->arg;
     intent.move.turn_at = is_turn ? action->arg : 0;
+    if (asks_time(app)) {
+        app_back(app);
+    }
     app_back(app);
     app_send(app, &intent, effects);
     return true;
@@ -366,7 +453,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 
 static void follow(struct app *app, struct effects *effects)
 {
-    if (!asks_party(app) && holder_may(app, HOLDER_CHANGE_TURN)) {
+    if (asks_time(app) || (!asks_party(app) && holder_may(app, HOLDER_CHANGE_TURN))) {
         turns_follow(app, effects);
     }
 }
