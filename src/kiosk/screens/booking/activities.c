@@ -309,6 +309,7 @@ static void put_days_from(const struct canvas *canvas, struct column *column, da
     const struct agenda *agenda = &canvas->app->model.agenda;
     day_number today = day_of_instant(canvas->app->setup.now);
     struct listing listing = listing_make(canvas);
+    bool is_empty = false;
     for (day_number day = chosen; day < days_first(canvas->app) + DAYS_SHOWN; day++) {
         for (size_t i = 0; i < agenda->n; i++) {
             if (is_on(&agenda->items[i], day)) {
@@ -318,7 +319,11 @@ static void put_days_from(const struct canvas *canvas, struct column *column, da
         }
         if (listing.n == 0 && day == chosen) {
             put_none(canvas, column);
+            is_empty = true;
         }
+    }
+    if (is_empty && listing.n > 0) {
+        column_section(column, T(canvas, MSG_ACTIVITIES_NEXT_DAYS), NULL);
     }
     column_rows(column, listing.rows, listing.n);
 }
