@@ -208,7 +208,7 @@ class DeskTest(MemberTest):
         self.assertFalse(tree.has("result.done"), "who has noted it down stays signed in")
         self.assertEqual(kiosk.tap("nav.home").screen, "desk")
         kiosk.wait(lambda tree: "灯泡" in tree.text(), "the list to say what it is about")
-        self.assertIn("只有网格员和站长能取消活动", kiosk.tap("staff.off").text())
+        self.assertIn("只有站长和能改活动的网格员能取消活动", kiosk.tap("staff.off").text())
         self.assert_sealed("灯泡")
 
 
