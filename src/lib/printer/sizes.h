@@ -11,7 +11,7 @@ struct slip_sizes {
     int field, label, label_max_width;
     int remark, number, number_min;
     int use, foot, plan_label;
-    int lines; /* the most that one text may take */
+    int lines; /* the most that a text may take, unless it is a fact, a remark or an answer */
 };
 
 /* Chinese characters need more dots than letters, so a Chinese slip uses only the first steps. */

@@ -11,6 +11,7 @@
 enum {
     BESIDE_MIN_PX = 264,   /* what a number needs beside the code */
     ANSWER_LINES_MAX = 24, /* 200 Chinese characters on narrow paper */
+    FACT_LINES_MAX = 32, /* the longest fact in both languages, beside its label on narrow paper */
     LIST_LINES_MAX = 1000, /* beyond those, for all answers of a slip that are lists */
     BALANCE_STEP_PX = 8,
     ROWS_PER_MM = 8,
@@ -38,13 +39,13 @@ struct setting {
     struct font font;
     enum align align;
     colour ink, back;
-    int lines;     /* at most; 0: as the sizes say */
-    bool may_join; /* its line breaks become spaces where that saves a line */
+    int lines;         /* at most; 0: as the sizes say */
+    const char *joint; /* replaces its line breaks where that saves a line; may be NULL */
 };
 
 static struct setting setting_of(enum face face, int px, enum align align)
 {
-    return (struct setting){{face, px}, align, black, white, 0, false};
+    return (struct setting){{face, px}, align, black, white, 0, NULL};
 }
 
 static bool has_text(const char *text)
@@ -67,21 +68,21 @@ static int measure_px(const struct pen *pen, struct font font, const char *text)
     return pen->measure->width_px(pen->measure->ctx, font, text, strlen(text));
 }
 
-/* The text with spaces in place of its line breaks. */
-static const char *joined(const struct pen *pen, const char *text)
+/* The text with the joint in place of its line breaks. */
+static const char *joined(const struct pen *pen, const char *text, const char *joint)
 {
-    char *line = arena_strdup(pen->arena, text);
-    for (char *at = line; (at = strchr(at, '\n')) != NULL; at++) {
-        *at = ' ';
+    const char *done = "";
+    for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
+        done = arena_printf(pen->arena, "%s%.*s%s", done, (int)(end - text), text, joint);
     }
-    return line;
+    return arena_printf(pen->arena, "%s%s", done, text);
 }
 
 /* The largest size in [min_px, max_px] at which text fits on one line; min_px if none does. */
 static int fit_px(const struct pen *pen, enum face face, int max_px, int min_px, int width_px,
                   const char *text)
 {
-    text = joined(pen, text);
+    text = joined(pen, text, " ");
     for (int px = max_px; px > min_px; px -= 2) {
         if (measure_px(pen, (struct font){face, px}, text) <= width_px) {
             return px;
@@ -106,9 +107,10 @@ static struct text_lines break_text(const struct pen *pen, const struct setting 
     struct text_lines best =
         text_layout_clauses(pen->arena, pen->measure, setting->font, text, width_px, most);
 
-    if (setting->may_join && best.n > 1) {
-        struct text_lines one = text_layout_clauses(pen->arena, pen->measure, setting->font,
-                                                    joined(pen, text), width_px, most);
+    if (setting->joint != NULL && best.n > 1) {
+        struct text_lines one =
+            text_layout_clauses(pen->arena, pen->measure, setting->font,
+                                joined(pen, text, setting->joint), width_px, most);
         if (one.n < best.n && !one.is_cut) {
             return one;
         }
@@ -198,6 +200,7 @@ static void put_remark(struct pen *pen, const char *id, const char *text)
     if (!has_text(text)) {
         return;
     }
+    setting.lines = FACT_LINES_MAX;
     struct box box = {sizes->margin, pen->y, content_px(pen), 0};
     pen->y += sizes->rule + 2;
     put_text(pen, &setting, box.x + inset, box.w - 2 * inset, id, text);
@@ -285,9 +288,8 @@ static void put_when(struct pen *pen, const struct slip_field *when)
         return;
     }
     int px = fit_px(pen, FACE_BOLD, sizes->when, sizes->when_min, width_px, when->text);
-    struct setting label = {
-        {FACE_REGULAR, sizes->when_label}, ALIGN_CENTRE, white, black, 0, false};
-    struct setting value = {{FACE_BOLD, px}, ALIGN_CENTRE, white, black, 0, true};
+    struct setting label = {{FACE_REGULAR, sizes->when_label}, ALIGN_CENTRE, white, black, 0, NULL};
+    struct setting value = {{FACE_BOLD, px}, ALIGN_CENTRE, white, black, 0, " "};
     int height_px = sizes->gap + text_height_px(pen, &label, width_px, when->label) +
                     text_height_px(pen, &value, width_px, when->text);
 
@@ -335,7 +337,9 @@ static void put_field(struct pen *pen, const struct named_field *named, int labe
     if (!has_text(named->field->text)) {
         return;
     }
-    value.may_join = true;
+    value.lines = FACT_LINES_MAX;
+    /* A place is given in two languages, which must not run into each other. */
+    value.joint = strcmp(named->id, "slip.where") == 0 ? " / " : " ";
     if (has_label && label_px == 0) {
         put_text(pen, &label, x, width_px, "", named->field->label);
     }

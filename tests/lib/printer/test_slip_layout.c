@@ -233,7 +233,7 @@ static void test_parts_left_out(void)
     arena_fini(&arena);
 }
 
-/* Four lines of everything fit into the limit, and the list's strings are copies. */
+/* The most lines of everything fit into the limit, and the list's strings are copies. */
 static void test_endless_texts(enum slip_paper paper)
 {
     char endless[3000];
@@ -260,6 +260,34 @@ static void test_endless_texts(enum slip_paper paper)
     check_paper(&list, paper);
     memset(endless, 'x', sizeof endless - 1);
     CHECK(strncmp(find(&list, "slip.title")->node.name, "站站", 6) == 0);
+    arena_fini(&arena);
+}
+
+static size_t count_drawn(const struct draw_list *list, const char *words)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < list->n; i++) {
+        const struct draw_cmd *cmd = &list->cmds[i];
+        n += cmd->kind == DRAW_TEXT && strstr(cmd->text.utf8, words) != NULL;
+    }
+    return n;
+}
+
+/* The text is as long as content allows. */
+static void test_facts_are_whole(bool is_large)
+{
+    const char *text = "Say on the day which you want. If you have diabetes, ask a doctor before "
+                       "foot care, and tell the volunteers about any medicine that thins your "
+                       "blood. Somebody must accompany you. LAST";
+    struct slip_data data = {.title = "Hair and nails", .warning = text, .is_large = is_large};
+    struct arena arena = {0};
+    struct draw_list list = {0};
+    data.bring = data.notes[0] = (struct slip_field){"Please", text};
+    data.where = (struct slip_field){"Where", "Room 201\n201室"};
+    slip_layout(&data, SLIP_PAPER_58, &measure, &arena, &list);
+    CHECK_INT((int64_t)count_drawn(&list, "LAST"), 3);
+    slip_layout(&data, SLIP_PAPER_80, &measure, &arena, &list);
+    CHECK(count_drawn(&list, is_large ? "201室" : "Room 201 / 201室") == 1);
     arena_fini(&arena);
 }
 
@@ -379,6 +407,8 @@ int main(void)
     test_endless_texts(SLIP_PAPER_80);
     test_order(SLIP_PAPER_58);
     test_order(SLIP_PAPER_80);
+    test_facts_are_whole(false);
+    test_facts_are_whole(true);
     test_no_orphans();
     test_languages();
     return check_done();
