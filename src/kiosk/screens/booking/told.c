@@ -56,6 +56,27 @@ void occasion_put_row(const struct canvas *canvas, struct column *column,
     }
 }
 
+/* The list of days leads straight to a session, past the page that has the event's description.
+ * It is left out where it would need another page, or push the last event's account onto one. */
+static void put_description(const struct canvas *canvas, struct column *column, const char *id)
+{
+    const struct app *app = canvas->app;
+    const struct series *series = catalogue_find_bookable(app->setup.catalogue, id);
+    if (series == NULL || series->is_room || app_is_on_trail(app, SCREEN_SERIES) ||
+        app_is_on_trail(app, SCREEN_TICKET)) {
+        return;
+    }
+    const struct fact line = {.icon = "talk",
+                              .label = T(canvas, MSG_SESSION_ABOUT),
+                              .value = canvas_text(canvas, series->line)};
+    struct column trial = column_trial(column);
+    column_facts(&trial, FACTS_BESIDE, &line, 1);
+    lately_put(canvas, &trial, 1);
+    if (column_page(&trial) == column_page(column)) {
+        column_facts(column, FACTS_BESIDE, &line, 1);
+    }
+}
+
 void series_put_ways(const struct canvas *canvas, struct column *column, const char *series,
                      const char *session)
 {
@@ -78,4 +99,7 @@ void series_put_ways(const struct canvas *canvas, struct column *column, const c
         column_rows(column, &row, 1);
     }
     occasion_put_row(canvas, column, catalogue_occasion_of(catalogue, series));
+    if (session != NULL) {
+        put_description(canvas, column, series);
+    }
 }
