@@ -127,6 +127,7 @@ class RestStop(WizardTest):
         self.check("today")
         self.assertNotIn("登记驿站机", self.browser.text())
         self.assertIn("添加同事", self.browser.text())
+        self.browser.wait_for(".next-steps [href*='/link']")
         self.browser.follow(".next-steps [href*='/add/wecom']")
         self.browser.wait_for("[name$=url]")
         self.assertIn("Station started with the wizard", self.hub.ctl("revisions"))

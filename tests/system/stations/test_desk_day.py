@@ -40,7 +40,7 @@ class DeskDay(test_programmes.StationTest):
         submit(self.client, expect(self.open_studio("review"), "驿站设施"), 'data-part="drop-all"')
 
     def the_shelf_leads_to_a_new_item_with_its_own_count(self):
-        expect(self.client.get("/counter/content?words=wheelchair"), "本站还没有")
+        expect(self.client.get("/counter/content?words=wheelchair"), "没找到，换个说法")
         expect(self.open("shelf/count"), "添一种")
         offers = self.follow(self.open("shelf"), "stock=1")
         self.manager.publish(submit(self.client, self.follow(offers, "wheelchairs"),

@@ -8,6 +8,7 @@
 #include "features/publishing/publication.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/programmes/page.h"
+#include "hub/web/search/content.h"
 #include "hub/web/updates/updates.h"
 
 enum filter { SHOW_ALL, SHOW_RUNNING, SHOW_UPDATED, SHOW_CHANGED, SHOW_STOPPED, FILTERS };
@@ -307,6 +308,31 @@ static bool is_found(const struct programme_page *page, const struct html *html,
     return programme_has_words(text, words, html->arena);
 }
 
+/* A part of a page or a form may cover what no programme is called. Returns whether any does. */
+static bool put_covered(const struct programme_page *page, struct html *html, const char *words,
+                        const struct row *shown, size_t n)
+{
+    enum { ROWS_MAX = 6 };
+    json_t *known = json_object();
+    for (size_t i = 0; i < n; i++) {
+        if (shown[i].installed->objects_len > 0) {
+            json_object_set_new(known, shown[i].installed->objects[0].name, json_true());
+        }
+    }
+    size_t mark = html_mark(html);
+    search_put_items(page->turn, html,
+                     &(struct search_wish){page->adoption.station, words, ROWS_MAX,
+                                           .may_edit = true, .wants_mentions = true,
+                                           .known = known});
+    json_decref(known);
+    struct markup rows = html_cut(html, mark);
+    if (!markup_is_empty(rows)) {
+        html_write(html, "<h2 class=\"group-name\">%s</h2><ul class=\"rows\">%s</ul>",
+                   html_say(html, MSG_PROGRAMMES_COVERED), rows);
+    }
+    return !markup_is_empty(rows);
+}
+
 static void put_rows(const struct programme_page *page, const json_t *marks, struct html *html)
 {
     struct row *rows = arena_array(html->arena, page->list.len, sizeof *rows);
@@ -322,7 +348,9 @@ static void put_rows(const struct programme_page *page, const json_t *marks, str
         }
     }
     put_groups(page, html, rows, shown);
-    if (shown == 0) {
+    bool is_covered =
+        words != NULL && words[0] != '\0' && put_covered(page, html, words, rows, shown);
+    if (shown == 0 && !is_covered) {
         html_write(html, "<p class=\"empty\">%s</p>", html_say(html, MSG_PROGRAMMES_NONE));
     }
     if (page->turn->member.role == MEMBER_HEAD) {

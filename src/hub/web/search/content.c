@@ -32,31 +32,67 @@ static void put_row(struct html *html, const char *title, const char *address, c
                html_some(html, "<small>%s</small>", line));
 }
 
-static void put_item(struct html *html, const char *station, const struct search_item *item,
-                     bool may_edit)
+/* Returns the line that has the typed words, which shows why the item was found, or NULL. */
+static const char *find_mention(struct html *html, const struct search_item *item,
+                                const char *typed)
 {
-    const char *address = reading_make_address(html, station, item);
-    if (address == NULL && may_edit && item->kind != CONTENT_PLAN) {
-        address = place_edit_address(html->arena, station, item->kind, item->id);
+    const char *const texts[] = {item->line, item->choices, item->more};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        const char *at = texts[i] != NULL ? strstr(texts[i], typed) : NULL;
+        if (at != NULL) {
+            while (at > texts[i] && at[-1] != '\n') {
+                at--;
+            }
+            return cut_first_line(html, at);
+        }
     }
-    put_row(html, cut_first_line(html, item->title), address, cut_first_line(html, item->line));
+    return NULL;
 }
 
-/* Lists what a kiosk would find. Notices are left out, because they may be over. */
-static void put_items(struct html *html, struct search *search, const char *station,
-                      const char *typed, bool may_edit)
+/* Returns false, and writes nothing, for a notice or for an item that is in `known`. */
+static bool put_item(struct html *html, const struct search_wish *wish,
+                     const struct search_item *item)
 {
-    struct search_question question = {store_catalogue(html->store), station, html->lang, typed};
+    const char *name = arena_printf(html->arena, "%s/%s", content_kind_word(item->kind), item->id);
+    if (item->kind == CONTENT_NOTICE || json_object_get(wish->known, name) != NULL) {
+        return false;
+    }
+    const char *address = reading_make_address(html, wish->station, item);
+    if (address == NULL && wish->may_edit && item->kind != CONTENT_PLAN) {
+        address = place_edit_address(html->arena, wish->station, item->kind, item->id);
+    }
+    const char *title = cut_first_line(html, item->title);
+    const char *line =
+        strstr(title, wish->typed) == NULL ? find_mention(html, item, wish->typed) : NULL;
+    put_row(html, title, address, line != NULL ? line : cut_first_line(html, item->line));
+    return true;
+}
+
+void search_put_items(struct turn *turn, struct html *html, const struct search_wish *wish)
+{
+    struct search_question question = {store_catalogue(html->store), wish->station, html->lang,
+                                       wish->typed};
+    if (question.catalogue == NULL ||
+        catalogue_find_station(question.catalogue, wish->station) == NULL) {
+        return;
+    }
     size_t hits_n = 0, items_n = 0, listed = 0;
-    const struct search_hit *hits = search_ask(search, &question, html->arena, &hits_n);
+    const struct search_hit *hits =
+        search_ask(content_index_find(turn), &question, html->arena, &hits_n);
     const struct search_item *items =
-        search_items(html->arena, question.catalogue, station, html->lang, &items_n);
-    for (size_t i = 0; i < hits_n && !hits[i].is_only_related && listed < ROWS_MAX; i++) {
-        for (size_t k = 0; k < items_n && hits[i].kind != CONTENT_NOTICE; k++) {
+        search_items(html->arena, question.catalogue, wish->station, html->lang, &items_n);
+    bool *is_hit = arena_array(html->arena, items_n + 1, sizeof *is_hit);
+    for (size_t i = 0; i < hits_n && !hits[i].is_only_related && listed < wish->most; i++) {
+        for (size_t k = 0; k < items_n; k++) {
             if (items[k].kind == hits[i].kind && str_equal(items[k].id, hits[i].id)) {
-                put_item(html, station, &items[k], may_edit);
-                listed++;
+                is_hit[k] = true;
+                listed += put_item(html, wish, &items[k]);
             }
+        }
+    }
+    for (size_t k = 0; wish->wants_mentions && k < items_n && listed < wish->most; k++) {
+        if (!is_hit[k] && find_mention(html, &items[k], wish->typed) != NULL) {
+            listed += put_item(html, wish, &items[k]);
         }
     }
 }
@@ -142,7 +178,8 @@ bool search_put_content(struct turn *turn, struct html *html, const char *typed)
             html_say(html, MSG_STUDIO_NEW_NOTICE), html_say(html, MSG_FIND_ALSO_LOST_LINE));
         return wrap_rows(html, mark, MSG_STUDIO_NOTICES);
     }
-    put_items(html, content_index_find(turn), station, typed, may_edit);
+    search_put_items(turn, html,
+                     &(struct search_wish){station, typed, ROWS_MAX, .may_edit = may_edit});
     bool has_items = wrap_rows(html, mark, MSG_FIND_ALSO_AT_KIOSK);
     mark = html_mark(html);
     if (may_edit) {

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/manage.h"
+#include "core/staff/linked_phone.h"
 #include "core/staff/member.h"
 #include "core/store/revision.h"
 #include "features/escalation/reach.h"
@@ -9,6 +10,7 @@
 #include "features/notifications/pages.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/frame.h"
+#include "hub/web/identity.h"
 #include "hub/web/setup/setup.h"
 #include "hub/web/station.h"
 #include "hub/web/usage.h"
@@ -103,7 +105,8 @@ static void put_card(struct html *html, enum msg title, const struct step *all, 
 
 void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station)
 {
-    struct step left[STEPS];
+    struct step left[STEPS + 1];
+    struct linked_phone phones[LINKED_PHONES_MAX];
     size_t n = 0;
     if (!admin_may(&turn->member, station)) {
         return;
@@ -114,6 +117,10 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
         if ((is_new || steps[i].is_done == has_places) && !steps[i].is_done(html, station)) {
             left[n++] = steps[i];
         }
+    }
+    if (is_new && linked_phone_list(html->store, turn->member.id, phones) == 0) {
+        left[n++] =
+            (struct step){NULL, COUNTER_LINK, "phone", MSG_LINK_TITLE, MSG_SETUP_THEN_LINK_LINE};
     }
     if (n > 0) {
         put_card(html, is_new ? MSG_SETUP_THEN : MSG_SETUP_LATER, left, n, station);
