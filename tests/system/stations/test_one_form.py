@@ -51,7 +51,8 @@ class OneForm(test_programmes.StationTest):
         expect(self.client.get(link), "轮椅")
 
     def defaults_raise_no_warning(self):
-        form = {"f.fields.0.label": "什么事", "f.fields.0.kind": "text", "f.urgencies.0.within.n": "5"}
+        form = {"f.fields.0.label": "什么事", "f.fields.0.kind": "text", "f.urgencies.0.within.n": "5",
+                "f.category": "report"}
         for kind, typed, says in (("request", form, "5 个工作日内给您回话"), ("room", {}, "免费"),
                                   ("supply", {}, "免费"), ("queue", {}, "工作日")):
             page = submit(self.client, self.open(f"content/{kind}/new"), 'id="editor"',

@@ -12,8 +12,8 @@ static const struct key_form forms[] = {
      "#how_many capacity party_max | turn_minutes | question | collected",
      "category=$first icon=calendar cost=@free capacity=20 party_max=4 waiting_max=5 by_phone=1 "
      "repeat.every=week repeat.from=$today repeat.skip_holidays=1",
-     .rest = "#booking waiting_max answer_hours opens_days by_phone kiosk_places meals contact "
-             "#day repeat overnight check_in no_show_minutes "
+     .rest = "#day repeat overnight check_in no_show_minutes "
+             "#booking waiting_max answer_hours opens_days by_phone kiosk_places meals contact "
              "#shown line cost who when category icon audiences also_in found_by #rare",
      .locked = "confidential=1", .category = "activities", .has_tile = true},
     {"room",
@@ -21,17 +21,19 @@ static const struct key_form forms[] = {
      "#how_many capacity waiting_max opens_days",
      "icon=room cost=@free capacity=1 repeat.every=day starts=09:00 ends=17:00 slot_minutes=60",
      .locked = "confidential=1", .has_tile = true},
-    {"repeat", .front = "every | weekdays dates day nth weekday | from? until?"},
+    {"repeat", .front = "every | weekdays dates day nth weekday | from? until? except?"},
     {"queue", "#about name line | icon #when during | repeat | starts ends",
      "icon=queue repeat.every=working-day starts=08:30 ends=17:00", .automatic = "letter",
      .has_tile = true},
     {"service",
-     "#what name line | category icon #facts whom when | where cost | bring who #next target ref",
-     "category=$first icon=hand cost=@free", .category = "services", .has_tile = true},
+     "#what name name.en icon | line line.en category #facts whom whom.en when when.en | "
+     "where where.en cost cost.en | bring bring.en who who.en #next target ref",
+     "category=$only icon=hand cost=@free", .category = "services", .english = "name",
+     .has_tile = true},
     {"request",
-     "#what name line | whom cost | category icon #questions fields #due urgencies "
+     "#what name line | whom cost | category icon grid? #questions fields #due urgencies "
      "#privacy contact | confidential shown",
-     "category=$first icon=doc cost=@free fields=+ urgencies=+", .locked = "confidential=1",
+     "category=$only icon=doc cost=@free fields=+ urgencies=+", .locked = "confidential=1",
      .category = "requests", .has_tile = true},
     {"field", "label kind | place min max required | class | options",
      "kind=choice required=1 place=building options=++", .locked = "class=personal"},
@@ -40,9 +42,10 @@ static const struct key_form forms[] = {
      .defaults = "name=@usual promise=@promise within.unit=working-days within.n=3"},
     {"within", .front = "n unit hour cutoff"},
     {"contact", .front = "phone name"},
-    {"page", "#about name line | icon | photo #text sections", "icon=info sections=+",
-     .has_tile = true},
-    {"page_section", .front = "heading | body"},
+    {"page", "#about name name.en icon | line line.en also_in | photo #text sections | card?",
+     "icon=info sections=+", .english = "name", .has_tile = true},
+    {"page_section", .front = "heading heading.en | body body.en"},
+    {"card", .front = "bring bring.en | where where.en checked | questions"},
     {"lendable", "#about name line | icon #lending lent | count unit days hours",
      "icon=umbrella lent=counted count=10 days=3", .automatic = "group", .has_tile = true},
     {"supply", "#about name line | whom icon #giving count unit each | quota | from until",
@@ -94,8 +97,8 @@ static const struct key_form forms[] = {
     {"plan", .front = "name grid | picture | points", .defaults = "points=+", .explains = true},
     {"map", .front = "name | estates | plan | photo", .explains = true},
     {"look", "photo | colour", .defaults = "colour=green", .explains = true},
-    {"notice", "title | body | from until | kind warning | photo",
-     .defaults = "kind=news from=$today", .explains = true},
+    {"notice", "title title.en | body body.en | from until | kind warning | photo",
+     .defaults = "kind=news from=$today", .english = "title", .explains = true},
     {"photo", .front = "name | picture", .explains = true},
     {"figure", .front = "name unit | counts of | share_of | red | yellow", .explains = true},
     {"overview", .front = "name line | icon | in_public contest | ranked_by | tables",
@@ -205,8 +208,8 @@ struct key_form key_form_of(const struct shape *shape)
     for (size_t i = 0; i < LEN(forms); i++) {
         form = str_equal(forms[i].shape, shape->word) ? forms[i] : form;
     }
-    const char **lists[] = {&form.front,  &form.defaults, &form.automatic,
-                            &form.locked, &form.category, &form.rest};
+    const char **lists[] = {&form.front,    &form.defaults, &form.automatic, &form.locked,
+                            &form.category, &form.rest,     &form.english};
     for (size_t i = 0; i < LEN(lists); i++) {
         *lists[i] = *lists[i] != NULL ? *lists[i] : "";
     }

@@ -421,16 +421,19 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
                        const struct rule *rule)
 {
     const char *path = sheet_path(sheet, level, rule->key);
+    bool is_first = str_equal(path, key_form_of(sheet->shape).english);
     put_typed(&(struct box){sheet, html, level, rule, values_path(sheet->arena, path, "en"),
                             .label = text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_IN_ENGLISH,
                                               sheet_label(sheet, level, rule)),
                             .note = rule->type == VALUE_LIST
                                         ? text_get(sheet->lang, MSG_EDITOR_ENGLISH_LINES)
-                                    : key_list_has(key_form_of(level.shape).front,
-                                                   values_path(sheet->arena, rule->key, "en"))
+                                    : sheet_has_english_beside(sheet, level, rule)
                                         ? text_get(sheet->lang, MSG_EDITOR_OPTIONAL)
                                         : say_most(sheet, rule, LANG_EN)},
-              ATTRIBUTES(" lang=\"en\""));
+              html_attributes(
+                  html, " lang=\"en\"%a",
+                  html_attribute(html, "placeholder",
+                                 is_first ? html_say(html, MSG_EDITOR_ENGLISH_FIRST) : NULL)));
     /* A text's problem does not say which language it is about, so the English is unfolded too. */
     if (json_object_get(sheet->values, values_path(sheet->arena, path, "en")) == NULL) {
         return;

@@ -91,9 +91,10 @@ static void fill_defaults(struct sheet *sheet, struct level level)
         for (; *value == '+'; value++) {
             (void)add_entry(sheet, level, rule_find(level.shape, key));
         }
-        if (str_equal(value, "$first")) {
+        if (key_list_has("$first $only", value)) {
             struct choices choices = sheet_choices(sheet, level, rule_find(level.shape, key));
-            value = choices.n > 0 ? choices.all[0].value : "";
+            bool is_clear = choices.n == 1 || (choices.n > 1 && str_equal(value, "$first"));
+            value = is_clear ? choices.all[0].value : "";
         } else if (value[0] == '@') {
             value = text_word(LANG_ZH, "editor_default", value + 1);
         }

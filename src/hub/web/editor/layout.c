@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/copy.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/shell/html.h"
 
@@ -15,11 +16,31 @@ static bool is_foldable(const struct sheet *sheet, struct level level, const str
                         arena_printf(sheet->arena, "%s?", rule->key));
 }
 
+/* A form that asks for a place goes to the grid of that place. */
+static bool may_choose_grid(const struct sheet *sheet)
+{
+    const json_t *fields = json_object_get(sheet->seen, "fields");
+    for (size_t i = 0; i < json_array_size(fields); i++) {
+        if (str_equal(json_word(json_array_get(fields, i), "kind"), "place")) {
+            return false;
+        }
+    }
+    return objects_count(sheet->studio, CONTENT_GRID) > 0;
+}
+
 /* Whether the key has its place in the shape's `front`. */
 static bool is_listed(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     return key_list_has(key_form_of(level.shape).front, rule->key) ||
-           (json_object_get(level.seen, rule->key) != NULL && is_foldable(sheet, level, rule));
+           (is_foldable(sheet, level, rule) &&
+            (json_object_get(level.seen, rule->key) != NULL ||
+             (str_equal(rule->key, "grid") && may_choose_grid(sheet))));
+}
+
+bool sheet_has_english_beside(const struct sheet *sheet, struct level level,
+                              const struct rule *rule)
+{
+    return key_list_has(key_form_of(level.shape).front, values_path(sheet->arena, rule->key, "en"));
 }
 
 static bool is_front(const struct sheet *sheet, struct level level, const struct rule *rule)
@@ -145,6 +166,7 @@ static void put_compound(struct sheet *sheet, struct html *html, struct level le
     bool is_object = rule->type == VALUE_OBJECT;
     /* A group's heading already says what the fields in it are about. */
     bool is_named = !in_front || (!is_object && level.path[0] != '\0') ||
+                    is_foldable(sheet, level, rule) ||
                     strchr(key_form_of(sheet->shape).front, '#') == NULL;
     bool has_hint =
         !in_front || (!is_object && level.path[0] == '\0') || key_form_of(level.shape).explains;
@@ -176,9 +198,10 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
     if (!sheet_offers(sheet, level, rule)) {
         return;
     }
+    bool is_wide = rule->type == VALUE_BODY && !sheet_has_english_beside(sheet, level, rule);
     begin_cell(sheet, html, level, rule,
-               is_compound || rule->type == VALUE_BODY || control == CONTROL_TEXTS ||
-                       control == CONTROL_PICTURE || (control == CONTROL_TICKS && !in_front)
+               is_compound || is_wide || control == CONTROL_TEXTS || control == CONTROL_PICTURE ||
+                       (control == CONTROL_TICKS && !in_front)
                    ? "key-cell whole-row"
                : control == CONTROL_FLAG ? "key-cell flag"
                                          : "key-cell",
@@ -201,6 +224,28 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
     }
 }
 
+static void put_english_beside(struct sheet *sheet, struct html *html, struct level level,
+                               const struct rule *rule)
+{
+    const char *first = key_form_of(sheet->shape).english;
+    const char *path = sheet_path(sheet, level, rule->key);
+    if (!sheet_offers(sheet, level, rule)) {
+        return;
+    }
+    if (first[0] == '\0' || str_equal(path, first) ||
+        values_get(sheet->values, values_path(sheet->arena, path, "en"))[0] != '\0') {
+        begin_cell(sheet, html, level, rule, "key-cell", false);
+    } else {
+        const char *on = values_path(sheet->arena, first, "en");
+        html_write(html,
+                   "<div class=\"key-cell\" data-on=\"" VALUES_PREFIX
+                   "%s\" data-words=\"-\" data-unless%a>",
+                   on, html_flag(values_get(sheet->values, on)[0] == '\0', "hidden"));
+    }
+    sheet_put_english(sheet, html, level, rule);
+    html_write(html, "</div>\n");
+}
+
 /* ---- the three passes over a level ---- */
 
 static void put_rows(struct sheet *sheet, struct html *html, struct level level)
@@ -219,9 +264,7 @@ static void put_rows(struct sheet *sheet, struct html *html, struct level level)
         const struct rule *rule =
             rule_find(level.shape, arena_strndup(sheet->arena, word, strcspn(word, "?.")));
         if (rule != NULL && strchr(word, '.') != NULL) {
-            begin_cell(sheet, html, level, rule, "key-cell", false);
-            sheet_put_english(sheet, html, level, rule);
-            html_write(html, "</div>\n");
+            put_english_beside(sheet, html, level, rule);
         } else if (rule != NULL && is_listed(sheet, level, rule)) {
             put_key(sheet, html, level, rule, true);
         }
@@ -269,8 +312,7 @@ static void put_english(struct sheet *sheet, struct html *html, struct level lev
     for (size_t i = 0; i < level.shape->len; i++) {
         const struct rule *rule = &level.shape->rules[i];
         if (!sheet_offers(sheet, level, rule) || sheet_is_event_place(sheet, level, rule) ||
-            key_list_has(key_form_of(level.shape).front,
-                         values_path(sheet->arena, rule->key, "en"))) {
+            sheet_has_english_beside(sheet, level, rule)) {
             continue;
         }
         if (sheet_control(rule) == CONTROL_TEXT || sheet_control(rule) == CONTROL_TEXTS) {

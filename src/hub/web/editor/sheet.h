@@ -207,6 +207,9 @@ void sheet_put_tick(const struct sheet *sheet, struct html *html, const char *pa
 /* Writes the field of a key that is no object and no list of objects. */
 void sheet_put_control(struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule, bool is_front);
+/* Whether the field for the key's English is beside the Chinese one, and not in a fold. */
+bool sheet_has_english_beside(const struct sheet *sheet, struct level level,
+                              const struct rule *rule);
 void sheet_put_english(struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule);
 /* The fields that are always in view, and those that are folded away. */

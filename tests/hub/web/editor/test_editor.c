@@ -125,7 +125,7 @@ static void test_an_unchanged_form_changes_nothing(void)
 static void test_defaults_and_a_few_words_make_each_kind(void)
 {
     static const char *const kinds[][2] = {
-        {"service", "f.name=代收快递|f.line=放在前台"},
+        {"service", "f.name=代收快递|f.line=放在前台|f.category=daily"},
         {"room", "f.name=小议事室|f.line=六个座位"},
         {"page", "f.name=办卡|f.sections.0.heading=谁能办|f.sections.0.body=都能办"},
         {"lendable", "f.name=梯子|f.line=前台"},
@@ -267,7 +267,9 @@ static void test_questions_and_options(void)
     send_form(&head, "do=remove:fields.1.options.0|f.fields.1.options.2.name=一个月");
     send_form(&head, "do=add:fields");
     send_form(&head, "do=remove:fields.99");
-    send_form(&head, "do=publish|f.fields.1.class=personal|f.confidential=1|f.shown=一件事");
+    send_form(
+        &head,
+        "do=publish|f.category=home|f.fields.1.class=personal|f.confidential=1|f.shown=一件事");
     publish(&head);
 
     const char *link = link_to("request", "edit", "借轮椅");
@@ -343,7 +345,7 @@ static void test_a_tile_gets_its_place(void)
     const char *before = list_tiles(VISITOR_RIDER);
     CHECK(str_starts(before, "随手报* 有话要说* 小区地图 "));
     go(&head, "/content/service/new");
-    send_form(&head, "do=publish|f.name=打气|f.line=门口|f.homes.rider=1"
+    send_form(&head, "do=publish|f.name=打气|f.category=daily|f.line=门口|f.homes.rider=1"
                      "|f.homes.rider.place=before.voice");
     publish(&head);
     CHECK(str_starts(list_tiles(VISITOR_RIDER), "随手报* 打气* 有话要说 小区地图 "));
@@ -351,7 +353,7 @@ static void test_a_tile_gets_its_place(void)
     before = list_tiles(VISITOR_RIDER);
     go(&head, "/content/service/new");
     CHECK(strstr(head.html, "before.voice") == NULL);
-    send_form(&head, "do=publish|f.name=补胎|f.line=门口|f.homes.rider=1");
+    send_form(&head, "do=publish|f.name=补胎|f.category=daily|f.line=门口|f.homes.rider=1");
     const char *riders = text_word(LANG_ZH, "visitor", "rider");
     CHECK(says(&head, text_fmt(&arena, LANG_ZH, MSG_OBJECTS_HOME_FULL, riders)));
     send_form(&head, "do=publish|f.homes.rider.place=instead.nothing");
@@ -378,7 +380,7 @@ static void test_a_warning_stops_the_saving_once(void)
          "不容易找到"},
         {"request",
          "f.name=代办|f.line=跑腿|f.fields.0.label=什么事？|f.fields.0.kind=text|f.urgencies.0.within.n=7"
-         "|f.urgencies.0.promise=2 天办好",
+         "|f.urgencies.0.promise=2 天办好|f.category=errand",
          "和下面的时限不一样"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -419,6 +421,56 @@ static void test_only_outdated_english_goes(void)
     CHECK_STR(field(&head, "f.bring.en"), "Paper");
     CHECK_STR(field(&head, "f.whom.en"), "");
     CHECK_STR(field(&head, "f.found_by.en"), "lesson");
+}
+
+/* Whether the page has the field before its first fold. */
+static bool is_in_front(const struct browser *browser, const char *name)
+{
+    const char *at = strstr(browser->html, arena_printf(&arena, "name=\"f.%s", name));
+    const char *fold = strstr(strstr(browser->html, "id=\"editor\""), "<details class=\"fold\"");
+    return at != NULL && (fold == NULL || at < fold);
+}
+
+static void test_english_waits_for_the_name(void)
+{
+    static const char *const cases[][3] = {{"notice", "title.en", "body.en"},
+                                           {"page", "name.en", "sections.0.body.en"},
+                                           {"service", "name.en", "bring.en"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *waits = arena_printf(
+            &arena, "data-on=\"f.%s\" data-words=\"-\" data-unless hidden", cases[i][1]);
+        go(&head, arena_printf(&arena, "/content/%s/new?station=demo", cases[i][0]));
+        CHECK(is_in_front(&head, cases[i][1]) && is_in_front(&head, cases[i][2]));
+        CHECK(says(&head, waits));
+        send_form(&head, arena_printf(&arena, "do=save|f.%s=A|f.%s=B", cases[i][1], cases[i][2]));
+        CHECK(strstr(head.html, waits) == NULL);
+        const char *error = strstr(head.html, "只有英文");
+        CHECK(error != NULL && strstr(error + 1, "只有英文") != NULL);
+    }
+}
+
+static void test_staff_say_where_a_thing_belongs(void)
+{
+    go(&head, "/content/service/new");
+    send_form(&head, "do=save|f.name=居住证明|f.line=一楼");
+    CHECK(says(&head, "请选择“分类”"));
+    go(&head, "/content/page/new");
+    CHECK(is_in_front(&head, "also_in"));
+    go(&head, link_to("page", "edit", "高龄津贴"));
+    CHECK(strstr(head.html, "f.card.bring\"") < strstr(head.html, "f.found_by\""));
+    go(&head, "/content/request/new");
+    CHECK(is_in_front(&head, "grid"));
+    go(&head, link_to("request", "edit", "楼道灯、暖气等楼里的问题"));
+    CHECK(!is_in_front(&head, "grid"));
+}
+
+static void test_the_list_finds_what_visitors_find(void)
+{
+    go(&head, "/content?words=%E8%AE%A4%E8%AF%81"); /* 认证 */
+    CHECK(says(&head, "看政策") && says(&head, "养老金每年认证"));
+    CHECK(strstr(head.html, text_get(LANG_ZH, MSG_PROGRAMMES_NONE)) == NULL);
+    go(&head, "/content?words=%E5%B7%A5%E4%BC%9A"); /* 工会 */
+    CHECK(says(&head, "request.rider-voice"));
 }
 
 static void test_twins_need_the_same_time_limit(void)
@@ -629,6 +681,9 @@ int main(void)
     test_a_refusing_disk_loses_nothing();
     test_a_partner_gets_its_routes();
     test_a_form_does_not_wait_for_its_preview();
+    test_english_waits_for_the_name();
+    test_staff_say_where_a_thing_belongs();
+    test_the_list_finds_what_visitors_find();
 
     close_browser(&head);
     close_browser(&officer);

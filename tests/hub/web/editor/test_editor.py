@@ -115,6 +115,7 @@ class EditorTest(PageTest):
         browser = self.browser
         self.open_new("service")
         self.fill("name", "代收快递")
+        browser.run("editor['f.category'].value = 'elder'")
         self.fill("where", MARKUP)
         browser.click(".icon-picker summary")
         browser.click(named("icon") + "[value=box]")
@@ -132,6 +133,7 @@ class EditorTest(PageTest):
     def publish_request_form(self):
         browser = self.browser
         self.open_new("request")
+        browser.run("editor['f.category'].value = 'home'")
         for path, text in (("name", "借轮椅"), ("line", "送到家门口"), ("fields.0.label", "用多久？"),
                            ("fields.0.options.0.name", "一天"), ("fields.0.options.1.name", "一周")):
             self.fill(path, text)

@@ -49,7 +49,7 @@ static void test_removed_entries_stay_removed(void)
                       "|f.fields.0.options.0.name=x|f.fields.0.options.1.name=y");
     send_form(&first, "do=add:fields|f.fields.0.options.2.name=z");
     send_form(&first, "do=add:fields|f.fields.1.label=B|f.fields.1.kind=text");
-    change(&first, "do=publish|f.fields.2.label=C|f.fields.2.kind=text");
+    change(&first, "do=publish|f.category=home|f.fields.2.label=C|f.fields.2.kind=text");
     check_questions("A(xyz)B()C()");
 
     /* The last entry of a list, and the first of a list within it. */
