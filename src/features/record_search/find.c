@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/booking/slip_dates.h"
+#include "features/contacts/amendment.h"
 #include "features/lending/content.h"
 #include "features/record_search/index.h"
 #include "features/record_search/numbers.h"
@@ -200,9 +201,10 @@ static bool may_find_request(struct finder *finder, const struct record *record,
         request_is_discreet(finder->catalogue, kind)) {
         return false;
     }
-    return matches_with_steps(finder, record, record->personal, member->id) ||
-           (is_own_note(search, record->id, arena) &&
-            matches_with_steps(finder, record, NULL, member->id));
+    /* The author of any form reads her answers back until somebody takes the request. */
+    bool may_read_back = matter.is_waiting ? amendment_is_author(search->store, member, record->id)
+                                           : is_own_note(search, record->id, arena);
+    return matches_with_steps(finder, record, may_read_back ? NULL : record->personal, member->id);
 }
 
 static bool may_find_ticket(struct finder *finder, const struct record *record, struct arena *arena)

@@ -195,6 +195,19 @@ static bool may_miss_requests(const struct turn *turn, const struct asked *asked
                        &(struct right_matter){.is_of_station = true});
 }
 
+/* Says what the search cannot find, where that may be why something is missing. */
+static void put_limits(const struct turn *turn, struct html *html, const struct asked *asked,
+                       bool has_requests, bool has_rows)
+{
+    if (!has_requests && may_miss_requests(turn, asked)) {
+        html_write(html, "<p class=\"body muted\">%s</p>\n", html_say(html, MSG_FIND_NOT_BY_NAME));
+    }
+    if (!has_rows || !has_words(asked->typed)) {
+        html_write(html, "<p class=\"body muted\">%s</p>\n",
+                   html_say(html, MSG_FIND_NOT_CONFIDENTIAL));
+    }
+}
+
 static bool has_hits(const struct record_results *results)
 {
     bool has = results->is_by_number;
@@ -293,6 +306,7 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
     for (int i = 0; i < RECORD_KINDS; i++) {
         has_rows = put_kind(&page, asked, (enum record_kind)i, &results.of[i]) || has_rows;
     }
+    bool has_other = has_advice;
     if (results.unlent_code != NULL && search.most[RECORD_LOAN] > 0) {
         html_write(html, "<ul class=\"rows wraps\" id=\"found-item\">");
         results_put_unlent(html, &results);
@@ -300,18 +314,13 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
     } else if (!has_rows) {
         bool has_content = asked->kind == RECORD_KINDS && name == NULL && has_words(asked->typed) &&
                            search_put_content(turn, html, asked->typed);
-        html_write(
-            html, "<p class=\"body none\"><b>%s</b> %s</p>\n",
-            html_say(html, has_content || has_advice ? MSG_FIND_ALSO_NO_RECORD : MSG_FIND_NONE),
-            has_words(asked->typed) ? html_say(html, MSG_FIND_NONE_HELP) : "");
+        has_other = has_other || has_content;
+        html_write(html, "<p class=\"body none\"><b>%s</b> %s</p>\n",
+                   html_say(html, has_other ? MSG_FIND_ALSO_NO_RECORD : MSG_FIND_NONE),
+                   has_words(asked->typed) ? html_say(html, MSG_FIND_NONE_HELP) : "");
     }
-    if (!results.is_by_number && results.unlent_code == NULL && may_miss_requests(turn, asked)) {
-        html_write(html, "<p class=\"body muted\">%s</p>\n", html_say(html, MSG_FIND_NOT_BY_NAME));
-    }
-    if (!results.is_by_number && results.unlent_code == NULL &&
-        (!has_rows || !has_words(asked->typed))) {
-        html_write(html, "<p class=\"body muted\">%s</p>\n",
-                   html_say(html, MSG_FIND_NOT_CONFIDENTIAL));
+    if (!results.is_by_number && !has_other) {
+        put_limits(turn, html, asked, results.of[RECORD_REQUEST].n > 0, has_rows);
     }
     html_write(html, "<footer>");
     if (asked->kind != RECORD_KINDS) {

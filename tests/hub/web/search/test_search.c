@@ -104,7 +104,7 @@ static void test_past_booking(struct counter_world *home, struct browser *li)
 {
     post(li, "/search", "find=K");
     follow(li);
-    CHECK(says(li, "约好了") && says(li, "没有按姓名和住址找"));
+    CHECK(says(li, "约好了") && says(li, "按姓名可能找不到"));
     pass(home, (int64_t)20 * 24 * 60 * MINUTE_MS);
     look(li, "");
     sign_in(li, home->badge, pin);
