@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/services.h"
+#include "core/content/catalogue/station_periods.h"
 #include "features/publishing/publication.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
@@ -73,6 +74,18 @@ static void put_offer(struct html *html, const struct station *station,
     html_write(html, "</dl>");
 }
 
+/* A visitor takes the printout home, and needs to know when and where to come. */
+static void put_station(struct html *html, const struct station *station)
+{
+    html_write(html, "<div class=\"body stack close\"><h2>%s</h2><dl class=\"facts\">",
+               text_in(station->name, html->lang));
+    html_fact(html, html_say(html, MSG_HOURS_TITLE),
+              station_say_hours(station, html->now, CLOSURE_NOTICE_DAYS, html->lang, html->arena));
+    put_fact(html, MSG_OPENING_ADDRESS, station->address);
+    html_fact(html, html_say(html, MSG_SLIP_PHONE), station->phone);
+    html_write(html, "</dl></div>");
+}
+
 static enum counter_next show_item(struct turn *turn, const struct station *station,
                                    const struct search_item *item)
 {
@@ -97,8 +110,9 @@ static enum counter_next show_item(struct turn *turn, const struct station *stat
     } else {
         put_offer(&html, station, item);
     }
-    html_write(&html, "<p class=\"muted\">%s</p></div></div>\n",
-               text_in(station->name, turn->lang));
+    html_write(&html, "</div>");
+    put_station(&html, station);
+    html_write(&html, "</div>\n");
     return frame_end(turn, &html);
 }
 
