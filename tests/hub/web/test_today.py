@@ -4,6 +4,8 @@ import os
 
 from pages import SIZES, Form, PageTest
 
+from hub.web.test_intake import Station, send, text
+
 import ending
 from stage import ROOT
 
@@ -111,6 +113,17 @@ class TodayTest(PageTest):
         self.assertNotIn("三楼的灯", browser.value("document.body.innerHTML"))
         self.sign_in(browser, self.head)
         browser.wait("document.querySelector('#jot-what').value === '三楼的灯坏了'")
+
+
+class OrderTest(Station):
+    def test_own_pressing_work_comes_before_ordinary_requests(self):
+        self.open_station()
+        clerk = self.hire("zhao", "greeter")
+        for note in ({"what": "路灯不亮", "f.a.how-urgent": "usual"},
+                     {"what": "暖气不热", "f.a.how-urgent": "soon", "take": "1"}):
+            send(clerk, clerk.get("/counter/new"), note)
+        page = text(clerk.get("/counter"))
+        self.assertLess(page.index("暖气不热"), page.index("路灯不亮"))
 
 
 if __name__ == "__main__":

@@ -19,6 +19,13 @@ static bool is_undone(const struct request_summary *summary, instant now)
     return request_is_open(summary->status.state);
 }
 
+/* A request that is to be done soon, unless a colleague has it. */
+static bool is_wanted_soon(const struct request_summary *summary, instant now)
+{
+    return is_undone(summary, now) && summary->urgency == URGENCY_SOON && !summary->has_come &&
+           (summary->is_own || summary->status.state == REQUEST_FILED);
+}
+
 /* `fits` may be NULL. Nothing is decrypted here, because most candidates are not shown. */
 static void choose(struct pressing *pressing, const struct request_list *list, size_t most,
                    bool (*fits)(const struct request_summary *summary, instant now))
@@ -102,6 +109,7 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     choose_jobs(&pressing, &open, PRESSING_MAX - 2);
     choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX,
            request_row_is_pressing);
+    choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX, is_wanted_soon);
     choose(&pressing, &waiting, PRESSING_MAX, NULL);
     choose(&pressing, &open, PRESSING_MAX, request_row_is_pressing);
     choose_jobs(&pressing, &open, PRESSING_MAX);
