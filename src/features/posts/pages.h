@@ -26,6 +26,7 @@ struct work {
     const char *holder, *former; /* accounts; "": nobody */
     const char *label, *place;   /* of a resident: only after work_open */
     bool is_of_other_grid;
+    bool is_note; /* It is a request on the staff's own form, and work_open gives it a title. */
 };
 
 struct works {

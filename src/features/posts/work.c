@@ -2,13 +2,16 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/staff/member.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
 #include "features/care/page.h"
 #include "features/care/steward.h"
 #include "features/posts/pages.h"
+#include "features/requests/jot.h"
 #include "features/requests/matter.h"
 #include "features/wardens/warden.h"
 
@@ -46,13 +49,17 @@ static void add_requests(struct ledger_call *call, const char *holder, size_t mo
     while (out->n < most && query_next(query)) {
         char *number = arena_alloc(call->arena, NUMBER_SHOWN_SIZE);
         number_show(query_text(query, 0), number);
+        const struct request_kind *kind =
+            catalogue_find_request(call->catalogue, query_text(query, 1));
         out->all[out->n++] =
             (struct work){.kind = WORK_REQUEST,
                           .id = arena_strdup(call->arena, query_text(query, 0)),
                           .holder = holder,
                           .former = arena_strdup(call->arena, query_text(query, 2)),
                           .label = read_title(call, query_text(query, 0), query_text(query, 1)),
-                          .place = number};
+                          .place = number,
+                          .is_note = kind != NULL && kind->visitors == 0 &&
+                                     !request_is_discreet(call->catalogue, kind)};
     }
     query_end(query);
 }
@@ -132,9 +139,37 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
     return works;
 }
 
+/* All notes of staff are of one kind, whose name does not tell them apart. */
+static void entitle_note(struct ledger_call *call, struct work *work)
+{
+    struct right_matter matter;
+    struct query *row = db_query(call->store->db,
+                                 "SELECT r.op, r.filed_at, o.body FROM request r"
+                                 " JOIN op o ON o.n = r.op WHERE r.ticket = ?1"
+                                 " AND r.kind = " REQUEST_FIRST_KIND,
+                                 "s", work->id);
+    if (!query_next(row)) {
+        return;
+    }
+    bool may_open = member_matter(call->store, call->member, work->id, &matter) &&
+                    member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter);
+    json_t *person = may_open ? ledger_open(call, query_int(row, 0)) : NULL;
+    json_t *filing = json_loads(query_text(row, 2), 0, NULL);
+    const char *words = jot_cut_words(person, call->arena);
+    work->label = words[0] != '\0' ? words
+                                   : jot_say_author(call->store, filing, query_int(row, 1),
+                                                    call->lang, call->arena);
+    json_decref(filing);
+    json_decref(person);
+    query_end(row);
+}
+
 void work_open(struct ledger_call *call, struct work *work)
 {
     struct care_case one = {.has_file = true};
+    if (work->is_note) {
+        entitle_note(call, work);
+    }
     if (work->label == NULL) {
         (void)care_file_find(call->store, work->id, &one.file);
         one.may = care_may(call->member, &one.file);

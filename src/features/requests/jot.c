@@ -1,9 +1,16 @@
 #include "features/requests/jot.h"
 
 #include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/domain/member.h"
+#include "core/i18n/text.h"
+#include "core/staff/member.h"
+#include "core/store/body.h"
 #include "core/store/records/query.h"
 #include "lib/db/db.h"
 
@@ -53,4 +60,30 @@ void jot_fini(struct jot *jot)
     buf_fini(&jot->body);
     free(jot->box);
     *jot = (struct jot){.box = NULL};
+}
+
+const char *jot_cut_words(const json_t *person, struct arena *arena)
+{
+    enum { WORDS_POINTS = 24 };
+    void *first = json_object_iter(json_object_get(person, "fields"));
+    const char *text = json_string_value(json_object_iter_value(first));
+    if (text == NULL) {
+        return "";
+    }
+    size_t len = strlen(text), at = 0, bytes = 0;
+    for (int i = 0; i < WORDS_POINTS && at < len; i++) {
+        (void)utf8_next(text + at, len - at, &bytes);
+        at += bytes;
+    }
+    return arena_printf(arena, "%.*s%s", (int)at, text, at < len ? "…" : "");
+}
+
+const char *jot_say_author(struct store *store, const json_t *filing, instant filed_at,
+                           enum lang lang, struct arena *arena)
+{
+    struct member author;
+    bool is_known = member_find(store, row_text(filing, "helper"), &author);
+    return text_fmt(arena, lang, MSG_READ_OUT_NOTE_TITLE,
+                    is_known ? author.name : text_get(lang, MSG_READ_OUT_SOME_COLLEAGUE),
+                    text_date(arena, lang, filed_at), text_clock(arena, filed_at));
 }

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+#include "base/arena.h"
 #include "base/buf.h"
 #include "base/env.h"
 #include "base/lang.h"
@@ -17,6 +18,8 @@
 #include "core/domain/phone.h"
 #include "core/domain/verdict.h"
 #include "core/store/store.h"
+
+struct json_t;
 
 /* What there is to fill in: one line, and a phone number as kind->contact wants it. */
 struct jot_form {
@@ -43,5 +46,12 @@ const struct field *jot_find_line(const struct request_kind *kind);
 bool jot_find_at(struct store *store, const struct member *member, const char *station,
                  struct jot_form *out);
 void jot_fini(struct jot *jot);
+
+/* The first words of the note in an opened envelope, which may be NULL; "" if there are none. */
+const char *jot_cut_words(const struct json_t *person, struct arena *arena);
+/* The title of a note for staff who may not read it: who noted it down, and when. `filing` is the
+ * body of its op. */
+const char *jot_say_author(struct store *store, const struct json_t *filing, instant filed_at,
+                           enum lang lang, struct arena *arena);
 
 #endif

@@ -1,11 +1,8 @@
 #include "service/staff_api/noted.h"
 
-#include <string.h>
-
 #include <jansson.h>
 
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -14,11 +11,12 @@
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 #include "features/requests/additions.h"
+#include "features/requests/jot.h"
 #include "lib/db/db.h"
 #include "service/search/crisis_form.h"
 
-/* As many as a desk has open, and as much as stands on a line. */
-enum { NOTED_MAX = 300, WORDS_POINTS = 24 };
+/* As many as a desk has open. */
+enum { NOTED_MAX = 300 };
 
 static bool may_read(const struct desk *desk, const char *ticket, const char *body)
 {
@@ -31,16 +29,6 @@ static bool may_read(const struct desk *desk, const char *ticket, const char *bo
             (is_theirs && !matter.is_confidential));
 }
 
-static const char *first_words(struct arena *arena, const char *text)
-{
-    size_t len = strlen(text), at = 0, bytes = 0;
-    for (int i = 0; i < WORDS_POINTS && at < len; i++) {
-        (void)utf8_next(text + at, len - at, &bytes);
-        at += bytes;
-    }
-    return at == len ? text : arena_printf(arena, "%.*s…", (int)at, text);
-}
-
 static void put_words(const struct desk *desk, const char *ticket, const char *separator,
                       struct buf *out)
 {
@@ -49,13 +37,12 @@ static void put_words(const struct desk *desk, const char *ticket, const char *s
     size_t box_len = 0;
     if (query_envelope(desk->store, ticket, &arena, &box, &box_len)) {
         json_t *person = envelope_open_box(desk->keys, box, box_len);
-        void *first = json_object_iter(json_object_get(person, "fields"));
-        const char *words = json_string_value(json_object_iter_value(first));
-        if (words != NULL && words[0] != '\0') {
+        const char *words = jot_cut_words(person, &arena);
+        if (words[0] != '\0') {
             buf_puts(out, separator);
             buf_put_json(out, ticket);
             buf_putc(out, ':');
-            buf_put_json(out, first_words(&arena, words));
+            buf_put_json(out, words);
         }
         json_decref(person);
     }

@@ -20,7 +20,7 @@ void page_put_fact(struct html *html, const char *label, struct markup value)
     html_write(html, "%s", html_some(html, "<div>%s</div>", fact));
 }
 
-/* A spoken answer is heard below, with the person. A question without an answer is still shown. */
+/* A spoken answer is heard below, with the person. A question without an answer is left out. */
 void page_put_answers(struct html *html, const json_t *answers)
 {
     for (size_t i = 0; i < json_array_size(answers); i++) {
@@ -28,7 +28,7 @@ void page_put_answers(struct html *html, const json_t *answers)
         int64_t spoken_s = row_int(answer, "note_s");
         const char *text = spoken_s > 0 ? html_say(html, MSG_COUNTER_SPOKEN, spoken_s)
                            : json_string_length(answer) > 0 ? json_string_value(answer)
-                                                            : " ";
+                                                            : "";
         page_put_fact(html, json_string_value(json_array_get(pair, 0)),
                       html_format(html, "%s", text));
     }

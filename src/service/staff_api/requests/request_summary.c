@@ -22,6 +22,7 @@
 #include "features/requests/additions.h"
 #include "features/requests/answers.h"
 #include "features/requests/finding.h"
+#include "features/requests/jot.h"
 #include "features/tickets/staff.h"
 #include "features/wall/content.h"
 #include "lib/db/db.h"
@@ -188,7 +189,7 @@ static const char *join_unread(const struct request_reader *reader, struct reque
 
 /* The first choice, and the visitor's own words. */
 static const char *say_what(struct answers *answers, const struct request_kind *kind,
-                            const struct request_kind *form)
+                            const struct request_kind *form, instant filed_at)
 {
     struct arena *arena = answers->reader->arena;
     enum lang lang = answers->reader->lang;
@@ -206,9 +207,10 @@ static const char *say_what(struct answers *answers, const struct request_kind *
         }
     }
     if (text_is_empty(choice)) {
-        return words[0] != '\0'      ? cut_first_words(arena, words)
-               : kind->visitors == 0 ? text_get(lang, MSG_READ_OUT_NOTE_TITLE)
-                                     : text_in(kind->name, lang);
+        return words[0] != '\0' ? cut_first_words(arena, words)
+               : kind->visitors == 0
+                   ? jot_say_author(answers->reader->store, answers->open, filed_at, lang, arena)
+                   : text_in(kind->name, lang);
     }
     const char *chosen = text_in(choice, lang);
     if (words[0] != '\0') {
@@ -376,7 +378,7 @@ static void describe(const struct request_reader *reader, const struct request_k
     bool is_author =
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
-    out->what = say_what(&answers, kind, form);
+    out->what = say_what(&answers, kind, form, out->filed_at);
     /* A member who may not read a building rep's words gets the title that the group chat gets. */
     if (str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_WARDEN_REPORT)) &&
         answers.personal == NULL) {

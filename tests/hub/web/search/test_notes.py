@@ -3,7 +3,7 @@
 import os
 import re
 
-from hub.web.test_intake import Station, errors, send, text
+from hub.web.test_intake import CALLER, DOOR, Station, errors, send, text
 
 import ending
 from sealed import find_in_clear
@@ -22,6 +22,23 @@ class Notes(Station):
             results = search(client, typed).partition('class="card results"')[2]
             self.assertEqual(re.findall(r'/matter/(\w+)"', results), tickets, typed)
 
+    def check_own_form(self, author, colleague):
+        """She finds the name on any form that she filled in, until a colleague takes it."""
+        send(author, author.get("/counter/new/request/home-repair"),
+             {"f.a.what": "tap", **DOOR, **CALLER, "f.name": "张建国"})
+        ticket = self.hub.rows("SELECT ticket FROM request ORDER BY op DESC")[0]["ticket"]
+        found, missed = search(author, "张建国"), search(colleague, "张建国")
+        self.assertEqual((ticket in found, "按姓名可能找不到" in found), (True, False))
+        self.assertEqual((ticket in missed, "按姓名可能找不到" in missed), (False, True))
+        self.take(colleague, ticket)
+        self.assertIn(ticket, search(colleague, "张建国"))
+        self.assertNotIn(ticket, search(author, "张建国"))
+
+    def take(self, client, ticket):
+        page = client.get("/counter/matter/" + ticket)
+        form = next(one for one in page.forms if one.fields.get("move") == ["take"])
+        client.submit(form, {name: values[0] for name, values in form.fields.items()})
+
     def test_own_note(self):
         self.open_station()
         author, colleague = self.hire("zhao", "greeter"), self.hire("qian", "greeter")
@@ -32,7 +49,11 @@ class Notes(Station):
         ticket, = (row["ticket"] for row in self.hub.rows("SELECT ticket FROM request"))
         self.check(author, [ticket])
         self.check(colleague, [])
-        self.assertIn("孙桂芳", search(self.hire("sun", "head"), "装修"))
+        head = self.hire("sun", "head")
+        self.assertIn("孙桂芳", search(head, "装修"))
+        self.check_own_form(author, colleague)
+        self.take(author, ticket)
+        self.assertIn("楼上半夜装修", text(head.get("/counter/ledger/posts/of/zhao")))
         self.assertEqual(find_in_clear(self.stage.folder, "孙桂芳", "赵松柏"), [])
 
         label = self.stage.ctl("thing", "--group", "chair", "--last", "1").strip()
