@@ -306,6 +306,10 @@ static bool show(struct ledger_call *call)
     call->page.up = holder.is_request       ? LP(call, LEDGER_TO_MATTER "%s", holder.ticket)
                     : holder.series != NULL ? LEDGER_TO_GUESTS
                                             : LEDGER_TO_WEB "/shelf";
+    /* A walk-in's details are added from the list of guests, and corrected from the booking. */
+    if (call->is_browser && holder.series != NULL && holder.has_envelope) {
+        call->page.up = LP(call, LEDGER_TO_WEB "/slip/%s", holder.ticket);
+    }
     holder.changes = json_object();
     if (str_equal(call->args[1], "saved")) {
         add_exit(call, OUTLINE_MAIN, call->is_browser ? MSG_NAV_BACK : MSG_HELP_NOTED);

@@ -1,15 +1,17 @@
 /* The staff pages for undoing entries: corrections/KIND[/DAY] lists the entries of a day, and
- * corrections/KIND/one/TARGET asks before one is undone. They show no names. */
+ * corrections/KIND/one/TARGET asks before one is undone. */
 #include <jansson.h>
 
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/fleet/name.h"
+#include "core/i18n/titled_name.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/booking/check_in_undo.h"
 #include "features/booking/collect.h"
+#include "features/booking/guest.h"
 #include "features/corrections/correction.h"
 #include "features/lending/content.h"
 
@@ -86,6 +88,23 @@ static bool is_listed(struct ledger_call *call, const struct entry_kind *kind, s
                : !is_hub(call->store);
 }
 
+/* Returns the name on a booking, or "" if it has none that the member may read. */
+static const char *read_name(struct ledger_call *call, struct query *query)
+{
+    struct right_matter matter;
+    if (call->keys == NULL ||
+        !member_matter(call->store, call->member, query_text(query, ENTRY_TARGET), &matter) ||
+        matter.is_confidential || !member_may(call->member->role, RIGHT_OPEN_BOOKING, &matter)) {
+        return "";
+    }
+    json_t *person = ledger_open(call, query_int(query, ENTRY_OP));
+    const char *name = row_text(person, "name");
+    name = name[0] != '\0' ? titled_name_say(call->arena, name, row_text(person, "address"))
+                           : arena_strdup(call->arena, row_text(person, "children"));
+    json_decref(person);
+    return name;
+}
+
 /* What the entry is, and when it was made. */
 static struct outline_part describe(struct ledger_call *call, const struct entry_kind *kind,
                                     struct query *query)
@@ -100,6 +119,12 @@ static struct outline_part describe(struct ledger_call *call, const struct entry
         row.label = LF(call, MSG_STAFF_SLIP_NUMBER, number);
         row.line =
             text_is_empty(name) ? when : LP(call, "%s · %s", when, text_in(name, call->lang));
+        const char *holder = read_name(call, query);
+        if (holder[0] != '\0') {
+            row.line = LP(call, "%s · %s", row.line, row.label);
+            row.label = holder;
+            row.is_personal = true;
+        }
     } else if (kind->kind == OP_HAND_OUT) {
         const struct supply *supply = catalogue_find_supply(call->catalogue, item);
         struct text name = supply != NULL ? supply->article.name
@@ -188,6 +213,14 @@ static void ask_to_undo(struct ledger_call *call, const struct entry_kind *kind,
 {
     const char *target = query_text(query, ENTRY_TARGET);
     call->page.up = day_path(call, kind, day_of_instant(query_int(query, ENTRY_AT)));
+    /* In a browser the day's list opens this page within itself, and returns to itself. */
+    struct guest_row guest;
+    if (call->is_browser && kind->kind == OP_CHECK_IN &&
+        guest_find(call->store, target, call->arena, &guest)) {
+        call->page.up = day_of_instant(guest.starts_at) == day_of_instant(call->now)
+                            ? LEDGER_TO_GUESTS
+                            : LP(call, LEDGER_TO_WEB "/slip/%s", target);
+    }
     ledger_title(call, word_of(call, "correction_ask", kind), NULL);
     ledger_add(call, describe(call, kind, query));
     if (kind->kind == OP_CHECK_IN && collect_is_over(call->store, target)) {

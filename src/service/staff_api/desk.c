@@ -383,6 +383,10 @@ static void put_names(const struct desk *desk, const json_t *question, struct ac
         guests_put_today(desk, row_text(question, "text"), &shown, out);
     } else if (str_equal(what, "day")) {
         day_put(desk, desk->now, &shown, out);
+    } else if (str_equal(what, "concerned")) {
+        /* A kiosk gets this answer unsealed, so only the staff web page gets the names. */
+        guests_put_concerned(desk, desk->access != NULL ? &shown : NULL, out);
+        what = "tell";
     } else {
         guests_put_one(desk, row_text(question, "ticket"), &shown, out);
     }
@@ -427,14 +431,13 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
         put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "matter")) {
         put_matter(desk, &asker, ticket, row_int(question, "is_browser") != 0, access, out);
-    } else if (str_equal(what, "guests") || str_equal(what, "day") || str_equal(what, "guest")) {
+    } else if (str_equal(what, "guests") || str_equal(what, "day") || str_equal(what, "guest") ||
+               str_equal(what, "concerned")) {
         put_names(desk, question, access, out);
     } else if (str_equal(what, "slip")) {
         guests_put_slip(desk, ticket, access, out);
     } else if (str_equal(what, "held")) {
         held_put(desk, ticket, out);
-    } else if (str_equal(what, "concerned")) {
-        guests_put_concerned(desk, out);
     } else if (str_equal(what, "sessions")) {
         sessions_put(desk, question, out);
     } else if (str_equal(what, "there")) {

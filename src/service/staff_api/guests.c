@@ -547,7 +547,37 @@ static void put_news(const struct desk *desk, const struct concerned_row *row, s
     arena_fini(&arena);
 }
 
-void guests_put_concerned(const struct desk *desk, struct buf *out)
+/* Names the holder of a booking. A confidential one is named only when staff open it. */
+static void put_holder(const struct desk *desk, const struct concerned_row *concerned,
+                       struct access_shown *shown, struct buf *out)
+{
+    struct arena arena = {0};
+    struct guest_row row;
+    struct guest guest;
+    if (!concerned->is_private && guest_find(desk->store, concerned->ticket, &arena, &row)) {
+        open_guest(desk, &row, &guest);
+        buf_puts(out, ",\"guest\":");
+        put_guest(desk, &guest, shown, out);
+        buf_putc(out, '}');
+        json_decref(guest.person);
+    }
+    arena_fini(&arena);
+}
+
+static void rehearse_holders(const struct desk *desk, const struct concerned_row *rows, size_t n)
+{
+    struct buf scratch = {0};
+    struct desk keyless = *desk;
+    struct access_shown none = {.n = 0};
+    keyless.keys = NULL;
+    for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
+        put_holder(&keyless, &rows[r.i], &none, &scratch);
+        (void)may(desk, RIGHT_OPEN_BOOKING, rows[r.i].ticket);
+    }
+    buf_fini(&scratch);
+}
+
+void guests_put_concerned(const struct desk *desk, struct access_shown *named, struct buf *out)
 {
     struct concerned_row *rows = NULL;
     size_t n = list_untold(desk, &rows);
@@ -556,12 +586,17 @@ void guests_put_concerned(const struct desk *desk, struct buf *out)
            rows[shown].person != rows[0].person) {
         shown--;
     }
+    rehearse_holders(desk, rows, named != NULL ? shown : 0);
     buf_puts(out, "{\"concerned\":[");
     for (size_t i = 0; i < shown; i++) {
         buf_puts(out, i > 0 ? ",{\"ticket\":" : "{\"ticket\":");
         buf_put_json(out, rows[i].ticket);
         put_news(desk, &rows[i], out);
-        put_int(out, "is_same_call", i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]));
+        bool is_same_call = i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]);
+        if (named != NULL && !is_same_call) {
+            put_holder(desk, &rows[i], named, out);
+        }
+        put_int(out, "is_same_call", is_same_call);
         put_int(out, "is_over", rows[i].is_over);
         put_int(out, "was_at", guest_own_time(&rows[i], rows[i].was_at));
         put_int(out, "starts_at", guest_own_time(&rows[i], rows[i].starts_at));

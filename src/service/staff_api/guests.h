@@ -29,8 +29,9 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
 /* {"concerned":[{ticket title was_at starts_at is_called_off seats has_phone result tried_at
  *                answer_hours answer_by is_over is_same_call}…], "more":N, "seen_at", "to"}
  * There is a row for each booking. Its title also has name_zh, name_en, details_zh and details_en.
- * "more" counts people, and the last two fields are for OP_TELL. */
-void guests_put_concerned(const struct desk *desk, struct buf *out);
+ * "more" counts people, and the last two fields are for OP_TELL. Unless `named` is NULL, the first
+ * row of a call also has its "guest", as from guests_put_one. */
+void guests_put_concerned(const struct desk *desk, struct access_shown *named, struct buf *out);
 /* Counts the people on that list, including those that it leaves out. */
 size_t guests_count_concerned(const struct desk *desk);
 /* All that the holder must hear besides booking_say_change, or "". */

@@ -279,6 +279,7 @@ class CounterTest(PageTest):
         browser.go("/tell")
         browser.wait_for(".tell")
         self.assertNotRegex(browser.text(), "138 ?1234")
+        self.assertIn("尾号 5678", browser.text())
         browser.click(".tell button")
         browser.wait_for(".tell .phone")
         self.assertIn("138 1234 5678", browser.text())

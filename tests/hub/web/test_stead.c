@@ -131,6 +131,7 @@ static void test_slip(void)
         post(&li, "/cancel", fields);
         follow(&li);
         CHECK(says(&li, "取消了，位子会给别人") && strstr(li.html, "class=\"code\"") == NULL);
+        CHECK(strstr(li.html, "moved-up") == NULL);
     }
     CHECK_STR(world_state(home.world.hub.store, booked), "cancelled");
     CHECK_INT(world_int(home.world.hub.store, "SELECT count(*) FROM op WHERE kind = 'cancel'"), 1);
@@ -208,7 +209,11 @@ static void test_waiting_slip(void)
     expect_slip(&li, waits, "候补第 1 位");
     expect_slip(&li, first, "11月25日");
     CHECK(strstr(li.html, "standing") == NULL);
-    (void)world_do(hub->store, &hub->env, OP_CANCEL, first, "", PROOF_NONE);
+    char fields[64];
+    (void)snprintf(fields, sizeof fields, "turn=1&ticket=%s", first);
+    post(&li, "/cancel", fields);
+    follow(&li);
+    CHECK(says(&li, "候补的人排到了位子"));
     expect_slip(&li, waits, "等您回话");
     (void)world_do(hub->store, &hub->env, OP_TELL, waits, ",\"by\":\"li\",\"note\":\"told\"",
                    PROOF_NONE);

@@ -22,6 +22,9 @@ void page_hand_over(struct html *html, const struct session *session, const stru
 void page_person(struct html *html, const struct session *session);
 /* Who has to be told of a change, the answer to “concerned”. */
 void page_tell(struct html *html, const struct session *session, const struct json_t *answer);
+/* After a cancellation, says that somebody who waited for that session now has to be told. */
+void page_put_moved_up(struct html *html, const struct session *session, const char *station,
+                       const char *booked_session);
 /* A button that records the result of a call. label NULL: the usual one. The browser goes on to
  * `session` in the list of sessions, or for "" to the list of people to tell. `to` is that field of
  * OP_TELL, or "". */

@@ -319,6 +319,7 @@ void page_slip(struct html *html, const struct session *session, const struct me
     if (is_void(guest) || is_withheld) {
         begin(html, session, matter_title(guest, html->lang),
               is_withheld ? html_say(html, MSG_ATTENDANCE_WITHHELD) : NULL);
+        page_put_moved_up(html, session, member->station, row_text(answers->held, "session"));
         html_write(html, "<div class=\"stack\">");
         put_side(html, member, guest, answers->held);
         put_dates(html, guest, false);

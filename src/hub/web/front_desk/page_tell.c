@@ -1,10 +1,13 @@
 /* 要通知的人: whose booking has changed, with whom to call and what came of it. */
+#include <stdlib.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "core/store/body.h"
+#include "features/booking/guest.h"
 #include "features/booking/slip_dates.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -80,6 +83,10 @@ static void put_news(struct html *html, const json_t *who, const json_t *before)
 {
     char shown[NUMBER_SHOWN_SIZE];
     const char *name = read_title(html, who, "name");
+    const json_t *guest = json_object_get(who, "guest");
+    if (row_text(guest, "name")[0] != '\0' || row_text(guest, "phone_end")[0] != '\0') {
+        name = arena_printf(html->arena, "%s · %s", guest_say_name(html, guest), name);
+    }
     number_show(slip_dates_find_number(html->store, row_text(who, "ticket"), html->arena), shown);
     html_write(html, "%s<small>%s · %s%s%s</small>",
                html_some(html, "<b>%s</b>",
@@ -122,6 +129,30 @@ static size_t put_call(struct html *html, const struct session *session, const j
     }
     html_write(html, "</li>\n");
     return end;
+}
+
+void page_put_moved_up(struct html *html, const struct session *session, const char *station,
+                       const char *booked_session)
+{
+    if (session->outcome != OUTCOME_DONE || op_kind_parse(session->outcome_word) != OP_CANCEL) {
+        return;
+    }
+    struct concerned_row *rows = NULL;
+    size_t n = guest_changed(html->store, station, html->now, &rows);
+    bool is_untold = false;
+    for (size_t i = 0; i < n; i++) {
+        const struct concerned_row *row = &rows[i];
+        is_untold = is_untold || (str_equal(row->session, booked_session) && row->was_at == 0 &&
+                                  !row->is_told && row->answer_by == 0 && !row->is_called_off);
+    }
+    free(rows);
+    if (is_untold) {
+        struct markup words =
+            html_format(html, "<span>%s <a href=\"" COUNTER_ROOT "/tell\">%s</a></span>",
+                        html_say(html, MSG_STAFF_MOVED_UP), html_say(html, MSG_STAFF_TELL));
+        html_notice_box(html,
+                        (struct web_notice){"warn", words, .more = ATTRIBUTES(" id=\"moved-up\"")});
+    }
 }
 
 void page_tell(struct html *html, const struct session *session, const json_t *answer)

@@ -183,8 +183,13 @@ void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
         char path[LEDGER_PATH_SIZE];
         ledger_path_after(job->then, &job->op, path);
         link = ledger_link_with(arena, path, job->then_query);
-        /* The list of guests does not show this outcome, so it would appear on a later form. */
-        session->deed.is_there = !str_equal(path, LEDGER_TO_GUESTS);
+        /* The pages of the front desk show the session's outcome instead of the deed's. */
+        if (str_equal(path, LEDGER_TO_GUESTS) || str_starts(path, LEDGER_TO_WEB "/slip/")) {
+            session->deed.is_there = false;
+            session->outcome = OUTCOME_DONE;
+            (void)str_copy(session->outcome_word, sizeof session->outcome_word,
+                           op_kind_word(job->kind));
+        }
         session->deed.form = job->form;
         (void)str_copy(session->deed.link, sizeof session->deed.link, link);
     }

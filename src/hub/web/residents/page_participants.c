@@ -477,6 +477,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     if (turn->session->outcome != OUTCOME_DONE || (ticked != NULL && !has_row(&list, ticked))) {
         page_outcome(&html, turn->session, NULL);
     }
+    page_put_moved_up(&html, turn->session, turn->member.station, list.session.id);
     if (attendance_is_open(plan, html.now) && plan->ends_at > html.now) {
         guest_put_scan_hint(&html);
     }
