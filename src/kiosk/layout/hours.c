@@ -9,10 +9,16 @@ const char *hours_say_day(const struct canvas *canvas, const struct station *sta
                           enum presence_aspect aspect, day_number day)
 {
     const char *text = NULL;
-    instant midnight = instant_of_day(day, 0), end = midnight + DAY_S;
+    instant midnight = instant_of_day(day, 0), end = midnight + DAY_S, now = canvas->app->setup.now;
+    /* Hours that staff entered today count from that minute, but visitors read them whole. */
+    const struct station_period so_far = {CONTENT_STATION, now - second_of_instant(now), now,
+                                          station_find_hours(station, now),
+                                          .next = station->periods};
+    struct station shown = *station;
+    shown.periods = &so_far;
     for (instant at = midnight; at < end;) {
         struct presence_span span =
-            presence_find_span(canvas->app->setup.catalogue, station, aspect, at, end);
+            presence_find_span(canvas->app->setup.catalogue, &shown, aspect, at, end);
         if (span.until <= at) {
             break;
         }
