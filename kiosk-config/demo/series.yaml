@@ -97,6 +97,8 @@ series:
     starts: 16:30
     ends: 18:00
     capacity: 30
+    by_phone: true
+    kiosk_places: 7
     party_max: 3
     waiting_max: 6
     opens_days: 31
@@ -123,6 +125,8 @@ series:
     starts: 08:30
     ends: 17:30
     capacity: 25
+    by_phone: true
+    kiosk_places: 6
     party_max: 2
     waiting_max: 10
     opens_days: 60
@@ -196,6 +200,8 @@ series:
     starts: 14:30
     ends: 16:30
     capacity: 40
+    by_phone: true
+    kiosk_places: 10
     party_max: 4
     waiting_max: 10
     opens_days: 14
@@ -216,6 +222,8 @@ series:
     starts: 19:00
     ends: 20:30
     capacity: 24
+    by_phone: true
+    kiosk_places: 6
     party_max: 2
     waiting_max: 6
     opens_days: 14
@@ -240,6 +248,8 @@ series:
     starts: 08:30
     ends: 11:00
     capacity: 15
+    by_phone: true
+    kiosk_places: 6
     party_max: 2
     waiting_max: 5
     opens_days: 30
@@ -330,6 +340,8 @@ series:
     starts: 14:30
     ends: 16:30
     capacity: 16
+    by_phone: true
+    kiosk_places: 4
     party_max: 2
     waiting_max: 5
     opens_days: 30
@@ -427,6 +439,8 @@ series:
     starts: 09:30
     ends: 11:00
     capacity: 20
+    by_phone: true
+    kiosk_places: 5
     party_max: 4
     waiting_max: 5
     opens_days: 30
@@ -470,6 +484,8 @@ series:
     starts: 14:30
     ends: 16:30
     capacity: 120
+    by_phone: true
+    kiosk_places: 30
     party_max: 4
     waiting_max: 30
     opens_days: 30
@@ -489,6 +505,8 @@ series:
     starts: 18:30
     ends: 21:00
     capacity: 300
+    by_phone: true
+    kiosk_places: 75
     party_max: 6
     waiting_max: 50
     opens_days: 30
@@ -534,6 +552,8 @@ series:
     starts: 08:30
     ends: 11:10
     capacity: 16
+    by_phone: true
+    kiosk_places: 10
     party_max: 2
     waiting_max: 4
     opens_days: 30
@@ -581,6 +601,8 @@ series:
     starts: 19:00
     ends: 20:00
     capacity: 12
+    by_phone: true
+    kiosk_places: 3
     party_max: 2
     waiting_max: 4
     opens_days: 14
@@ -602,6 +624,8 @@ series:
     starts: 15:00
     ends: 17:00
     capacity: 8
+    by_phone: true
+    kiosk_places: 2
     turn_minutes: 15
 
   - id: new-year-prints
@@ -621,6 +645,8 @@ series:
     starts: 10:00
     ends: 11:30
     capacity: 24
+    by_phone: true
+    kiosk_places: 6
     party_max: 3
     opens_days: 30
 
@@ -639,6 +665,8 @@ series:
     starts: 14:30
     ends: 16:00
     capacity: 40
+    by_phone: true
+    kiosk_places: 10
     party_max: 3
     opens_days: 30
 

@@ -62,7 +62,8 @@ class PixelsTest(StageTest):
             station.write("  counter_page: true\n")
         # The preview shows all places as free, and the hub lends a kiosk none of so few.
         for path in content.glob("demo/*.yaml"):
-            path.write_text(re.sub(r"(id: (half-past-four|rider-tea)\n(.*\n)*? +capacity:) \d+",
+            path.write_text(re.sub(r"(id: (half-past-four|rider-tea)\n(.*\n)*? +capacity:) \d+"
+                                   r"(\n +by_phone: true\n +kiosk_places: \d+)?",
                                    r"\1 4", path.read_text("utf-8")), "utf-8")
         self.hub = self.stage.start_hub(content=content)
         hired = self.hub.ctl("staff", "add", "--id", "zhao", "--name", "zhao", "--role", "head",

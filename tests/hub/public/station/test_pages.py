@@ -243,8 +243,8 @@ class PagesTest(StationTest):
         self.assert_says(refused, "剩下的位子留给")
         self.assertEqual(self.booked(), 3)
 
-        self.assert_says(self.ask("/S/demo/activities/half-past-four.2027-01-13"), "手机上不能约")
-        self.assert_says(self.ask("/S/demo/activities/half-past-four.2027-01-13", fields), "没有约上")
+        self.assert_says(self.ask("/S/demo/activities/law-thursday.2027-01-14"), "手机上不能约")
+        self.assert_says(self.ask("/S/demo/activities/law-thursday.2027-01-14", fields), "没有约上")
         self.assertEqual(self.booked(), 3)
         self.assertEqual(find_in_clear(self.stage.folder, PHONE), [])
         self.check_a_move()

@@ -93,7 +93,7 @@ class PlannedTest(Station):
         for day in "15", "22":
             for seats in "34":
                 self.assertIn("约好了", words(self.ask("opera-corner.2027-01-" + day, seats=seats)))
-        said = self.plan("series", "opera-corner", 18, capacity=5, cost=FEE)
+        said = self.plan("series", "opera-corner", 18, capacity=5, kiosk_places=1, cost=FEE)
         self.assertRegex(said, "22 Jan .*bookings at the old cost: 2")
         self.assertRegex(said, "22 Jan .*places booked: 7, new capacity: 5")
         self.assertNotIn("15 Jan", said)
