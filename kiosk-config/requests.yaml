@@ -240,7 +240,6 @@ requests:
         required: true
         label: {zh: 什么坏了、没了, en: "What is broken or missing?"}
         options:
-          - {id: hot-water, name: {zh: 不出热水, en: No hot water}}
           - {id: cups, name: {zh: 纸杯没了, en: No paper cups}}
           - {id: paper, name: {zh: 厕纸没了, en: No toilet paper}}
     urgencies:

@@ -26,7 +26,7 @@ static void put_amenities(struct html *html, const struct catalogue *catalogue, 
         const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
         const char *name = text_in(amenity->name, html->lang);
         if (news[i].state.is_broken) {
-            enum msg state = news[i].state.is_out ? MSG_WEB_THING_OUT : MSG_WEB_THING_REPORTED;
+            enum msg state = news[i].state.is_out ? MSG_WEB_THING_OUT : MSG_AMENITY_REPORTED;
             bool is_closed = !news[i].state.is_out && news[i].ticket[0] == '\0';
             html_write(
                 html,

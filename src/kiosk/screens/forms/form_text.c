@@ -1,3 +1,4 @@
+#include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/layout/spoken.h"
@@ -65,11 +66,29 @@ void form_text_put_keys(const struct canvas *canvas, struct box *rest, const str
                 TYPING_DONE, note_is_offered(app, field) ? &say : NULL);
 }
 
+/* Only a report on a facility's own page changes what the screens say about it, so the general form
+ * leads there. Returns how many chips it has made: one or none. */
+static size_t make_amenity_chip(const struct canvas *canvas, const struct field *field,
+                                struct chip *out)
+{
+    const struct app *app = canvas->app;
+    const struct request_kind *repair =
+        catalogue_find_repair(app->setup.catalogue, app->setup.station);
+    const struct page *page = page_of_amenities(app);
+    if (repair == NULL || field != repair->fields || page == NULL) {
+        return 0;
+    }
+    *out = (struct chip){{.id = "form.amenities", .action = {ACT_GO, SCREEN_PAGE, page->id}},
+                         T(canvas, MSG_AMENITY_PICK),
+                         "wrench"};
+    return 1;
+}
+
 /* Phrases to tap, and as much field above them as there is room for. */
 void form_text_put(const struct canvas *canvas, struct column *column, const struct field *field,
                    const struct draft_answer *answer)
 {
-    struct chip *chips = arena_array(canvas->arena, field->options_len + 1, sizeof *chips);
+    struct chip *chips = arena_array(canvas->arena, field->options_len + 2, sizeof *chips);
     size_t n = 0;
     if (answer->note_s > 0) {
         put_note(canvas, column, field, answer);
@@ -93,6 +112,7 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
             .label = canvas_text(canvas, field->options[i].name),
         };
     }
+    n += answer->text[0] == '\0' ? make_amenity_chip(canvas, field, &chips[n]) : 0;
     struct writing writing = {
         .id = arena_printf(canvas->arena, "field.%s", field->id),
         .name = canvas_text(canvas, field->label),

@@ -77,8 +77,12 @@ struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenit
                        enum amenity_words words)
 {
     const struct amenity_state *state = &news_of(canvas->app, amenity)->state;
-    if (state->is_out || (state->is_broken && amenity->use.places <= 1)) {
+    if (state->is_out) {
         return (struct tag){.label = T(canvas, MSG_AMENITY_BROKEN), .tone = TONE_RED};
+    }
+    if (state->is_broken && amenity->use.places <= 1) {
+        enum msg said = words == AMENITY_BRIEF ? MSG_AMENITY_REPORTED_BRIEF : MSG_AMENITY_REPORTED;
+        return (struct tag){.label = T(canvas, said), .tone = TONE_YELLOW};
     }
     instant now = canvas->app->setup.now, opens_at = find_opening(canvas->app, amenity);
     if (opens_at < now || opens_at >= now + DAY_S) {
@@ -160,7 +164,8 @@ size_t amenities_make_cells(const struct canvas *canvas, size_t most, struct cel
             cells[n++] = make_cell(canvas, amenity);
         }
     }
-    for (const struct lacking_amenity *one = lacking; one < lacking + lacking_len; one++) {
+    for (const struct lacking_amenity *one = lacking; one < lacking + lacking_len && n < most;
+         one++) {
         cells[n++] = (struct cell){.tap = make_tap(canvas, SCREEN_AMENITY, one->id),
                                    .icon = one->icon,
                                    .label = canvas_text(canvas, one->name),
@@ -238,6 +243,7 @@ static void put_state(const struct canvas *canvas, struct column *column,
         {TONE_GOOD, "check", T(canvas, MSG_AMENITY_THANKS), T(canvas, MSG_AMENITY_ONE_FILED)}};
     struct readout highest = now;
     highest.side = T(canvas, MSG_AMENITY_ONE_FILED);
+    highest.value = amenity->use.places <= 1 ? T(canvas, MSG_AMENITY_REPORTED) : now.value;
     int height = column_height(column, card_readout, &now);
     for (int i = 0; i <= BANNERS; i++) {
         int own = i < BANNERS ? column_height(column, widget_banner, &banners[i])
@@ -318,6 +324,11 @@ static void put_bottom(const struct canvas *canvas, struct box *rest, const stru
         if (ends[i] != NULL) {
             buttons[n++] = say_button(canvas, ends[i], NULL);
         }
+    }
+    /* Nothing has been mended in the moment since his own report, but he may take it back. */
+    enum op_kind said = canvas->app->visit.submission.intent.kind;
+    if (n > 0 && state->is_broken && app_location(canvas->app)->arg > 0 && said != OP_CONDITION) {
+        buttons[n - 1].label = T(canvas, MSG_AMENITY_MISTAKEN);
     }
     if (n < 2 && app_location(canvas->app)->arg > 0) {
         buttons[n++] = (struct button){

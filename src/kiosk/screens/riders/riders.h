@@ -42,7 +42,7 @@ enum amenity_words { AMENITY_WHOLE, AMENITY_BRIEF };
 struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenity,
                        enum amenity_words words);
 /* Returns the cells of the station's amenities and of the essentials that it lacks. If there are
- * more than `most`, the essentials are kept. */
+ * more than `most`, those that it lacks go first, and then those that are not essential. */
 size_t amenities_make_cells(const struct canvas *canvas, size_t most, struct cell **out);
 /* The rows of the essentials that the station lacks. */
 size_t amenities_make_lacking_rows(const struct canvas *canvas, struct row out[ESSENTIAL_COUNT]);

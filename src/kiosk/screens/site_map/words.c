@@ -1,3 +1,4 @@
+#include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/site_map/plan.h"
 
 #include <string.h>
@@ -44,7 +45,9 @@ const char *plan_hours(const struct canvas *canvas, const struct plan_point *poi
 {
     instant now = canvas->app->setup.now;
     if (plan_is_broken(canvas->app, point)) {
-        return T(canvas, MSG_AMENITY_BROKEN);
+        const struct amenity *amenity =
+            catalogue_find_amenity(canvas->app->setup.catalogue, point->id);
+        return amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
     }
     if (point->opens_s == point->closes_s || canvas->app->setup.has_lost_time) {
         return NULL;
