@@ -35,15 +35,6 @@ pages:
         body: {zh: 关上水表旁边的总阀。别碰湿的电线和插座。, en: Close the valve beside the water meter. Do not touch wet wires or sockets.}
       - heading: {zh: 找谁, en: Who to ask}
         body: {zh: 请找物业或水工师傅，租的房子先告诉房东。要电话号码，请问门卫或驿站工作人员。, en: "Call the property manager or a plumber, and tell your landlord if you rent. Ask the gate guard or our staff for a number."}
-  - id: battery-swap
-    icon: battery
-    name: {zh: 附近哪里能换电, en: Nearest battery swap}
-    line: {zh: 怎么找最近的柜子和充电桩, en: Finding a swap locker or a charger}
-    sections:
-      - heading: {zh: 最近的换电柜, en: Swap lockers}
-        body: {zh: 各家的电池不通用。请打开您租电池的那家的软件，它会显示最近的柜子还有没有满电的。, en: "Each firm has its own batteries. Its app shows the closest locker that has a full one."}
-      - heading: {zh: 充电桩, en: Chargers}
-        body: {zh: 在手机地图里搜“电动车充电”，小区车棚里一般也有。电池不要带进屋里充。, en: "Search your phone's map for e-bike charging; estates often have chargers in the bike shed. Never charge the battery indoors."}
   - id: sorting-waste
     icon: trash
     name: {zh: 垃圾怎么分类, en: Recycling}

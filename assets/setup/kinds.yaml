@@ -4,8 +4,8 @@
 #
 #   week    the suggested hours, as in a station's `week`
 #   always  programmes that the kind gets without a row. The first is the home screen on which it opens
-#   rows    the ticked rows of the third step: programmes, or ids of `bundles`
-#   without members of those bundles that are not ticked
+#   rows    the rows of the third step: programmes, or ids of `bundles`
+#   without the rows and the members of bundles that are not ticked
 #   essentials  the programme of each word of a station's `lacks`. The station lacks those that are not ticked
 #   relays  true suggests that reports are passed on, because the station has nobody to send out
 #   home    changes to its home screen, written as under `content` in programmes.yaml
@@ -23,7 +23,7 @@ kinds:
     always: [menus.demo-resident, overviews.portrait, overviews.nine-tables, reports.street-monthly, reports.by-grid, care.demo-care]
     rows: [services.law-advice, series.micro-class, reports, requests.steward-call, services.lend-a-hand,
            services.mediation, services.policy-answer, requests.praise, lendables.umbrellas, facilities]
-    without: [amenities.phone-charge, amenities.wifi, amenities.medkit]
+    without: [amenities.phone-charge, amenities.wifi, amenities.medkit, amenities.microwave, amenities.battery]
 
   - id: rest-stop
     name: {zh: 骑手歇脚点, en: "Couriers' rest stop"}
@@ -38,8 +38,10 @@ kinds:
       sun: {open: "7:00-21:00"}
       holidays: {open: "7:00-21:00"}
     always: [menus.demo-rider, reports.rest-stop-monthly]
-    rows: [facilities, lendables.raincoats, lendables.power-banks, lendables.pumps, reports, requests.rider-voice]
-    without: [amenities.toilet, amenities.wifi, amenities.medkit]
+    rows: [facilities, lendables.raincoats, lendables.power-banks, lendables.pumps, reports, requests.rider-voice,
+           pages.rider-info, supplies.bottled-water, supplies.heat-packs]
+    without: [amenities.toilet, amenities.wifi, amenities.medkit, amenities.microwave, amenities.battery,
+              supplies.bottled-water, supplies.heat-packs]
     essentials: {water: amenities.water, toilet: amenities.toilet, charging: amenities.phone-charge, wifi: amenities.wifi, medkit: amenities.medkit}
     relays: true
 
@@ -72,7 +74,8 @@ bundles:
     icon: cup
     name: {zh: 驿站设施, en: Facilities}
     line: {zh: 不登记，不收钱，谁来都能用, en: "Free for everyone, without a name"}
-    of: [amenities.water, amenities.seats, amenities.toilet, amenities.phone-charge, amenities.wifi, amenities.medkit]
+    of: [amenities.water, amenities.seats, amenities.toilet, amenities.phone-charge, amenities.wifi, amenities.medkit,
+         amenities.microwave, amenities.battery]
 
 # The rows have no headings, so these programmes need a verb.
 names:
@@ -80,6 +83,8 @@ names:
   lendables.raincoats: {zh: 借雨衣, en: Lending raincoats}
   lendables.power-banks: {zh: 借充电宝, en: Lending power banks}
   lendables.pumps: {zh: 借打气筒, en: Lending pumps}
+  supplies.bottled-water: {zh: 发瓶装水, en: Handing out water}
+  supplies.heat-packs: {zh: 发暖贴, en: Handing out heat packs}
 
 # A form whose time limits are fitted to the station's hours gets a line that names none.
 lines:

@@ -57,6 +57,9 @@ questions:
   - {id: limit, of: requests, if: fields.halves, key: urgencies.usual.within, type: limit, choices: "desk-hours:2 desk-hours:4 working-days:1 working-days:2 working-days:3 working-days:5 working-days:7 working-days:10", label: {zh: 多久以内, en: Time limit}}
   - {id: leak, of: requests, key: urgencies.leak.within, type: limit, folded: true, choices: "hours:2 hours:4 desk-hours:2 desk-hours:4 working-days:1", label: {zh: 漏水多久到, en: Time for leaks}, says: {zh: "漏水的，#", en: "leaks: #"}}
   - {id: where, of: lendables supplies, key: line, type: text, label: {zh: 在哪里拿, en: Where to get it}}
+  - {id: login, for: amenities.wifi, of: amenities, key: line, type: own, label: {zh: 无线网的名称和密码（谁都看得到）, en: Wi-Fi name and password (shown to all)}, hint: {zh: 如 Yizhan，密码 88886666, en: "Yizhan, password 88886666"}}
+  - {id: swap, for: pages.rider-info, of: pages, key: sections.0.body, type: own, label: {zh: 最近的换电柜, en: Nearest battery swap}, hint: {zh: 可以不填, en: Optional}, says: {zh: "换电：#", en: "swap: #"}}
+  - {id: repair, for: pages.rider-info, of: pages, key: sections.1.body, type: own, label: {zh: 最近的修车铺, en: Nearest repair shop}, hint: {zh: 可以不填, en: Optional}, says: {zh: "修车：#", en: "repair: #"}}
   - {id: count, of: lendables supplies, key: count, unsaid: true, label: {zh: 起初有多少, en: Starting stock}}
   - {id: period, of: lendables, key: days, type: period, choices: "hours:2 hours:4 hours:6 hours:24 days:3 days:7 days:14 days:30", label: {zh: 能借多久, en: Loan period}, says: {zh: "#内还", en: "return within #"}}
   - {id: months, of: supplies, key: months, folded: true, label: {zh: 哪几个月发, en: Months}, says: {zh: "# 月发", en: "in months #"}}
@@ -159,6 +162,7 @@ groups:
         line: {zh: 骑手签到、随手报, en: Couriers check in and report hazards}
         station: {check_in: {hours: 3}}
       - {takes: [services/rider-station, amenities/water, amenities/toilet, requests/amenity-repair]}
+      - {takes: [pages/rider-info]}
       - {takes: [series/rider-tea, requests/rider-voice]}
       - {each: {gifts: [ginger-tea, mung-soup]}, takes: [menus/demo-rider]}
   - name: {zh: 驿站设施, en: Facilities}
@@ -206,7 +210,8 @@ content:
         - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Feedback}, line: {zh: 难处、建议都能说, en: Have your say}, target: request, ref: rider-voice, quick: true}
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
-        - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 有什么，换电提示, en: And battery tips}, target: page, ref: facilities}
+        - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
+        - {id: nearby, icon: pin, name: {zh: 附近有什么, en: Nearby}, line: {zh: 换电柜、修车铺, en: "Batteries, repairs"}, target: page, ref: rider-info}
         - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
         - {id: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: request, icon: letter, name: {zh: 留言, en: Message}, line: {zh: 有问题，问驿站, en: Ask us a question}, target: request, ref: message}
@@ -247,8 +252,19 @@ content:
       found_by: ""
       sections:
         - heading: {zh: 怎么用, en: How to use them}
-          body: {zh: 拿来就用，不用问、不用签字。最近的换电柜，请看您租电池那家的软件。, en: "Just help yourself. For a battery swap, see your battery firm's app."}
+          body: {zh: 拿来就用，不用问、不用签字。坏了说一声就行。, en: "Just help yourself. If something is broken, please tell us."}
           request: amenity-repair
+    # The nearest toilet is the station's own key `nearest`, so this page does not repeat it.
+    - id: rider-info
+      line: {zh: 哪里能换电、修车, en: Battery swaps and repairs}
+      found_by: {zh: 换电柜 修车铺, en: battery swap}
+      sections:
+        - heading: {zh: 最近的换电柜, en: Nearest battery swap}
+          body: {zh: 各家的电池不通用。请打开您租电池的那家的软件，它会显示最近的柜子还有没有满电的。, en: "Each firm has its own batteries. Its app shows the closest locker that has a full one."}
+        - heading: {zh: 最近的修车铺, en: Nearest repair shop}
+          body: {zh: 请在手机地图里搜“电动车维修”。, en: "Search your phone's map for e-bike repairs."}
+        - heading: {zh: 充电桩, en: Chargers}
+          body: {zh: 在手机地图里搜“电动车充电”，小区车棚里一般也有。电池不要带进屋里充。, en: "Search your phone's map for e-bike charging; estates often have chargers in the bike shed. Never charge the battery indoors."}
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}
       # These paragraphs lead to guides, which alone name the conditions, the papers and the place.
@@ -562,7 +578,7 @@ content:
         - {name: {zh: 本期, en: This period}}
         - {name: {zh: 上期, en: Previous period}, span: before}
         - {name: {zh: 本年累计, en: Year to date}, span: year-so-far}
-      rows: [{figure: check-ins}, {figure: loans}, {figure: hand-outs}, {figure: filed}, {figure: settled}, {figure: satisfied}]
+      rows: [{figure: check-ins}, {figure: loans}, {figure: hand-outs}, {figure: filed}, {figure: settled}, {figure: satisfied}, {figure: visitors}]
       signs: [{zh: 填报人, en: Filled in by}, {zh: 单位（盖章）, en: Stamp}]
   texts:
     - {id: search, text: {zh: "路灯\n垃圾\n几点开门\n留言", en: "street light\nlitter\nopening hours\nmessage"}}

@@ -25,8 +25,10 @@ json_t *question_find_value(const json_t *object, const char *path, struct arena
     while (path[0] != '\0') {
         size_t len = strcspn(path, ".");
         const char *step = arena_strndup(arena, path, len);
-        object =
-            json_is_array(object) ? stated_find_entry(object, step) : json_object_get(object, step);
+        int64_t place = 0;
+        object = !json_is_array(object)                   ? json_object_get(object, step)
+                 : str_to_int(step, 0, INT32_MAX, &place) ? json_array_get(object, (size_t)place)
+                                                          : stated_find_entry(object, step);
         path += len + (path[len] == '.');
     }
     return (json_t *)object;
@@ -77,8 +79,13 @@ static const char *read_words(struct slot slot)
 
 static const struct rule *find_rule(const struct question *question)
 {
-    return content_key_of(question->example->section->shape, node_word(question->entry, "key"))
-        .rule;
+    const struct shape *shape = question->example->section->shape;
+    const char *path = node_word(question->entry, "key");
+    const struct rule *outer =
+        rule_find(shape, arena_strndup(question->examples->arena, path, strcspn(path, ".")));
+    return outer->item != NULL && outer->item->shape != NULL
+               ? rule_find(outer->item->shape, strrchr(path, '.') + 1)
+               : content_key_of(shape, path).rule;
 }
 
 enum moment_kind question_find_moment(const struct question *question)
@@ -125,6 +132,23 @@ static const char *write_words(struct slot slot, const char *typed)
     const char *emoji = studio_find_emoji(typed, slot.arena);
     return emoji != NULL ? text_fmt(slot.arena, slot.lang, MSG_STUDIO_EMOJI, emoji)
                          : write_value(slot, typed);
+}
+
+static const char *read_own(struct slot slot)
+{
+    const char *words = json_text(json_object_get(slot.holder, slot.key), LANG_ZH);
+    return str_equal(words, slot.question->general[LANG_ZH]) ? "" : read_words(slot);
+}
+
+static const char *write_own(struct slot slot, const char *typed)
+{
+    if (typed[0] != '\0') {
+        return write_words(slot, typed);
+    }
+    const char *const *general = slot.question->general;
+    json_object_set_new(slot.holder, slot.key,
+                        json_pack("{s:s, s:s}", "zh", general[LANG_ZH], "en", general[LANG_EN]));
+    return NULL;
 }
 
 static const char *write_price(struct slot slot, const char *typed)
@@ -367,6 +391,7 @@ static const struct {
     [QUESTION_TURNS] = {"turns", "", read_turns, write_turns},
     [QUESTION_EVE] = {"eve", "", read_eve, write_eve},
     [QUESTION_PEOPLE] = {"people", "", read_people, write_people},
+    [QUESTION_OWN] = {"own", "", read_own, write_own},
 };
 
 enum question_type question_parse_type(const char *word)
@@ -397,7 +422,7 @@ const char *question_write(const struct question *question, json_t *object)
             return NULL;
         }
     }
-    if (typed[0] == '\0') {
+    if (typed[0] == '\0' && question->type != QUESTION_OWN) {
         bool is_chosen = types[question->type].read == read_rhythm;
         return text_get(question->lang,
                         is_chosen ? MSG_QUESTIONS_UNCHOSEN : MSG_QUESTIONS_UNANSWERED);

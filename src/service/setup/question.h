@@ -19,6 +19,7 @@ enum question_type {
     QUESTION_TURNS,    /* a number of places, or "" for one in each turn */
     QUESTION_EVE,      /* "16:00" on the day before, which is stored as minutes before the start */
     QUESTION_PEOPLE,   /* "2" in each turn, which is stored as the number of places */
+    QUESTION_OWN,      /* a text, or "" for the example's general words */
     QUESTION_TYPES
 };
 
@@ -32,6 +33,7 @@ struct question {
     bool is_folded; /* A form shows it on request. */
     /* The rest is private. */
     const char *present[LANG_COUNT]; /* the answer that changes nothing, or NULL */
+    const char *general[LANG_COUNT]; /* the example's words, for QUESTION_OWN */
     const struct examples *examples;
     const struct example *example;
     const struct node *entry; /* of programmes.yaml */
@@ -50,7 +52,7 @@ enum moment_kind question_find_moment(const struct question *question);
 /* ---- for questions.c ---- */
 
 enum question_type question_parse_type(const char *word);
-/* The value at a path such as "urgencies.usual.within", or NULL. */
+/* The value at a path such as "urgencies.usual.within" or "sections.0.body", or NULL. */
 json_t *question_find_value(const json_t *object, const char *path, struct arena *arena);
 /* Returns -1 for an event without turns. */
 json_int_t question_count_turns(const json_t *event, struct arena *arena);

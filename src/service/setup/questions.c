@@ -78,8 +78,8 @@ static bool applies(const struct question *question, const json_t *object)
         does = question_find_value(object, path, arena) == NULL;
     }
     const char *answer = does ? question_read(question, object, LANG_ZH) : NULL;
-    return answer != NULL &&
-           (question->is_required || question->type == QUESTION_TURNS || answer[0] != '\0');
+    return answer != NULL && (question->is_required || question->type == QUESTION_TURNS ||
+                              question->type == QUESTION_OWN || answer[0] != '\0');
 }
 
 /* It adds either the question about the name or all others, as they may concern two objects. */
@@ -108,6 +108,10 @@ static void ask_about(struct questions *questions, const struct example *example
             .entry = entry,
             .lang = questions->lang};
         object = object != NULL ? object : open_object(examples, example, NULL);
+        const json_t *value = question_find_value(object, node_word(entry, "key"), examples->arena);
+        for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+            question.general[lang] = arena_strdup(examples->arena, json_text(value, lang));
+        }
         bool is_new = questions->n < QUESTIONS_MOST;
         for (size_t i = 0; i < questions->n; i++) {
             is_new = is_new && !str_equal(questions->all[i].name, question.name);

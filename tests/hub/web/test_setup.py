@@ -1,6 +1,7 @@
 """A new hub in a real browser: the first manager starts a station of each kind, and its own kiosk
 prints a slip."""
 
+import dataclasses
 import json
 import os
 import types
@@ -115,7 +116,10 @@ class WizardTest(PageTest):
 
 class RestStop(WizardTest):
     def test_it_opens_on_the_riders_screen(self):
-        kiosk = self.start_station(stations.REST_STOP, "1 个值班日内转给负责单位", "随手报")
+        answers = dataclasses.replace(stations.REST_STOP, programmes={
+            **stations.REST_STOP.programmes, "take.amenities.wifi": "1",
+            "amenities.wifi.login": "Qiaotou 88886666"})
+        kiosk = self.start_station(answers, "1 个值班日内转给负责单位", "随手报")
         self.assertIn("签到", kiosk.tree().text())
         self.assertFalse(kiosk.tree().has("menu.book"))
         self.assertNotIn("积水淹水", kiosk.tap("menu.report").text())

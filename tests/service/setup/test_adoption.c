@@ -17,7 +17,7 @@ static const struct {
     {"staff duties partners", "they are the demo's people and their phones"},
     {"gifts/rider-hour", "it repeats the day and hour of an event"},
     {"notices", "they are the demo's news of certain days"},
-    {"pages/rider-info pages/for-children pages/where-to-eat", "they only list the demo's places"},
+    {"pages/for-children pages/where-to-eat", "they only list the demo's places"},
 };
 
 static struct world world = {.clock = {.wall = TEST_NOW, .random = 7}};

@@ -5,6 +5,7 @@ import dataclasses
 import ending
 import stations
 from system.stations import test_programmes
+from system.upgrade.users import submit
 
 
 def rest_stop(fields):
@@ -36,8 +37,60 @@ class Essentials(test_programmes.StationTest):
             self.manager.publish(self.client.fill(self.open("content/amenity/new"), "f.name",
                                                   do="publish", **{"f.line": "进门左手"}, **fields))
         self.tap("nav.end")
-        self.kiosk.wait(lambda tree: tree.ids("amenity.none.") == ["amenity.none.wifi"]
-                        and "卫生间" in tree.text(), "a toilet, and still no Wi-Fi")
+        home = self.kiosk.wait(lambda tree: "对讲机" in tree.text(), "both facilities")
+        self.assertIn("卫生间", home.text())
+        self.assertEqual(home.ids("amenity.none."), [], "what exists fills the six cells")
+        self.assertEqual(self.tap("menu.about").ids("amenity.none."), ["amenity.none.wifi"])
+
+    def read_cells(self):
+        home = self.kiosk.settled()
+        return {node.name: node.value for one in home.ids("amenity.") for node in home.find(one)}
+
+    def test_the_wizard_gives_what_a_rider_needs_daily(self):
+        ticked = ("amenities.wifi", "amenities.microwave", "amenities.battery", "supplies.heat-packs")
+        self.begin(rest_stop({**{"take." + key: "1" for key in ticked},
+                              "amenities.wifi.login": "Qiaotou，密码 88886666",
+                              "pages.rider-info.swap": "建设路 18 号"}))
+        self.kiosk = self.own.start_kiosk()
+        self.assertEqual(set(self.read_cells()),
+                         {"热水", "座位", "手机充电", "无线网", "微波炉", "换电柜"})
+        self.assertIn("menu.supplies", self.kiosk.settled().ids("menu."))
+        self.assertIn("88886666", self.tap(f"amenity.{self.own.id}-wifi").text())
+        page = self.tap("nav.home", "menu.nearby").text()
+        self.assertIn("建设路 18 号", page)
+        self.assertNotIn("软件", page)
+
+    def test_wifi_that_is_added_later_asks_for_its_password(self):
+        self.begin(rest_stop({}))
+        self.assertEqual({name.partition("-")[2] for name in self.read_objects()
+                          if name.startswith(("supply/", "amenity/"))},
+                         {"water", "seats", "phone-charge"})
+        field, wifi = "f.amenities.wifi.login", f"amenity/{self.own.id}-wifi"
+        page = submit(self.client, self.open("programmes/amenities.wifi"), 'class="adopt"',
+                      {field: "Qiaotou 88886666"})
+        self.manager.publish(page)
+        self.assertEqual(self.read_objects()[wifi]["line"]["zh"], "Qiaotou 88886666")
+        self.publish(self.open("programmes/amenities.wifi"), "change", {field: ""})
+        self.assertEqual(self.read_objects()[wifi]["line"], {"zh": "谁来都能用", "en": "For everyone"})
+
+    def test_a_report_is_not_stated_as_a_fact(self):
+        self.begin(rest_stop({}))
+        self.kiosk = self.own.start_kiosk()
+        water = f"amenity.{self.own.id}-water"
+        self.tap(water, "amenity.form", "form.amenities", water, "say.broken")
+        page = self.kiosk.wait(lambda tree: tree.has("say.mended"), "the report")
+        self.assertEqual(page.node("say.mended").name, "点错了，能用")
+        self.tap("nav.home")
+        self.assertEqual(self.read_cells()["热水"], "有人报坏了")
+        self.assertEqual(self.tap(water).node("say.mended").name, "修好了")
+
+    def test_hours_that_were_entered_today_are_shown_whole(self):
+        self.begin(rest_stop({}))
+        self.stage.clocks.pass_s(120)
+        self.manager.publish(submit(self.client, self.open("hours"), "f.mon.open",
+                                    {"f.tue.open": "6:00-22:00", "f.tue.staffed": "8:00-18:00"}))
+        self.kiosk = self.own.start_kiosk()
+        self.assertRegex(self.tap("home.hours").text(), r"1月12日\D*6:00–22:00\D*8:00–18:00")
 
     def search(self, letters):
         self.tap("home.search", *("key." + letter for letter in letters))
@@ -48,10 +101,11 @@ class Essentials(test_programmes.StationTest):
     def test_the_search_answers_plainly(self):
         self.begin(rest_stop({}))
         self.kiosk = self.own.start_kiosk()
+        nearby = f"found.page.{self.own.id}-rider-info"
         self.assertIn("本站没有这一项", self.search("youyong").text())
-        self.assertEqual(self.search("huandian").ids("found.")[0], "found.page.battery-swap")
-        self.assertEqual(self.search("xiuche").ids("found.")[0],
-                         f"found.lendable.{self.own.id}-pumps")
+        self.assertEqual(self.search("huandian").ids("found.")[0], nearby)
+        self.assertLessEqual({nearby, f"found.lendable.{self.own.id}-pumps"},
+                             set(self.search("xiuche").ids("found.")))
         self.assertEqual(self.search("shuiguanloule").ids("found.")[0], "found.page.leak-at-home")
         ways = self.search("qqvv").ids("search.")
         self.assertIn("search.requests", ways)

@@ -59,19 +59,20 @@ class January(test_programmes.StationTest):
     def test_a_courier_finds_batteries_cups_and_the_loose_manhole(self):
         self.begin(stations.REST_STOP)
         self.kiosk = self.own.start_kiosk()
-        self.assertRegex(self.choose("menu.about").text(), "(?s)拿来就用.*最近的换电柜")
+        self.assertIn("最近的换电柜", self.choose("menu.nearby").text())
+        self.assertIn("拿来就用", self.choose("nav.home", "menu.about").text())
         self.assertIn("纸杯没了", self.choose("amenity-repair").text())
         self.kiosk.end_visit()
         self.assertIn("井盖松了", self.choose("menu.report").text())
         self.assertFalse(self.choose(".loose", "place.other").has("pad.building"))
 
-    def test_a_courier_reports_hot_water_and_cups_together(self):
+    def test_a_courier_reports_paper_and_cups_together(self):
         self.begin(stations.REST_STOP)
         self.kiosk = self.own.start_kiosk()
         self.assertIn("纸杯没了", self.choose("water").text())
         self.assertIn("厕纸没了", self.choose("amenity.form").text())
-        tree = self.choose("what.hot-water", "what.cups", "form.next", "field.agree")
-        self.assertRegex(tree.text(), "不出热水.*纸杯没了")
+        tree = self.choose("what.paper", "what.cups", "form.next", "field.agree")
+        self.assertRegex(tree.text(), "厕纸没了.*纸杯没了")
 
     def test_a_courier_learns_when_staff_ring_and_who_is_not_told(self):
         self.begin(stations.REST_STOP)

@@ -58,6 +58,18 @@ static void put_members(struct html *html, const struct setup_row *bundle)
     }
 }
 
+/* The stylesheet shows a member's questions while it is ticked. */
+static void put_member_questions(struct html *html, const struct setup_row *bundle)
+{
+    for (const struct setup_row *row = bundle->members; row != NULL; row = row->next) {
+        if (row->questions.n > 0) {
+            html_write(html, "<div data-with=\"%s\">", row->key);
+            question_fields_put(html, &row->questions);
+            html_write(html, "</div>");
+        }
+    }
+}
+
 static void put_handling(const struct trial *trial, struct html *html, const struct setup_row *row)
 {
     const struct hours_form *hours = &trial->wizard->hours;
@@ -141,6 +153,7 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
         put_handling(trial, html, row);
     } else if (row->members != NULL) {
         put_members(html, row);
+        put_member_questions(html, row);
     } else if (row->questions.n > 0) {
         struct questions questions = row->questions;
         questions.station = &station;
