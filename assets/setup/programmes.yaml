@@ -162,7 +162,7 @@ groups:
         line: {zh: 骑手签到、随手报, en: Couriers check in and report hazards}
         station: {check_in: {hours: 3}}
       - {takes: [services/rider-station, amenities/water, amenities/toilet, requests/amenity-repair]}
-      - {takes: [pages/rider-info]}
+      - {takes: [pages/rider-info, menus/demo-rider]}
       - {takes: [series/rider-tea, requests/rider-voice]}
       - {each: {gifts: [ginger-tea, mung-soup]}, takes: [menus/demo-rider]}
   - name: {zh: 驿站设施, en: Facilities}

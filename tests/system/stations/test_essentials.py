@@ -47,7 +47,8 @@ class Essentials(test_programmes.StationTest):
         return {node.name: node.value for one in home.ids("amenity.") for node in home.find(one)}
 
     def test_the_wizard_gives_what_a_rider_needs_daily(self):
-        ticked = ("amenities.wifi", "amenities.microwave", "amenities.battery", "supplies.heat-packs")
+        ticked = ("amenities.wifi", "amenities.microwave", "amenities.battery",
+                  "supplies.heat-packs")
         self.begin(rest_stop({**{"take." + key: "1" for key in ticked},
                               "amenities.wifi.login": "Qiaotou，密码 88886666",
                               "pages.rider-info.swap": "建设路 18 号"}))
@@ -69,7 +70,7 @@ class Essentials(test_programmes.StationTest):
         page = submit(self.client, self.open("programmes/amenities.wifi"), 'class="adopt"',
                       {field: "Qiaotou 88886666"})
         self.manager.publish(page)
-        self.assertEqual(self.read_objects()[wifi]["line"]["zh"], "Qiaotou 88886666")
+        self.assertEqual(self.read_objects()[wifi]["line"], "Qiaotou 88886666")
         self.publish(self.open("programmes/amenities.wifi"), "change", {field: ""})
         self.assertEqual(self.read_objects()[wifi]["line"], {"zh": "谁来都能用", "en": "For everyone"})
 

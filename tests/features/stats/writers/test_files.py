@@ -140,7 +140,7 @@ class FilesTest(unittest.TestCase):
         path = self.make("form/street-monthly", "pdf")
         page, = pages_of(path, "-raw")
         self.assertRegex(page, "^社区网格工作报表.*统计期：2025年3月序号指标单位本期上期本年累计上年同期一、基本情况01家庭户")
-        self.assertRegex(page, r"14志愿服务时长小时2\.5.*17发放宣传资料份300\*—300\*—18其他.*\*含补录.*填报人：审核人：.*第1页，共1页$")
+        self.assertRegex(page, r"14志愿服务时长小时2\.5.*17发放宣传资料份300\*—300\*—18来访人次.*19其他.*\*含补录.*填报人：审核人：.*第1页，共1页$")
         info = run("pdfinfo", path)
         for fact in (r"Title: .*社区网格工作报表 2025", r"Tagged: +yes", r"\(A4\)"):
             self.assertRegex(info, fact)
