@@ -158,11 +158,10 @@ static bool press_on_session(struct walk *walk, const struct walk_move *move, in
     return true;
 }
 
-static const char *show_number(struct walk *walk, int slip)
+/* The dates of one slip show the same number, so a line of the list is found by its ticket. */
+static const char *mark_line(struct walk *walk, int slip)
 {
-    char shown[NUMBER_SHOWN_SIZE];
-    number_show(walk->tickets[slip], shown);
-    return FORMAT("%s", shown);
+    return FORMAT("data-ticket=\"%s\"", walk->tickets[slip]);
 }
 
 /* Staff ring the holder, read out her entry in the list, and record the result move->page. */
@@ -182,10 +181,10 @@ static bool ring(struct walk *walk, const struct walk_move *move, int slip)
     }
     const char *rest = walk_look(walk, "/tell");
     for (int i = 0; i < SLIPS && !str_equal(move->page, "unreached"); i++) {
-        if (strstr(entry, show_number(walk, i)) != NULL) {
+        if (strstr(entry, mark_line(walk, i)) != NULL) {
             learn(walk, i);
             walk_expect_int(walk, i, "the list after the call",
-                            strstr(rest, show_number(walk, i)) != NULL,
+                            strstr(rest, mark_line(walk, i)) != NULL,
                             walk_read_slip(walk, walk->hub, i).is_offered);
         }
     }
@@ -320,7 +319,7 @@ static void compare_news(struct walk *walk, int slip, const char *list)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     struct terms *knows = &known[slip];
-    const char *line = walk_find_element(walk, list, "small", show_number(walk, slip));
+    const char *line = walk_find_element(walk, list, "small", mark_line(walk, slip));
     if (view.events_len > 0 && str_equal(view.events[view.events_len - 1].kind, "accept")) {
         learn(walk, slip);
     }
@@ -352,14 +351,14 @@ static void compare_calls(struct walk *walk)
     const char *list = walk_look(walk, "/tell"), *entries[SLIPS];
     for (int slip = 0; slip < SLIPS; slip++) {
         compare_news(walk, slip, list);
-        entries[slip] = walk_find_element(walk, list, "li", show_number(walk, slip));
+        entries[slip] = walk_find_element(walk, list, "li", mark_line(walk, slip));
     }
     struct desk desk = {.store = walk->hub, .member = walk->manager, .now = NOW};
     walk_expect_int(
         walk, TODAY, "the number of people to tell", (int64_t)guests_count_concerned(&desk),
         (entries[TODAY][0] != '\0' || entries[TOMORROW][0] != '\0') + (entries[WAITER][0] != '\0'));
     if (entries[TODAY][0] != '\0' && entries[TOMORROW][0] != '\0') {
-        walk_expect_in(walk, TODAY, "her one call", entries[TODAY], show_number(walk, TOMORROW));
+        walk_expect_in(walk, TODAY, "her one call", entries[TODAY], mark_line(walk, TOMORROW));
     }
 }
 

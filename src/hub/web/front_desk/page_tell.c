@@ -88,10 +88,10 @@ static void put_news(struct html *html, const json_t *who, const json_t *before)
         name = arena_printf(html->arena, "%s · %s", guest_say_name(html, guest), name);
     }
     number_show(slip_dates_find_number(html->store, row_text(who, "ticket"), html->arena), shown);
-    html_write(html, "%s<small>%s · %s%s%s</small>",
+    html_write(html, "%s<small data-ticket=\"%s\">%s · %s%s%s</small>",
                html_some(html, "<b>%s</b>",
                          str_equal(name, read_title(html, before, "name")) ? NULL : name),
-               html_say(html, MSG_STAFF_SLIP_NUMBER, shown),
+               row_text(who, "ticket"), html_say(html, MSG_STAFF_SLIP_NUMBER, shown),
                booking_say_change(html->arena, html->lang, row_int(who, "was_at"),
                                   row_int(who, "starts_at"), row_int(who, "is_called_off") != 0,
                                   html->now),
