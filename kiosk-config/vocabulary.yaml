@@ -600,7 +600,7 @@ vocabulary:
     en: residence-permit residency residence-card register-address migrant newcomer
   - id: foreigners
     offered_as: 外国人
-    zh: 外国人 外籍 老外 住宿登记 居留许可
+    zh: 外国人 外籍 境外 老外 住宿登记 居留许可
     en: foreigner foreign expat register-address police-registration temporary-residence
     hints: residence-permit register
     pairs:
