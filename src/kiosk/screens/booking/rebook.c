@@ -224,7 +224,7 @@ static void put_with_times(const struct canvas *canvas, struct column *column, s
     struct box words = box_column(column_natural(column), 0, across, gap_px);
     buttons[0].tap.about = buttons[1].tap.about = row.title;
     row.button = NULL;
-    int words_px = widget_rows(&measuring, words, ROWS_BARE, &row, 1);
+    int words_px = widget_rows(&measuring, words, ROWS_CARD, &row, 1);
     int keys_px = put_line(&measuring, words, &line);
     struct box box = column_take(column, across == 1          ? words_px + keys_px
                                          : words_px > keys_px ? words_px
@@ -234,7 +234,7 @@ static void put_with_times(const struct canvas *canvas, struct column *column, s
     words.h = words_px;
     keys.y += (box.h - keys_px) / across;
     keys.h = keys_px;
-    (void)widget_rows(&column->ui, words, ROWS_BARE, &row, 1);
+    (void)widget_rows(&column->ui, words, ROWS_CARD, &row, 1);
     (void)put_line(&column->ui, keys, &line);
     column_gap(column, gap_px);
 }
