@@ -18,10 +18,12 @@ SKIPPED = re.compile(r"lang=|\.(xlsx|csv|ics|pdf|png|webp|svg)"
                      r"|/(guide|figures|retire|copy|photo|stop)\b")
 # These choices make a form read its date or time.
 CHOICES = {"date": "own", "when": "later"}
-# The reason for a move is too long, so that the session stays where it is.
+# The reason for a move and the place of an outage are too long, so that nothing is saved.
 CONDITIONS = {"f.repeat.dates": {"f.repeat.every": "date"}, "date": {"note": "长" * 40},
               "f.kinds.0.until": {"f.kinds.0.way": "call"},
-              "f.closes_minutes.time": {"f.closes_minutes.day": "1"}}
+              "f.closes_minutes.time": {"f.closes_minutes.day": "1"},
+              **{"f.outage_" + field: {"f.outage": "water", "f.outage_place": "长" * 40}
+                 for field in ("day", "starts", "ends")}}
 STRIDE = 7 if IS_SAMPLE else 1
 # The pages of the programmes are many and slow, and one function draws all their date fields.
 UNSAMPLED = re.compile(r"/programmes/(?!series\.(holiday-care|feast-show)|gifts\.ginger-tea)")
