@@ -63,6 +63,8 @@ class JobBooks(Books):
         job = self._job_in(body, "finished")
         self._end_job(op, body, "confirmed" if job else "ended")
         super()._done(dict(op, at=job["finished"]) if job else op, body)
+        if body["ticket"] in self.offers:  # An offer is listed only from the confirmation on.
+            self.offers[body["ticket"]]["checked"] = day_of(op["at"])
 
     def _refuse(self, op, body):
         self._end_job(op, body)

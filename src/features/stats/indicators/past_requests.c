@@ -20,7 +20,11 @@
     " CASE WHEN e.kind IN('work', 'reply') THEN e.kind = " PROMISED_EVENT                       \
     " OR EXISTS (SELECT 1 FROM ticket_event w WHERE w.ticket = e.ticket AND w.turn = e.turn"       \
     " AND " PROMISED_KEEPS_FIRST ") ELSE FALSE END,"                                               \
-    " CAST(filing.body ->> 'found' AS BIGINT), " REQUEST_FIRST_KIND ", o.body ->> 'request'"        \
+    " CAST(filing.body ->> 'found' AS BIGINT), " REQUEST_FIRST_KIND ", o.body ->> 'request',"       \
+    " CASE WHEN o.kind = 'merge' THEN (SELECT CAST(p.data ->> 'due_at' AS BIGINT) FROM op p"       \
+    "  WHERE p.n IN (SELECT op FROM request WHERE ticket = o.ticket UNION ALL"                     \
+    "  SELECT turn / 1024 FROM ticket_event WHERE ticket = o.ticket AND turn < e.turn)"            \
+    "  AND (p.data ->> 'due_at') IS NOT NULL ORDER BY p.n DESC LIMIT 1) END"                       \
     " FROM request r CROSS JOIN op filing ON filing.n = r.op"                                      \
     " LEFT JOIN ticket_event e ON e.ticket IN " MERGED_TICKETS                                     \
     " AND (e.ticket = r.ticket OR e.kind = 'work') AND e.turn % 1024 <> 512"                    \
@@ -46,7 +50,8 @@ enum {
     AT_KEEPS_PROMISE,
     AT_FOUND,
     AT_FIRST_KIND,
-    AT_NEW_KIND
+    AT_NEW_KIND,
+    AT_DUPLICATE_DUE /* of a merge: when the duplicate was due before it */
 };
 
 struct past_request {
@@ -90,6 +95,10 @@ static void follow_event(struct past_request *request, struct query *row)
         request->due_at = query_int(row, AT_NEW_DUE);
     } else if (str_equal(event, EVENT_POSTED)) { /* Its verdict lacks the later due time. */
         request->due_at = request->due_today;
+    }
+    instant duplicate_due_at = query_int(row, AT_DUPLICATE_DUE);
+    if (duplicate_due_at != 0 && duplicate_due_at < request->due_at) {
+        request->due_at = duplicate_due_at;
     }
     if (kind == OP_DONE || kind == OP_CONFIRM || kind == OP_REFUSE || kind == OP_WITHDRAW) {
         request->is_closed = true;
