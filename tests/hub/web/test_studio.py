@@ -72,8 +72,8 @@ class StudioTest(PageTest):
         browser.go("/content/notice")
         browser.run("""document.querySelectorAll('#editor details').forEach(one => one.open = true);
             document.querySelector('#editor [value=post]').value = 'save'""")  # as up to 0.7
-        for name, text in (("title", "周五停水"), ("until", "12月31日"), ("body.en", ENGLISH),
-                           ("body", PASTED)):
+        for name, text in (("title", "周五停水"), ("title.en", "No water on Friday"),
+                           ("until", "12月31日"), ("body.en", ENGLISH), ("body", PASTED)):
             self.paste('[name="f.%s"]' % name, text)
         self.check_page(browser, "studio-notice")
         browser.follow("#editor [value=save]")
