@@ -124,8 +124,10 @@ class BrowserTest(StationTest):
         for name in ("change_time", "change_party"):
             browser.click(f"#{name} summary")
         self.check("changes")
-        browser.follow("#change_time [name=session]")
-        self.assertTrue(browser.value("document.querySelector('#change_time').open"))
+        browser.click("#change_time details summary")
+        browser.follow("#change_time [name=session]:last-child")
+        self.assertIn("21:30", browser.value("document.querySelector('.facts dd').innerText"))
+        browser.click("#change_time summary")
         browser.follow("#change_time [name=turn]")
         self.assertFalse(browser.value("document.querySelector('#change_time').open"))
         time = browser.value("document.querySelector('.facts dd').innerText")[-5:]
