@@ -417,6 +417,12 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     }
 }
 
+bool sheet_has_english_beside(const struct sheet *sheet, struct level level,
+                              const struct rule *rule)
+{
+    return key_list_has(key_form_of(level.shape).front, values_path(sheet->arena, rule->key, "en"));
+}
+
 void sheet_put_english(struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule)
 {

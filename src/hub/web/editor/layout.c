@@ -37,12 +37,6 @@ static bool is_listed(const struct sheet *sheet, struct level level, const struc
              (str_equal(rule->key, "grid") && may_choose_grid(sheet))));
 }
 
-bool sheet_has_english_beside(const struct sheet *sheet, struct level level,
-                              const struct rule *rule)
-{
-    return key_list_has(key_form_of(level.shape).front, values_path(sheet->arena, rule->key, "en"));
-}
-
 static bool is_front(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     return is_listed(sheet, level, rule) ||

@@ -8,7 +8,7 @@
 #include "features/publishing/publication.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/programmes/page.h"
-#include "hub/web/search/content.h"
+#include "hub/web/reading/items.h"
 #include "hub/web/updates/updates.h"
 
 enum filter { SHOW_ALL, SHOW_RUNNING, SHOW_UPDATED, SHOW_CHANGED, SHOW_STOPPED, FILTERS };

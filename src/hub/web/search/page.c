@@ -11,8 +11,8 @@
 #include "features/residents/import/grammar.h"
 #include "hub/web/forms/typed.h"
 #include "hub/web/frame.h"
+#include "hub/web/reading/reading.h"
 #include "hub/web/search/content.h"
-#include "hub/web/search/reading.h"
 #include "hub/web/search/results.h"
 #include "hub/web/search/search.h"
 

@@ -1,4 +1,3 @@
-#include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/site_map/plan.h"
 
 #include <string.h>
@@ -33,21 +32,28 @@ const char *plan_kind_icon(enum point_kind kind)
     return kinds[kind].icon;
 }
 
-bool plan_is_broken(const struct app *app, const struct plan_point *point)
+/* Returns NULL unless the point is a facility that one fault puts out of use. */
+static const struct amenity_state *find_state(const struct app *app, const struct plan_point *point)
 {
     const struct amenity *amenity = catalogue_find_amenity(app->setup.catalogue, point->id);
     const struct amenity_news *all = app->model.boards.amenities;
-    return amenity && all && amenity->use.places <= 1 &&
-           all[amenity - catalogue_amenities(app->setup.catalogue)].state.is_broken;
+    return amenity && all && amenity->use.places <= 1
+               ? &all[amenity - catalogue_amenities(app->setup.catalogue)].state
+               : NULL;
+}
+
+bool plan_is_broken(const struct app *app, const struct plan_point *point)
+{
+    const struct amenity_state *state = find_state(app, point);
+    return state != NULL && state->is_broken;
 }
 
 const char *plan_hours(const struct canvas *canvas, const struct plan_point *point)
 {
     instant now = canvas->app->setup.now;
     if (plan_is_broken(canvas->app, point)) {
-        const struct amenity *amenity =
-            catalogue_find_amenity(canvas->app->setup.catalogue, point->id);
-        return amenity_tag(canvas, amenity, AMENITY_WHOLE).label;
+        return T(canvas, find_state(canvas->app, point)->is_out ? MSG_AMENITY_BROKEN
+                                                                : MSG_AMENITY_REPORTED);
     }
     if (point->opens_s == point->closes_s || canvas->app->setup.has_lost_time) {
         return NULL;

@@ -1,4 +1,4 @@
-#include "hub/web/search/reading.h"
+#include "hub/web/reading/reading.h"
 
 #include <string.h>
 

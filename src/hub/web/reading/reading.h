@@ -1,6 +1,6 @@
 /* The text of a page, service or form that the search has found, to read out or to print. */
-#ifndef HUB_WEB_SEARCH_READING_H
-#define HUB_WEB_SEARCH_READING_H
+#ifndef HUB_WEB_READING_READING_H
+#define HUB_WEB_READING_READING_H
 
 #include "core/content/catalogue/search_items.h"
 #include "hub/web/counter_private.h"
