@@ -73,7 +73,7 @@ struct ticket_step {
     bool is_reply;           /* history: staff wrote it to the visitor */
     bool is_done;            /* history: staff have finished the work */
     bool is_stock;           /* history: its note says no more than that the work is finished */
-    bool is_own;             /* progress: the programme has named it, as if it had happened */
+    bool is_own;             /* the programme has named it, as if it had happened */
     bool is_state;           /* progress: it only says what the state says */
 };
 

@@ -118,7 +118,8 @@ void ticket_build_history(struct ticket_builder *b)
                                      .is_news = is_news(view, event, &outdated),
                                      .is_reply = str_equal(event->kind, "reply"),
                                      .is_done = str_equal(event->kind, op_kind_word(OP_DONE)),
-                                     .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1)};
+                                     .is_stock = phrase_is(event->note, MSG_STAFF_WORDS_DONE_1),
+                                     .is_own = wording_find_event(b->wording, event->kind) != NULL};
         }
     }
     /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */

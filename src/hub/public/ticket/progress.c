@@ -118,12 +118,12 @@ static void put_news(struct html *html, const struct ticket_description *told, b
     for (size_t i = 0; i < told->history_n; i++) {
         const struct ticket_step *step = &told->history[i];
         if (step->is_news && step->is_reply == are_replies && !(step->is_done && step->is_stock)) {
-            html_write(html, "<div%a><h2 class=\"small\">%s · %s</h2>%s</div>\n",
-                       are_replies ? ATTRIBUTES(" class=\"body reply\"")
-                                   : ATTRIBUTES(" class=\"body\""),
-                       step->is_done ? html_say(html, MSG_EVENT_REPLY) : step->name,
-                       ticket_moment(html, step->at),
-                       html_some(html, "<p class=\"lines\">%s</p>", step->note));
+            html_write(
+                html, "<div%a><h2 class=\"small\">%s · %s</h2>%s</div>\n",
+                are_replies ? ATTRIBUTES(" class=\"body reply\"") : ATTRIBUTES(" class=\"body\""),
+                step->is_done && !step->is_own ? html_say(html, MSG_EVENT_REPLY) : step->name,
+                ticket_moment(html, step->at),
+                html_some(html, "<p class=\"lines\">%s</p>", step->note));
         }
     }
 }
