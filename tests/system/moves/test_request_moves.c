@@ -218,6 +218,17 @@ static void check_promise(struct walk *walk, int slip)
     }
 }
 
+/* A request that still waits shows a reply as its state, until it is reopened or gets a new limit.
+ */
+static bool shows_reply(struct walk *walk, int slip, const char *facts)
+{
+    return (str_equal(facts, "filed") || str_equal(facts, "assigned")) &&
+           db_int(store_db(walk->hub), 0,
+                  "SELECT kind = 'reply' FROM ticket_event WHERE ticket = ?1"
+                  " AND kind IN('reply', 'reopen', 'reclassify') ORDER BY turn DESC LIMIT 1",
+                  "s", walk->tickets[slip]) != 0;
+}
+
 /* The words are worked out from the job and the op, which the pages do not read for them. Only the
  * resident whose request has the job is asked whether it is mended. */
 static void check_words(struct walk *walk, int slip)
@@ -257,12 +268,12 @@ static void check_words(struct walk *walk, int slip)
     query_end(row);
     const char *tag = strstr(walk_read(walk, ON_WEB, slip), "class=\"tag state");
     for (size_t i = 0; tag != NULL && i < sizeof words / sizeof words[0]; i++) {
-        is_told |=
-            str_equal(words[i].facts, facts) &&
-            strstr(walk_read(walk, ON_PHONE, slip),
-                   arena_printf(arena, "<h1>%s<",
-                                walk_predict_heading(walk, slip, words[i].resident))) != NULL &&
-            str_starts(tag + strcspn(tag, ">") + 1, words[is_untaken ? 0 : i].staff);
+        const char *resident = shows_reply(walk, slip, facts) ? "回话了" : words[i].resident;
+        is_told |= str_equal(words[i].facts, facts) &&
+                   strstr(walk_read(walk, ON_PHONE, slip),
+                          arena_printf(arena, "<h1>%s<",
+                                       walk_predict_heading(walk, slip, resident))) != NULL &&
+                   str_starts(tag + strcspn(tag, ">") + 1, words[is_untaken ? 0 : i].staff);
     }
     if (!is_told) {
         walk_fail(walk, slip, "the words do not suit the facts", facts);

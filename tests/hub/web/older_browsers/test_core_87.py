@@ -78,8 +78,7 @@ class Core87Test(PageTest):
         browser.click("#preview-large")
         self.assertEqual(list(map(browser.shows, looks)), [False, True])
         browser.wait(is_drawn % looks[1])
-        for part in ("up", "review", "publish"):
-            browser.follow("[data-part=%s]" % part)
+        browser.follow("[data-part=release]")
         menu, = self.hub.rows("SELECT body FROM content WHERE kind = 'menu' AND id = 'resident'")
         self.assertIn("借房间", str(json.loads(menu["body"])))
 
