@@ -119,9 +119,13 @@ static const char *list_times(struct walk *walk, const struct ticket_description
 static bool hides_details(struct walk *walk, int slip)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
+    bool has_reply = false;
+    for (size_t i = 0; i < view.events_len; i++) {
+        has_reply = has_reply || str_equal(view.events[i].kind, "reply");
+    }
     return view.is_request &&
            (view.status.passed != PASSED_NO || view.party[0] != '\0' || view.agreed_at != 0 ||
-            view.came_at != 0) &&
+            view.came_at != 0 || (has_reply && view.status.state == REQUEST_FILED)) &&
            catalogue_find_request(store_catalogue(walk->hub), view.programme) == NULL;
 }
 
