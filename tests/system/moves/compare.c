@@ -115,7 +115,7 @@ static const char *list_times(struct walk *walk, const struct ticket_description
 }
 
 /* A kiosk does not keep a retired form. Offline it treats its requests as confidential, and so
- * tells nothing of an outside party, an agreed visit or an arrival. */
+ * tells nothing of an outside party, an agreed visit, an arrival or a reply. */
 static bool hides_details(struct walk *walk, int slip)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
