@@ -251,6 +251,11 @@ static struct sheet read_export(struct walk *walk)
     return book.n > 0 ? book.sheets[0] : (struct sheet){0};
 }
 
+/* A statement must be a static string, because the database finds it again by its address. */
+#define JUDGE_TIME(came)                                                                           \
+    "SELECT CASE WHEN r.closed_at <= p.due_at OR " came " THEN '按时' ELSE '晚了' END"         \
+    " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1"
+
 static const char *find_cell(const struct sheet *sheet, const char *ticket, enum msg head)
 {
     char number[NUMBER_SHOWN_SIZE];
@@ -297,11 +302,9 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
     }
     if (request_is_completed(view.status.state)) {
         const char *kept = find_cell(sheet, ticket, MSG_REQUESTS_KEPT);
-        const char *counted = walk_select(
-            walk, slip,
-            FORMAT("SELECT CASE WHEN r.closed_at <= p.due_at OR %s THEN '按时' ELSE '晚了' END"
-                   " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1",
-                   walk->table->is_arrival ? WALK_CAME_IN_TIME : "FALSE"));
+        const char *counted = walk_select(walk, slip,
+                                          walk->table->is_arrival ? JUDGE_TIME(WALK_CAME_IN_TIME)
+                                                                  : JUDGE_TIME("FALSE"));
         walk_expect_in(walk, slip, "the workbook, unlike the reports", kept, counted);
         walk_expect_in(walk, slip, "the staff web page", walk_read(walk, ON_WEB, slip),
                        FORMAT(">%s<", kept));

@@ -119,7 +119,11 @@ static bool press_on_slip(struct walk *walk, const struct walk_move *move, int s
     }
     (void)walk_look(walk, FORMAT("/slip/%s", walk->tickets[slip]));
     submit(&walk->browser, move->page, "");
-    learn(walk, slip);
+    /* If her date is still called off, the button was that of the slip's other date. */
+    struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
+    if (status_of(walk, &view) != BOOKING_STATUS_CALLED_OFF) {
+        learn(walk, slip);
+    }
     return true;
 }
 
