@@ -110,9 +110,9 @@ class OneForm(test_programmes.StationTest):
         order = {"f.session": session, "f.seats": "2", "f.name": "李梅"}
         submit(self.client, self.open("new/book/" + canteen), "f.session", order)
         self.stage.clocks.pass_s(6 * 60)
-        self.kiosk.start()
-        self.kiosk.wait(lambda tree: tree.ids("menu."), "the home screen")
-        dates = self.tap("menu." + canteen).text()
+        self.kiosk.start().wait_online()  # An offline kiosk does not say how many places are left.
+        self.tap("menu." + canteen)
+        dates = self.kiosk.wait(lambda tree: "还有 40 位" in tree.text(), "the places").text()
         self.assertRegex(dates, r"1月13日[^\n]*截止")
         self.assertRegex(dates, r"1月14日[^\n]*还有 40 位")
         # Staff may pass the deadline.
