@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
@@ -333,6 +334,17 @@ bool studio_take_draft(struct studio *studio, struct buf *out)
     json_decref(draft);
     studio->is_unkept = false;
     return true;
+}
+
+uint64_t studio_stamp_draft(const struct studio *studio)
+{
+    json_t *draft = json_pack("{s:o}", "edits", studio_draft(studio));
+    studio_put_plan(studio, draft);
+    char *text = json_dumps(draft, JSON_COMPACT | JSON_SORT_KEYS);
+    uint64_t stamp = hash_text(HASH_BEGIN, text);
+    free(text);
+    json_decref(draft);
+    return stamp;
 }
 
 void studio_lost_draft(struct studio *studio, enum lang lang)

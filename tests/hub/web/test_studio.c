@@ -245,6 +245,32 @@ static void test_two_tabs_and_two_browsers(void)
     end(&head);
 }
 
+static void test_a_review_outlasts_a_look_from_another_browser(void)
+{
+    struct browser desk, phone = {.home = &home};
+    char publish[FORM_SIZE];
+    begin(&desk);
+    sign_in(&phone, badge, pin);
+    go(&desk, MENU "/a");
+    press(&desk, "part=later");
+    go(&desk, "/studio/demo/review");
+    form_of(&desk, "part=publish", publish);
+    go(&phone, "/studio/demo/quick/menu/home/b/name");
+    press(&phone, "zh=CC");
+    send_form(&desk, publish);
+    CHECK(says(&desk, "没有办"));
+    CHECK_INT(count("SELECT count(*) FROM op WHERE kind = 'edit'"), 0);
+
+    form_of(&desk, "part=publish", publish);
+    go(&phone, "/content/notice/new?station=demo");
+    CHECK_INT(phone.status, 200);
+    send_form(&desk, publish);
+    CHECK(says(&desk, "已发布"));
+    CHECK_INT(count("SELECT count(*) FROM op WHERE kind = 'edit'"), 1);
+    close_browser(&phone);
+    end(&desk);
+}
+
 #define CLASS(id, weekday)                                                                         \
     ",[\"series\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"TAICHI\","         \
     "\"repeat\":{\"every\":\"week\",\"weekdays\":[\"" weekday "\"]},"                              \
@@ -270,5 +296,6 @@ int main(void)
     test_rights();
     test_nothing_is_lost();
     test_two_tabs_and_two_browsers();
+    test_a_review_outlasts_a_look_from_another_browser();
     return check_done();
 }

@@ -42,9 +42,22 @@ static const char *link_of(struct address address, struct arena *arena)
     return arena_printf(arena, COUNTER_STUDIO "/%s/%s", address.station, address.path);
 }
 
-static const char *turn_of(const struct sitting *sitting, struct arena *arena)
+/* The review also has the stamp of its draft, after a dash. */
+static const char *turn_of(const struct sitting *sitting, const char *path, struct arena *arena)
 {
-    return arena_printf(arena, "%" PRIu64 ".%" PRIu64, sitting->serial, sitting->steps);
+    const char *turn = arena_printf(arena, "%" PRIu64 ".%" PRIu64, sitting->serial, sitting->steps);
+    return str_equal(path, STUDIO_REVIEW)
+               ? arena_printf(arena, "%s-%" PRIx64, turn, studio_stamp_draft(sitting->studio))
+               : turn;
+}
+
+/* A review stays true while its draft is the same, even if another browser has opened that draft.
+ */
+static bool is_same_turn(const char *sent, const char *now)
+{
+    size_t sent_len = strcspn(sent, "-"), len = strcspn(now, "-");
+    return (sent_len == len && strncmp(sent, now, len) == 0) ||
+           (now[len] != '\0' && str_equal(sent + sent_len, now + len));
 }
 
 /* A member has one draft for a station. Open in two browsers, each would keep its own over the
@@ -148,7 +161,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
         .path = page.path,
         .station = sitting->station,
         .names_station = turn_chooses_station(turn),
-        .turn = turn_of(sitting, turn->arena),
+        .turn = turn_of(sitting, page.path, turn->arena),
         .draft = page.input.kind != STUDIO_NO_INPUT || draft.fields[0] != '\0' ? &draft : NULL,
         .is_outdated = sitting->is_outdated};
     counter_begin_page(turn, &html);
@@ -222,7 +235,7 @@ enum counter_next editing_show(struct turn *turn)
 
 struct sent {
     struct address address;
-    char part[STUDIO_PATH_SIZE], onto[STUDIO_PATH_SIZE], turn[48], stamp[20];
+    char part[STUDIO_PATH_SIZE], onto[STUDIO_PATH_SIZE], turn[64], stamp[20];
     bool is_written; /* no part was touched */
     const char *text[LANG_COUNT];
 };
@@ -257,7 +270,7 @@ static bool is_outdated(const struct turn *turn, const struct sitting *sitting,
         is_final = is_final || (page.parts[i].is_final && str_equal(page.parts[i].id, sent->part));
     }
     return !str_equal(page.path, sent->address.path) ||
-           (is_final && !str_equal(sent->turn, turn_of(sitting, turn->arena)));
+           (is_final && !is_same_turn(sent->turn, turn_of(sitting, page.path, turn->arena)));
 }
 
 static struct studio_next act(struct turn *turn, struct sitting *sitting, const struct sent *sent)
