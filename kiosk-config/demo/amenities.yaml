@@ -5,7 +5,7 @@
 #   `percent` (default 100) of those who checked in during the last `minutes` (default 30) are using one.
 #   Anyone can tap 已满 to mark it as full for the same number of minutes.
 # 坏了 sends the request that has for_amenities: true (requests.yaml). Without such a request it is not offered.
-#   Kiosks then say that somebody has reported it.
+#   On a phone and at the desk, its form asks which one. Kiosks and phones then say that somebody has reported it.
 # broken_until: a date; kiosks show the amenity as out of use until the end of that day.
 # The riders' home screen shows the first few, and prefers the icons cup, wc, bolt, wifi and medkit.
 # A page with lists: amenities (pages.yaml) shows them all.

@@ -23,3 +23,8 @@ struct amenity_state amenity_estimate(const struct amenity_use *use,
     }
     return state;
 }
+
+bool amenity_is_doubted(const struct amenity_use *use, const struct amenity_state *state)
+{
+    return state->is_broken && use->places <= 1;
+}

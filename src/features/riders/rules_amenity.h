@@ -33,5 +33,7 @@ struct amenity_state {
 /* An estimate alone never says “full”: it would turn people away from a seat that is there. */
 struct amenity_state amenity_estimate(const struct amenity_use *use,
                                       const struct amenity_facts *facts, instant now);
+/* Whether a report concerns the whole amenity, and not just one of its several places. */
+bool amenity_is_doubted(const struct amenity_use *use, const struct amenity_state *state);
 
 #endif

@@ -1,6 +1,7 @@
 /* The questions of a kind of request, as the content has them. */
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "features/riders/amenity.h"
 #include "hub/form/fields.h"
 #include "service/intent/addition.h"
 #include "service/intent/draft.h"
@@ -386,8 +387,40 @@ static void put_urgencies(struct intake *intake)
     }
 }
 
+/* The screens call an amenity broken only if it was chosen here. Typed words are never guessed. */
+static void put_amenities(struct intake *intake)
+{
+    const struct phone_in *call = &intake->call;
+    const struct amenity *all = catalogue_amenities(intake->catalogue);
+    const struct amenity_news *news =
+        amenity_read(call->store, intake->catalogue, call->station, call->now, call->arena);
+    size_t offered = 0;
+    for (size_t i = 0; i < catalogue_len(intake->catalogue, CONTENT_AMENITY); i++) {
+        if (!phone_in_offers_amenity(call, &all[i])) {
+            continue;
+        }
+        if (offered++ == 0) {
+            intake_begin_group(
+                intake, (struct intake_field){.name = PHONE_IN_AMENITY,
+                                              .label = text_get(call->lang, MSG_AMENITY_CHOOSE)});
+        }
+        intake_put_choice(intake, PHONE_IN_AMENITY, all[i].id, own(intake, all[i].name),
+                          news[i].ticket[0] != '\0' && news[i].state.is_broken
+                              ? text_get(call->lang, MSG_AMENITY_REPORTED)
+                              : NULL);
+    }
+    if (offered > 0) {
+        intake_put_choice(intake, PHONE_IN_AMENITY, "", text_get(call->lang, MSG_AMENITY_OTHER),
+                          NULL);
+        intake_end_group(intake, PHONE_IN_AMENITY);
+    }
+}
+
 void intake_put_question(struct intake *intake, const struct field *field)
 {
+    if (intake->call.kind->is_for_amenities && field == intake->call.kind->fields) {
+        put_amenities(intake);
+    }
     if (field->condition.kind != CONDITION_NONE) {
         begin_condition(intake, &field->condition);
     }

@@ -5,6 +5,7 @@
 #include "features/requests/times.h"
 #include "service/intent/alike.h"
 #include "service/intent/answer_text.h"
+#include "service/intent/broken_amenity.h"
 #include "service/intent/compose.h"
 #include "service/intent/outside.h"
 #include "service/web_form/phone_in_answers.h"
@@ -38,17 +39,32 @@ static void read_readers(const struct phone_in *call, struct draft *draft)
     }
 }
 
+/* NULL: none was chosen, or the form has an error. */
+static const struct amenity *read_amenity(struct phone_in *call)
+{
+    const char *id = call->get(call, PHONE_IN_AMENITY);
+    const struct amenity *amenity = catalogue_find_amenity(store_catalogue(call->store), id);
+    if (id[0] != '\0' && (amenity == NULL || !phone_in_offers_amenity(call, amenity))) {
+        phone_in_complain(call, PHONE_IN_AMENITY, text_get(call->lang, MSG_INTAKE_GONE));
+        return NULL;
+    }
+    return amenity;
+}
+
 static void compose(struct phone_in *call, struct draft *draft, struct intent *intent)
 {
     struct phrasing as = {store_catalogue(call->store), call->arena, call->lang, call->now};
     (call->kind != NULL ? phone_in_read_request : phone_in_read_booking)(call, draft);
     phone_in_read_contact(call, draft);
     read_readers(call, draft);
+    const struct amenity *broken =
+        call->kind != NULL && call->kind->is_for_amenities ? read_amenity(call) : NULL;
     if (call->errors != NULL) {
         return;
     }
     if (!intent_compose(draft, as.catalogue, day_of_instant(call->now), NULL, intent) ||
-        (call->kind != NULL && !answer_text_attach(&as, draft, call->kind, intent))) {
+        (call->kind != NULL && !answer_text_attach(&as, draft, call->kind, intent)) ||
+        (broken != NULL && !intent_name_amenity(intent, broken))) {
         phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_TOO_MUCH));
     } else if (call->kind != NULL && call->member != NULL) {
         raise_urgency(call, draft, intent);

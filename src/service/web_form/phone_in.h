@@ -16,6 +16,7 @@
 #define PHONE_IN_NOTIFY "f.notify"   /* "", "family" or "text" */
 #define PHONE_IN_URGENCY "f.urgency"
 #define PHONE_IN_ADDITION "f.addition" /* free words beside the answers */
+#define PHONE_IN_AMENITY "f.amenity"   /* the id of the amenity that is broken */
 #define PHONE_IN_UNTIL "f.until"       /* the day by which a finding must be put right */
 #define PHONE_IN_SESSION "f.session"
 #define PHONE_IN_SEATS "f.seats"
@@ -84,6 +85,9 @@ struct outside_readers phone_in_list_readers(const struct phone_in *call);
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader);
 /* Staff must say how urgent their own note is, although the content leaves that optional. */
 bool phone_in_requires(const struct phone_in *call, const struct field *field);
+/* Whether the form lets the caller say that this amenity is broken. */
+struct amenity;
+bool phone_in_offers_amenity(const struct phone_in *call, const struct amenity *amenity);
 /* The staff's own note takes the caller's name, even if the content asks for none. */
 bool phone_in_takes_name(const struct phone_in *call);
 /* Whether staff may choose this urgency, whatever the answers are. */

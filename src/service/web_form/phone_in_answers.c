@@ -393,13 +393,15 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
     }
     read_text(call, PHONE_IN_ADDITION, ADDITION_POINTS_MAX, draft->addition.text,
               sizeof draft->addition.text);
+    /* A broken amenity is a whole report, as it is at a kiosk. */
+    bool is_whole = kind->is_for_amenities && is_given(call, PHONE_IN_AMENITY);
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
         if (!draft_applies(draft, kind, i)) {
             continue;
         }
         read_answer(call, field, &draft->answers[i]);
-        if (field->kind != FIELD_PLACE && phone_in_requires(call, field) &&
+        if (!is_whole && field->kind != FIELD_PLACE && phone_in_requires(call, field) &&
             !draft_is_answered(draft, kind, i)) {
             complain(call, phone_in_name(call, field, ""),
                      field->kind == FIELD_TEXT     ? MSG_FORM_REQUIRED_TEXT

@@ -1,5 +1,6 @@
 /* What a telephone form offers, what its values are called, and its errors. */
 #include "base/str.h"
+#include "features/riders/content.h"
 #include "service/intent/draft.h"
 #include "service/staff_api/session_offers.h"
 #include "service/web_form/phone_in.h"
@@ -72,6 +73,12 @@ bool phone_in_requires(const struct phone_in *call, const struct field *field)
 {
     return field->is_required || (call->kind->visitors == 0 && !call->is_one_line &&
                                   field->kind == FIELD_CHOICE && selects(field, 0));
+}
+
+bool phone_in_offers_amenity(const struct phone_in *call, const struct amenity *amenity)
+{
+    return call->kind != NULL && call->kind->is_for_amenities &&
+           catalogue_is_for(amenity->station, call->station);
 }
 
 bool phone_in_takes_name(const struct phone_in *call)

@@ -119,15 +119,49 @@ class PhonesTest(StageTest):
         self.assertEqual(re.findall("-(mediation|appointment|policy-visit)", forms),
                          ["policy-visit"])
 
-    def test_a_new_centre(self):
+    def begin(self, answers):
         self.own = own = stations.start_empty_hub(self.stage)
         own.hub.stop()
         own.hub.options, own.hub.public_url = ["--phones", "on"], "https://yizhan.example"
         own.hub.start()
         own.client, self.resident = (plain_client.Client(own.hub.port) for _ in range(2))
         own.client.sign_in(own.manager)
-        own.id = stations.answer_wizard(own.client, stations.CENTRE)
-        self.the_page_of_grids_repeats_nothing(own.start_kiosk())
+        own.id = stations.answer_wizard(own.client, answers)
+        return own.start_kiosk()
+
+    def test_a_broken_facility_is_reported_from_a_phone_and_the_desk(self):
+        kiosk, own = self.begin(stations.REST_STOP), self.own
+        water, seats = own.id + "-water", own.id + "-seats"
+        form, services = self.find_form("amenity-repair"), f"/S/{own.id}/services"
+        found = text(self.get(services + "?q=" + urllib.parse.quote("设施")))
+        listed = services + re.search(r"/page/[\w-]*facilities", found)[0]
+
+        def read_cell(amenity):
+            return kiosk.settled().node("amenity." + amenity).value
+
+        def report(values):
+            shown = self.get(form).forms[0].shown
+            return self.resident.send("POST", form, urllib.parse.urlencode({**shown, **values}))
+
+        self.assertIn(form, text(self.get(listed)))
+        self.assertNotIn("有人报坏了", text(self.get(listed)))
+        for wrong in {}, {"f.amenity": "gone", "f.a.what": "漏水", "f.consent": "1"}:
+            self.assertEqual(report(wrong).status, 422)
+        self.assertEqual(report({"f.a.what": "纸杯没了", "f.consent": "1"}).status, 303)
+        self.assertEqual(report({"f.amenity": water}).status, 303)
+        wait_until(lambda: read_cell(water) == "有人报坏了", "the report from the phone")
+        self.assertEqual(read_cell(seats), "可以用")
+        self.assertEqual(re.findall("<b>(\\w+)</b>.*有人报坏了", text(self.get(listed))), ["热水"])
+        self.assertRegex(text(self.get(form)), "热水 <small>有人报坏了")
+
+        page = own.client.get(f"/counter/new/request/{form.split('/')[-1]}?station={own.id}")
+        submit(own.client, page, 'name="f.amenity"', {"f.amenity": seats, "f.a.what": "靠背松了"})
+        wait_until(lambda: read_cell(seats) == "有人报坏了", "the report from the desk")
+        ticket = own.hub.rows("SELECT ticket FROM request ORDER BY op")[-1]["ticket"]
+        self.assertRegex(text(own.client.get("/counter/matter/" + ticket)), "(?s)座位.*靠背松了")
+
+    def test_a_new_centre(self):
+        self.the_page_of_grids_repeats_nothing(self.begin(stations.CENTRE))
         self.the_wizard_offers_the_poster()
         self.the_home_has_the_week()
         self.a_call_back_follows_the_chosen_half_day()

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/grid_worker.h"
 #include "core/content/catalogue/notices.h"
 #include "features/emergency/content.h"
+#include "features/riders/amenity.h"
 #include "features/riders/essentials.h"
 #include "hub/public/station/station.h"
 
@@ -102,9 +103,23 @@ static void put_grids(struct station_visit *page)
     }
 }
 
+static struct markup make_fault_tag(struct html *html, const struct amenity *amenity,
+                                    const struct amenity_state *state)
+{
+    return state->is_out ? html_format(html, "<span class=\"tag red\">%s</span>",
+                                       html_say(html, MSG_AMENITY_BROKEN))
+                         : html_some(html, "<span class=\"tag yellow\">%s</span>",
+                                     amenity_is_doubted(&amenity->use, state)
+                                         ? html_say(html, MSG_AMENITY_REPORTED)
+                                         : NULL);
+}
+
 static void put_amenities(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
+    const char *station = page->visit.station->id;
+    const struct amenity_news *news =
+        amenity_read(html->store, page->catalogue, station, html->now, html->arena);
     size_t listed = 0;
     for (size_t i = 0; i < catalogue_len(page->catalogue, CONTENT_AMENITY); i++) {
         const struct amenity *amenity = &catalogue_amenities(page->catalogue)[i];
@@ -114,16 +129,13 @@ static void put_amenities(struct station_visit *page)
         if (listed++ == 0) {
             station_begin_rows(page, NULL);
         }
-        const char *broken = amenity->broken_until >= day_of_instant(html->now)
-                                 ? SAY(page, MSG_AMENITY_BROKEN)
-                                 : NULL;
         html_write(html, "<li>%s<span class=\"grow\"><b>%s</b>%s</span>%s</li>\n",
                    markup_icon(html, amenity->icon), amenity->name,
                    html_some(html, "<small>%s</small>", amenity->line),
-                   html_some(html, "<span class=\"tag red\">%s</span>", broken));
+                   make_fault_tag(html, amenity, &news[i].state));
     }
     struct lacking_amenity lacking[ESSENTIAL_COUNT];
-    size_t n = essentials_list_lacking(page->catalogue, page->visit.station->id, lacking);
+    size_t n = essentials_list_lacking(page->catalogue, station, lacking);
     for (const struct lacking_amenity *one = lacking; one < lacking + n; one++) {
         if (listed++ == 0) {
             station_begin_rows(page, NULL);

@@ -7,6 +7,7 @@
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/riders/riders.h"
+#include "service/intent/broken_amenity.h"
 
 static const struct amenity_news *news_of(const struct app *app, const struct amenity *amenity)
 {
@@ -80,7 +81,7 @@ struct tag amenity_tag(const struct canvas *canvas, const struct amenity *amenit
     if (state->is_out) {
         return (struct tag){.label = T(canvas, MSG_AMENITY_BROKEN), .tone = TONE_RED};
     }
-    if (state->is_broken && amenity->use.places <= 1) {
+    if (amenity_is_doubted(&amenity->use, state)) {
         enum msg said = words == AMENITY_BRIEF ? MSG_AMENITY_REPORTED_BRIEF : MSG_AMENITY_REPORTED;
         return (struct tag){.label = T(canvas, said), .tone = TONE_YELLOW};
     }
@@ -434,21 +435,13 @@ static void fill_broken(const struct app *app, const struct amenity *amenity,
         snprintf(intent->join.spot, sizeof intent->join.spot, AMENITY_SPOT "%s", amenity->id);
         return;
     }
-    struct buf shown = {0};
-    buf_puts(&shown, "{\"amenity\":[");
-    buf_put_json(&shown, text_get(LANG_ZH, MSG_AMENITY_WHICH));
-    buf_putc(&shown, ',');
-    buf_put_json(&shown, amenity->name.zh);
-    buf_puts(&shown, "]}");
     intent->kind = OP_FILE;
     intent->revision = app->setup.catalogue->revision;
     str_copy(intent->file.request, sizeof intent->file.request, kind->id);
     str_copy(intent->file.grid, sizeof intent->file.grid, kind->grid);
     str_copy(intent->file.urgency, sizeof intent->file.urgency,
              request_pick_urgency(kind, NULL, 0)->id);
-    str_copy(intent->file.shown, sizeof intent->file.shown, shown.data);
-    snprintf(intent->file.spot, sizeof intent->file.spot, AMENITY_SPOT "%s", amenity->id);
-    buf_fini(&shown);
+    (void)intent_name_amenity(intent, amenity); /* A name alone always fits. */
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
