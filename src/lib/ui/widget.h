@@ -3,8 +3,8 @@
  * natural height. With ui->list NULL nothing is drawn and only the height is worked out. Texts come
  * in already translated; NULL or "" leaves a part out. See also page.h and input.h.
  *
- * Only a control has an outline or round corners. A statement stands on the page itself,
- * or on a square band of colour. */
+ * Draw outlines and round corners only on things that can be tapped. Draw other text on the page's
+ * background, or on a coloured band with square corners. */
 #ifndef LIB_UI_WIDGET_H
 #define LIB_UI_WIDGET_H
 
