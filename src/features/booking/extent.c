@@ -263,6 +263,22 @@ instant extent_fit_walk_in(struct store *store, const char *session,
     return fits_only_now ? facts->starts_at + (instant)current * turns.turn_s : 0;
 }
 
+instant extent_fit_late_move(struct store *store, const char *session,
+                             const struct bookable *bookable, int32_t seats, instant now,
+                             struct booking_facts *facts)
+{
+    instant current = extent_fit_walk_in(store, session, bookable, seats, now, facts);
+    if (current != 0 || bookable->turn_s == 0) {
+        return current;
+    }
+    struct turns turns;
+    turns_begin(&turns, bookable, (int32_t)(facts->ends_at - facts->starts_at));
+    read_turns(store, "", session, &turns);
+    int32_t late_s = now > facts->starts_at ? (int32_t)(now - facts->starts_at) : 0;
+    int32_t turn_s = turns_choose(&turns, seats, TURN_NONE, late_s);
+    return facts->starts_at + (turn_s != TURN_NONE ? turn_s : turns_find_emptiest(&turns, late_s));
+}
+
 /* Returns the turn that the visitor chose when she booked, or else the next free one after it. */
 static int32_t find_chosen(const struct application *a, const struct session_plan *plan,
                            const struct turns *turns, int32_t seats)

@@ -10,5 +10,10 @@
 instant extent_fit_walk_in(struct store *store, const char *session,
                            const struct bookable *bookable, int32_t seats, instant now,
                            struct booking_facts *facts);
+/* Hub: lowers `pool_left` likewise for a booking that is moved into the session, and returns the
+ * start of its turn. That is never a turn that is over, even if the party fits into no other. */
+instant extent_fit_late_move(struct store *store, const char *session,
+                             const struct bookable *bookable, int32_t seats, instant now,
+                             struct booking_facts *facts);
 
 #endif

@@ -49,23 +49,6 @@ static bool is_moved_by(struct application *a, const struct booking_row *row, in
            (until != 0 && change_has_called_off(a, a->body.ticket));
 }
 
-/* Hub: her former time of day may have passed, so she gets the turn that a walk-in would. */
-static instant find_late_turn(struct application *a, const struct session_plan *plan,
-                              struct booking_facts *to)
-{
-    const struct turn_seeker seeker = {.bookable = &plan->series->bookable,
-                                       .starts_at = plan->starts_at,
-                                       .ends_at = plan->ends_at,
-                                       .seats = a->body.seats,
-                                       .now = a->judged_at};
-    struct taken_turns taken;
-    instant times[TURNS_MAX];
-    instant current = extent_fit_walk_in(a->store, a->body.session, seeker.bookable, seeker.seats,
-                                         seeker.now, to);
-    taken_turns_read(a->store, a->body.session, &taken);
-    return free_turns_list(&taken, &seeker, times) > 0 ? times[0] : current;
-}
-
 /* `until` is the end that a room's booking is to have, or 0 for one session. */
 static struct verdict decide(struct application *a, const struct booking_row *row, instant until)
 {
@@ -96,7 +79,11 @@ static struct verdict decide(struct application *a, const struct booking_row *ro
     instant turn_at = 0;
     if (has_plan && is_moved && rebook_joins_late(&facts.to, plan.series->is_room, a->judged_at)) {
         facts.to.is_there = true;
-        turn_at = is_hub(a->store) ? find_late_turn(a, &plan, &facts.to) : 0;
+        /* Her former time of day may have passed, so she gets the turn that a walk-in would. */
+        turn_at = is_hub(a->store)
+                      ? extent_fit_late_move(a->store, a->body.session, &plan.series->bookable,
+                                             a->body.seats, a->judged_at, &facts.to)
+                      : 0;
     }
     if (has_plan && facts_is_by_phone(a)) {
         by_phone_gather(a->store, &plan.series->bookable, a->body.session, a->body.ticket,
