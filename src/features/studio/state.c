@@ -336,14 +336,23 @@ bool studio_take_draft(struct studio *studio, struct buf *out)
     return true;
 }
 
-uint64_t studio_stamp_draft(const struct studio *studio)
+uint64_t studio_stamp_review(const struct studio *studio, const struct studio_page *page)
 {
+    if (!str_equal(page->path, STUDIO_REVIEW) && !str_starts(page->path, "back/")) {
+        return 0;
+    }
     json_t *draft = json_pack("{s:o}", "edits", studio_draft(studio));
     studio_put_plan(studio, draft);
     char *text = json_dumps(draft, JSON_COMPACT | JSON_SORT_KEYS);
     uint64_t stamp = hash_text(HASH_BEGIN, text);
     free(text);
     json_decref(draft);
+    for (const struct outline_part *part = page->parts; part < page->parts + page->n; part++) {
+        if (part->kind == OUTLINE_NOTE && part->tone == OUTLINE_CAUTION && part->label != NULL &&
+            (studio->news == NULL || !str_equal(part->label, studio->news))) {
+            stamp = hash_part(stamp, part->label);
+        }
+    }
     return stamp;
 }
 

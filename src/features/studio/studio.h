@@ -138,8 +138,9 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
 
 /* Appends what unpublished_keep takes, if the draft has changed since this was asked last. */
 bool studio_take_draft(struct studio *studio, struct buf *out);
-/* A hash of what the review would publish. Two studios with the same draft have the same one. */
-uint64_t studio_stamp_draft(const struct studio *studio);
+/* For a page that reviews the draft or a take-back: a hash of the draft and of the page's warnings,
+ * which is the same in every studio that would show the same. 0 for any other page. */
+uint64_t studio_stamp_review(const struct studio *studio, const struct studio_page *page);
 /* It could not be kept: the next page says so. */
 void studio_lost_draft(struct studio *studio, enum lang lang);
 

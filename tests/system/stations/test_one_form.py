@@ -95,6 +95,27 @@ class OneForm(test_programmes.StationTest):
             with self.subTest(step.__name__):
                 step()
 
+    def test_a_booking_that_the_review_did_not_show_holds_it_back(self):
+        self.begin(stations.CENTRE)
+
+        def review(path, date, typed):
+            return submit(self.client, self.open("content/series/" + path), 'id="editor"',
+                          {"do": "publish", "f.repeat.dates": date, **typed})
+
+        before = self.read_objects()
+        self.manager.publish(review("new", "1月21日", {
+            "f.name": "讲座", "f.repeat.every": "date", "f.starts": "14:00", "f.ends": "16:00"}))
+        talk, = (name[7:] for name in self.read_objects().keys() - before
+                 if name.startswith("series/"))
+        seen = review("edit/" + talk, "1月22日", {})
+        self.assertNotIn("会被取消", text(seen))
+        submit(self.client, self.open("new/book/" + talk), "f.session",
+               {"f.session": talk + ".2027-01-21", "f.name": "李梅"})
+        again = expect(submit(self.client, seen, 'data-part="publish"'), "有1个预约会被取消")
+        self.assertEqual(self.hub.rows("SELECT state FROM booking"), [{"state": "booked"}])
+        self.manager.publish(again)
+        self.assertNotEqual(self.hub.rows("SELECT state FROM booking"), [{"state": "booked"}])
+
     def test_the_canteen_takes_orders_until_its_hour_on_the_day_before(self):
         self.begin(stations.CENTRE)
         review = self.review("series.canteen", days="working-day", hours="11:00-12:30",

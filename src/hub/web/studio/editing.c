@@ -42,22 +42,21 @@ static const char *link_of(struct address address, struct arena *arena)
     return arena_printf(arena, COUNTER_STUDIO "/%s/%s", address.station, address.path);
 }
 
-/* The review also has the stamp of its draft, after a dash. */
-static const char *turn_of(const struct sitting *sitting, const char *path, struct arena *arena)
+/* The form of a review also carries its stamp, after a dash. */
+static const char *turn_of(const struct sitting *sitting, const struct studio_page *page,
+                           struct arena *arena)
 {
     const char *turn = arena_printf(arena, "%" PRIu64 ".%" PRIu64, sitting->serial, sitting->steps);
-    return str_equal(path, STUDIO_REVIEW)
-               ? arena_printf(arena, "%s-%" PRIx64, turn, studio_stamp_draft(sitting->studio))
-               : turn;
+    uint64_t stamp = studio_stamp_review(sitting->studio, page);
+    return stamp != 0 ? arena_printf(arena, "%s-%" PRIx64, turn, stamp) : turn;
 }
 
-/* A review stays true while its draft is the same, even if another browser has opened that draft.
- */
+/* Only the stamp counts for a review. Another browser may have opened the draft without changing
+ * it, and a resident may have booked what it cancels. */
 static bool is_same_turn(const char *sent, const char *now)
 {
-    size_t sent_len = strcspn(sent, "-"), len = strcspn(now, "-");
-    return (sent_len == len && strncmp(sent, now, len) == 0) ||
-           (now[len] != '\0' && str_equal(sent + sent_len, now + len));
+    const char *stamp = strchr(now, '-');
+    return stamp != NULL ? str_equal(sent + strcspn(sent, "-"), stamp) : str_equal(sent, now);
 }
 
 /* A member has one draft for a station. Open in two browsers, each would keep its own over the
@@ -161,7 +160,7 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
         .path = page.path,
         .station = sitting->station,
         .names_station = turn_chooses_station(turn),
-        .turn = turn_of(sitting, page.path, turn->arena),
+        .turn = turn_of(sitting, &page, turn->arena),
         .draft = page.input.kind != STUDIO_NO_INPUT || draft.fields[0] != '\0' ? &draft : NULL,
         .is_outdated = sitting->is_outdated};
     counter_begin_page(turn, &html);
@@ -270,7 +269,7 @@ static bool is_outdated(const struct turn *turn, const struct sitting *sitting,
         is_final = is_final || (page.parts[i].is_final && str_equal(page.parts[i].id, sent->part));
     }
     return !str_equal(page.path, sent->address.path) ||
-           (is_final && !is_same_turn(sent->turn, turn_of(sitting, page.path, turn->arena)));
+           (is_final && !is_same_turn(sent->turn, turn_of(sitting, &page, turn->arena)));
 }
 
 static struct studio_next act(struct turn *turn, struct sitting *sitting, const struct sent *sent)
