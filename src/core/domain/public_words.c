@@ -6,7 +6,7 @@
 #include "base/utf8.h"
 
 enum { WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000 };
-enum { GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7, PHONE_END = 4 };
+enum { GROUP_LEAST = 3, PHONE_DIGITS_LEAST = 7, PHONE_END = 4, DATE_DIGITS_MOST = 8 };
 
 static bool is_digit(uint32_t point)
 {
@@ -45,14 +45,17 @@ void public_words_shorten_phones(const char *words, char *out)
 {
     static const char dots[] = "\xe2\x80\xa6";
     char *last[PHONE_END], *first = out; /* where the run's digits were copied to */
-    size_t digits = 0;
+    size_t digits = 0, group = 0;
+    bool has_short_group = false; /* as in a date */
     for (size_t len = strlen(words) + 1, bytes = 0; len > 0; words += bytes, len -= bytes) {
         uint32_t point = utf8_next(words, len, &bytes);
+        has_short_group = has_short_group || (!is_digit(point) && group > 0 && group < GROUP_LEAST);
+        group = is_digit(point) ? group + 1 : 0;
         if (is_digit(point)) {
             first = digits == 0 ? out : first;
             last[digits++ % PHONE_END] = out;
-        } else if (!is_gap(point)) {
-            if (digits >= PHONE_DIGITS_LEAST) {
+        } else if (!is_gap(point) && point != '.') {
+            if (digits >= (has_short_group ? DATE_DIGITS_MOST + 1 : PHONE_DIGITS_LEAST)) {
                 const char *end = last[digits % PHONE_END];
                 size_t kept = (size_t)(out - end);
                 memcpy(first, dots, sizeof dots - 1);
@@ -60,6 +63,7 @@ void public_words_shorten_phones(const char *words, char *out)
                 out = first + sizeof dots - 1 + kept;
             }
             digits = 0;
+            has_short_group = false;
         }
         memcpy(out, words, bytes);
         out += bytes;

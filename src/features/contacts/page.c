@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/booking/party.h"
+#include "features/booking/slip_dates.h"
 #include "features/contacts/amendment.h"
 #include "features/contacts/answers_page.h"
 #include "features/contacts/contact.h"
@@ -297,7 +298,7 @@ static bool show(struct ledger_call *call)
     if (!find_holder(call, &holder)) {
         return false;
     }
-    number_show(holder.ticket, number);
+    number_show(slip_dates_find_number(call->store, holder.ticket, call->arena), number);
     const char *line = LF(call, MSG_STAFF_SLIP_NUMBER, number);
     if (holder.series != NULL) {
         line = LP(call, "%s · %s", text_in(holder.series->shown, call->lang), line);

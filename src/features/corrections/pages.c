@@ -12,6 +12,7 @@
 #include "features/booking/check_in_undo.h"
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
+#include "features/booking/slip_dates.h"
 #include "features/corrections/correction.h"
 #include "features/lending/content.h"
 
@@ -115,7 +116,8 @@ static struct outline_part describe(struct ledger_call *call, const struct entry
     if (kind->kind == OP_CHECK_IN) {
         char number[NUMBER_SHOWN_SIZE];
         struct text name = retired_find_title(call->store, false, item, call->arena);
-        number_show(query_text(query, ENTRY_TARGET), number);
+        const char *ticket = query_text(query, ENTRY_TARGET);
+        number_show(slip_dates_find_number(call->store, ticket, call->arena), number);
         row.label = LF(call, MSG_STAFF_SLIP_NUMBER, number);
         row.line =
             text_is_empty(name) ? when : LP(call, "%s · %s", when, text_in(name, call->lang));

@@ -20,6 +20,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/event_kind.h"
 #include "features/api_keys/api_key.h"
+#include "features/booking/slip_dates.h"
 #include "features/care/move.h"
 #include "features/care/page.h"
 #include "features/jobs/job.h"
@@ -275,7 +276,7 @@ static void add_ticket(struct copying *copying)
     struct ledger_call *call = copying->call;
     const struct rights_record *record = copying->record;
     char shown[NUMBER_SHOWN_SIZE];
-    number_show(record->ticket, shown);
+    number_show(slip_dates_find_number(call->store, record->ticket, call->arena), shown);
     add(copying, LT(call, MSG_RIGHTS_TICKET), shown);
     struct query *query =
         db_query(store_db(call->store),

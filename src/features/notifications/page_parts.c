@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "features/booking/slip_dates.h"
 #include "features/matching/content.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/pages.h"
@@ -117,7 +118,7 @@ static const char *describe_subject(struct ledger_call *call,
         !number_parse(entry->ref, ticket)) {
         return what;
     }
-    number_show(ticket, number);
+    number_show(slip_dates_find_number(call->store, ticket, call->arena), number);
     return LP(call, "%s · %s", what, LF(call, MSG_STAFF_SLIP_NUMBER, number));
 }
 

@@ -2,6 +2,7 @@
  * she corrects, and the limits that she meets. */
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/domain/public_words.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "hub/form/staff_phone.h"
@@ -294,16 +295,17 @@ static void test_staff_see_the_number_of_her_slip(void)
     char shown[NUMBER_SHOWN_SIZE];
     const char *number = holder_make_phone();
     struct slip slip = book_on_phone(name_session("care", 11), number,
-                                     TEXT("%sf.collector=Sun+138-0000-0304&", tick(12)));
+                                     TEXT("%sf.collector=Sun+138-0000.0304&", tick(12)));
     number_show(slip.number, shown);
     CHECK(phone_shows(&phone, shown));
     struct slip_date dates[BOOKING_DATES_MAX];
     CHECK_INT(query_dates(world.store, slip.number, dates), 2);
     CHECK(!str_equal(dates[1].ticket, slip.number));
     CHECK(HAS(web_get(TEXT("/slip/%s", dates[1].ticket)), shown));
+    CHECK(HAS(web_get(TEXT("/ledger/contact/%s", dates[1].ticket)), shown));
     const char *list = web_get(TEXT("/participants/%s", name_session("care", 12)));
     CHECK(HAS(list, shown));
-    CHECK(HAS(list, "Sun 138-0000-0304</span><span class=\"on-paper\">") &&
+    CHECK(HAS(list, "Sun 138-0000.0304</span><span class=\"on-paper\">") &&
           HAS(list, "Sun …0304</span>"));
 }
 
@@ -326,6 +328,24 @@ static void test_staff_move_her_into_a_running_session(void)
     CHECK_INT(holder_read_int(&slip, "state = 'checked_in'"), 1);
     holder_open_page(slip.link);
     CHECK(phone_shows(&phone, "17:41 已经签到"));
+}
+
+static void test_a_date_is_printed_whole(void)
+{
+    char printed[64];
+    public_words_shorten_phones("2019-03-12, 2019.3.12, 138 00 00 0304", printed);
+    CHECK_STR(printed, "2019-03-12, 2019.3.12, …0304");
+}
+
+static void test_a_move_into_the_last_turn(void)
+{
+    const char *running = name_session("barber", 15);
+    struct slip slip = holder_book_at_desk(name_session("barber", 16), 1, "");
+    CHECK_INT(holder_read_int(&slip, "turn_s"), 0);
+    holder_set_time(15, 18, 35);
+    (void)web_get(TEXT("/slip/%s", slip.number));
+    (void)web_send(running, "");
+    CHECK_INT(holder_read_int(&slip, "starts_at + turn_s"), holder_find_time(15, 18, 30));
 }
 
 static void test_a_scan_on_a_staff_phone(void)
@@ -369,5 +389,7 @@ int main(void)
     test_staff_see_the_number_of_her_slip();
     test_a_scan_on_a_staff_phone();
     test_staff_move_her_into_a_running_session();
+    test_a_move_into_the_last_turn();
+    test_a_date_is_printed_whole();
     return holder_close();
 }

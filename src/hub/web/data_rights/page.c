@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/envelopes/erasure.h"
+#include "features/booking/slip_dates.h"
 #include "hub/form/form.h"
 #include "hub/web/data_rights/parts.h"
 #include "hub/web/frame.h"
@@ -52,7 +53,7 @@ static struct markup format_facts(struct html *html, const struct rights_record 
         parts[n++] = titled_name_say(html->arena, record->name, record->salutation);
     }
     if (record->ticket[0] != '\0') {
-        number_show(record->ticket, shown);
+        number_show(slip_dates_find_number(html->store, record->ticket, html->arena), shown);
         parts[n++] = shown;
     }
     return html_some(html, "<small>%s</small>", text_join(html->arena, html->lang, parts, n));
