@@ -12,6 +12,13 @@
 
 enum { HOW_SIZE = 8, CHECK_INS_MAX = 200 };
 
+/* Of the sighting s at the station ?1, with AMENITY_SPOT as ?2: nobody has said “mended” since it
+ * was made, or since its request was last reopened. */
+#define IS_UNMENDED                                                                                \
+    "NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1 AND ?2 || w.amenity = s.spot"   \
+    " AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op) AND NOT EXISTS (SELECT 1"               \
+    " FROM ticket_event e WHERE e.ticket = s.ticket AND e.kind = 'reopen' AND e.at > w.at))"
+
 /* ---- the op ---- */
 
 struct word {
@@ -116,8 +123,7 @@ static json_t *make_unmended(struct store *store, const char *station)
         store->db,
         "SELECT s.spot FROM sighting s CROSS JOIN request q ON q.ticket = s.ticket"
         " WHERE s.station = ?1 AND q.state = 'refused' AND s.spot LIKE '" AMENITY_SPOT "%'"
-        " AND NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1"
-        "  AND ?2 || w.amenity = s.spot AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op))"
+        " AND " IS_UNMENDED
         " AND NOT EXISTS (SELECT 1 FROM sighting d CROSS JOIN request r ON r.op = d.op"
         "  WHERE d.spot LIKE '" AMENITY_SPOT "%' AND r.closed_at >= s.at AND " REQUEST_IS_COMPLETED
         "  AND d.station = ?1 AND d.spot = s.spot) ORDER BY s.at, s.op",
@@ -142,14 +148,12 @@ static json_t *make_board(struct store *store, const char *station)
         json_object_set_new(full, query_text(query, 0), json_integer(query_int(query, 1)));
     }
     query_end(query);
-    query = db_query(
-        store->db,
-        "SELECT s.spot, s.ticket, NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1"
-        "  AND ?2 || w.amenity = s.spot AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op))"
-        " FROM request r CROSS JOIN sighting s ON s.ticket = r.ticket"
-        " WHERE " REQUEST_IS_AWAITED
-        " AND s.station = ?1 AND s.spot LIKE ?2 || '%' ORDER BY s.at, s.op",
-        "ss", station, AMENITY_SPOT);
+    query = db_query(store->db,
+                     "SELECT s.spot, s.ticket, " IS_UNMENDED
+                     " FROM request r CROSS JOIN sighting s ON s.ticket = r.ticket"
+                     " WHERE " REQUEST_IS_AWAITED
+                     " AND s.station = ?1 AND s.spot LIKE ?2 || '%' ORDER BY s.at, s.op",
+                     "ss", station, AMENITY_SPOT);
     while (query_next(query)) {
         const char *id = query_text(query, 0) + strlen(AMENITY_SPOT);
         bool is_broken =

@@ -276,6 +276,13 @@ static void test_broken_until_somebody_says_it_works(struct world *world)
     CHECK(!is_broken_after(world, OP_DONE, 3, BY));
     CHECK(is_broken_after(world, OP_FILE, 5, report));
     CHECK(is_broken_after(world, OP_REFUSE, 5, BY));
+    /* A report that is reopened outweighs what was said before. */
+    static const char mended[] = ",\"amenity\":\"seats\",\"how\":\"mended\"";
+    CHECK(is_broken_after(world, OP_FILE, 6, report));
+    CHECK(!is_broken_after(world, OP_CONDITION, 6, mended));
+    CHECK(!is_broken_after(world, OP_DONE, 6, BY));
+    CHECK(is_broken_after(world, OP_REOPEN, 6, ",\"note\":\"still\""));
+    CHECK(!is_broken_after(world, OP_CONDITION, 6, mended));
 }
 
 static void test_sighting(struct world *world)
