@@ -16,9 +16,13 @@ static bool is_foldable(const struct sheet *sheet, struct level level, const str
                         arena_printf(sheet->arena, "%s?", rule->key));
 }
 
-/* A form that asks for a place goes to the grid of that place. */
+/* A form that asks for a place goes to the grid of that place. A form that all stations share
+ * cannot name a grid of one of them. */
 static bool may_choose_grid(const struct sheet *sheet)
 {
+    if (!sheet->is_new && json_word(sheet->seen, "station")[0] == '\0') {
+        return false;
+    }
     const json_t *fields = json_object_get(sheet->seen, "fields");
     for (size_t i = 0; i < json_array_size(fields); i++) {
         if (str_equal(json_word(json_array_get(fields, i), "kind"), "place")) {

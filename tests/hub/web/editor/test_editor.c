@@ -462,6 +462,8 @@ static void test_staff_say_where_a_thing_belongs(void)
     CHECK(is_in_front(&head, "grid"));
     go(&head, link_to("request", "edit", "楼道灯、暖气等楼里的问题"));
     CHECK(!is_in_front(&head, "grid"));
+    go(&head, "/content/request/edit/message");
+    CHECK(says(&head, "f.grid") && !is_in_front(&head, "grid"));
 }
 
 static void test_the_list_finds_what_visitors_find(void)
