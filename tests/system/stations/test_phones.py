@@ -159,6 +159,7 @@ class PhonesTest(StageTest):
         wait_until(lambda: read_cell(seats) == "有人报坏了", "the report from the desk")
         ticket = own.hub.rows("SELECT ticket FROM request ORDER BY op")[-1]["ticket"]
         self.assertRegex(text(own.client.get("/counter/matter/" + ticket)), "(?s)座位.*靠背松了")
+        self.assertIn("1 个值班日内来看", text(own.client.get("/counter/slip/" + ticket)))
 
     def test_a_new_centre(self):
         self.the_page_of_grids_repeats_nothing(self.begin(stations.CENTRE))

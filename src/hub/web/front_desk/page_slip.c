@@ -43,10 +43,11 @@ static const char *say_in_full(struct html *html, instant at)
                         text_clock(html->arena, at));
 }
 
-static void put_lines(struct html *html, const struct ticket_view *view)
+static void put_lines(struct html *html, const struct public_ticket *ticket)
 {
     struct ticket_reading reading =
-        public_ticket_read(html->store, view, html->lang, html->now, html->arena);
+        public_ticket_read(html->store, &ticket->view, html->lang, html->now, html->arena);
+    reading.station = ticket->station; /* The words of a promise depend on its hours. */
     const struct ticket_description *told = ticket_describe(&reading);
     for (const struct ticket_line *line = told->lines; line < told->lines + told->lines_n; line++) {
         if (line->role == LINE_TIME || line->role == LINE_FACT || line->role == LINE_SUMMARY) {
@@ -142,7 +143,7 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
     }
     struct markup facts = html_cut(html, mark);
     html_write(html, "%s<dl>", html_some(html, "<p class=\"standing\">%s</p>", warning));
-    put_lines(html, &found.view);
+    put_lines(html, &found);
     put_other_days(html, ticket);
     page_put_fact(html, html_say(html, MSG_PAGE_NUMBER), html_format(html, "%s", shown));
     bool is_request = row_int(guest, "is_request") != 0;
