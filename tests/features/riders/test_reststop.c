@@ -260,6 +260,14 @@ static bool is_broken_after(struct world *world, enum op_kind kind, uint32_t num
     return seats(world, 1).is_broken;
 }
 
+static bool is_broken_after_mending(struct world *world)
+{
+    world->clock.wall += MINUTE_S;
+    say(world, 0, OP_CONDITION, "{\"amenity\":\"seats\",\"how\":\"mended\"}", 0);
+    world_settle(world);
+    return seats(world, 1).is_broken;
+}
+
 static void test_broken_until_somebody_says_it_works(struct world *world)
 {
     static const char report[] = HAZARD ",\"spot\":\"amenity/seats\"";
@@ -277,12 +285,11 @@ static void test_broken_until_somebody_says_it_works(struct world *world)
     CHECK(is_broken_after(world, OP_FILE, 5, report));
     CHECK(is_broken_after(world, OP_REFUSE, 5, BY));
     /* A report that is reopened outweighs what was said before. */
-    static const char mended[] = ",\"amenity\":\"seats\",\"how\":\"mended\"";
     CHECK(is_broken_after(world, OP_FILE, 6, report));
-    CHECK(!is_broken_after(world, OP_CONDITION, 6, mended));
+    CHECK(!is_broken_after_mending(world));
     CHECK(!is_broken_after(world, OP_DONE, 6, BY));
     CHECK(is_broken_after(world, OP_REOPEN, 6, ",\"note\":\"still\""));
-    CHECK(!is_broken_after(world, OP_CONDITION, 6, mended));
+    CHECK(!is_broken_after_mending(world));
 }
 
 static void test_sighting(struct world *world)
