@@ -257,8 +257,11 @@ class HealthTest(TableTest):
                  lambda: self.file("-", 1, "灯不亮")),
             Case("offsite_journal", "old", "problem", as_it_is, "yizhan-journal.timer",
                  self.send_journal),
-            Case("clock", "behind", "problem", lambda: clocks.pass_s(0, -3600), "timedatectl",
-                 lambda: clocks.pass_s(0, 3600)),
+            # A running hub would soon store a change at the wrong time, and then see no difference.
+            Case("clock", "behind", "problem", lambda: (self.hub.stop(), clocks.pass_s(0, -3600)),
+                 "timedatectl", lambda: (clocks.pass_s(0, 3600), self.hub.start()), OUTSIDE),
+            Case("clock", "behind", "problem", lambda: clocks.pass_s(0, -800 * DAY_S),
+                 "timedatectl", lambda: clocks.pass_s(0, 800 * DAY_S)),
             Case("hub", "writes_fail", "problem", self.refuse_writes, "journalctl",
                  self.allow_writes),
             Case("journal", "set_aside", "warning", self.damage_journal, ".journal.damaged",
