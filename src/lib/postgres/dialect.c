@@ -156,11 +156,16 @@ static bool is_cast_to_integer(const char *at)
     return false;
 }
 
-/* Finds a list of the kiosks of one station or of all, and returns its last bracket, or NULL. The
- * planner cannot guess its length, and tests each row of the large table unless it is an array. */
-static const char *find_end_of_kiosks(const char *at)
+/* Finds "IN" with a list of the kiosks of one station or of all, or of the tickets that were merged
+ * with a row. Returns the list's last bracket, or NULL. The planner tests each row of the large
+ * table against such a list, and uses an index only if it is an array. */
+static const char *find_end_of_list(const char *at)
 {
-    at = match(at, "kiosk IN ( SELECT id FROM kiosk WHERE ?");
+    if (match(at, "kiosk IN ( SELECT id FROM kiosk WHERE ?") == NULL &&
+        match(at, "ticket IN ( SELECT coalesce (") == NULL) {
+        return NULL;
+    }
+    at = match(at, "* IN (");
     for (int depth = 1; at != NULL && at[0] != '\0'; at += token_len(at)) {
         depth += (at[0] == '(') - (at[0] == ')');
         if (depth == 0) {
@@ -228,9 +233,10 @@ const char *dialect_translate(const char *sql, struct translation *out)
         if (at == array_end) {
             buf_putc(&out->sql, ')');
             array_end = NULL;
-        } else if (array_end == NULL && (array_end = find_end_of_kiosks(at)) != NULL) {
-            buf_puts(&out->sql, "kiosk = ANY(ARRAY");
-            at = skip_blank(match(at, "kiosk IN"));
+        } else if (array_end == NULL && (array_end = find_end_of_list(at)) != NULL) {
+            buf_append(&out->sql, at, token_len(at));
+            buf_puts(&out->sql, " = ANY(ARRAY");
+            at = skip_blank(match(at, "* IN"));
         }
         const char *end = put_token(at, &out->sql);
         at = skip_blank(end);

@@ -1,5 +1,6 @@
 /* Has PostgreSQL plan statements against a new hub's tables:  prepare_statements URL
- * Each line of stdin is a label, the parameters' types and the SQL, parted by tabs. */
+ * Each line of stdin is a label, the parameters' types and the SQL, parted by tabs. The plans
+ * of statements without parameters go to stdout. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +19,13 @@ static bool can_plan(struct db *db, const char *types, const char *sql)
         values[n] = (struct db_value){.type = types[n], .is_null = true};
     }
     buf_printf(&text, "EXPLAIN %s", sql);
-    db_run_values(db, text.data, values, n);
+    if (n > 0) {
+        db_run_values(db, text.data, values, n);
+    } else {
+        for (struct query *plan = db_query(db, text.data, ""); query_next(plan);) {
+            printf("%s\n", query_text(plan, 0));
+        }
+    }
     db_forget(db, text.data);
     buf_fini(&text);
     return db_status(db) == OK;

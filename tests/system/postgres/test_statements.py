@@ -31,9 +31,18 @@ def types_of(statement):
 def complaints(found):
     lines = ["%s:%d\t%s\t%s\n" % (one.file, one.line, types_of(one), sql)
              for one in found for sql in re.findall(r"(?:[^;']|'[^']*')+", one.sql)]
+    return plan(lines).stderr
+
+
+def plan(lines):
     return subprocess.run([BIN / "prepare_statements", create_database(os.environ[SWITCH])],
-                          input="".join(lines), stderr=subprocess.PIPE, encoding="utf-8",
-                          check=True).stderr
+                          input="".join(lines), capture_output=True, encoding="utf-8", check=True)
+
+
+def fill_in(statement):
+    types = types_of(statement)
+    return re.sub(r"\?(\d+)", lambda one: "'a'" if types[int(one[1]) - 1] == "s" else "5",
+                  statement.sql)
 
 
 def shared(found):
@@ -47,6 +56,14 @@ class StatementsTest(unittest.TestCase):
         self.assertGreater(len(found), 1400)
         said = complaints(found)
         self.assertFalse(said, "\n" + said)
+        self.check_that_merged_tickets_use_an_index(found)
+
+    def check_that_merged_tickets_use_an_index(self, found):
+        plans = plan("%s\t\t%s\n" % (one.file, fill_in(one)) for one in found
+                     if "UNION ALL SELECT mate.ticket" in one.sql)
+        self.assertEqual(plans.stderr, "")
+        self.assertRegex(plans.stdout, r"Index Cond: \(+ticket = ANY")
+        self.assertEqual(re.findall("Seq Scan on ticket_event.*", plans.stdout), [])
 
     def test_mistakes_are_found(self):
         source = ('db_run(db, "SELECT rowid" " FROM op", "");\n'
