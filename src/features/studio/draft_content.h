@@ -15,8 +15,4 @@ struct draft_content studio_draft_content(const struct studio *studio);
 /* Returns the published content with the home editor's changes. The caller owns it. */
 struct json_t *studio_make_home_content(const struct studio *studio);
 
-/* The `column` of a tool on the home editor's page. Its former buttons are not shown, but scripts
- * can still send their forms. */
-enum { HOME_FORMER = 2 };
-
 #endif

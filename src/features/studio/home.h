@@ -14,10 +14,6 @@ void home_put_outcome(struct maker *maker);
 
 /* Publishes this changed copy of the content in force, which it takes over. */
 void home_propose(struct doing *doing, const struct thing *tile, json_t *after);
-/* The tile goes to where the other one stands, at once. */
-void home_move(struct doing *doing, const struct thing *tile, const char *onto);
-/* Adds the chosen tile's buttons of releases 0.6 and 0.7, which publish at once. */
-void home_put_former(struct maker *maker);
 /* Says that the change, or its take-back, was accepted. Returns false if a part was left out, which
  * only the publication's own page explains. */
 bool home_report(struct studio *studio, enum lang lang);

@@ -257,7 +257,6 @@ bool studio_make_home(struct maker *maker)
         maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_HINT), NULL);
     }
     put_rows(maker, whole, edits);
-    home_put_former(maker);
     put_tiles(maker, edits);
     json_decref(edits);
     return true;

@@ -10,7 +10,6 @@
 
 #define STUDIO_PAGE_LIST(X)                                                                        \
     X(home)     /* home_page.c: the editor of the home screens in a browser */                     \
-    X(rename)   /* home.c: a new name, published at once */                                        \
     X(tiles)    /* tiles.c: a menu, with one of its tiles chosen */                                \
     X(preview)  /* … as visitors see it */                                                       \
     X(add)      /* … what a new tile is for */                                                   \

@@ -170,8 +170,7 @@ struct studio_next studio_drag(struct studio *studio, const char *path, const ch
         !was_sending) {
         struct thing tile = maker.place.thing;
         tile.item = strchr(from->id, '.') + 1;
-        (str_equal(maker.place.page, "home") ? home_move : tiles_move)(&doing, &tile,
-                                                                       strchr(to->id, '.') + 1);
+        tiles_move(&doing, &tile, strchr(to->id, '.') + 1);
     }
     return end(&doing, was_sending);
 }

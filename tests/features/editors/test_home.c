@@ -38,53 +38,46 @@ static void test_changes_wait_for_one_button(struct office *office)
     editor_do(head, "drop-all @tiles/menu/resident");
 }
 
-/* These are the released buttons, which publish at once. */
-static void test_the_draft_stays_apart(struct office *office)
+static void test_a_dated_draft_needs_the_review(struct office *office)
 {
     struct editor *head = &office->head;
     editor_do(head, "tile.rooms rename =草稿里的 review first tomorrow @home tile.rooms");
     CHECK(editor_can(head, "review") && !editor_can(head, "release"));
-    editor_do(head, "hide");
-    CHECK(editor_reads(head, "已发布：隐藏“共享空间”"));
-    CHECK_STR(list_tiles(office), "book services report request policy community about tickets");
+    editor_do(head, "review publish");
+    CHECK(editor_reads(head, "已排好") && editor_reads(head, "草稿里的"));
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "共享空间");
+}
+
+static void test_tiles_are_moved(struct office *office)
+{
+    struct editor *head = &office->head;
+    editor_do(head, "@home tile.rooms backward tile.about>tile.book");
+    CHECK_STR(list_tiles(office), USUAL);
+    editor_do(head, "release");
+    CHECK_STR(list_tiles(office),
+              "about book services report request policy rooms community tickets");
     editor_do(head, "back");
     CHECK(editor_reads(head, "撤销了") && !editor_can(head, "back"));
     CHECK_STR(list_tiles(office), USUAL);
-    editor_do(head, "hide show later tile.about>tile.book");
-    CHECK_STR(list_tiles(office),
-              "about book services report request policy rooms community tickets");
-    editor_do(head, "back tile.rooms earlier");
-    CHECK_STR(list_tiles(office), USUAL);
-
-    editor_close(head);
-    editor_open(head, &office->world, head->clerk, AT_HUB);
-    editor_do(head, "review publish");
-    CHECK(editor_reads(head, "已排好") && editor_reads(head, "草稿里的"));
 }
 
 /* The new name of the tile `rooms` is planned for tomorrow. */
 static void test_a_warning_comes_first(struct office *office)
 {
     struct editor *officer = &office->officer;
-    editor_do(officer, "@home tile.rooms rename =借房间|Rooms");
+    editor_do(officer, "@home tile.rooms name =借房间|Rooms");
     CHECK(editor_reads(officer, "还没发布") && editor_reads(officer, "草稿里的"));
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "共享空间");
-    editor_do(officer, "publish");
-    officer->lang = LANG_EN;
-    CHECK(editor_reads(officer, "Policies") && !editor_reads(officer, "Rooms"));
-    officer->lang = LANG_ZH;
+    editor_do(officer, "release");
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "借房间");
-
-    editor_do(officer, "back tile.report hide tile.request hide leave");
-    CHECK(strstr(list_tiles(office), "services request") != NULL &&
-          !editor_can(officer, "publish"));
+    editor_do(officer, "back hide.report release");
+    CHECK(strstr(list_tiles(office), "services request") != NULL);
 }
 
 static void test_a_take_back_keeps_a_colleagues_name(struct office *office)
 {
-    editor_do(&office->officer, "@home tile.about rename =设施");
-    editor_do(&office->head, "@home tile.about rename =厕所饮水");
+    editor_do(&office->officer, "@home tile.about name =设施 release");
+    editor_do(&office->head, "@home tile.about name =厕所饮水 release");
     editor_do(&office->officer, "back");
     CHECK(str_starts(office->officer.path, "record/"));
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "about"), "厕所饮水");
@@ -157,7 +150,7 @@ static void test_what_is_over_leaves(struct office *office)
     station_wait(&office->world, 2);
     editor_do(head, "@home");
     CHECK(editor_reads(head, "联欢会") && !editor_reads(head, "义诊") && shows_poster(office));
-    editor_do(head, "more");
+    editor_do(head, "@tiles/menu/resident");
     CHECK(editor_reads(head, "已经结束"));
     CHECK_STR(office_paths(office, add_event(office, "写春联", "2026-12-21")), "");
     CHECK(editor_reads(head, "写春联") && !editor_reads(head, "义诊"));
@@ -168,15 +161,19 @@ static void test_what_is_over_leaves(struct office *office)
     CHECK_INT(editor_send(head, OP_SESSION_OFF, off).reason, REASON_NONE);
     editor_do(head, "@home");
     CHECK(editor_reads(head, "写春联") && !editor_reads(head, "联欢会") && !shows_poster(office));
-    editor_do(head, "more add offer.*");
+    editor_do(head, "@tiles/menu/resident add offer.*");
     CHECK(editor_can(head, "review") && !editor_reads(head, "联欢会"));
 }
 
 static void test_a_clash_with_her_own_draft(struct office *office)
 {
     struct editor *head = &office->head;
-    editor_do(head,
-              "@home more tile.book rename =先写的 @home tile.book rename =后写的 more review");
+    struct editor elsewhere;
+    editor_open(&elsewhere, &office->world, head->clerk, AT_HUB);
+    editor_do(head, "@home tile.book name =先写的");
+    editor_do(&elsewhere, "@home tile.book name =后写的 release");
+    editor_close(&elsewhere);
+    editor_do(head, "@review");
     CHECK(editor_reads(head, "的另一次改动") && editor_reads(head, "用这份草稿的"));
 }
 
@@ -186,14 +183,14 @@ static void test_seasons_are_offered_the_change(struct office *office)
     editor_do(
         officer,
         "@new/season =冬至 day.2026-12-21 day.2026-12-22 @new/season =圣诞 day.2026-12-24 day.2026-12-25 @review publish");
-    editor_do(officer, "@home tile.policy hide");
-    CHECK(strstr(list_tiles(office), "policy") == NULL && !editor_can(officer, "hide"));
+    editor_do(officer, "@home hide.policy release");
+    CHECK(strstr(list_tiles(office), "policy") == NULL && !editor_can(officer, "hide.policy"));
     CHECK(editor_reads(officer, "“冬至”菜单里还是老样子"));
     editor_do(officer, "also-season.* also-season.*");
     CHECK(editor_reads(officer, "已发布") && !editor_can(officer, "also-season.*"));
     station_wait(&office->world, 25);
     editor_do(officer, "@home tile.policy");
-    CHECK(editor_reads(officer, "冬至") && editor_can(officer, "show"));
+    CHECK(editor_reads(officer, "冬至") && editor_can(officer, "show.policy"));
 }
 
 static void test_dates_replace_words_for_days(struct office *office)
@@ -214,7 +211,7 @@ static void test_dates_replace_words_for_days(struct office *office)
 static void test_a_notice_stays_true(struct office *office)
 {
     struct editor *officer = &office->officer;
-    editor_do(officer, "@home notices new =后天上午停水 week review");
+    editor_do(officer, "@list/notice new =后天上午停水 week review");
     CHECK(editor_reads(officer, "12月23日上午停水"));
     editor_do(officer, "publish");
     day_number today = day_of_instant(office->world.clock.wall);
@@ -286,7 +283,8 @@ int main(void)
     static struct office office;
     office_open(&office);
     test_changes_wait_for_one_button(&office);
-    test_the_draft_stays_apart(&office);
+    test_a_dated_draft_needs_the_review(&office);
+    test_tiles_are_moved(&office);
     test_a_warning_comes_first(&office);
     test_a_take_back_keeps_a_colleagues_name(&office);
     test_what_is_over_leaves(&office);

@@ -91,11 +91,8 @@ static void put_tiles(struct html *html, const struct studio_view *view, bool is
     put_size(html, &grid, MENU_SIZE_LARGE);
     put_size(html, &grid, MENU_SIZE_NORMAL);
     put_size(html, &grid, MENU_SIZE_BAR);
-    /* A script fills it in when one tile is dropped on another. Under the path of the page `tiles`
-     * that move goes into the draft. */
-    struct studio_view draft = *view;
-    draft.path = arena_printf(html->arena, "tiles%s", strchr(view->path, '/'));
-    part_begin_form(html, &draft, "deed drag");
+    /* A script fills it in when one tile is dropped on another. */
+    part_begin_form(html, view, "deed drag");
     html_hidden(html, "part", "");
     html_hidden(html, "onto", "");
     html_write(html, "</form></div>\n");
@@ -121,18 +118,15 @@ static void put_home_editor(struct html *html, const struct studio_view *view)
     const struct outline_part *parts = view->page->parts, *end = parts + view->page->n;
     struct preview_screen screen = preview_find_screen(html->store, view->station);
     bool is_wide = screen.width_px > screen.height_px, needs_draft = false;
-    const struct outline_part *former = parts;
-    for (; former < end && former->column != HOME_FORMER; former++) {
-        needs_draft = needs_draft || (former->kind == OUTLINE_MAIN && former->go != NULL);
+    for (const struct outline_part *part = parts; part < end; part++) {
+        needs_draft = needs_draft || (part->kind == OUTLINE_MAIN && part->go != NULL);
     }
-    struct studio_view shown = *view;
-    shown.outline.n = (size_t)(former - parts);
     html_write(html, "<div class=\"arrange in-force%s\"><div class=\"beside\">\n",
                is_wide ? " wide-panel" : "");
-    parts_put(html, &shown, ~(1U << OUTLINE_TAB | 1U << OUTLINE_ROW));
+    parts_put(html, view, ~(1U << OUTLINE_TAB | 1U << OUTLINE_ROW));
     html_write(html, "</div><div class=\"editing\">");
     if (labels_run(parts, view->page->n, OUTLINE_TAB) > 1) {
-        parts_put(html, &shown, 1U << OUTLINE_TAB);
+        parts_put(html, view, 1U << OUTLINE_TAB);
     }
     put_tiles(html, view, is_wide);
     html_write(html, "</div>");
@@ -140,12 +134,8 @@ static void put_home_editor(struct html *html, const struct studio_view *view)
     put_picture(html, view, needs_draft ? studio_draft_content(view->studio).copy : content);
     json_decref(content);
     html_write(html, "<div class=\"further\">");
-    parts_put(html, &shown, 1U << OUTLINE_ROW);
-    html_write(html, "</div></div><div hidden>");
-    for (; former < end && former->column == HOME_FORMER; former++) {
-        part_put(html, view, former, "chip");
-    }
-    html_write(html, "</div>\n");
+    parts_put(html, view, 1U << OUTLINE_ROW);
+    html_write(html, "</div></div>\n");
 }
 
 /* One stands above the tools, so that they keep their places under a mouse that clicks again;
