@@ -36,8 +36,8 @@ HYPHENATED = re.compile(r"(?<![a-z] )\b[a-z]+(?:-[a-z0-9]+)+\b(?! [a-z])|\b(?:g|
 MEANT = re.compile(r"(?i)https?://\S+|账号\s+[a-z-]+")
 # With an account at a provider, the hub would send messages beyond this machine.
 ADDS_CHANNEL = re.compile(r"messages/.")
-# The pages' scripts and earlier releases ask for these, or no link leads to them at this station.
-UNLINKED = ("/", "/alerts", "/here", "/entry/0", "/jot", "/lost", "/lost/found", "/participants",
+# The pages' scripts ask for these, or no link leads to them at this station.
+UNLINKED = ("/", "/alerts", "/here", "/entry/0", "/jot",
             "/care_files", "/programmes", "/updates", "/setup", "/setup/done",
             "/ledger/people/search", "/ledger/people/at/fangji/3", "/ledger/people/needs/old-alone")
 CHANGES = (("crawl-officer", "--grids", "g3"), ("crawl-colleague", "--role", "greeter"),

@@ -1,6 +1,5 @@
 /* The lists: needs, resources, skills and partners under one filter; what was handed in; jobs. */
 #include "base/str.h"
-#include "core/pages/older.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"
 #include "lib/db/rehearsal.h"
@@ -54,13 +53,8 @@ static void add_head(struct ledger_call *call, struct view *view)
                                                             : OUTLINE_PLAIN,
                                                .go = LP(call, "matching/list/%s", tabs[i].word)});
     }
-    /* Earlier releases had the filters in the path: matching/list/WHICH/KIND/GRID/TIME. */
-    if (call->args[2][0] != '\0') {
-        call->page.path = LP(call, "matching/list/%s", view->which);
-    }
     for (int i = 0; i < FILTERS; i++) {
         struct matching_options options = matching_list_options(call, filters[i].word);
-        older_choose_filter(call, filters[i].word, matching_arg(call, 2 + i));
         view->filters[i] = ledger_filter(call, filters[i].word, LT(call, filters[i].label),
                                          LT(call, filters[i].all), options.all, options.n);
     }

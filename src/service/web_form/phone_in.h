@@ -56,8 +56,6 @@ struct phone_in {
     const struct request_kind *kind; /* One of these two is set. */
     const struct series *series;
     const struct answered_posting *posting; /* that the request claims; may be NULL */
-    bool
-        is_one_line; /* The form is of an older release, which asked only for a line and a phone. */
     bool is_finding; /* The member has seen it herself (features/requests/finding.h). */
     const char *(*get)(const struct phone_in *call, const char *name); /* "": not given */
     const char *typed;                                                 /* for `get` */

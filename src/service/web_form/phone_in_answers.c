@@ -629,7 +629,7 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
             draft_set_address(draft, catalogue, (int)i);
         }
     }
-    if (!call->is_one_line && !draft_name_is_complete(contact, policy)) {
+    if (!draft_name_is_complete(contact, policy)) {
         complain(call, PHONE_IN_NAME, MSG_INTAKE_MISSING);
     }
 }

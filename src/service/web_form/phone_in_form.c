@@ -71,8 +71,8 @@ static bool selects(const struct field *field, int32_t urgency)
 
 bool phone_in_requires(const struct phone_in *call, const struct field *field)
 {
-    return field->is_required || (call->kind->visitors == 0 && !call->is_one_line &&
-                                  field->kind == FIELD_CHOICE && selects(field, 0));
+    return field->is_required ||
+           (call->kind->visitors == 0 && field->kind == FIELD_CHOICE && selects(field, 0));
 }
 
 bool phone_in_offers_amenity(const struct phone_in *call, const struct amenity *amenity)

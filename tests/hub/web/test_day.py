@@ -231,7 +231,7 @@ class DayTest(PageTest):
         browser.wait("document.body.innerText.includes('登录到时间了')")
         self.assertEqual(self.hub.rows("SELECT owner FROM request"), [{"owner": "li"}])
         self.sign_in(browser, self.li)
-        browser.open(self.page + "/counter/lost")
+        browser.open(self.page + "/counter/search")
         browser.wait("document.activeElement.id === 'sought'")
         browser.type("张")
         self.hub.stop()

@@ -75,7 +75,6 @@ class Intake(Station):
         self.open_station()
         self.clerk = self.hire("zhao", "greeter")
         self.a_gas_smell_is_urgent()
-        self.the_old_form_is_taken()
         self.errors_lose_nothing()
         self.answers_are_those_of_a_kiosk()
         self.staff_can_raise_the_urgency()
@@ -124,12 +123,6 @@ class Intake(Station):
                          [{"ticket": row["ticket"]}])
         self.assertIn("有危险，如燃气味、漏电", text(self.clerk.get("/counter/alerts")))
 
-    def the_old_form_is_taken(self):
-        form = next(one for one in self.clerk.get("/counter/jot").forms if "what" in one.fields)
-        self.clerk.submit(form, {"token": form.fields["token"][0], "turn": "1", "ticket": "",
-                                 "move": "file", "what": "路灯", "phone": "138 0013-8000"})
-        self.assertEqual((self.count("request"), self.last_request()["urgency"]), (2, "usual"))
-
     def errors_lose_nothing(self):
         form = self.clerk.get("/counter/new/request/home-repair")
         good = {"f.a.what": "tap", **DOOR, **CALLER}
@@ -150,7 +143,7 @@ class Intake(Station):
         self.assertEqual(offered(send(self.clerk, form, {"phone": MARKUP}), "phone"), [MARKUP])
         page = send(self.clerk, self.clerk.get("/counter/new/request/escort"), {"f.a.day": "5"})
         self.assertIn("f.a.day", errors(page))
-        self.assertEqual(self.count("request"), 2)
+        self.assertEqual(self.count("request"), 1)
 
     def answers_are_those_of_a_kiosk(self):
         form = self.clerk.get("/counter/new/request/property")

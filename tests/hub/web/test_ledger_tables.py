@@ -141,10 +141,8 @@ class LedgerTablesTest(PageTest):
         self.assertIn("姓名和电话要一起改", page.send("entry.save", name="小李").text())
         self.assertIn("周末", page.send("entry.save", name="", time=["weekend"]).row("修锁"))
         self.assertFalse(self.at("matching/list/skill/_kind.venue").row("修锁"))
-        # Earlier releases had the filters in the path.
-        self.assertFalse(self.at("matching/list/skill/venue/-/-").row("修锁"))
-        self.assertFalse(self.at("matching/list/skill/mending/-/evening").row("修锁"))
-        page = self.at("matching/list/skill/mending/-/weekend")
+        self.assertFalse(self.at("matching/list/skill/_kind.mending/_time.evening").row("修锁"))
+        page = self.at("matching/list/skill/_kind.mending/_time.weekend")
         self.assertTrue(page.row("修锁"))
         self.assertIn("matching/list/resource/_kind.mending/_time.weekend", page.page)
 

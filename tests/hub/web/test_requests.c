@@ -162,7 +162,6 @@ static void test_order_tabs_and_filters(struct stage *s)
     CHECK_STR(list(s, &s->greeter, "?view=overdue"), "2");
     CHECK(says(&s->greeter, "超时 1 小时") && lacks(&s->greeter, "紧急</span>"));
     CHECK_STR(list(s, &s->greeter, "?view=waiting"), "32");
-    CHECK_STR(list(s, &s->greeter, "?view=filed"), "32");
     CHECK_STR(list(s, &s->greeter, "?view=mine"), "1");
     CHECK_STR(list(s, &s->greeter, "?grid=g1"), "31");
     CHECK_STR(list(s, &s->greeter, ""), "321"); /* No filter stays behind. */

@@ -43,7 +43,7 @@ class Sessions(Station):
         self.bookings = self.hub.rows("SELECT * FROM booking ORDER BY op")
         self.session = self.bookings[0]["session"]
         self.day = datetime.date.fromisoformat(self.session.split(".")[1])
-        self.old_addresses_lead_to_the_list()
+        self.the_reports_lead_to_the_list()
         self.only_bookings_are_disguised()
         self.mistakes_change_nothing()
         self.it_is_moved_in_four_clicks()
@@ -72,9 +72,9 @@ class Sessions(Station):
             page = submit(self.greeter, page, "/move", told)
         self.assertIn("都通知到了", words(page))
 
-    def old_addresses_lead_to_the_list(self):
-        for old in "/participants", "/ledger/reports/%s/coming" % self.after(0)[:7]:
-            self.assertEqual(self.officer.get("/counter" + old, follows=False).location, LIST)
+    def the_reports_lead_to_the_list(self):
+        coming = "/counter/ledger/reports/%s/coming" % self.after(0)[:7]
+        self.assertEqual(self.officer.get(coming, follows=False).location, LIST)
         for client, may in (self.officer, True), (self.greeter, False):
             links = client.get(LIST).links
             self.assertIn("/counter/participants/" + self.session, links)

@@ -91,7 +91,7 @@ class TroubleTest(PageTest):
         for width, height in ((1366, 650), (1093, 520), (683, 325)):
             browser.ask("Emulation.setDeviceMetricsOverride", width=width, height=height,
                         deviceScaleFactor=1366 / width, mobile=False)
-            browser.open(self.page + "/counter?view=filed")
+            browser.open(self.page + "/counter/requests?view=waiting")
             browser.click("#results a.open")
             browser.follow("[value=take] ~ .primary")
             browser.wait_for(".notice.good")

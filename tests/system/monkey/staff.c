@@ -37,7 +37,6 @@ static void note_down(struct monkey *monkey, const char *seed)
                             .member = &li,
                             .station = li.station,
                             .now = world->env.wall(world->env.ctx),
-                            .is_one_line = true,
                             .get = get_secret,
                             .typed = arena_printf(&arena, "%s %s", monkey->secrets[SECRET_PHONE],
                                                   monkey->secrets[SECRET_WORDS])};

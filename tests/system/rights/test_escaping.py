@@ -108,7 +108,7 @@ class EscapingTest(StageTest):
 
     def test_no_text_becomes_markup(self):
         paths = self.crawl()
-        for path in ("/counter/guests", "/counter/lost", "/counter/find"):
+        for path in ("/counter/guests", "/counter/search"):
             for words in ("0006", '"<z:f>'):
                 self.get(path, {"find": words})
         self.get("/counter/hand_over", {"to": "o"})

@@ -159,7 +159,6 @@ static enum counter_next answer(struct intake *intake)
     if (intake->staff->turn->request->form != NULL && intake_send(intake)) {
         return COUNTER_CHANGES;
     }
-    intake->call.is_one_line = false;
     return show(intake);
 }
 
@@ -190,8 +189,6 @@ enum counter_next intake_answer_withdrawn(struct intake *intake, const char *pat
 enum counter_next intake_answer_note(struct turn *turn)
 {
     struct intake intake;
-    size_t len = 0;
-    const char *form = turn->request->form;
     if (!intake_begin(turn, &intake)) {
         return COUNTER_ANSWERS;
     }
@@ -200,7 +197,6 @@ enum counter_next intake_answer_note(struct turn *turn)
         (void)intake_find_stranded(&intake, INTAKE_NOTE_PATH);
         return show(&intake);
     }
-    intake.call.is_one_line = form != NULL && form_find(form, "resident", &len) == NULL;
     intake_find_values(&intake, INTAKE_NOTE_PATH);
     return answer(&intake);
 }

@@ -33,11 +33,9 @@ struct officer_page {
     char nonce[2 * NONCE_BYTES + 1]; /* It makes a form that is sent twice one op. */
 };
 
-/* `view` and `find` are of old bookmarks, which mean the list of requests. */
 bool phone_has_today(const struct turn *turn)
 {
-    return turn->member.grids[0] != '\0' && turn_query(turn, "desk") == NULL &&
-           turn_query(turn, "view") == NULL && turn_query(turn, "find") == NULL;
+    return turn->member.grids[0] != '\0' && turn_query(turn, "desk") == NULL;
 }
 
 /* ---- what she has taken ---- */

@@ -103,21 +103,12 @@ static void take_search(struct turn *turn, instant now, struct request_choice *c
     choice->lacks_older = hits->has_more || !results.is_whole;
 }
 
-/* Bookmarks may still have the words of an earlier release. */
-static int parse_view(const char *view)
-{
-    return view[0] == '\0' || str_equal(view, "soon") ? REQUEST_TAB_OPEN
-           : str_equal(view, "filed")                 ? REQUEST_TAB_WAITING
-           : str_equal(view, "ring")                  ? REQUEST_TAB_CALL
-                                                      : request_tab_parse(view);
-}
-
 struct request_choice request_choice_read(struct turn *turn, instant now)
 {
     struct request_choice choice = {.from = "", .to = ""};
     struct request_filter *filter = &choice.filter;
     const char *view = take_word(turn, "view", &choice), *page = take_word(turn, "page", &choice);
-    int tab = parse_view(view);
+    int tab = view[0] == '\0' ? REQUEST_TAB_OPEN : request_tab_parse(view);
     int64_t number = 1;
     if (tab < 0 || (page[0] != '\0' && !str_to_int(page, 1, REQUEST_CHOICE_PAGE_MAX, &number))) {
         choice.is_wrong = true;

@@ -325,17 +325,6 @@ static void put_facts(const struct request_view *view)
     html_card_end(html);
 }
 
-/* A page of an earlier release had these forms itself, and may have left a draft. */
-static void put_earlier_drafts(const struct request_view *view)
-{
-    for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {
-        if (ready_is_for(kind)) {
-            struct web_draft draft = request_view_draft(view, op_kind_word(kind), "");
-            request_view_put_unused(view, &draft);
-        }
-    }
-}
-
 /* The entry of a care result leads back to its report. */
 static void put_entry_outcome(const struct request_view *view)
 {
@@ -398,7 +387,6 @@ static void put_page(const struct request_view *view)
         page_outcome(html, session, view->details);
     }
     request_put_text_reminder(view);
-    put_earlier_drafts(view);
     request_put_additions(view);
     if (row_int(view->details, "is_visit_unconfirmed") != 0) {
         html_notice(html, "warn", html_say(html, MSG_PHONE_VISIT_CONFIRM));

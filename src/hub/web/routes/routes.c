@@ -98,9 +98,6 @@ static const struct route {
 
     /* Searching */
     {"/search", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
-    {"/find", NULL, search_take, NAV_NONE, ROUTE_NO_DRAFT},
-    {"/lost", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
-    {"/lost/found", search_show, NULL, NAV_NONE, 0},
 
     /* Telephone intake */
     {"/new", intake_answer_note, NULL, NAV_NONE, 0},
@@ -144,7 +141,6 @@ static const struct route {
     {COUNTER_LEDGER "/people/at/*", residents_go_to_place, NULL, NAV_RESIDENTS, 0},
     {COUNTER_LEDGER "/people/needs/*", residents_go_to_class, NULL, NAV_RESIDENTS, 0},
     {COUNTER_LEDGER "/people/search*", residents_go_to_search, NULL, NAV_RESIDENTS, 0},
-    {"/participants", timetable_redirect, NULL, NAV_ACTIVITIES, 0},
     {PARTICIPANTS_EXPORT "/*", residents_export_participants, NULL, NAV_ACTIVITIES, 0},
     {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
@@ -300,17 +296,6 @@ static enum counter_next take_form(struct turn *turn, const struct route *route)
     return may_run ? route->take(turn) : send_to_sign_in(turn);
 }
 
-/* An earlier release had the words of a search in the address of the list of requests. */
-static enum counter_next show_page(struct turn *turn, const struct route *route)
-{
-    const char *find = turn_query(turn, "find");
-    if (find == NULL || find[0] == '\0' ||
-        (turn->entry != NAV_TODAY && turn->entry != NAV_REQUESTS)) {
-        return route->show(turn);
-    }
-    return search_go(turn, find);
-}
-
 static enum counter_next dispatch_warden(struct turn *turn)
 {
     const struct route *route =
@@ -366,7 +351,7 @@ static enum counter_next dispatch(struct turn *turn)
         return turn_go(turn, "");
     }
     bool may_run = turn->found == SESSION_IN || (route->flags & ROUTE_PUBLIC) != 0;
-    return may_run ? show_page(turn, route) : login_show_sign_in(turn);
+    return may_run ? route->show(turn) : login_show_sign_in(turn);
 }
 
 enum counter_next counter_ask(struct counter *counter, struct store *store, struct arena *arena,

@@ -38,7 +38,7 @@ struct asked {
     int64_t page;          /* from 1 */
 };
 
-enum counter_next search_go(struct turn *turn, const char *words)
+static enum counter_next search_go(struct turn *turn, const char *words)
 {
     char *typed = arena_strdup(turn->arena, words);
     char ticket[TICKET_SIZE], token[TOKEN_TEXT_SIZE];

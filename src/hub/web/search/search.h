@@ -4,9 +4,8 @@
 
 #include "hub/web/counter_private.h"
 
-/* Redirects to the results for these words, or straight to a request whose slip was scanned. */
-enum counter_next search_go(struct turn *turn, const char *words);
-/* The same for the form's field "find". */
+/* Redirects to the results for the form's field "find", or straight to a request whose slip was
+ * scanned. */
 turn_handler search_take;
 /* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (hub/web/forms/typed.h). */
 turn_handler search_show;

@@ -493,9 +493,3 @@ enum counter_next timetable_show(struct turn *turn)
     }
     return timetable_answer(turn, SHEET_NONE, "", NULL);
 }
-
-enum counter_next timetable_redirect(struct turn *turn)
-{
-    return turn_go(turn, arena_printf(turn->arena, "/sessions%s",
-                                      turn_query_station(turn, turn_station(turn))));
-}

@@ -8,8 +8,6 @@
 /* The query may have `from` (a date), `of` (an activity) or `untold`. The rest of the path is "" or
  * WHAT/SESSION, where WHAT is move, place, off, on, tell or notice. */
 turn_handler timetable_show;
-/* The address that the list had in earlier releases. */
-turn_handler timetable_redirect;
 /* Publishes another time or place for one session, as a change of the content. */
 turn_handler timetable_take_move;
 /* Calls a session off or restores it. If its room is taken by now, the member is asked first. */

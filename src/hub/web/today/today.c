@@ -78,11 +78,6 @@ enum counter_next today_show(struct turn *turn)
         return phone_show_today(turn, today_put_sessions);
     }
     struct html html;
-    /* The list of requests used to have this address, and bookmarks still lead here. */
-    if (turn_query(turn, "view") != NULL || turn_query(turn, "find") != NULL) {
-        turn->entry = NAV_REQUESTS;
-        return requests_show_list(turn);
-    }
     json_t *overview = counter_ask_desk(turn, "overview", "", "");
     const char *station = turn_station(turn);
     unsigned uses = usage_find(store_catalogue(turn->store), station);

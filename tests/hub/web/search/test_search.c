@@ -59,23 +59,18 @@ static void test_bad_input(struct browser *li)
     CHECK(strstr(li->html, "<script>") == NULL && says(li, "value=\"&lt;script&gt;&quot;\""));
 }
 
-static void test_slips_and_old_addresses(struct counter_world *home, struct browser *li)
+static void test_slips(struct counter_world *home, struct browser *li)
 {
     char fields[64], link[64], booked[TICKET_SIZE];
     (void)link_book(&home->world.kiosks[0], small, 1, "hub", 3, booked);
     world_settle(&home->world);
     (void)snprintf(fields, sizeof fields, "find=%s", home->ticket);
     (void)snprintf(link, sizeof link, "/counter/matter/%s", home->ticket);
-    post(li, "/find", fields);
+    post(li, "/search", fields);
     CHECK_STR(li->location, link);
-    for (const char *const *path = (const char *const[]){"/lost", "/lost/found", NULL}; *path;
-         path++) {
-        look(li, *path);
-        CHECK(li->status == 200 && says(li, "id=\"sought\""));
-    }
     (void)snprintf(fields, sizeof fields, "find=%s", booked);
     (void)snprintf(link, sizeof link, "/counter/slip/%s", booked);
-    post(li, "/lost", fields);
+    post(li, "/search", fields);
     follow(li);
     CHECK(says(li, link));
 }
@@ -124,7 +119,7 @@ int main(void)
     test_address_hides_the_words(&home, &li);
     test_bad_input(&li);
     test_words_in_the_list(&li);
-    test_slips_and_old_addresses(&home, &li);
+    test_slips(&home, &li);
     test_past_booking(&home, &li);
     close_browser(&li);
     stop(&home);

@@ -111,7 +111,7 @@ class SearchTest(PageTest):
         self.check(browser, "search-markup")
 
     def nothing_typed_is_in_the_history(self, browser):
-        browser.open(self.page + "/counter/lost")
+        browser.open(self.page + "/counter/search")
         browser.wait_for("#sought")
         self.check(browser, "search-empty")
         self.search(browser, "#sought", "没有这个人")
