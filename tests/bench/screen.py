@@ -372,8 +372,6 @@ def write_and_listen(kiosk):
     """A visit that opens what is opened on first use: both engines for Chinese, and the voice."""
     for what in TO_A_TEXT:
         kiosk.tap(what)
-    if kiosk.tree().has("field.agree"):  # A kiosk of 0.6 may be measured beside this one.
-        kiosk.tap("field.agree")
     for letter in "wanshang":
         kiosk.tap("key." + letter)
     kiosk.tap("key.space")

@@ -23,8 +23,6 @@ REST_S = 0.06
 POLL_S = 0.0002
 STROKE = "ink.pad"
 STROKE_MOVES = 8
-# A kiosk of 0.6, which may be measured beside this one, asks for consent on an earlier page.
-CONSENT, EARLIER_CONSENT = "contact.agree", "field.agree"
 RECOGNITION_S = 0.6  # longer than the kiosk waits for a further stroke
 FIGURES = {"wait_ms": "wait after the release", "draw_ms": "CPU of the drawing thread",
            "all_ms": "CPU of all threads"}
@@ -37,7 +35,7 @@ PARTS = {
     "a form with handwriting": [
         "menu.report", "item.fire-risk", "item.go", "place.street", "place.wutong-road",
         "place.station", "field.what.charging", "form.next", "pad.ink", STROKE,
-        "candidate.0", "form.next", "contact.none", CONSENT, "submit", "nav.end"],
+        "candidate.0", "form.next", "contact.none", "contact.agree", "submit", "nav.end"],
     "large type": ["nav.large", "menu.book", "nav.home", "menu.services", "nav.next", "nav.home"],
 }
 TOUCHES = [(part, target) for part, targets in PARTS.items() for target in targets]
@@ -119,14 +117,7 @@ def measure(programs, content, size):
         kiosk.stop()  # The first start loads the content.
         stage.clocks.set(MORNING)
         kiosk.start()
-        figures, early_consent = [], None
-        for _, target in TOUCHES:
-            if early_consent is None and any(
-                    not node.is_inert for node in kiosk.settled().find(EARLIER_CONSENT)):
-                early_consent = touch(kiosk, EARLIER_CONSENT)
-            is_done = target == CONSENT and early_consent is not None
-            figures.append(early_consent if is_done else touch(kiosk, target))
-        return figures
+        return [touch(kiosk, target) for _, target in TOUCHES]
 
 
 def summarise(rounds):

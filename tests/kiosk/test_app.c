@@ -269,7 +269,7 @@ static void test_the_question_covers_the_page(struct world *world)
     to_contact(world);
     world_type(world, phone, 120);
     world_wait(world, 60);
-    tap(world, "#contact.next");
+    tap(world, "#contact.agree");
     CHECK_STR(app_screen_name(&world->app), "review");
     world_wait(world, (IDLE_AFTER_S - 1) * 1000);
     CHECK_STR(app_screen_name(&world->app), "review");

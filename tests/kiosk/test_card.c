@@ -168,7 +168,7 @@ static void test_another_phone_gets_nothing_of_it(struct stage *s, const char *c
 {
     come(s, card);
     go(s, RICE " review.no_card place.fangji place.3 place.2 place.302 " NAME
-               " 13900000001 contact.next submit");
+               " 13900000001 contact.agree submit");
     CHECK(last_ticket_has(s, "13900000001") && !last_ticket_has(s, "301") &&
           !last_ticket_has(s, "card"));
 
@@ -246,7 +246,7 @@ static void test_a_confidential_request_never_meets_it(struct stage *s, const ch
     CHECK(works(s, card) && !shows(s, "#again.") && !shows(s, "#home.card"));
     for (int has_card = 0; has_card < 2; has_card++) {
         come(s, has_card ? card : NULL);
-        go(s, RICE " " DOOR " " NAME " 13800000001 contact.next submit");
+        go(s, RICE " " DOOR " " NAME " 13800000001 contact.agree submit");
         CHECK_STR(screen(s), "result");
         CHECK(s->world.app.visit.offer.parts == 0 && !last_ticket_has(s, "card"));
     }
@@ -261,7 +261,7 @@ static void test_an_offline_request_is_typed(struct stage *s, const char *card)
     go(s, "submit");
     CHECK(shows(s, "#place.fangji") && shows(s, text_get(LANG_ZH, MSG_CARD_TYPE_OFFLINE)));
     come(s, card);
-    go(s, RICE " " DOOR " " NAME " 13900000001 contact.next");
+    go(s, RICE " " DOOR " " NAME " 13900000001 contact.agree");
     CHECK(shows(s, "电话相同才") && !shows(s, "正在用驿站卡"));
     come(s, card);
     CHECK(!shows(s, "#home.card"));
@@ -783,7 +783,7 @@ static void test_a_repeated_order_can_be_changed(struct stage *s, const char *ca
 static void test_she_sees_what_is_saved(struct stage *s)
 {
     come(s, NULL);
-    go(s, RICE " " DOOR " " NAME " 13800000031 contact.next submit card.offer");
+    go(s, RICE " " DOOR " " NAME " 13800000031 contact.agree submit card.offer");
     CHECK(shows(s, "这是您自己家吗") && shows(s, "是我家，同意") && shows(s, "#card.save"));
     CHECK(shows(s, "301") && shows(s, "王女士") && shows(s, "0031"));
     go(s, "card.door.other");
@@ -917,7 +917,7 @@ static void test_a_new_card_lists_the_visit(struct stage *s)
         for (int i = 0; i < 3; i++) {
             go(s, RICE " " DOOR " " NAME);
             go(s, i == 1 ? "13900000072" : "13800000072");
-            go(s, i < 2 ? "contact.next submit nav.home" : "contact.next submit card.offer");
+            go(s, i < 2 ? "contact.agree submit nav.home" : "contact.agree submit card.offer");
         }
         CHECK(shows(s, "1 件事也记到卡上"));
         go(s, agrees ? "" : "card.earlier.no");

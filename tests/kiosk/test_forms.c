@@ -34,7 +34,7 @@ static void give_door_and_phone(struct world *world)
     touch(world, "place.fangji place.3 place.2 place.501 field.name key.王 name.done");
     (void)snprintf(phone, sizeof phone, "139%08u", (unsigned)world->mono_ms % 100000000U);
     type(world, phone);
-    touch(world, "contact.next");
+    touch(world, "contact.agree");
     for (int reader = 0; reader < PAGES_MAX && has(world, "sharing.no"); reader++) {
         touch(world, "sharing.no");
     }
@@ -193,7 +193,7 @@ static void test_an_added_child_is_named(struct world *world)
     type(world, "13900002222");
     touch(world, "field.name");
     type(world, "TIAN");
-    touch(world, "name.done contact.next submit");
+    touch(world, "name.done contact.agree submit");
     CHECK(shows(world, "记下了") && !shows(world, "补写孩子的名字"));
     touch(world, "nav.back");
     CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
@@ -349,7 +349,7 @@ static void test_a_call_keeps_the_promise(struct world *world)
     begin(world, SCREEN_FORM, "key-keep");
     touch(world, "field.when.0 form.next place.fangji place.1 field.name key.王 name.done");
     type(world, "13900003333");
-    touch(world, "contact.next submit");
+    touch(world, "contact.agree submit");
     CHECK(submission_slip(&world->app, &arena, &slip));
     const char *qr = arena_strdup(&arena, slip.qr);
     world_hire(world, "officer", "李姐", MEMBER_OFFICER);

@@ -152,28 +152,6 @@ static void test_an_errand_ends_in_large_type(void)
     finish(world);
 }
 
-static void touch_former_key(struct world *world)
-{
-    struct event event = {.kind = EVENT_TOUCH_DOWN, .x = FORMER_KEYS_X, .y = FORMER_KEYS_Y};
-    world_wait(world, 1000);
-    world_event(world, event);
-    world->mono_ms += 80;
-    event.kind = EVENT_TOUCH_UP;
-    world_event(world, event);
-}
-
-static void test_only_a_script_reaches_the_former_keys(void)
-{
-    struct world *world = begin(&sizes[0]);
-    CHECK(world_tap(world, "#home.search"));
-    touch_former_key(world);
-    CHECK_INT(typing_mode(&world->app), PAD_INK);
-    glance_tell(&world->app);
-    touch_former_key(world);
-    CHECK_INT(typing_mode(&world->app), PAD_PINYIN);
-    finish(world);
-}
-
 static void test_times_are_on_the_first_page(void)
 {
     struct world *world = xalloc(sizeof *world);
@@ -285,7 +263,6 @@ int main(void)
         test_nothing_is_hidden_unnamed(&sizes[i]);
     }
     test_an_errand_ends_in_large_type();
-    test_only_a_script_reaches_the_former_keys();
     test_times_are_on_the_first_page();
     test_requests_do_not_begin_with_hazards();
     test_tomorrow_takes_place();

@@ -118,7 +118,7 @@ static void test_a_ticket_is_read_by_columns(struct world *world)
     tap_all(world, (const char *[]){"#menu.haircut", "#session.haircut-day.2026-12-10",
                                     "#session.book", "#field.name", "#key.王", "#name.done", NULL});
     type(world, "13800376021");
-    tap_all(world, (const char *[]){"#contact.next", "#submit", NULL});
+    tap_all(world, (const char *[]){"#contact.agree", "#submit", NULL});
     CHECK(str_copy(qr, sizeof qr, world->app.visit.submission.answer.qr));
     CHECK(world_end(world));
     world_type(world, qr, 1);

@@ -385,16 +385,10 @@ static void put_plan(struct maker *maker)
     const struct studio *studio = maker->studio;
     day_number first = find_day(studio, false), last = find_day(studio, true);
     maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
-    struct outline_part whom = make_whom(maker);
+    maker_put(maker, make_whom(maker));
     const char *go = studio->member.station[0] == '\0' ? "where" : NULL;
     /* A kiosk that has not heard from its hub does not know how many stations there are. */
-    bool asks_where = !studio->is_alone && json_object_size(studio->stations) != 1;
-    if (!asks_where && studio->is_at_kiosk) {
-        whom.id = "where"; /* Scripts for earlier releases tap this inspection id. */
-        whom.go = go;
-    }
-    maker_put(maker, whom);
-    if (asks_where) {
+    if (!studio->is_alone && json_object_size(studio->stations) != 1) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "where",
                                                .icon = "pin",

@@ -292,12 +292,6 @@ static int64_t spot_of(struct app *app, const struct touch_point *point)
                        (point->from_y - hit->box.y) * 1000 / hit->box.h);
 }
 
-bool touch_has_former_keys(const struct app *app)
-{
-    return typing_is_on(app) && typing_mode(app) == PAD_INK && !app->visit.typing.is_chosen &&
-           app->visit.visitor != VISITOR_ELDER;
-}
-
 static void up(struct app *app, const struct event *event, struct effects *effects)
 {
     struct touch *touch = &app->visit.touch;
@@ -338,11 +332,6 @@ static void up(struct app *app, const struct event *event, struct effects *effec
             speak_touched(app);
         }
         app_act(app, &action, effects);
-    } else if (!was.has_target && app->glance.is_known && touch_has_former_keys(app) &&
-               box_contains((struct box){FORMER_KEYS_X, FORMER_KEYS_Y, FORMER_KEYS, 1}, was.from_x,
-                            was.from_y)) {
-        (void)typing_key(app, (uint32_t)('a' + was.from_x - FORMER_KEYS_X), effects);
-        app->is_stale = true;
     } else if (!was.has_target) {
         speak_disabled(app, event->x, event->y, effects);
         missing_tap(app, was.from_x, was.from_y, event->x, event->y, effects);

@@ -48,10 +48,4 @@ void touch_judge_down(struct touch_point *points, size_t n, size_t new_one, int6
 /* It is let go: whether it was a tap. */
 bool touch_judge_up(const struct touch_point *point, int64_t at_ms);
 
-/* Large type used to open with the pinyin keys, which scripts tap without asking for them. So while
- * it shows the pad unasked, each letter has one pixel of this row, in the corner of the window.
- * It counts only once a program has inspected the page. */
-enum { FORMER_KEYS_X = 2, FORMER_KEYS_Y = 2, FORMER_KEYS = 'z' - 'a' + 1 };
-bool touch_has_former_keys(const struct app *app);
-
 #endif

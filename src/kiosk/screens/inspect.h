@@ -9,11 +9,7 @@
  *
  * Nodes stand in reading order, in the window's pixels, with all members; what is typed is masked
  * as on the screen, a code's value is what it says. Settled: no input unhandled, no verdict
- * awaited, no slip being printed. People's programs rely on all of this and on the ids of what can
- * be touched. A control that had another id in an earlier release (former_ids.h) is listed again at
- * the end, with that id, no name, and its present id in "same_as". A step that is gone is listed
- * there too, with "inert":true, at a spot where a tap does nothing. Made from the display list;
- * knows no sockets. */
+ * awaited, no slip being printed. Made from the display list; knows no sockets. */
 #ifndef KIOSK_SCREENS_INSPECT_H
 #define KIOSK_SCREENS_INSPECT_H
 

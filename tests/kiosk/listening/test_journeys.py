@@ -84,7 +84,7 @@ class DraftTest(Journey):
         self.tap("found.request.home-repair item.go field.what.leak form.next place.fangji place.3 "
                  "place.2 place.301 field.name key.王 name.done")
         self.kiosk.type("13812345678")
-        self.assertEqual(self.tap("contact.next sharing.no submit").screen, "result")
+        self.assertEqual(self.tap("contact.agree sharing.no submit").screen, "result")
         ticket = self.hub.wait_report("request")[0]["ticket"]
         self.wait_note(self.hub)
 

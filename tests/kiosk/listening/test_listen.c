@@ -173,7 +173,7 @@ static void test_the_review_shows_what_is_sent(struct world *world)
     world_type(world, "13812345678", 300);
     world_wait(world, 1000);
     CHECK(!draft_has_note(draft));
-    touch(world, "contact.next sharing.no");
+    touch(world, "contact.agree sharing.no");
     CHECK(shows(world, "我家水管漏了") && draft_has_note(draft));
     touch(world, "note.forget");
     CHECK(!shows(world, "我家水管漏了") && world->app.visit.note.ogg.len == 0);

@@ -7,26 +7,10 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "kiosk/app/ring.h"
-#include "kiosk/screens/former_ids.h"
 
 static bool is_meant(const struct draw_cmd *cmd, const char *what)
 {
     return what[0] == '#' ? str_equal(cmd->node.id, what + 1) : str_equal(cmd->node.name, what);
-}
-
-static const struct draw_cmd *find_by_former_id(struct world *world, const char *id)
-{
-    struct arena arena = {0};
-    struct former_ids former = former_ids_begin(&world->app, &arena);
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(app_frame(&world->app), cmd)) != NULL) {
-        const char *its = former_ids_find(&former, cmd->node.id);
-        if (its != NULL && str_equal(its, id)) {
-            break;
-        }
-    }
-    arena_fini(&arena);
-    return cmd;
 }
 
 bool world_tap(struct world *world, const char *what)
@@ -37,9 +21,6 @@ bool world_tap(struct world *world, const char *what)
         if (is_meant(cmd, what) && (!found || cmd->node.action.kind != 0)) {
             found = cmd;
         }
-    }
-    if (!found && what[0] == '#') {
-        found = find_by_former_id(world, what + 1);
     }
     if (!found) {
         return false;

@@ -38,7 +38,7 @@ static void take_scanned(struct walk *walk, const struct lendable *lendable)
         world_type(walk->world, "13800376021", 100);
         world_wait(walk->world, 100);
         walk_look_through(walk);
-        walk_tap(walk, "#contact.next");
+        walk_tap(walk, "#contact.agree");
     }
     walk_look_through(walk);
     scan(walk, lendable->article.group);

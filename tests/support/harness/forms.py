@@ -25,7 +25,7 @@ class FormTest(StageTest):
             kiosk.tap("field.phone")
             for digit in phone:
                 kiosk.tap("key." + digit)
-            review = kiosk.tap("contact.next")
+            review = kiosk.tap("contact.agree")
         else:
             review = kiosk.tap("contact.none")  # an equal choice: it leads on at once
         self.assertEqual(review.screen, "review")

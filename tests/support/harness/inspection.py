@@ -18,7 +18,6 @@ class Node:
         self.enabled = document["enabled"]
         self.id = document["id"]
         self.scroll = document.get("scroll")
-        self.is_inert = document.get("inert", False)
         if self.role not in ROLES or not isinstance(self.enabled, bool) or len(self.rect) != 4:
             raise ValueError("not a node of the contract: %r" % document)
 

@@ -289,7 +289,7 @@ class PageTest(StageTest):
             kiosk.tap("name.done")
         if kiosk.tree().screen == "contact":
             kiosk.type("13812345678")
-            kiosk.tap("contact.next")
+            kiosk.tap("contact.agree")
         kiosk.tap("submit")
         kiosk.wait_handed_over()
         return kiosk

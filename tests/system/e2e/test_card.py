@@ -59,7 +59,7 @@ class CardTest(AfternoonTest):
         self.hub.ctl("backup", copy)
         self.touch(*RICE, "place.fangji", "place.3", "place.2", "place.301",
                    "field.name", "name.list", "key.王", "field.address.1", "name.done", *keys(PHONE),
-                   "contact.next", "submit")
+                   "contact.agree", "submit")
         typed = self.opened()[-1]
         self.save()
         self.card, = self.kiosk.slips()[-1].qr_texts()
@@ -84,7 +84,7 @@ class CardTest(AfternoonTest):
             self.touch("children.next")
         self.touch("field.name")
         self.spell("WANGLAN")
-        self.touch("name.done", "contact.next", "submit")
+        self.touch("name.done", "contact.agree", "submit")
         first = self.opened()[-1]
         self.assertIn("记到卡上了", self.save().text())
         self.assertEqual(self.errand("two children", 6, *CHILDREN, "course.4", "party.2"), first)

@@ -47,7 +47,7 @@ class ElderTest(StageTest):
         for digit in phone:
             kiosk.tap("key." + digit)
         taps += 1  # a phone number counts as one
-        tap("contact.next")
+        tap("contact.agree")
         self.assertIn("这样对吗", kiosk.settled().text(), "nothing is sent before it was read")
         tree = tap("submit")
         self.assertEqual(tree.screen, "result")

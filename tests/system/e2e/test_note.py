@@ -71,7 +71,7 @@ class NoteTest(NoteStage):
         for what in ("note.keep", "nav.back", "field.goods.other", "field.goods.rice",
                      "detail.plain", "form.next", "field.when.morning", "place.fangji", "place.3", "place.2",
                      "place.301", "field.name", "name.list", "key.王", "name.done",
-                     *("key." + digit for digit in "13812345678"), "contact.next", "submit"):
+                     *("key." + digit for digit in "13812345678"), "contact.agree", "submit"):
             kiosk.tap(what)
         self.wait_note(hub)
         told, = self.unseal(hub)

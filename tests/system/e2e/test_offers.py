@@ -29,7 +29,7 @@ class OfferTest(MemberTest):
         kiosk.tap("session.book")
         if phone:
             kiosk.type(phone)
-            kiosk.tap("contact.next")
+            kiosk.tap("contact.agree")
         else:
             kiosk.tap("contact.none")
         qr = kiosk.tap("submit").of_role("qr")[0].value

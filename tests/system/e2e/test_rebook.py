@@ -24,7 +24,7 @@ class RebookTest(MemberTest):
         kiosk.tap("session.book")
         for digit in phone:
             kiosk.tap("key." + digit)
-        kiosk.tap("contact.next")
+        kiosk.tap("contact.agree")
         qr = kiosk.tap("submit").of_role("qr")[0].value
         kiosk.end_visit()
         return qr, qr.rsplit("/T/", 1)[1].split(".")[0], session.removeprefix("session.")

@@ -36,7 +36,7 @@ class ResidentTextsTest(MemberTest):
         self.kiosk.tap(session)
         self.kiosk.tap("session.book")
         self.kiosk.type(PHONE)
-        for touch in ("contact.next", "submit", "result.done"):
+        for touch in ("contact.agree", "submit", "result.done"):
             self.kiosk.tap(touch)
         return session.removeprefix("session.")
 

@@ -50,12 +50,6 @@ class WritingTest(StageTest):
     def fields(self, tree):
         return [node.value for node in tree.of_role("input")]
 
-    def test_released_steps_type_pinyin_in_large_type(self):
-        kiosk = self.stage.start_kiosk(hub=None)
-        kiosk.tap("nav.large")
-        self.assertTrue(kiosk.tap("home.search").has("ink.pad"))
-        self.assertEqual(self.fields(self.keys(kiosk, "zaocan")), ["zaocan"])
-
     def test_a_text_and_a_name(self):
         self.stage.start_hub()
         kiosk = self.stage.start_kiosk()
@@ -81,7 +75,7 @@ class WritingTest(StageTest):
         kiosk.tap("name.done")
         kiosk.tap("field.phone")
         self.keys(kiosk, PHONE)
-        review = kiosk.tap("contact.next")
+        review = kiosk.tap("contact.agree")
         self.assertEqual(review.screen, "review", str(review))
         self.assertIn("晚上大", review.text())
         self.assertIn("王", review.text())

@@ -78,11 +78,7 @@ endforeach()
 add_test(NAME released_names COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_names.py)
 set_tests_properties(released_names PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
-add_test(NAME former_ids COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py
-  ${YIZHAN_JOURNEYS} ${CMAKE_CURRENT_SOURCE_DIR}/former_ids.script)
-add_test(NAME released_steps COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_released_steps.py)
-set_tests_properties(released_steps PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
-yizhan_long_tests(released_names former_ids released_steps)
+yizhan_long_tests(released_names)
 
 foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
   kept_test(kept_updates_${release} test_updates.py ${release})

@@ -10,10 +10,6 @@ the release's archive of data, but no build. A name is a pair of a scope and a w
     api SCHEMA, api METHOD PATH    from the OpenAPI file: members, parameters and MEMBER=VALUE
     report VIEW                    the columns in the release's database
     flag COMMAND                   from the tables of options, and the launcher's help
-    id FEATURE, id kiosk           the inspection ids in the code that makes controls
-    id tapped                      the ids that the scripts of the kiosk's tests use
-
-In an id, * stands for a part that is computed.
 """
 
 import contextlib
@@ -32,10 +28,6 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 RECORD = HERE / "names.txt"
 LITERAL = r'"((?:[^"\\\n]|\\.)*)"'
-MAKES_CONTROLS = r"outline_part|ledger_call|struct canvas|struct ui\b|struct tap"
-PLAIN_ID = (r'(?:\.id = |\.tap = \{|ledger_(?:tool|submit)\(call, |OUTLINE_[A-Z]+, )'
-            r'"([a-z][a-z_-]*)"')
-FILE_ENDINGS = (".h", ".db", ".key", ".png", ".wav", ".yaml", ".csv", ".xlsx", ".pdf", ".bin")
 
 
 def read_sources(folder):
@@ -117,27 +109,6 @@ def list_launcher_flags(root):
         yield from (("flag ./yizhan " + command, flag) for flag in re.findall(r"--[a-z-]+", rest))
 
 
-def list_coded_ids(root):
-    """A tree without src/features has them all under "id kiosk"."""
-    for path, text in read_sources(root / "src").items():
-        folders = path.relative_to(root / "src").parts
-        if folders[0] in ("hub", "ctl", "counter") or not re.search(MAKES_CONTROLS, text):
-            continue
-        scope = "id " + (folders[1] if folders[0] == "features" else "kiosk")
-        words = [re.sub(r"%[.0-9]*[a-z]+|%$", "*", word) for word in re.findall(LITERAL, text)]
-        for word in words:
-            if re.fullmatch(r"[a-z][a-z_-]*(\.[\w*-]+)+", word) and not word.endswith(FILE_ENDINGS):
-                yield scope, word
-        yield from ((scope, word) for word in re.findall(PLAIN_ID, text))
-
-
-def list_tapped_ids(root, pattern="*.script"):
-    """Content, numbers and characters in an id vary with a test's data."""
-    for script in (root / "tests").rglob(pattern):
-        for word in re.findall(r" #([a-z]\S*)", script.read_text("utf-8")):
-            yield "id tapped", re.sub(r"(?<=\.)[^.]*[^a-z_.-][^.]*", "*", word)
-
-
 def read_record():
     """Returns the release of each name."""
     names, release = {}, None
@@ -152,8 +123,7 @@ def read_record():
 
 def list_names(root, database):
     return {*list_webhooks(root), *list_api(root), *list_columns(database),
-            *list_declared_flags(root), *list_launcher_flags(root), *list_coded_ids(root),
-            *list_tapped_ids(root)}
+            *list_declared_flags(root), *list_launcher_flags(root)}
 
 
 def record(commit):

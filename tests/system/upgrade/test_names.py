@@ -1,9 +1,8 @@
-"""No webhook type, API field, report column, flag or inspection id of a release has vanished.
+"""No webhook type, API field, report column or flag of a release has vanished.
 
 Columns and flags are asked of today's programs, which are in YIZHAN_BIN. A name in the manual or in
 the OpenAPI file counts only while the code has its word too."""
 
-import fnmatch
 import os
 import re
 import subprocess
@@ -16,7 +15,7 @@ from names import ROOT
 
 BIN = Path(os.environ["YIZHAN_BIN"])
 # compatibility.md must explain each of these.
-DROPPED = {("webhook type", "care.taken"), ("id kiosk", "list.sos")}
+DROPPED = {("webhook type", "care.taken")}
 
 
 def run(program, *arguments):
@@ -56,22 +55,6 @@ def list_working_api():
             if scope == "api paths" or "=" in word or word.split(".")[-1] in words]
 
 
-class Today:
-    def __init__(self, scopes):
-        coded = set(names.list_coded_ids(ROOT))
-        self.coded = {word for _, word in coded}
-        self.former = [word for _, word in names.list_tapped_ids(ROOT, "former_ids.script")]
-        self.names = {*coded, *names.list_tapped_ids(ROOT), *names.list_launcher_flags(ROOT),
-                      *names.list_tapped_ids(ROOT, "*.screen"), *list_working_flags(scopes),
-                      *list_working_columns(), *list_working_webhooks(), *list_working_api()}
-
-    def has(self, scope, word):
-        """An id that the code no longer spells out is there if former_ids.script can tap it."""
-        return ((scope, word) in self.names
-                or scope in ("id kiosk", "id tapped") and word in self.coded
-                or scope.startswith("id ") and bool(fnmatch.filter(self.former, word)))
-
-
 class NamesTest(unittest.TestCase):
     maxDiff = None
 
@@ -81,8 +64,9 @@ class NamesTest(unittest.TestCase):
 
     def test_no_name_has_vanished(self):
         recorded = names.read_record()
-        today = Today({scope for scope, _ in recorded})
-        gone = {name for name in recorded if not today.has(*name)}
+        gone = set(recorded) - {*names.list_launcher_flags(ROOT), *list_working_columns(),
+                                *list_working_flags({scope for scope, _ in recorded}),
+                                *list_working_webhooks(), *list_working_api()}
         self.assertEqual(["%s: %s of release %s" % (*name, recorded[name])
                           for name in sorted(gone - DROPPED)], [])
         self.assertLessEqual(DROPPED, gone)

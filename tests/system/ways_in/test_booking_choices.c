@@ -41,7 +41,7 @@ static void open_at_kiosk(const char *session)
 
 static struct slip finish_at_kiosk(const char *number)
 {
-    go(TEXT("session.book field.name WANG name.done %s contact.next submit", number));
+    go(TEXT("session.book field.name WANG name.done %s contact.agree submit", number));
     return holder_find_slip(number);
 }
 

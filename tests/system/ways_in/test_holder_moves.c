@@ -146,7 +146,7 @@ static int find_other_party(const struct move_trial *trial)
 static void name_at_kiosk(const struct move_trial *trial, const char *way, const char *names)
 {
     if (try_to_go(way)) {
-        go(TEXT("%s %s contact.next submit", names, trial->slip.phone));
+        go(TEXT("%s %s contact.agree submit", names, trial->slip.phone));
     }
 }
 
@@ -179,7 +179,7 @@ static void try_at_kiosk(const struct move_trial *trial, enum holder_move move)
                       WRITE("ZHAO"));
         break;
     case HOLDER_RENAME_CHILDREN:
-        name_at_kiosk(trial, has_two ? "ticket.named named.children" : "ticket.named named.child",
+        name_at_kiosk(trial, "ticket.named named.children",
                       has_two ? "MIMI children.next NANA children.next" : WRITE("MIMI"));
         break;
     case HOLDER_NAME_CHILD:

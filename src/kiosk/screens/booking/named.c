@@ -148,11 +148,8 @@ static void put_ways(const struct canvas *canvas, struct column *column)
             way(canvas, NAMED_CHILD, "child", MSG_NAMED_ADD_CHILD, T(canvas, MSG_NAMED_CHILD_LINE));
     }
     if (holder_may(app, HOLDER_RENAME_CHILDREN)) {
-        rows[n] = way(canvas, RENAME_CHILDREN, "pencil", MSG_RENAME_CHILDREN,
-                      T(canvas, count_children(app) > 1 ? MSG_RENAME_ALL : MSG_NAMED_CHILD_LINE));
-        /* Scripts for earlier releases write a child's name by this id. */
-        rows[n].tap.id = may_add ? rows[n].tap.id : "named." NAMED_CHILD;
-        n++;
+        rows[n++] = way(canvas, RENAME_CHILDREN, "pencil", MSG_RENAME_CHILDREN,
+                        T(canvas, count_children(app) > 1 ? MSG_RENAME_ALL : MSG_NAMED_CHILD_LINE));
     }
     if (holder_may(app, HOLDER_RENAME)) {
         rows[n++] = way(canvas, RENAME_HOLDER, "user",

@@ -54,18 +54,6 @@ static const struct field *find_door(const struct app *app)
                : NULL;
 }
 
-const char *form_find_typed_place(const struct app *app)
-{
-    const struct request_kind *kind = kind_of(app);
-    if (kind == NULL) {
-        return "";
-    }
-    struct form_page page = form_page_shown(app, kind);
-    return page.kind == PAGE_QUESTION && place_needs_words(app, &kind->fields[page.field])
-               ? kind->fields[page.field].id
-               : "";
-}
-
 static void load(struct app *app)
 {
     const struct request_kind *kind = kind_of(app);

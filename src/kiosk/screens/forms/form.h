@@ -61,8 +61,6 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
                const struct draft_place *place);
 /* Whether there is nothing to tap, so that the question begins with the keyboard. */
 bool place_needs_words(const struct app *app, const struct field *field);
-/* Returns the id of such a question if the form shows one, or "". */
-const char *form_find_typed_place(const struct app *app);
 void place_key(struct draft_place *place, uint32_t code);
 /* false: not an action of a place. */
 bool place_act(struct app *app, const struct field *field, struct draft_place *place,

@@ -89,7 +89,7 @@ class EditorTest(PageTest):
         for part in ("field.name", "key.王", "name.done"):
             kiosk.tap(part)
         kiosk.type("13812345678")
-        kiosk.tap("contact.next")
+        kiosk.tap("contact.agree")
         self.assertEqual(kiosk.tap("submit").screen, "result")
         kiosk.wait_handed_over()
 
