@@ -10,7 +10,7 @@
 # The folder of kiosk-config that the examples are taken from.
 source: demo
 # The number of this edition of the examples. A programme's record keeps it.
-edition: 8
+edition: 9
 # These keys describe the demo's own house and people, so every example loses them.
 omit: [where, grid, room, photo, members, works]
 # Every example of a section gets these keys. Screens work out a missing `when` from the days and hours.

@@ -17,6 +17,6 @@ add_test(NAME updated_stations COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(updated_stations PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(updated_stations)
-yizhan_sample(updated_stations 980583e1_bcb53ca8_rest_stop bcb53ca8_centre bcb53ca8_point
+yizhan_sample(updated_stations bcb53ca8_e2723c1e_rest_stop e2723c1e_centre e2723c1e_point
   one_update_changes_the_copy_and_its_original)
 yizhan_test_seconds(20 updated_stations)
