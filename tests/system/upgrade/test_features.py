@@ -20,9 +20,9 @@ KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip", "vault_key", "v
                 "vault_row"}
 # This table has rows only in the middle of a transfer.
 TRANSFER_TABLE = "stage"
-# Version 0.7 files a sensor's task even at a station whose kiosks are retired, so none waits in its
-# data. The four archives before it have rows in this table.
-UNUSED_TABLES = {"sensor_unfiled"} if FACTS["commit"] == "bcb53ca8" else set()
+# From version 0.7 on, the hub files a sensor's task even at a station whose kiosks are retired,
+# so none waits in its data. The four archives before that have rows in this table.
+UNUSED_TABLES = {"sensor_unfiled"} if FACTS["commit"] in ("bcb53ca8", "e2723c1e") else set()
 FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]
 YEAR_S = 365 * 86400
 
