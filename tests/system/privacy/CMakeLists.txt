@@ -6,6 +6,14 @@ yizhan_long_tests(privacy_markers)
 
 yizhan_test(test_privacy_at_0_6 SOURCES test_privacy_at_0_6.c LINKS store_fixture)
 
+add_test(NAME privacy_next_user COMMAND ${Python3_EXECUTABLE} -B test_next_user.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(privacy_next_user PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(25 privacy_next_user)
+yizhan_long_tests(privacy_next_user)
+yizhan_sample(privacy_next_user NextUserTest.test_rest_stop
+  NextUserTest.test_an_ordinary_draft_survives_a_reload)
+
 add_test(NAME privacy_phone_readers COMMAND ${Python3_EXECUTABLE} -B test_phone_readers.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(privacy_phone_readers PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")

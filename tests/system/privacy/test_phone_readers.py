@@ -126,10 +126,9 @@ class PhoneReadersTest(StationTest):
         browser = self.browser
         self.assertIn(PHONE, self.read_storage())
         self.open("/S/demo/mine")
-        for _ in tickets:
-            browser.click("#kept .forget")
-        browser.click("#kept-contact .forget")
-        self.assertEqual(self.read_storage(), "[{},{}]")
+        browser.click(".forget")
+        self.look("forgotten")
+        self.assertNotIn("yizhan.", self.read_storage())
 
         # A full name also serves a form that is content with a surname.
         contact = json.dumps({"phone": PHONE, "name": NAME})

@@ -1,21 +1,51 @@
-/* When the visitor pauses, the hub checks the free text for a crisis. The help appears below the field. */
+/* When the visitor pauses, the hub checks the free text for a crisis. The help appears below the field.
+
+   Words about a crisis are secret, so the phone may keep only text that the hub has found harmless.
+   That text is in each field's data-harmless. The form gets the event "checked" after each answer. */
 for (const help of document.querySelectorAll(".form-help")) {
   const form = help.closest("form"), fields = help.dataset.fields.split(" ").map(name => form.elements[name]).filter(Boolean);
-  let timer, asked = "", shown;
+  let timer, asked = "", shown, isSending = false;
+  const judge = values => {
+    form.dataset.isSecret = help.firstElementChild ? "1" : "";
+    fields.forEach((field, i) => field.dataset.harmless = form.dataset.isSecret ? "" : values[i] ?? "");
+    form.dispatchEvent(new Event("checked"));
+  };
   const check = async field => {
-    const text = fields.map(one => one.value).join(" ").trim();
+    const values = fields.map(one => one.value), text = values.join(" ").trim();
     if (text === asked) return;
     asked = text;
     try {
       const answer = await fetch(help.dataset.check, {method: "POST", body: new URLSearchParams({nonce: form.elements.nonce.value, text})});
       const markup = await answer.text();
-      if (!answer.ok || text !== asked || markup === shown) return;
-      field.closest("form > *").after(help);
-      help.innerHTML = shown = markup;
+      if (!answer.ok || text !== asked) return;
+      if (markup !== shown) {
+        field.closest("form > *").after(help);
+        help.innerHTML = shown = markup;
+      }
+      judge(values);
     } catch { /* The hub checks again when the form is sent. */ }
   };
-  for (const field of fields) field.addEventListener("input", () => {
-    clearTimeout(timer);
-    timer = setTimeout(check, 700, field);
+  for (const field of fields) {
+    field.autocomplete = "off"; /* The browser would suggest her words to the next user. */
+    field.addEventListener("input", () => {
+      isSending = false;
+      clearTimeout(timer);
+      timer = setTimeout(check, 700, field);
+    });
+  }
+  judge(fields.map(field => field.defaultValue));
+  /* Text that came from the form in the other language has not been checked here. */
+  const carried = fields.find(field => field.value !== field.defaultValue);
+  if (carried) check(carried);
+  form.addEventListener("submit", () => isSending = true);
+  form.addEventListener("reset", () => {
+    help.innerHTML = asked = shown = "";
+    judge([]);
+  });
+  addEventListener("pagehide", () => {
+    /* form.js empties a form once it has arrived, but a ticket's page has no such script. */
+    if (isSending && !form.dataset.followsArrival) form.reset();
+    if (form.dataset.isSecret || !isSending) for (const field of fields) field.value = field.dataset.harmless;
+    help.innerHTML = asked = shown = "";
   });
 }

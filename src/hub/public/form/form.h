@@ -4,8 +4,8 @@
  * A page fills in a `struct phone_form` and calls phone_form_begin. If the form was posted, it
  * calls phone_form_compose. If that fails, or nothing was posted, it writes its <form class="ask">,
  * phone_form_put_errors, phone_form_put_questions, phone_form_put_contact and its button.
- * Give the page public_form_css, public_conditions_js and public_form_js. The script hides the
- * questions that do not apply; without it a line says when each one counts. */
+ * Give the page public_form_css, public_conditions_js, public_kept_js and public_form_js. The
+ * script hides the questions that do not apply; without it a line says when each one counts. */
 #ifndef HUB_PUBLIC_FORM_FORM_H
 #define HUB_PUBLIC_FORM_FORM_H
 

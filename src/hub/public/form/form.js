@@ -1,4 +1,4 @@
-/* A form for residents. It follows hub/web/intake/conditions.js. */
+/* A form for residents. It follows hub/web/intake/conditions.js and kept/kept.js. */
 
 /* The link to the other language loads the form anew. The answers wait in the tab's storage until
    then, and no longer. They include the nonce, so it is still the same form. */
@@ -34,19 +34,47 @@ for (const consent of document.querySelectorAll("[data-consent-for]")) {
   follow();
 }
 
-/* Reload gives a form a new nonce, and so does Back if the browser has dropped its copy of the page.
+/* Back shows a form as it was left, which helps after a lost signal. It is emptied if the hub has
+   received a form since, if she has pressed "Forget", or if its words were secret (crisis.js).
+
+   Reload gives a form a new nonce, and so does Back if the browser has dropped its copy of the page.
    The entry in the browser's history keeps the first one, so sending the same answers again leads
-   to the same ticket. Reports have a draft. */
-for (const nonce of document.querySelectorAll("form.ask:not(.report) [name=nonce]")) {
-  nonce.value = history.state?.nonce ?? nonce.value;
-  history.replaceState({nonce: nonce.value}, "");
+   to the same ticket. Reports have a draft for that. */
+for (const form of document.querySelectorAll("form.ask")) {
+  const nonce = form.elements.nonce;
+  let isFirstShow = !history.state || performance.getEntriesByType("navigation")[0]?.type === "navigate";
+  let stamp = isFirstShow ? keptHere.stamp() : history.state.stamp;
+  if (!form.matches(".report")) nonce.value = history.state?.nonce ?? nonce.value;
+  /* This also stops Back from posting a form with mistakes again, which would show its answers. */
+  const note = () => history.replaceState({nonce: nonce.value, stamp: form.dataset.isSecret ? null : stamp}, "", location.href);
+  const emptyIfStale = () => {
+    if (stamp === keptHere.stamp()) return;
+    const address = new URL(location);
+    stamp = keptHere.stamp();
+    form.reset();
+    for (const button of form.querySelectorAll(".photo-field .remove")) button.click();
+    form.dispatchEvent(new Event("input"));
+    note();
+    if (!address.searchParams.has("sent")) return;
+    /* The hub has written her answers into this page. */
+    form.hidden = true;
+    address.searchParams.delete("sent");
+    address.hash = "";
+    location.replace(address);
+  };
+  note();
+  form.dataset.followsArrival = "1";
+  form.addEventListener("checked", note);
+  addEventListener("pagehide", () => { if (form.dataset.isSecret) stamp = null; });
+  addEventListener("pageshow", () => { if (!isFirstShow) emptyIfStale(); isFirstShow = false; });
+  addEventListener("storage", emptyIfStale);
 }
 
 /* The name and number stay on this phone only after a tick. A request that may be anonymous gets
    them only when she presses its button. The ticket's page learns from
-   "yizhan.sent" that its ticket was made here (hub/public/kept). */
+   keptHere.SENT that its ticket was made here, and keeps it if that was a moment ago. */
 for (const form of document.querySelectorAll("form.ask")) {
-  const KEY = "yizhan.contact", label = form.querySelector(".remember"), tick = label?.firstChild;
+  const KEY = keptHere.CONTACT, label = form.querySelector(".remember"), tick = label?.firstChild;
   const recall = form.querySelector(".recall"), field = name => form.elements[name];
   const parts = {phone: "phone", notify: "f.notify", address: "f.address", [field("f.address") ? "surname" : "name"]: "f.name"};
   const read = () => JSON.parse(localStorage.getItem(KEY));
@@ -70,11 +98,11 @@ for (const form of document.querySelectorAll("form.ask")) {
   try {
     form.addEventListener("submit", () => {
       try {
-        sessionStorage.setItem("yizhan.sent", Date.now());
+        sessionStorage.setItem(keptHere.SENT, form.dataset.isSecret ? 0 : Date.now());
         if (label) save();
       } catch { /* The storage is full. */ }
     });
-    sessionStorage.removeItem("yizhan.sent");
+    sessionStorage.removeItem(keptHere.SENT);
     if (!label) continue;
     const isPosted = new URLSearchParams(location.search).has("sent");
     tick.checked = read()?.phone === field("phone").value;

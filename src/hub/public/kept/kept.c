@@ -13,6 +13,19 @@ static struct markup make_button(struct html *html, const char *classes, enum ms
                                                    .more = ATTRIBUTES(" type=\"button\"")});
 }
 
+static void put_forget(struct html *html)
+{
+    html_write(html, "<li><span class=\"grow\">%s</span>%s</li>",
+               html_say(html, MSG_KEPT_FORGET_LINE),
+               make_button(html, "little forget", MSG_KEPT_FORGET));
+}
+
+void kept_note_arrival(struct public_visit *visit)
+{
+    public_add_script(visit, public_kept_js);
+    public_add_script(visit, "keptHere.arrive();\n");
+}
+
 /* The time is counted from now, because the phone's clock may be wrong. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket)
 {
@@ -20,14 +33,15 @@ void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket
     int64_t left_s = ticket->last_at > html->now ? ticket->last_at - html->now : 0;
     html_write(html,
                "<div class=\"card\" id=\"keep\" hidden data-number=\"%s\" data-title=\"%s\""
-               " data-rank=\"%s\" data-kept-s=\"%s\"%a><ul class=\"rows\" aria-live=\"polite\">",
+               " data-rank=\"%s\" data-kept-s=\"%s\"%a%a><ul class=\"rows\" aria-live=\"polite\">",
                ticket->number, ticket->title, text_number(html->arena, ticket->rank),
                text_number(html->arena, left_s + (int64_t)KEPT_DAYS * DAY_S),
-               html_flag(ticket->is_new, "data-new"));
+               html_flag(ticket->is_new, "data-new"), html_flag(ticket->is_secret, "data-secret"));
     html_write(html, "<li><span class=\"grow\">%s</span>%s</li>", html_say(html, MSG_KEPT_ASK),
                make_button(html, "little keep", MSG_KEPT_KEEP));
-    html_write(html, "<li><span class=\"grow\">%s</span>%s</li></ul></div>\n",
-               html_say(html, MSG_KEPT_DONE), make_button(html, "little forget", MSG_KEPT_FORGET));
+    html_write(html, "<li tabindex=\"-1\">%s</li>", html_say(html, MSG_KEPT_DONE));
+    put_forget(html);
+    html_write(html, "</ul></div>\n");
     public_add_script(visit, public_kept_js);
     public_add_script(visit, public_kept_offer_js);
 }
@@ -50,8 +64,6 @@ enum route_next kept_send_row(struct public_visit *visit, const struct kept_tick
 void kept_put_some(struct public_visit *visit, int most, const char *all)
 {
     struct html *html = &visit->html;
-    struct markup forget =
-        all == NULL ? make_button(html, "little plain forget", MSG_KEPT_FORGET) : MARKUP("");
     struct markup more = all == NULL
                              ? MARKUP("")
                              : html_format(html, "<a href=\"%s\" hidden>%s</a>",
@@ -60,9 +72,8 @@ void kept_put_some(struct public_visit *visit, int most, const char *all)
         html,
         "<div class=\"card\" id=\"kept\" hidden data-most=\"%d\"><header><h2>%s</h2>%s</header>"
         "<ul class=\"rows\"></ul><template><li><span class=\"grow\"><a class=\"open\"></a>"
-        "<small></small><b class=\"state\"></b></span>%s%s</li></template></div>\n",
-        most, html_say(html, MSG_KEPT_TITLE), more, forget,
-        markup_icon_as(html, "next", "i caret"));
+        "<small></small><b class=\"state\"></b></span>%s</li></template></div>\n",
+        most, html_say(html, MSG_KEPT_TITLE), more, markup_icon_as(html, "next", "i caret"));
     public_add_script(visit, public_kept_js);
     public_add_script(visit, public_kept_list_js);
 }
@@ -73,10 +84,10 @@ void kept_put_all(struct public_visit *visit)
     kept_put_some(visit, 0, NULL);
     html_write(html, "<p id=\"kept-none\">%s</p>", html_say(html, MSG_KEPT_NONE));
     html_write(html,
-               "<div class=\"card\" id=\"kept-contact\" hidden><ul class=\"rows\"><li>"
-               "<span class=\"grow\"><b>%s</b><small></small></span>%s</li></ul></div>"
-               "<p class=\"small\">%s</p>\n",
-               html_say(html, MSG_KEPT_CONTACT),
-               make_button(html, "little forget", MSG_KEPT_FORGET),
-               html_say(html, MSG_KEPT_HINT, (int64_t)KEPT_DAYS));
+               "<div class=\"card\" id=\"kept-all\" hidden><ul class=\"rows\" aria-live=\"polite\">"
+               "<li id=\"kept-contact\"><span class=\"grow\"><b>%s</b><small></small></span></li>",
+               html_say(html, MSG_KEPT_CONTACT));
+    put_forget(html);
+    html_write(html, "<li id=\"kept-gone\" hidden>%s</li></ul></div><p class=\"small\">%s</p>\n",
+               html_say(html, MSG_KEPT_GONE), html_say(html, MSG_KEPT_HINT, (int64_t)KEPT_DAYS));
 }

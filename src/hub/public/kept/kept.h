@@ -12,17 +12,21 @@ struct kept_ticket {
     int64_t rank;    /* The list begins with the lowest. */
     instant last_at; /* The entry is dropped 90 days after this, or after today if that is later. */
     bool is_new;     /* It is kept at once if this tab has just sent a form. */
+    bool is_secret;  /* She has just written of a crisis, so it is kept only if she asks. */
 };
 
-/* Offers to keep or forget the page's ticket. The caller has checked that it is not discreet. */
+/* Tells the phone that the hub has received its form, so that no draft and no Back shows it. */
+void kept_note_arrival(struct public_visit *visit);
+/* Offers to keep the page's ticket, and to forget all. The caller has checked that it is not
+ * discreet. */
 void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket);
 /* Answers the list's question about one ticket. With NULL, the row shows only its title. */
 enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
                               const char *date, const char *state);
 /* The first `most` tickets, and a link to the path `all` if there are more. With 0 and NULL, it is
- * all of them, each with a button to forget it. The phone shows nothing if there are none. */
+ * all of them. The phone shows nothing if there are none. */
 void kept_put_some(struct public_visit *visit, int most, const char *all);
-/* All tickets, and the name and number that the forms remember. */
+/* All tickets, and the name and number that the forms remember, and the button that forgets all. */
 void kept_put_all(struct public_visit *visit);
 
 #endif

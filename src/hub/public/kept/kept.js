@@ -1,21 +1,38 @@
-/* Keeps tickets' links in the browser's storage (kept.h). kept_offer.js and kept_list.js follow it. */
-const keptTickets = (() => {
-  const KEY = "yizhan.tickets";
-  const write = all => all.length ? localStorage.setItem(KEY, JSON.stringify(all)) : localStorage.removeItem(KEY);
+/* What the browser keeps of a resident: tickets' links, her name and number, and drafts (kept.h).
+   A page may include this script twice. */
+window.keptHere = window.keptHere || (() => {
+  const TICKETS = "yizhan.tickets", CONTACT = "yizhan.contact", SENT = "yizhan.sent", STAMP = "stamp";
+  const write = all => all.length ? localStorage.setItem(TICKETS, JSON.stringify(all)) : localStorage.removeItem(TICKETS);
   const read = () => {
     try {
-      return JSON.parse(localStorage.getItem(KEY)).filter(one => one.keepUntil > Date.now());
+      return JSON.parse(localStorage.getItem(TICKETS)).filter(one => one.keepUntil > Date.now());
     } catch {
       return [];
     }
   };
-  /* A form's draft has her name and number, and sending it again would lead to the ticket. */
-  const dropDrafts = () => {
-    for (const key of Object.keys(sessionStorage)) if (key.startsWith("yizhan.")) sessionStorage.removeItem(key);
+  /* Answers in the history and in other tabs cannot be deleted from here. They carry this stamp,
+     and their form drops them once it has changed. Without storage it is never the same. */
+  const stamp = () => {
+    try {
+      return [localStorage.getItem(STAMP), sessionStorage.getItem(STAMP)].join();
+    } catch {
+      return String(Math.random());
+    }
   };
-  const forget = number => {
-    write(read().filter(one => one.number !== number));
-    dropDrafts();
+  const clear = storage => {
+    for (const key of Object.keys(storage)) {
+      if (key.startsWith("yizhan.") && (storage === sessionStorage || key === TICKETS || key === CONTACT)) storage.removeItem(key);
+    }
+    storage.setItem(STAMP, Math.random());
   };
-  return {read, write, forget, dropDrafts};
+  const forget = () => [sessionStorage, localStorage].forEach(clear);
+  /* The hub has this tab's form. A forwarded link leads to the same page, but its tab has sent none. */
+  const arrive = () => {
+    try {
+      history.replaceState(null, "", location.href); /* Back must not post the form again. */
+      keptHere.sentAt = sessionStorage.getItem(SENT);
+      if (keptHere.sentAt) clear(sessionStorage);
+    } catch { /* The browser has no storage. */ }
+  };
+  return {CONTACT, SENT, read, write, stamp, forget, arrive};
 })();

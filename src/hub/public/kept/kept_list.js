@@ -1,10 +1,10 @@
 /* Lists the kept tickets, and the name and number that the forms remember. */
 try {
-  const {read, write, forget, dropDrafts} = keptTickets, CONTACT = "yizhan.contact";
+  const {CONTACT, read, write, forget} = keptHere;
   const find = id => document.getElementById(id);
   write(read());
 
-  const list = find("kept"), isEnglish = document.documentElement.lang === "en";
+  const list = find("kept"), card = find("kept-all"), isEnglish = document.documentElement.lang === "en";
   const fresh = new Map(); /* what the hub has just said of each ticket */
   const sorted = () => read().sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || b.keptAt - a.keptAt);
   const showList = () => {
@@ -18,18 +18,20 @@ try {
       for (const _ of all) rows.append(document.importNode(list.querySelector("template").content, true));
     }
     all.forEach((one, i) => {
-      const row = rows.children[i], link = row.querySelector("a"), button = row.querySelector("button");
+      const row = rows.children[i], link = row.querySelector("a");
       /* Without `own`, a staff phone would take the link for a scan. */
       link.href = one.ticketPath + "?own=1" + (isEnglish ? "&lang=en" : "");
       link.textContent = one.title;
       row.querySelector("small").textContent = fresh.get(one.number)?.date ?? "";
       row.querySelector(".state").textContent = fresh.get(one.number)?.state ?? "";
-      button?.setAttribute("aria-label", button.textContent + " " + one.title);
-      if (button) button.onclick = () => { forget(one.number); showList(); };
     });
     list.hidden = !all.length;
     for (const more of list.querySelectorAll("header a")) more.hidden = all.length === read().length;
-    if (find("kept-none")) find("kept-none").hidden = !list.hidden;
+    if (!card) return;
+    const contact = JSON.parse(localStorage.getItem(CONTACT));
+    find("kept-none").hidden = !list.hidden;
+    find("kept-contact").hidden = !contact;
+    card.querySelector("small").textContent = contact ? [contact.name || contact.surname, "…" + contact.phone.slice(-4)].join(" ") : "";
   };
   /* It asks for one row at a time, and stops when the hub is busy or out of reach. */
   const refresh = async () => {
@@ -52,14 +54,8 @@ try {
   addEventListener("pageshow", refresh);
   document.addEventListener("visibilitychange", () => document.hidden || refresh());
 
-  const card = find("kept-contact"), contact = JSON.parse(localStorage.getItem(CONTACT));
-  if (card && contact) {
-    card.querySelector("small").textContent = [contact.name || contact.surname, "…" + contact.phone.slice(-4)].join(" ");
-    card.querySelector("button").onclick = () => {
-      localStorage.removeItem(CONTACT);
-      dropDrafts();
-      card.remove();
-    };
+  if (card) {
+    card.querySelector("button").onclick = () => { forget(); showList(); find("kept-gone").hidden = false; };
     card.hidden = false;
   }
 } catch { /* Without storage, the parts stay hidden. */ }

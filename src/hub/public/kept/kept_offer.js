@@ -1,19 +1,23 @@
-/* Keeps or forgets the ticket of this page. */
+/* Keeps the ticket of this page, or forgets everything. */
 try {
-  const {read, write, forget} = keptTickets, SENT_MS = 10 * 60 * 1000;
+  const {CONTACT, read, write, forget, sentAt} = keptHere, SENT_MS = 10 * 60 * 1000;
   const offer = document.getElementById("keep");
-  const {number, title, rank, keptS} = offer.dataset, [asking, keeping] = offer.querySelectorAll("li");
-  const own = () => read().find(one => one.number === number);
-  const keep = () => write([...read().filter(one => one.number !== number), {
+  const {number, title, rank, keptS} = offer.dataset, [asking, keeping, forgetting] = offer.querySelectorAll("li");
+  const own = () => read().find(one => one.number === number), others = () => read().filter(one => one.number !== number);
+  const keep = () => write([...others(), {
     number, title, rank: Number(rank), ticketPath: location.pathname, keptAt: own()?.keptAt ?? Date.now(),
     keepUntil: Date.now() + keptS * 1000}]);
-  const show = () => keeping.hidden = !(asking.hidden = Boolean(own()));
-  /* A forwarded link is new too, but its tab has sent no form. */
-  const isMadeHere = "new" in offer.dataset && Date.now() - sessionStorage.getItem("yizhan.sent") < SENT_MS;
-  sessionStorage.removeItem("yizhan.sent");
-  if (isMadeHere || own()) keep();
-  asking.querySelector("button").onclick = () => { keep(); show(); keeping.querySelector("button").focus(); };
-  keeping.querySelector("button").onclick = () => { forget(number); show(); asking.querySelector("button").focus(); };
+  const show = () => {
+    keeping.hidden = !(asking.hidden = Boolean(own()));
+    forgetting.hidden = !read().length && !localStorage.getItem(CONTACT);
+  };
+  const isSecret = "secret" in offer.dataset;
+  /* After Back or Reload, a secret ticket is there only because she has pressed the button. */
+  if (isSecret && performance.getEntriesByType("navigation")[0]?.type === "navigate") write(others());
+  if (own() || (!isSecret && "new" in offer.dataset && Date.now() - sentAt < SENT_MS)) keep();
+  asking.querySelector("button").onclick = () => { keep(); show(); keeping.focus(); };
+  forgetting.querySelector("button").onclick = () => { forget(); show(); asking.querySelector("button").focus(); };
+  addEventListener("pageshow", show);
   show();
   offer.hidden = false;
 } catch { /* Without storage, the parts stay hidden. */ }

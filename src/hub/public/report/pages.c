@@ -11,6 +11,7 @@
 #include "features/escalation/reach.h"
 #include "features/requests/phone_visit.h"
 #include "hub/public/files.h"
+#include "hub/public/kept/kept.h"
 #include "hub/public/report/report.h"
 #include "service/intent/answer_text.h"
 #include "service/staff_api/rider.h"
@@ -157,6 +158,9 @@ enum route_next report_show_kinds(struct report *report, int status, const char 
                                             .subtitle_html = make_danger_line(html),
                                             .css = public_report_css});
     html_outcome(html, status == 200 ? "" : "bad", notice);
+    if (status == 200 && notice != NULL) { /* She has joined another report. */
+        kept_note_arrival(visit);
+    }
     if (report->place.way != PLACE_WAY_NONE) {
         html_write(html,
                    "<div class=\"card\"><ul class=\"rows\"><li>"
@@ -263,8 +267,8 @@ enum route_next report_show_form(struct report *report, int status)
                    .home = report->home,
                    .css = arena_printf(html->arena, "%s%s%s", public_form_css, public_crisis_css,
                                        public_report_css),
-                   .script = arena_printf(html->arena, "%s%s%s%s%s", public_conditions_js,
-                                          public_form_js, public_crisis_js,
+                   .script = arena_printf(html->arena, "%s%s%s%s%s%s", public_conditions_js,
+                                          public_kept_js, public_form_js, public_crisis_js,
                                           has_draft ? public_report_js : "", public_confirm_js)});
     public_put_entry_form(visit, visit->is_post ? "ask report posted" : "ask report", true);
     phone_form_put_errors(&report->form);

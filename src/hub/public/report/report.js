@@ -6,13 +6,22 @@ for (const form of document.querySelectorAll("form.report")) {
   const key = "yizhan.report." + location.pathname;
   const tiles = form.querySelector(".photo-field .photos:not([hidden])");
 
-  /* Without storage the form only has no draft. If the photos do not fit, the answers are kept. */
-  const save = isSent => {
+  const drop = () => {
+    try {
+      sessionStorage.removeItem(key);
+    } catch { /* Without storage the form only has no draft. */ }
+  };
+
+  /* If the photos do not fit, the answers are kept. crisis.js says which words may be kept. */
+  let isSent = false;
+  const save = () => {
+    if (form.dataset.isSecret) return drop();
     /* A confirmation code, and when and where it was sent, belong to the page that asked for it. */
-    const values = [...new FormData(form)].filter(([name]) => !/^(photo$|code($|\.))/.test(name));
+    const values = [...new FormData(form)].filter(([name]) => !/^(photo$|code($|\.))/.test(name))
+      .map(([name, value]) => [name, form.elements[name].dataset?.harmless ?? value]);
     for (const photos of [tiles ? photosOf(form) : [], []]) {
       try {
-        return sessionStorage.setItem(key, JSON.stringify({values, photos, isSent}));
+        return sessionStorage.setItem(key, JSON.stringify({values, photos, isSent, stamp: keptHere.stamp()}));
       } catch { /* see above */ }
     }
   };
@@ -29,9 +38,11 @@ for (const form of document.querySelectorAll("form.report")) {
   const restore = draft => {
     const values = new Map(draft.values);
     for (const field of form.querySelectorAll("input[name]:not([name=photo]), select, textarea")) {
-      const before = field.value;
+      const before = field.value, isWords = "harmless" in field.dataset;
+      if (isWords && before !== field.defaultValue) continue; /* It came from the other language. */
       if (field.matches("[type=radio], [type=checkbox]")) field.checked = values.get(field.name) === before;
       else if (values.has(field.name)) field.value = values.get(field.name);
+      if (isWords) field.dataset.harmless = field.value;
       if (field.value !== before && field.closest("details")) field.closest("details").open = true;
     }
     for (const photo of tiles ? draft.photos : []) {
@@ -46,9 +57,13 @@ for (const form of document.querySelectorAll("form.report")) {
      as after a lost signal. */
   const draft = load(), [visit] = performance.getEntriesByType("navigation");
   const isAgain = visit && visit.type !== "navigate", isPosted = form.classList.contains("posted");
-  if (draft && (draft.isSent ? isAgain && !isPosted : isAgain || !isPosted)) restore(draft);
+  if (draft?.stamp !== keptHere.stamp() || form.dataset.isSecret) drop();
+  else if (draft.isSent ? isAgain && !isPosted : isAgain || !isPosted) restore(draft);
   form.dispatchEvent(new Event("input"));
-  form.addEventListener("input", () => save(false));
-  form.addEventListener("submit", () => save(true));
-  if (tiles) new MutationObserver(() => save(false)).observe(tiles, {childList: true});
+  form.addEventListener("input", () => { isSent = false; save(); });
+  form.addEventListener("submit", () => { isSent = true; save(); });
+  form.addEventListener("checked", save);
+  /* Emptying the form counts as input, but must leave no draft with the old nonce. */
+  form.addEventListener("reset", () => setTimeout(drop));
+  if (tiles) new MutationObserver(save).observe(tiles, {childList: true});
 }

@@ -68,6 +68,7 @@ static enum route_next show_list(struct station_visit *page)
         html_write(html, "<p class=\"small\">%s</p>\n", SAY(page, MSG_MINE_OPEN));
     }
     public_put_loss(visit);
+    kept_note_arrival(visit);
     return station_end(page);
 }
 

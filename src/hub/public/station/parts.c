@@ -26,8 +26,9 @@ static void begin(struct station_visit *page, const char *title, const char *sub
 {
     const char *css = arena_printf(page->visit.html.arena, "%s%s%s", public_station_css,
                                    public_crisis_css, may_have_form ? public_form_css : "");
-    const char *script = arena_printf(page->visit.html.arena, "%s%s%s%s", public_conditions_js,
-                                      public_form_js, public_crisis_js, public_confirm_js);
+    const char *script =
+        arena_printf(page->visit.html.arena, "%s%s%s%s%s", public_conditions_js, public_kept_js,
+                     public_form_js, public_crisis_js, public_confirm_js);
     public_page_begin(&page->visit, &(struct public_head){.title = title,
                                                           .subtitle = subtitle,
                                                           .home = home_path(page),

@@ -375,8 +375,12 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         public_add_script(visit, public_folds_js);
     }
     put_calendar(work);
+    if (has_code && has_sent) {
+        kept_note_arrival(visit);
+    }
     if (may_keep(work)) {
-        const struct kept_ticket kept = describe_kept(work);
+        struct kept_ticket kept = describe_kept(work);
+        kept.is_secret = !markup_is_empty(help);
         kept_put_offer(visit, &kept);
     }
     ticket_put_dates(work);
