@@ -118,15 +118,18 @@ static void put_home_editor(struct html *html, const struct studio_view *view)
     const struct outline_part *parts = view->page->parts, *end = parts + view->page->n;
     struct preview_screen screen = preview_find_screen(html->store, view->station);
     bool is_wide = screen.width_px > screen.height_px, needs_draft = false;
-    for (const struct outline_part *part = parts; part < end; part++) {
-        needs_draft = needs_draft || (part->kind == OUTLINE_MAIN && part->go != NULL);
+    const struct outline_part *tiles = parts;
+    for (; tiles < end && tiles->kind != OUTLINE_TILE; tiles++) {
+        needs_draft = needs_draft || (tiles->kind == OUTLINE_MAIN && tiles->go != NULL);
     }
+    struct studio_view before_tiles = *view;
+    before_tiles.outline.n = (size_t)(tiles - parts);
     html_write(html, "<div class=\"arrange in-force%s\"><div class=\"beside\">\n",
                is_wide ? " wide-panel" : "");
-    parts_put(html, view, ~(1U << OUTLINE_TAB | 1U << OUTLINE_ROW));
+    parts_put(html, &before_tiles, ~(1U << OUTLINE_TAB | 1U << OUTLINE_ROW));
     html_write(html, "</div><div class=\"editing\">");
     if (labels_run(parts, view->page->n, OUTLINE_TAB) > 1) {
-        parts_put(html, view, 1U << OUTLINE_TAB);
+        parts_put(html, &before_tiles, 1U << OUTLINE_TAB);
     }
     put_tiles(html, view, is_wide);
     html_write(html, "</div>");
@@ -134,7 +137,7 @@ static void put_home_editor(struct html *html, const struct studio_view *view)
     put_picture(html, view, needs_draft ? studio_draft_content(view->studio).copy : content);
     json_decref(content);
     html_write(html, "<div class=\"further\">");
-    parts_put(html, view, 1U << OUTLINE_ROW);
+    parts_put(html, &before_tiles, 1U << OUTLINE_ROW);
     html_write(html, "</div></div>\n");
 }
 
