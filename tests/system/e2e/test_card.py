@@ -84,7 +84,7 @@ class CardTest(AfternoonTest):
             self.touch("children.next")
         self.touch("field.name")
         self.spell("WANGLAN")
-        self.touch("name.done", "contact.agree", "submit")
+        self.touch("name.done", "contact.next", "submit")
         first = self.opened()[-1]
         self.assertIn("记到卡上了", self.save().text())
         self.assertEqual(self.errand("two children", 6, *CHILDREN, "course.4", "party.2"), first)

@@ -127,8 +127,7 @@ class RequestTest(FormTest):
         kiosk = self.stage.start_kiosk()
         for what in ("menu.report", "item.road"):
             tree = kiosk.tap(what)
-        self.assertEqual(tree.ids("place."), ["place.other"])
-        kiosk.tap("place.other")
+        self.assertEqual((tree.ids("place."), len(tree.of_role("input"))), ([], 1))
         kiosk.type("B12")
         for what in ("form.next", "field.what.cover", "contact.none", "contact.agree", "submit"):
             kiosk.tap(what)

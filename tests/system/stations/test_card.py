@@ -116,7 +116,7 @@ class Card(StationTest):
         self.come("件事")
         self.go(way)
         for name, then in (("LELE", "children.next"), ("YOYO", "children.next field.name"),
-                           ("WANGLAN", "name.done contact.agree submit")):
+                           ("WANGLAN", "name.done contact.next submit")):
             self.kiosk.type(name)
             tree = self.go(then)
         self.go(("" if tree.has("card.save") else "card.offer") + f" card.save {PHONE} submit")
