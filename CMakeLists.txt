@@ -92,10 +92,11 @@ execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executab
 set(modules
   "FREETYPE:freetype2" "SQLITE:sqlite3" "QRENCODE:libqrencode" "CURL:libcurl"
   "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium" "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1"
-  "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng" "ZIP:libzip" "EXPAT:expat" "XLSXWRITER:xlsxwriter")
+  "ZLIB:zlib" "JPEG:libjpeg" "PNG:libpng" "ZIP:libzip" "EXPAT:expat" "XLSXWRITER:xlsxwriter"
+  "GLIB:glib-2.0")
 if(YIZHAN_KIOSK)
   list(APPEND modules "SDL:sdl2" "TTF:SDL2_ttf" "X11:x11" "XRANDR:xrandr" "PINYIN:libpinyin"
-    "ZINNIA:zinnia" "ESPEAK:espeak-ng" "OPUSENC:libopusenc" "GLIB:glib-2.0")
+    "ZINNIA:zinnia" "ESPEAK:espeak-ng" "OPUSENC:libopusenc")
 endif()
 foreach(pair ${modules})
   string(REPLACE ":" ";" pair "${pair}")

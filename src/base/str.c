@@ -1,6 +1,7 @@
 #include "base/str.h"
 
 #include <errno.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,37 +46,11 @@ bool str_to_int(const char *text, int64_t min, int64_t max, int64_t *out)
 
 void hex_encode(const unsigned char *data, size_t len, char *to)
 {
-    static const char digits[] = "0123456789abcdef";
-    for (size_t i = 0; i < len; i++) {
-        to[2 * i] = digits[data[i] >> 4];
-        to[2 * i + 1] = digits[data[i] & 15];
-    }
-    to[2 * len] = '\0';
-}
-
-static int hex_value(char c)
-{
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    if (c >= 'a' && c <= 'f') {
-        return c - 'a' + 10;
-    }
-    return -1;
+    sodium_bin2hex(to, 2 * len + 1, data, len);
 }
 
 bool hex_decode(const char *text, unsigned char *to, size_t len)
 {
-    if (strlen(text) != 2 * len) {
-        return false;
-    }
-    for (size_t i = 0; i < len; i++) {
-        if (hex_value(text[2 * i]) < 0 || hex_value(text[2 * i + 1]) < 0) {
-            return false;
-        }
-    }
-    for (size_t i = 0; i < len; i++) {
-        to[i] = (unsigned char)(hex_value(text[2 * i]) * 16 + hex_value(text[2 * i + 1]));
-    }
-    return true;
+    return strspn(text, "0123456789abcdef") == 2 * len && text[2 * len] == '\0' &&
+           sodium_hex2bin(to, len, text, 2 * len, NULL, NULL, NULL) == 0;
 }

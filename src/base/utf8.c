@@ -1,73 +1,32 @@
 #include "base/utf8.h"
 
+#include <glib.h>
 #include <string.h>
 
-static size_t sequence_len(unsigned char lead)
-{
-    if (lead < 0x80) {
-        return 1;
-    }
-    if (lead >= 0xc2 && lead <= 0xdf) {
-        return 2;
-    }
-    if (lead >= 0xe0 && lead <= 0xef) {
-        return 3;
-    }
-    if (lead >= 0xf0 && lead <= 0xf4) {
-        return 4;
-    }
-    return 0;
-}
-
-static bool decode(const char *text, size_t len, uint32_t *point, size_t *bytes)
-{
-    static const uint32_t smallest[] = {0, 0, 0x80, 0x800, 0x10000};
-    unsigned char lead = (unsigned char)text[0];
-    size_t n = sequence_len(lead);
-    if (n == 0 || n > len) {
-        return false;
-    }
-    uint32_t value = n == 1 ? lead : lead & (0x7fU >> n);
-    for (size_t i = 1; i < n; i++) {
-        unsigned char c = (unsigned char)text[i];
-        if ((c & 0xc0) != 0x80) {
-            return false;
-        }
-        value = value << 6 | (c & 0x3f);
-    }
-    if (value < smallest[n] || value > 0x10ffff || (value >= 0xd800 && value <= 0xdfff)) {
-        return false;
-    }
-    *point = value;
-    *bytes = n;
-    return true;
-}
+enum { REPLACEMENT = 0xfffd, POINT_MAX = 0x10ffff };
 
 uint32_t utf8_next(const char *text, size_t len, size_t *bytes)
 {
-    if (len > 0 && (unsigned char)text[0] < 0x80) {
-        *bytes = 1;
-        return (unsigned char)text[0];
+    unsigned char lead = (unsigned char)text[0];
+    *bytes = 1;
+    if (len > 0 && lead < 0x80) {
+        return lead;
     }
-    uint32_t point = 0xfffd;
-    size_t n = 1;
-    if (!decode(text, len, &point, &n)) {
-        point = 0xfffd;
-        n = 1;
+    uint32_t point = g_utf8_get_char_validated(text, (gssize)len);
+    if (point > POINT_MAX) {
+        return REPLACEMENT;
     }
-    *bytes = n;
+    *bytes = (size_t)g_utf8_skip[lead];
     return point;
 }
 
+/* GLib's own check would refuse a NUL. */
 bool utf8_is_valid(const char *text, size_t len)
 {
-    for (size_t i = 0; i < len;) {
-        uint32_t point;
-        size_t n = 1;
-        if ((unsigned char)text[i] >= 0x80 && !decode(text + i, len - i, &point, &n)) {
+    for (size_t i = 0, n = 0; i < len; i += n) {
+        if (utf8_next(text + i, len - i, &n) == REPLACEMENT && n == 1) {
             return false;
         }
-        i += n;
     }
     return true;
 }
@@ -92,26 +51,7 @@ bool utf8_is_chinese(uint32_t point)
 
 size_t utf8_put(uint32_t point, char *to)
 {
-    if (point < 0x80) {
-        to[0] = (char)point;
-        return 1;
-    }
-    if (point < 0x800) {
-        to[0] = (char)(0xc0 | point >> 6);
-        to[1] = (char)(0x80 | (point & 0x3f));
-        return 2;
-    }
-    if (point < 0x10000) {
-        to[0] = (char)(0xe0 | point >> 12);
-        to[1] = (char)(0x80 | (point >> 6 & 0x3f));
-        to[2] = (char)(0x80 | (point & 0x3f));
-        return 3;
-    }
-    to[0] = (char)(0xf0 | point >> 18);
-    to[1] = (char)(0x80 | (point >> 12 & 0x3f));
-    to[2] = (char)(0x80 | (point >> 6 & 0x3f));
-    to[3] = (char)(0x80 | (point & 0x3f));
-    return 4;
+    return (size_t)g_unichar_to_utf8(point <= POINT_MAX ? point : REPLACEMENT, to);
 }
 
 static bool is_control(uint32_t point)

@@ -42,4 +42,5 @@ yizhan_library(core EXCEPT "^migrations/"
     ${generated}/migrations_flat.c
   LINKS migrations sqlite postgres image wave base
     PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::YAML PkgConfig::ZIP PkgConfig::EXPAT)
+target_link_libraries(core PRIVATE PkgConfig::GLIB)
 add_dependencies(core messages)

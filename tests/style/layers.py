@@ -108,7 +108,7 @@ LIBRARIES = [
     ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/lib/render/type\.c$"),
     ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/(ctl/content/glyphs|lib/render/ideograph)\.c$"),
     ("libsodium", r"\b(?:sodium|crypto|randombytes)_\w+|<sodium[^>]*>",
-     r"src/(core/crypto/\w+|base/wipe|lib/messaging/signature)\.[ch]$"),
+     r"src/(core/crypto/\w+|base/(wipe|str|base64)|lib/messaging/signature)\.[ch]$"),
     ("libmicrohttpd", r"\bMHD_\w+|<microhttpd[^>]*>", r"src/hub/http/\w+\.[ch]$"),
     ("GnuTLS", r"\bgnutls_\w+|<gnutls[^>]*>", r"src/hub/(tls/\w+|sensors/signature)\.[ch]$"),
     ("libcurl", r"\bcurl_\w+|\bCURL\w*|<curl/[^>]*>",

@@ -1,18 +1,11 @@
 #include "core/domain/calendar.h"
 
 #include <assert.h>
+#include <glib.h>
 #include <string.h>
 
-enum {
-    DAYS_IN_YEAR = 365,
-    DAYS_IN_4_YEARS = 4 * DAYS_IN_YEAR + 1,
-    DAYS_IN_100_YEARS = 25 * DAYS_IN_4_YEARS - 1,
-    DAYS_IN_400_YEARS = 4 * DAYS_IN_100_YEARS + 1,
-    YEAR_MAX = 9999,
-    /* From 1 March of year 0 to 1 January 1970. Years are counted from March inside this file, so
-     * that the leap day is the last day of a year and no month before it shifts. */
-    MARCH_0_TO_1970 = 719468,
-};
+/* GLib counts days from 1 January of year 1, which is its day 1. */
+enum { YEAR_MAX = 9999, GLIB_DAY_OF_1970 = 719163 };
 
 /* The instants of years 1 … 9999 at the station; what lies outside is taken for the nearest. */
 static const instant instant_min = -62135596800 - STATION_OFFSET_S;
@@ -24,60 +17,29 @@ static int64_t floor_div(int64_t a, int64_t b)
     return a % b < 0 ? quotient - 1 : quotient;
 }
 
-static bool is_leap_year(int32_t year)
-{
-    return (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
-}
-
-static int32_t days_in_month(int32_t year, int32_t month)
-{
-    static const int8_t days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    return month == 2 && is_leap_year(year) ? 29 : days[month - 1];
-}
-
 bool date_is_valid(struct date date)
 {
     return date.year >= 1 && date.year <= YEAR_MAX && date.month >= 1 && date.month <= 12 &&
-           date.day >= 1 && date.day <= days_in_month(date.year, date.month);
-}
-
-/* Days from 1 March to the first of the month, months counted from March as 0: of five months in a
- * row from March or August, 153 days, three are long. */
-static int32_t days_before_month(int32_t march_month)
-{
-    return (153 * march_month + 2) / 5;
+           date.day >= 1 &&
+           date.day <= g_date_get_days_in_month((GDateMonth)date.month, (GDateYear)date.year);
 }
 
 day_number day_of_date(struct date date)
 {
+    GDate at = {0};
     assert(date_is_valid(date));
-    int32_t year = date.month > 2 ? date.year : date.year - 1;
-    int32_t march_month = (date.month + 9) % 12;
-    return year * DAYS_IN_YEAR + year / 4 - year / 100 + year / 400 +
-           days_before_month(march_month) + date.day - 1 - MARCH_0_TO_1970;
+    g_date_set_dmy(&at, (GDateDay)date.day, (GDateMonth)date.month, (GDateYear)date.year);
+    return (day_number)g_date_get_julian(&at) - GLIB_DAY_OF_1970;
 }
 
 struct date date_of_day(day_number day)
 {
-    int64_t since_march_0 = (int64_t)day + MARCH_0_TO_1970;
-    int64_t cycle = floor_div(since_march_0, DAYS_IN_400_YEARS);
-    int32_t rest = (int32_t)(since_march_0 - cycle * DAYS_IN_400_YEARS);
-
-    /* The last day of a cycle is the leap day of its last century, and belongs to it. */
-    int32_t century = rest / DAYS_IN_100_YEARS < 3 ? rest / DAYS_IN_100_YEARS : 3;
-    rest -= century * DAYS_IN_100_YEARS;
-    int32_t four = rest / DAYS_IN_4_YEARS;
-    rest -= four * DAYS_IN_4_YEARS;
-    int32_t one = rest / DAYS_IN_YEAR < 3 ? rest / DAYS_IN_YEAR : 3;
-    rest -= one * DAYS_IN_YEAR;
-
-    int32_t year = (int32_t)(cycle * 400) + century * 100 + four * 4 + one;
-    int32_t march_month = (5 * rest + 2) / 153;
-    return (struct date){
-        .year = march_month < 10 ? year : year + 1,
-        .month = march_month < 10 ? march_month + 3 : march_month - 9,
-        .day = rest - days_before_month(march_month) + 1,
-    };
+    GDate at = {0};
+    if (day <= -GLIB_DAY_OF_1970 || day > UINT16_MAX * 365 - GLIB_DAY_OF_1970) {
+        return (struct date){0, 1, 1}; /* GLib has no such year, and date_is_valid refuses this. */
+    }
+    g_date_set_julian(&at, (guint32)(day + GLIB_DAY_OF_1970));
+    return (struct date){g_date_get_year(&at), (int32_t)g_date_get_month(&at), g_date_get_day(&at)};
 }
 
 enum weekday weekday_of_day(day_number day)
