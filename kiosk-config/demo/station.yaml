@@ -20,7 +20,7 @@
 #             en-eng in-ing. The default is none
 #   microphone  话筒: true if the kiosk has one. Visitors can then speak personal answers instead of typing
 #   counter_page  值班台页面: true if staff open the web page at the hub's public address (the manual's install.md)
-#   no_phone_lookup  不让用手机号查: true removes 用手机号查, which shows kinds and dates to anyone who knows a number
+#   no_phone_lookup  不让用手机号查报的事: with true, a texted code at a kiosk lists only bookings, and no requests
 #   check_in  骑手签到: {hours: 3, grid: ID} lets riders check in and get a card. A card counts once within
 #             that many hours, and riders are counted in that grid. Their free items are in gifts.yaml
 #   platform  市里的平台: {name, code} is the city's service for photo reports. code is its web address, which is

@@ -290,9 +290,10 @@ static void test_grey_buttons_outside_forms(struct world *world)
     begin(world, SCREEN_TICKETS, "");
     touch(world, "tickets.number");
     check_mark(world, "tickets.go");
-    begin(world, SCREEN_TICKET_PHONE, "");
+    begin(world, SCREEN_TICKET_PHONE, "look_up");
+    type(world, "139");
     check_mark(world, "tickets.go");
-    type(world, "13900001111");
+    type(world, "00001111");
     CHECK_INT(count_marks(world), 0);
 }
 

@@ -1,5 +1,5 @@
-/* What a terminal tells whoever asks for a ticket: how often by a phone number, and whether a slip
- * is genuine that another terminal printed. */
+/* What a terminal tells a visitor who asks for a ticket, and whether a slip is genuine that another
+ * terminal printed. */
 #include "support/check.h"
 
 #include <stdio.h>
@@ -28,93 +28,9 @@ static const char *screen(const struct world *world)
     return app_screen_name(&world->app);
 }
 
-/* ---- by phone ---- */
-
-/* Somebody comes and types a number. */
-static void look_up(struct world *world, const char *phone)
-{
-    CHECK(world_tap(world, "#menu.tickets") && world_tap(world, "#tickets.phone"));
-    world_type(world, phone, 120);
-    world_wait(world, 60);
-    (void)world_tap(world, "#tickets.go");
-}
-
-/* The same, is answered or not, and leaves. */
-static bool visitor_is_told(struct world *world, const char *phone)
-{
-    look_up(world, phone);
-    bool is_told = str_equal(screen(world), "ticket_list");
-    CHECK(world_end(world));
-    CHECK_STR(world->app.visit.lookup.phone, "");
-    return is_told;
-}
-
-/* Whoever tries numbers is no freer for leaving and coming again, nor for another number. */
-static void test_the_limit_outlasts_a_visit(struct world *world)
-{
-    char phone[] = "13800376020";
-    set_link(world, LINK_ONLINE);
-    world->asked = "{\"tickets\":[]}";
-    (void)world_end(world);
-    int64_t began_ms = world->mono_ms;
-    for (int i = 0; i < LOOKUPS_MAX; i++) {
-        phone[10] = (char)('0' + i);
-        CHECK(visitor_is_told(world, phone));
-    }
-    CHECK(!visitor_is_told(world, "13900376021"));
-    world_wait(world, began_ms + LOOKUPS_WINDOW_MS - 20000 - world->mono_ms);
-    (void)world_end(world);
-    CHECK(!visitor_is_told(world, "13900376021"));
-    world_wait(world, 40000);
-    CHECK(visitor_is_told(world, "13900376021"));
-    world->asked = NULL;
-}
-
-/* Who comes without the slip, too, hears that it does not take place. */
-static void test_called_off(struct world *world)
-{
-    struct buf page = {0};
-    world_wait(world, LOOKUPS_WINDOW_MS);
-    (void)world_end(world);
-    world->asked =
-        "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"rider-tea\",\"at\":1795500000,"
-        "\"was_at\":1795490000}],"
-        "\"called_off\":[{\"kind\":\"booking\",\"programme\":\"fair\",\"at\":1795600000}]}";
-    look_up(world, "13800376020");
-    dump_page(NULL, app_frame(&world->app), &page);
-    const char *off = strstr(page.data, "停办");
-    CHECK(off != NULL && strstr(off + 1, "停办") == NULL);
-    CHECK(strstr(page.data, "时间改了") != NULL);
-    CHECK_INT(world->app.visit.lookup.found_n, 2);
-    buf_fini(&page);
-    CHECK(world_end(world));
-    world->asked = NULL;
-}
-
 static void answer(struct world *world, int64_t ask_id, const char *text)
 {
     world_event(world, (struct event){.kind = EVENT_ANSWERED, .ask_id = ask_id, .text = text});
-}
-
-/* On a slow line the answer comes when the next visitor waits for theirs. */
-static void test_nobody_reads_who_was_there_before(struct world *world)
-{
-    const struct lookup *lookup = &world->app.visit.lookup;
-    look_up(world, "13800376020");
-    int64_t first = lookup->ask_id;
-    CHECK(lookup->is_asking);
-    CHECK(world_end(world));
-    look_up(world, "13900376021");
-    CHECK(lookup->is_asking && lookup->ask_id != first);
-    answer(world, first,
-           "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"fair\",\"at\":1795500000}]}");
-    CHECK(lookup->is_asking);
-    CHECK_INT(lookup->found_n, 0);
-    CHECK_STR(screen(world), "ticket_phone");
-    answer(world, lookup->ask_id, "{\"tickets\":[]}");
-    CHECK_STR(screen(world), "ticket_list");
-    CHECK_INT(lookup->found_n, 0);
-    CHECK(world_end(world));
 }
 
 /* ---- by a slip ---- */
@@ -126,40 +42,6 @@ static bool shows(struct world *world, const char *words)
     bool is_there = strstr(tree.data, words) != NULL;
     buf_fini(&tree);
     return is_there;
-}
-
-/* A row says what its date promises, and its page names what a number alone does not allow. */
-static void test_a_row_answers(struct world *world)
-{
-    static const struct {
-        const char *programme, *state;
-        int days;
-        const char *row, *button;
-    } cases[] = {
-        {"fire-risk", "taken", 2, "最晚 11月26日 周四 办好", "请值班员查回复"},
-        {"street-light", "taken", 2, "最晚 11月26日 周四 有人来", "请值班员查回复"},
-        {"praise", "", 2, "最晚 11月26日 周四 给您回音", "请值班员查回复"},
-        {"praise", "", -1, "原定 11月23日 周一，日子已过", "请值班员查回复"},
-        {"street-light", "done", 2, "办好了", "请值班员记评价"},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char answer[200];
-        (void)snprintf(answer, sizeof answer,
-                       "{\"tickets\":[{\"kind\":\"request\",\"programme\":\"%s\","
-                       "\"state\":\"%s\",\"at\":%d}]}",
-                       cases[i].programme, cases[i].state, WORLD_NOW + cases[i].days * 86400);
-        world_wait(world, LOOKUPS_WINDOW_MS);
-        (void)world_end(world);
-        world->asked = answer;
-        look_up(world, "13800376020");
-        CHECK(shows(world, cases[i].row) && shows(world, "有的事这里不显示"));
-        CHECK(world_tap(world, "#tickets.found.0"));
-        CHECK(shows(world, "看不到回复，也不能评价") && shows(world, cases[i].button));
-        CHECK(world_end(world));
-    }
-    world->asked = NULL;
-    world_wait(world, LOOKUPS_WINDOW_MS);
-    (void)world_end(world);
 }
 
 /* The second before the hub has answered the first. */
@@ -336,17 +218,6 @@ static void test_a_ticket_of_another_station(struct world *world)
     world->asked = answer;
     scan_slip(world, row.number, 14, &other);
     CHECK(shows(world, "对岸的编织课"));
-    world->asked =
-        "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"weaving\",\"at\":1795501920,"
-        "\"title\":{\"zh\":\"对岸的编织课\",\"en\":\"\"}}]}";
-    world_wait(world, LOOKUPS_WINDOW_MS);
-    CHECK(world_tap(world, "#attract.start"));
-    world_wait(world, 1000);
-    CHECK(world_tap(world, "#menu.tickets") && world_tap(world, "#tickets.phone"));
-    world_type(world, "13800376020", 120);
-    world_wait(world, 60);
-    CHECK(world_tap(world, "#tickets.go"));
-    CHECK(shows(world, "对岸的编织课"));
     world->asked = NULL;
 }
 
@@ -420,10 +291,7 @@ int main(void)
     struct world *world = xalloc(sizeof *world);
     text_init();
     world_open(world, content_dir, &world_measure, 1080, 1920);
-    test_the_limit_outlasts_a_visit(world);
-    test_called_off(world);
-    test_nobody_reads_who_was_there_before(world);
-    test_a_row_answers(world);
+    set_link(world, LINK_ONLINE);
     test_two_scans(world);
     test_a_page_follows_its_ticket(world);
     test_a_slip_of_a_retired_terminal(world);

@@ -170,7 +170,7 @@ static void test_it_is_offered_only_where_it_works(struct stage *s)
     set_station(s, "{}");
     add_channel(s, "news", "request_done");
     come(s);
-    CHECK(says(s, MSG_TICKETS_PHONE) && !says(s, MSG_OWN_ROW));
+    CHECK(says(s, MSG_TICKETS_BY_STAFF) && !says(s, MSG_TICKETS_PHONE));
     CHECK(!outsiders_read(s->line.store, "demo", &s->arena).sends_codes);
     add_channel(s, "codes", "phone_code");
     CHECK(outsiders_read(s->line.store, "demo", &s->arena).sends_codes);
@@ -227,7 +227,7 @@ static const char *collect_answers(struct stage *s, const char *number)
 static void test_a_confidential_booking_leaves_no_trace(struct stage *s)
 {
     (void)book(s, "quiet.2026-11-28", DISCREET);
-    const char *nobody = collect_answers(s, NOBODY);
+    const char *nobody = collect_answers(s, "13800376043");
     CHECK_STR(collect_answers(s, DISCREET), nobody);
 }
 
@@ -274,19 +274,6 @@ static void test_a_text_that_fails_is_not_waited_for(struct stage *s)
     CHECK(says(s, MSG_OWN_CANNOT_SEND));
 }
 
-static void test_the_summary_leads_there(struct stage *s)
-{
-    come(s);
-    s->world.asked =
-        "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"photo-class\",\"at\":1795600000}]}";
-    tap(s, "#tickets.phone");
-    world_type(&s->world, MINE, KEY_GAP_MS);
-    tap(s, "#tickets.go");
-    s->world.asked = NULL;
-    tap(s, "#tickets.own");
-    CHECK_STR(world_written(&s->world, "field.phone"), MINE);
-}
-
 /* A scan would check her in by itself, but she has nothing to scan. */
 static void test_a_code_checks_in(struct stage *s)
 {
@@ -314,72 +301,10 @@ static void test_a_code_checks_in(struct stage *s)
     come(s);
     app_go(&s->world.app, SCREEN_TICKETS, "drill.2026-11-24");
     tap(s, "#arrive.call");
+    tap(s, "#tickets.go"); /* She has left no number. */
     CHECK_INT(db_int(store_db(s->world.store), 0,
                      "SELECT count(*) FROM call WHERE screen = 'check_in'", ""),
               1);
-}
-
-/* ---- the look-up by number ---- */
-
-/* Kiosks of every release ask this question. */
-static bool is_listed(struct stage *s, struct test_kiosk *kiosk, const char *number)
-{
-    unsigned char contact[HASH_SIZE];
-    char hex[2 * HASH_SIZE + 1];
-    CHECK_INT(envelope_contact(s->world.store, &contact_cost_least, number, contact), OK);
-    hex_encode(contact, sizeof contact, hex);
-    ask_hub(s, kiosk, arena_printf(&s->arena, "{\"ask\":\"phone\",\"contact\":\"%s\"}", hex));
-    return strstr(s->answer, "photo-class") != NULL;
-}
-
-static void test_a_station_protects_its_tickets_everywhere(struct stage *s)
-{
-    static const char number[] = "13800376028";
-    static const char *const settings[] = {"{\"no_phone_lookup\":true}",
-                                           "{\"confirm_phones\":true}"};
-    struct test_kiosk elsewhere = {0};
-    char token[96];
-    world_publish_changed(
-        &s->world, content_dir, "station", "east",
-        "{\"name\":\"E\",\"phone\":\"1\",\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}");
-    link_token_of(&s->hub, "east", token);
-    link_kiosk_start(&elsewhere, s->folder, "east.db", &s->clock, token);
-    CHECK(link_settle(&elsewhere, &s->hub));
-    (void)book(s, "photo-class.2026-11-25", number);
-    CHECK(is_listed(s, &s->line, number) && is_listed(s, &elsewhere, number));
-    for (size_t i = 0; i < 2; i++) {
-        set_station(s, settings[i]);
-        CHECK_INT(says(s, MSG_TICKETS_PHONE), i == 1);
-        CHECK(strstr(page(s), "#tickets.call") != NULL);
-        CHECK(!is_listed(s, &s->line, number));
-        CHECK_STR(s->answer, "{\"refused\":\"not_offered\"}");
-        CHECK(!is_listed(s, &elsewhere, number));
-        CHECK_STR(s->answer, "{\"tickets\":[],\"called_off\":[]}");
-    }
-    link_kiosk_stop(&elsewhere);
-
-    tap(s, "#tickets.phone");
-    enter(s, number);
-    const char *code = receive_text(s, number, MESSAGING_SENT);
-    enter(s, code[0] == '0' ? "111111" : "000000");
-    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, "photo-class") == NULL);
-    enter(s, code);
-    CHECK_STR(screen(s), "ticket_list");
-    CHECK_INT(s->world.app.visit.lookup.found_n, 1);
-    CHECK(strstr(page(s), "#tickets.call") != NULL);
-    tap(s, "#tickets.own"); /* She need not type the code again. */
-    CHECK_STR(screen(s), "own_list");
-    CHECK_INT(s->world.app.visit.lookup.own.dates_n, 1);
-    set_station(s, "{}");
-}
-
-static void test_no_channel_means_no_lookup(struct stage *s)
-{
-    set_station(s, "{\"confirm_phones\":true}");
-    CHECK(!says(s, MSG_TICKETS_PHONE) && !is_listed(s, &s->line, MINE));
-    CHECK_STR(s->answer, "{\"refused\":\"not_offered\"}");
-    tap(s, "#tickets.call");
-    CHECK_STR(screen(s), "call");
 }
 
 /* ---- riders' cards ---- */
@@ -529,6 +454,56 @@ static void test_staff_confirm_a_card(struct stage *s)
     CHECK_INT(count_reports(s, card), 1);
 }
 
+/* ---- a number without its code ---- */
+
+static const char *ask_about(struct stage *s, const char *ask, const char *number)
+{
+    unsigned char contact[HASH_SIZE];
+    char hex[2 * HASH_SIZE + 1];
+    CHECK_INT(envelope_contact(s->world.store, &contact_cost_least, number, contact), OK);
+    hex_encode(contact, sizeof contact, hex);
+    return ask_hub(s, &s->line,
+                   arena_printf(&s->arena,
+                                "{\"ask\":\"%s\",\"contact\":\"%s\","
+                                "\"session\":\"photo-class.2026-11-25\"}",
+                                ask, hex));
+}
+
+static void test_only_a_code_lists_her_tickets(struct stage *s)
+{
+    static const char number[] = "13800376028";
+    const struct own_lookup *own = &s->world.app.visit.lookup.own;
+    (void)book(s, "photo-class.2026-11-25", number);
+    file(s, number, NULL);
+    CHECK_STR(ask_about(s, "phone", number), ""); /* Kiosks of 0.8 ask this. */
+    set_station(s, "{}");
+    const char *code = ask_for_code(s, number);
+    enter(s, code[0] == '0' ? "111111" : "000000");
+    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, "title") == NULL);
+    enter(s, code);
+    CHECK_STR(screen(s), "own_list");
+    CHECK(own->dates_n == 1 && own->requests_n == 1);
+    CHECK(strstr(page(s), own->requests[0].title.zh) != NULL);
+    CHECK_INT(own->requests[0].status.state, REQUEST_FILED);
+
+    set_station(s, "{\"no_phone_lookup\":true}");
+    (void)ask_for_code(s, number);
+    enter(s, code);
+    CHECK(own->dates_n == 1 && own->requests_n == 0);
+    set_station(s, "{}");
+}
+
+static void test_guesses_about_one_number_are_limited(struct stage *s)
+{
+    static const char *const numbers[] = {"13800376041", "13800376042"};
+    for (size_t n = 0; n < 2; n++) {
+        (void)book(s, "photo-class.2026-11-25", numbers[n]);
+        for (int i = 0; i < 7; i++) {
+            CHECK_INT(strstr(ask_about(s, "limit", numbers[n]), "already_booked") != NULL, i < 5);
+        }
+    }
+}
+
 static void begin(struct stage *s)
 {
     char token[96];
@@ -555,16 +530,15 @@ int main(void)
     begin(&s);
     test_a_card_lists_only_its_own(&s);
     test_staff_confirm_a_card(&s);
-    test_no_channel_means_no_lookup(&s);
     test_it_is_offered_only_where_it_works(&s);
     test_a_code_confirms_a_card(&s);
-    test_a_station_protects_its_tickets_everywhere(&s);
+    test_only_a_code_lists_her_tickets(&s);
     test_a_code_checks_in(&s);
     test_she_cancels(&s);
     test_a_confidential_booking_leaves_no_trace(&s);
     test_wrong_codes_are_limited(&s);
     test_texts_are_limited(&s);
-    test_the_summary_leads_there(&s);
+    test_guesses_about_one_number_are_limited(&s);
     test_a_text_that_fails_is_not_waited_for(&s);
     link_kiosk_stop(&s.line);
     fixture_remove(s.folder);

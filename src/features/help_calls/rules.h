@@ -2,7 +2,8 @@
  * desk answers it (“on my way”) and closes it, the visitor may take it back. Pure. Many of those
  * who stand at a terminal for the first time want a person, not a page.
  *
- * Of a call nothing is known but kiosk, screen and time. */
+ * Of a call nothing is known but kiosk, screen and time, unless it has a phone number (caller.h).
+ */
 #ifndef FEATURES_HELP_CALLS_RULES_H
 #define FEATURES_HELP_CALLS_RULES_H
 
@@ -14,10 +15,13 @@
 enum {
     CALL_AGAIN_S = 5 * MINUTE_S, /* an unanswered call is not repeated for this long */
     CALL_LATE_S = 10 * MINUTE_S, /* heard of later than this nobody is sent: whoever called left */
+    CALL_PHONE_DAYS = 1,         /* how long the hub keeps a caller's phone number */
 };
 
-/* A call has this in place of a screen's name if its visitor wants staff to check her in. */
+/* A call has one of these in place of a screen's name if its visitor has no slip, and wants staff
+ * to check her in or to look her tickets up. */
 #define CALL_TO_CHECK_IN "check_in"
+#define CALL_TO_LOOK_UP "look_up"
 
 struct call_facts {
     bool is_known;    /* moves: the call is here */

@@ -83,7 +83,6 @@
     X(TICKETS, tickets)                                                                            \
     X(TICKET_NUMBER, ticket_number)                                                                \
     X(TICKET_PHONE, ticket_phone)                                                                  \
-    X(TICKET_LIST, ticket_list)                                                                    \
     X(OWN_PHONE, own_phone)                                                                        \
     X(OWN_CODE, own_code)                                                                          \
     X(OWN_LIST, own_list)                                                                          \

@@ -1,9 +1,11 @@
 #include "kiosk/app/call.h"
 #include "features/help_calls/call.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "base/wipe.h"
 #include "features/help_calls/rules.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/staff.h"
@@ -114,10 +116,35 @@ void call_desk(struct app *app, const char *screen, struct effects *effects)
     if (stands) {
         return;
     }
-    app->visit.call.intent = (struct intent){.kind = OP_CALL};
-    (void)str_copy(app->visit.call.intent.call.screen, sizeof app->visit.call.intent.call.screen,
-                   screen);
+    struct call *call = &app->visit.call;
+    call->intent = (struct intent){.kind = OP_CALL};
+    (void)str_copy(call->intent.call.screen, sizeof call->intent.call.screen,
+                   call->purpose[0] != '\0' ? call->purpose : screen);
+    if (call->phone[0] != '\0') {
+        struct intent_person *person = &call->intent.person;
+        (void)snprintf(person->json, sizeof person->json, "{\"phone\":\"%s\"}", call->phone);
+        person->erase_days = CALL_PHONE_DAYS;
+    }
     send(app, effects);
+}
+
+void call_without_slip(struct app *app, const char *purpose, const char *phone,
+                       struct effects *effects)
+{
+    char digits[PHONE_SIZE]; /* Going home wipes the form that `phone` may be in. */
+    struct call *call = &app->visit.call;
+    (void)str_copy(digits, sizeof digits, phone);
+    app_home(app); /* She has a booking already, so a form that she began is not kept. */
+    app_go(app, SCREEN_CALL, "");
+    call->focus[0] = '\0';
+    memcpy(call->phone, digits, sizeof digits);
+    wipe_memory(digits, sizeof digits);
+    (void)str_copy(call->purpose, sizeof call->purpose, purpose);
+    if (call_state_of(app) == CALL_TOLD) {
+        call_again(app, effects); /* The call that is waiting lacks her number. */
+    } else {
+        call_desk(app, purpose, effects);
+    }
 }
 
 void call_tap(struct app *app, struct effects *effects)
@@ -125,6 +152,8 @@ void call_tap(struct app *app, struct effects *effects)
     const char *screen = app_screen(app)->name;
     if (app_location(app)->screen != SCREEN_CALL) {
         char focus[CONTENT_ID_SIZE];
+        wipe_memory(app->visit.call.phone, sizeof app->visit.call.phone);
+        app->visit.call.purpose[0] = '\0';
         memcpy(focus, app->visit.focus, sizeof focus);
         app_go(app, SCREEN_CALL, "");
         memcpy(app->visit.call.focus, focus, sizeof focus);

@@ -29,6 +29,8 @@ struct call {
     struct op_id awaited;           /* the call that this visitor has made or found unanswered */
     char by_name[MEMBER_NAME_SIZE]; /* who comes, if they sign in; others have theirs in content */
     char focus[CONTENT_ID_SIZE];    /* of the screen one came from */
+    /* The visitor's number for the desk, and what she wants done. Both are empty in other calls. */
+    char phone[PHONE_SIZE], purpose[SCREEN_WORD_SIZE];
 };
 
 enum call_state {
@@ -46,6 +48,10 @@ bool call_is_offered(const struct app *app);
 void call_tap(struct app *app, struct effects *effects);
 /* The same without its screen; `screen` is where the visitor is. */
 void call_desk(struct app *app, const char *screen, struct effects *effects);
+/* Calls staff to a visitor who has no slip, and opens the screen "call". `purpose` is
+ * CALL_TO_CHECK_IN or CALL_TO_LOOK_UP. `phone` goes to the desk in an envelope, and may be "". */
+void call_without_slip(struct app *app, const char *purpose, const char *phone,
+                       struct effects *effects);
 /* Reads this terminal's last call. */
 void call_load(struct app *app);
 void call_take_back(struct app *app, struct effects *effects);

@@ -227,11 +227,10 @@ static void send_question(struct app *app, enum lookup_by by, struct effects *ef
     lookup->is_late = false;
     lookup->ask_id = app_number(app);
     lookup->by = by;
-    effects_add(effects, &(struct effect){.kind = by == LOOKUP_BY_PHONE || by == LOOKUP_BY_LIMIT
-                                                      ? EFFECT_ASK_PHONE
-                                                      : EFFECT_ASK,
-                                          .arg = lookup->ask_id,
-                                          .text = lookup->question});
+    effects_add(effects,
+                &(struct effect){.kind = by == LOOKUP_BY_LIMIT ? EFFECT_ASK_PHONE : EFFECT_ASK,
+                                 .arg = lookup->ask_id,
+                                 .text = lookup->question});
 }
 
 /* ---- by slip and number ---- */
@@ -333,7 +332,11 @@ void lookup_limit(struct app *app, const char *session, const char *phone, struc
 {
     struct lookup *lookup = &app->visit.lookup;
     lookup->advice.is_news = false;
-    if (app->link.state != LINK_OFFLINE && app_can_book_more(app)) {
+    /* A hub limits these guesses for each number. A kiosk that is its own hub limits them all. */
+    bool is_alone = app->link.state == LINK_NONE;
+    if (app->link.state != LINK_OFFLINE && app_can_book_more(app) &&
+        !(is_alone && lookup_wait_ms(app, TRIES_PHONE) > 0)) {
+        lookup_count_try(app, TRIES_PHONE);
         lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
         str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
         str_copy(lookup->question, sizeof lookup->question, phone);
@@ -559,21 +562,6 @@ void lookup_short(struct app *app, uint32_t short_number, struct effects *effect
     }
 }
 
-/* ---- by phone ---- */
-
-void lookup_phone(struct app *app, struct effects *effects)
-{
-    struct lookup *lookup = &app->visit.lookup;
-    if (app->link.state != LINK_ONLINE || lookup_wait_ms(app, TRIES_PHONE) > 0) {
-        return;
-    }
-    lookup_count_try(app, TRIES_PHONE);
-    lookup->found_n = lookup->found_more = 0;
-    lookup->state = LOOKUP_NONE;
-    str_copy(lookup->question, sizeof lookup->question, lookup->phone);
-    send_question(app, LOOKUP_BY_PHONE, effects);
-}
-
 /* ---- answers ---- */
 
 static void ticket_answered(struct lookup *lookup, instant now, const json_t *answer)
@@ -619,13 +607,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
     lookup->is_asking = false;
     app->is_stale = true;
     json_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
-    if (lookup->by == LOOKUP_BY_PHONE) {
-        lookup->state = lookup_take_found(lookup, answer) ? LOOKUP_FOUND : LOOKUP_FAILED;
-        wipe_memory(lookup->phone, sizeof lookup->phone);
-        if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
-            app_go(app, SCREEN_TICKET_LIST, "");
-        }
-    } else if (lookup->by == LOOKUP_BY_SHORT) {
+    if (lookup->by == LOOKUP_BY_SHORT) {
         if (app_location(app)->screen == SCREEN_TICKET_NUMBER) {
             finish_short(app, json_string_value(json_object_get(answer, "number")), effects);
         }

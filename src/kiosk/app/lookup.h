@@ -1,4 +1,4 @@
-/* Looking up tickets: by slip or number here and at the hub, by phone number at the hub only. The
+/* Looking up tickets: by slip or number here and at the hub, by a texted code at the hub only. The
  * answers are shown and forgotten. */
 #ifndef KIOSK_APP_LOOKUP_H
 #define KIOSK_APP_LOOKUP_H
@@ -23,7 +23,6 @@ enum {
     LOOKUPS_MAX = 5,
     LOOKUPS_WINDOW_MS = 10 * 60 * 1000,
     LOOKUP_EVENTS_MAX = 24,
-    LOOKUP_FOUND_MAX = 8,
     LOOKUP_NOTE_SIZE = NOTE_MAX + 1,
     LOOKUP_WORD_SIZE = 24,
     LOOKUP_TITLE_SIZE = 96,
@@ -92,18 +91,6 @@ struct lookup_home {
     instant staffed_at;
 };
 
-/* What a phone number shows: kind and date. */
-struct lookup_found {
-    enum ticket_kind kind;
-    char programme[CONTENT_ID_SIZE];
-    struct lookup_title title;
-    instant at;
-    instant was_at; /* when it was to start, before it was moved; else 0 */
-    bool is_called_off, is_waiting;
-    bool has_state; /* The hub tells it only of reports and repairs. */
-    enum request_state state;
-};
-
 /* What the hub says of a session before it is booked (features/booking/advice.h). */
 struct lookup_advice {
     char session[CONTENT_ID_SIZE];
@@ -123,7 +110,7 @@ struct lookup_turns {
     struct taken_turns taken;
 };
 
-/* The bookings of a phone number that a code has confirmed (own_lookup.h). */
+/* The tickets of a phone number that a code has confirmed (own_lookup.h). */
 struct own_lookup {
     struct own_secret typed;
     int64_t ask_id; /* of the question that awaits its answer; 0: none does */
@@ -144,7 +131,12 @@ struct own_lookup {
         struct lookup_title title;
         instant starts_at, ends_at, turn_at;
     } dates[OWN_BOOKINGS_MAX];
-    int dates_n, dates_more;
+    struct own_request {
+        struct lookup_title title;
+        struct request_status status;
+    } requests[OWN_REQUESTS_MAX];
+    int dates_n, requests_n;
+    int more;   /* dates and requests for which there is no room */
     int opened; /* the date whose page was opened last, from 1 */
 };
 
@@ -155,7 +147,6 @@ struct lookup {
     int64_t ask_id; /* of the question asked last: what answers another one is not for it */
     enum lookup_by {
         LOOKUP_BY_TICKET,
-        LOOKUP_BY_PHONE,
         LOOKUP_BY_LIMIT,
         LOOKUP_BY_SESSION,
         LOOKUP_BY_SHORT,
@@ -179,8 +170,6 @@ struct lookup {
     bool is_recorded; /* The scan is left to the hub to settle. */
     struct lookup_advice advice;
     struct lookup_turns turns;
-    struct lookup_found found[LOOKUP_FOUND_MAX];
-    int found_n, found_more;
     struct own_lookup own;
     int rating; /* chosen, 1 … 5 */
     enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW, SURE_REOPEN } sure;
@@ -200,8 +189,6 @@ void lookup_take_dates(struct app *app, const struct json_t *dates);
 /* The ticket's party by the hub's answer; NULL: by what is known here. */
 void lookup_take_party(struct app *app, const struct json_t *answer);
 void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
-/* Takes the hub's answer about a phone number. False: it has no list. */
-bool lookup_take_found(struct lookup *lookup, const struct json_t *answer);
 
 /* lookup_home.c */
 /* Takes the station of the kiosk that issued the slip for the ticket's. */

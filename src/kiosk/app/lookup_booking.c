@@ -82,59 +82,18 @@ void lookup_take_advice(struct lookup *lookup, const json_t *answer)
     str_copy(advice->phone, sizeof advice->phone, row_text(answer, "phone"));
 }
 
-static void take_found(struct lookup *lookup, const json_t *tickets, bool is_called_off)
-{
-    size_t i;
-    json_t *row;
-    json_array_foreach(tickets, i, row)
-    {
-        if (lookup->found_n == LOOKUP_FOUND_MAX) {
-            lookup->found_more++;
-            continue;
-        }
-        struct lookup_found *found = &lookup->found[lookup->found_n++];
-        const char *kind = json_string_value(json_object_get(row, "kind"));
-        const char *programme = json_string_value(json_object_get(row, "programme"));
-        found->kind = str_equal(kind ? kind : "", "request") ? TICKET_REQUEST : TICKET_BOOKING;
-        str_copy(found->programme, sizeof found->programme, programme ? programme : "");
-        lookup_take_title(json_object_get(row, "title"), &found->title);
-        found->at = json_integer_value(json_object_get(row, "at"));
-        found->was_at = json_integer_value(json_object_get(row, "was_at"));
-        found->is_called_off = is_called_off;
-        found->is_waiting = row_int(row, "is_waiting") != 0;
-        found->has_state = row_text(row, "state")[0] != '\0';
-        found->state = request_status_parse(row).state;
-    }
-}
-
-bool lookup_take_found(struct lookup *lookup, const json_t *answer)
-{
-    const json_t *tickets = json_object_get(answer, "tickets");
-    lookup->found_n = lookup->found_more = 0;
-    take_found(lookup, json_object_get(answer, "called_off"), true);
-    take_found(lookup, tickets, false);
-    return json_is_array(tickets);
-}
-
 void lookup_put_question(const struct app *app, const unsigned char contact[HASH_SIZE],
                          struct buf *out)
 {
-    const struct lookup *lookup = &app->visit.lookup;
-    buf_printf(out,
-               "{\"ask\":\"%s\",\"contact\":", lookup->by == LOOKUP_BY_LIMIT ? "limit" : "phone");
+    buf_puts(out, "{\"ask\":\"limit\",\"contact\":");
     buf_put_json_hex(out, contact, HASH_SIZE);
-    if (lookup->by == LOOKUP_BY_LIMIT) {
-        put_text(out, "session", lookup->advice.session);
-    }
+    put_text(out, "session", app->visit.lookup.advice.session);
     buf_putc(out, '}');
 }
 
 void lookup_put_answer(const struct app *app, const unsigned char contact[HASH_SIZE],
                        struct buf *out)
 {
-    const struct lookup *lookup = &app->visit.lookup;
-    buf_puts(out, "");
-    if (lookup->by == LOOKUP_BY_LIMIT) {
-        advice_put_limit(app->setup.store, lookup->advice.session, contact, app->setup.now, out);
-    }
+    advice_put_limit(app->setup.store, app->visit.lookup.advice.session, contact, app->setup.now,
+                     out);
 }

@@ -22,10 +22,8 @@ void own_lookup_load(struct app *app)
 
 enum own_ask own_lookup_purpose(const struct app *app)
 {
-    const char *ref = app_location(app)->ref;
-    return str_equal(ref, own_ask_word(OWN_ASK_TICKETS)) ? OWN_ASK_TICKETS
-           : str_equal(ref, own_ask_word(OWN_ASK_CARD))  ? OWN_ASK_CARD
-                                                         : OWN_ASK_BOOKINGS;
+    return str_equal(app_location(app)->ref, own_ask_word(OWN_ASK_CARD)) ? OWN_ASK_CARD
+                                                                         : OWN_ASK_BOOKINGS;
 }
 
 void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
@@ -59,7 +57,7 @@ static void take_dates(struct own_lookup *own, const json_t *answer)
 {
     const json_t *rows = json_object_get(answer, "bookings");
     own->dates_n = own->opened = 0;
-    own->dates_more = (int)row_int(answer, "more");
+    own->more = (int)row_int(answer, "more");
     for (size_t i = 0; i < json_array_size(rows) && i < OWN_BOOKINGS_MAX; i++) {
         const json_t *row = json_array_get(rows, i);
         struct own_date *date = &own->dates[own->dates_n++];
@@ -71,6 +69,18 @@ static void take_dates(struct own_lookup *own, const json_t *answer)
         (void)str_copy(date->state, sizeof date->state, row_text(row, "state"));
         lookup_take_title(row, &date->title);
     }
+}
+
+static void take_requests(struct own_lookup *own, const json_t *rows)
+{
+    own->requests_n = 0;
+    for (size_t i = 0; i < json_array_size(rows) && i < OWN_REQUESTS_MAX; i++) {
+        const json_t *row = json_array_get(rows, i);
+        struct own_request *request = &own->requests[own->requests_n++];
+        request->status = request_status_parse(row);
+        lookup_take_title(json_object_get(row, "title"), &request->title);
+    }
+    own->more += (int)json_array_size(rows) - own->requests_n;
 }
 
 static enum own_trouble trouble_of(const char *refused)
@@ -87,8 +97,6 @@ static void show_result(struct app *app, enum screen_id screen)
 {
     app_forget(app, SCREEN_OWN_CODE);
     app_forget(app, SCREEN_OWN_PHONE);
-    app_forget(app, SCREEN_TICKET_LIST);
-    app_forget(app, SCREEN_TICKET_PHONE);
     app_forget(app, screen);
     app_go(app, screen, "");
 }
@@ -103,13 +111,12 @@ static void take_answer(struct app *app, const json_t *answer)
         }
     } else if (json_is_array(json_object_get(answer, "bookings"))) {
         take_dates(own, answer);
+        take_requests(own, json_object_get(answer, "requests"));
         wipe_memory(&own->typed, sizeof own->typed);
         show_result(app, SCREEN_OWN_LIST);
     } else if (json_is_true(json_object_get(answer, "confirmed"))) {
         wipe_memory(&own->typed, sizeof own->typed);
         show_result(app, SCREEN_REPORTS);
-    } else if (own->asked == OWN_ASK_TICKETS && lookup_take_found(&app->visit.lookup, answer)) {
-        show_result(app, SCREEN_TICKET_LIST); /* The code stays, and opens the bookings too. */
     } else {
         own->trouble = trouble_of(row_text(answer, "refused"));
         own->wait_s = (int)row_int(answer, "wait_s");

@@ -176,7 +176,6 @@ void lookup_put_question(const struct app *app, const unsigned char contact[HASH
                          struct buf *out);
 void lookup_put_answer(const struct app *app, const unsigned char contact[HASH_SIZE],
                        struct buf *out);
-void lookup_phone(struct app *app, struct effects *effects);
 /* A visitor's ticket in the hands of staff who are signed in opens on the page that its holder
  * would see, with who it is; what they do there they do in the holder's stead (app_send). */
 void lookup_by_staff(struct app *app, const char *number, const char *token,

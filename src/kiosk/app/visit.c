@@ -75,7 +75,6 @@ static bool shows_personal(const struct app *app)
     case SCREEN_DATES:
     case SCREEN_NAMED:
     case SCREEN_LIMIT:
-    case SCREEN_TICKET_LIST:
     case SCREEN_OWN_LIST:
     case SCREEN_CARD_OFFER:
     case SCREEN_CARD_MADE:

@@ -81,7 +81,7 @@ static bool is_impersonal(const struct app *app)
            app->visit.kept.draft.kind == DRAFT_NONE &&
            app->visit.submission.state == SUBMISSION_NONE && app->visit.burst.len == 0 &&
            lookup->state == LOOKUP_NONE && !lookup->is_asking && lookup->number[0] == '\0' &&
-           lookup->own.typed.phone[0] == '\0' && lookup->phone[0] == '\0' && lookup->found_n == 0 &&
+           lookup->own.typed.phone[0] == '\0' && lookup->phone[0] == '\0' &&
            app->visit.staff.clerk.state == CLERK_NOBODY;
 }
 

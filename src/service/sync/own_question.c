@@ -8,7 +8,6 @@ const char *own_ask_word(enum own_ask ask)
     static const char *const words[OWN_ASK_COUNT] = {[OWN_ASK_CODE] = "code",
                                                      [OWN_ASK_ANOTHER_CODE] = "code",
                                                      [OWN_ASK_BOOKINGS] = "bookings",
-                                                     [OWN_ASK_TICKETS] = "tickets",
                                                      [OWN_ASK_CARD] = "confirm_card"};
     return words[ask];
 }

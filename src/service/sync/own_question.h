@@ -9,7 +9,7 @@
 #include "core/domain/phone.h"
 #include "core/store/store.h"
 
-enum { OWN_BOOKINGS_MAX = 32 };
+enum { OWN_BOOKINGS_MAX = 32, OWN_REQUESTS_MAX = 8 };
 
 /* The encrypted part of a question. The code is empty in the question `code`. */
 struct own_secret {
@@ -20,9 +20,8 @@ enum own_ask {
     OWN_ASK_CODE,
     OWN_ASK_ANOTHER_CODE, /* although one is still valid */
     /* The others carry the code. */
-    OWN_ASK_BOOKINGS,
-    OWN_ASK_TICKETS, /* the kinds and dates of what is open */
-    OWN_ASK_CARD,    /* confirms the number of a rider's card */
+    OWN_ASK_BOOKINGS, /* and the open requests */
+    OWN_ASK_CARD,     /* confirms the number of a rider's card */
     OWN_ASK_COUNT
 };
 
@@ -38,6 +37,7 @@ enum own_use {
     OWN_USE_TRY,        /* asks whether a code may be tried, and counts nothing */
     OWN_USE_WRONG_CODE, /* counts one */
     OWN_USE_LIST,       /* counts a use of the right code */
+    OWN_USE_ADVICE,     /* counts a question whether a contact key has booked a session */
 };
 
 /* The hub's side. The limits are those of the pages for phones, so that both share one count. */

@@ -226,15 +226,20 @@ out:
 
 /* ---- ask ---- */
 
-/* Those that come with bookings use up none of the others. */
-static bool ask_is_allowed(struct handling *h, bool is_of_booking)
+/* The answer tells whether a number has booked a session, so a neighbour must not be able to try
+ * one session after another. Beyond the limits, the visitor learns it only when she books. */
+static bool may_advise(struct handling *h)
 {
+    const struct own_setup *own = &h->server->own;
     instant now = server_now(h);
     if (now - h->session->ask_window_at >= ASK_WINDOW_S || now < h->session->ask_window_at) {
         h->session->ask_window_at = now;
-        h->session->asks = h->session->booking_asks = 0;
+        h->session->asks = 0;
     }
-    return ++*(is_of_booking ? &h->session->booking_asks : &h->session->asks) <= ASK_LIMIT;
+    return ++h->session->asks <= ASK_LIMIT &&
+           (own->weigh == NULL ||
+            own->weigh(own->ctx, OWN_USE_ADVICE, wire_text(h->body, "contact"),
+                       h->session->kiosk) == 0);
 }
 
 static void take_remote_report(struct handling *h, struct buf *out)
@@ -245,21 +250,6 @@ static void take_remote_report(struct handling *h, struct buf *out)
         return;
     }
     buf_puts(out, "{}");
-    server_answer(h, 200, out);
-}
-
-/* Kiosks of every release take an answer without `tickets` for a failed look-up. */
-static void answer_phone(struct handling *h, const unsigned char contact[HASH_SIZE],
-                         struct buf *out)
-{
-    if (!query_has_open_lookup(h->server->store, h->session->station)) {
-        buf_puts(out, "{\"refused\":\"not_offered\"}");
-    } else if (ask_is_allowed(h, false)) {
-        query_contact_json(h->server->store, contact, CONTACT_TYPED, server_now(h), out);
-    } else {
-        server_answer_error(h, 429, "too_many");
-        return;
-    }
     server_answer(h, 200, out);
 }
 
@@ -303,12 +293,9 @@ static void handle_ask(struct handling *h)
         advice_put_elsewhere(h->server->store, wire_text(h->body, "session"), server_now(h), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "limit") && wire_hex(h->body, "contact", contact, sizeof contact)) {
-        advice_put_limit(h->server->store,
-                         ask_is_allowed(h, true) ? wire_text(h->body, "session") : "", contact,
-                         server_now(h), &out);
+        advice_put_limit(h->server->store, may_advise(h) ? wire_text(h->body, "session") : "",
+                         contact, server_now(h), &out);
         server_answer(h, 200, &out);
-    } else if (str_equal(ask, "phone") && wire_hex(h->body, "contact", contact, sizeof contact)) {
-        answer_phone(h, contact, &out);
     } else {
         server_answer_error(h, 400, "malformed");
     }

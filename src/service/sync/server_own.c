@@ -5,9 +5,9 @@
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
-#include "core/store/records/query.h"
 #include "features/riders/confirmation.h"
 #include "service/public/own_bookings.h"
+#include "service/public/own_requests.h"
 #include "service/public/sent_codes.h"
 #include "service/sync/server_private.h"
 
@@ -91,7 +91,18 @@ static void put_bookings(const struct own_booking *one, struct buf *out)
         put_text(out, "en", text_in(one->title, LANG_EN));
         buf_putc(out, '}');
     }
-    buf_printf(out, "],\"more\":%d}", n > OWN_BOOKINGS_MAX ? n - OWN_BOOKINGS_MAX : 0);
+    buf_printf(out, "],\"more\":%d", n > OWN_BOOKINGS_MAX ? n - OWN_BOOKINGS_MAX : 0);
+}
+
+static void put_requests(const struct handling *h, const unsigned char contact[HASH_SIZE],
+                         struct buf *out)
+{
+    const struct station *station =
+        catalogue_find_station(store_catalogue(h->server->store), h->session->station);
+    if (station != NULL && !station->has_no_phone_lookup) {
+        buf_puts(out, ",\"requests\":");
+        own_requests_put(h->server->store, contact, out);
+    }
 }
 
 static void confirm_card(struct handling *h, const unsigned char contact[HASH_SIZE],
@@ -127,10 +138,10 @@ static void answer_with_code(struct handling *h, enum own_ask ask, const struct 
         buf_puts(out, "{\"refused\":\"busy\"}");
     } else if (ask == OWN_ASK_CARD) {
         confirm_card(h, contact, out);
-    } else if (ask == OWN_ASK_TICKETS) {
-        query_contact_json(h->server->store, contact, CONTACT_CONFIRMED, now_of(h), out);
     } else {
         put_bookings(own_bookings_find(h->server->store, contact, now_of(h), h->arena), out);
+        put_requests(h, contact, out);
+        buf_putc(out, '}');
     }
 }
 

@@ -25,7 +25,7 @@ struct link_session {
     instant contact_at; /* when it last had nothing to send */
     instant written_at; /* which of these the database has */
     instant ask_window_at;
-    int asks, booking_asks;
+    int asks;
     bool is_noted;             /* whether the kiosk seals its rows */
     char scanned[TICKET_SIZE]; /* the last slip whose code this kiosk has shown */
     instant scanned_at;

@@ -73,7 +73,6 @@ static struct link_session *choose(const struct sync_server *server, struct link
                 latest_ms = slot->used_ms;
                 session->ask_window_at = slot->ask_window_at;
                 session->asks = slot->asks;
-                session->booking_asks = slot->booking_asks;
             }
         }
     }

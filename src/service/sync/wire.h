@@ -23,7 +23,7 @@ enum {
     REQUEST_BYTES = 256 * 1024,
     PAGE_BYTES = 64 * 1024, /* a quarter of that when gzipped: five seconds at 5 KB/s */
     POLL_MS = 25000,
-    ASK_LIMIT = 30, /* look-ups by phone of one kiosk in ASK_WINDOW_S */
+    ASK_LIMIT = 30, /* questions `limit` of one kiosk in ASK_WINDOW_S */
     ASK_WINDOW_S = 10 * MINUTE_S,
 };
 

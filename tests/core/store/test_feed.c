@@ -12,6 +12,8 @@
 #include "core/store/ops/replica.h"
 #include "core/store/records/query.h"
 #include "lib/sqlite/db.h"
+#include "service/public/own_bookings.h"
+#include "service/public/own_requests.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -486,19 +488,17 @@ static void test_ask(void)
     CHECK_STR(ask(&world, "{\"ask\":\"weather\"}"), "");
     memset(contact, 5, sizeof contact);
     hex_encode(contact, sizeof contact, hex);
-    snprintf(phone, sizeof phone, "{\"ask\":\"phone\",\"contact\":\"%s\"}", hex);
-    const char *answer = ask(&world, phone);
-    CHECK(strstr(answer, "\"programme\":\"small\"") != NULL);
-    CHECK(strstr(answer, ticket) == NULL); /* kind and date only */
-    for (int i = 0; i < 29; i++) {
-        ask(&world, phone);
+    snprintf(phone, sizeof phone, "{\"ask\":\"limit\",\"contact\":\"%s\",\"session\":\"%s\"}", hex,
+             small);
+    for (int i = 0; i < 30; i++) {
+        CHECK(strstr(ask(&world, phone), "already_booked") != NULL);
     }
-    CHECK_STR(ask(&world, phone), ""); /* too many in ten minutes */
+    CHECK(strstr(ask(&world, phone), "none") != NULL); /* too many in ten minutes */
     world_restart_kiosk(&world, 0);
     world_settle(&world);
-    CHECK_STR(ask(&world, phone), ""); /* nor with a new session */
+    CHECK(strstr(ask(&world, phone), "none") != NULL); /* nor with a new session */
     world.clock.wall += 601;
-    CHECK(strstr(ask(&world, phone), "small") != NULL);
+    CHECK(strstr(ask(&world, phone), "already_booked") != NULL);
     world_stop(&world);
 }
 
@@ -521,12 +521,14 @@ static void publish(struct world *world, int revision, const char *kinds)
     world_settle(world);
 }
 
-/* Whoever types a neighbour's number learns nothing of what is confidential, nor of a kind that
- * content does not have any more: it may have been. */
+/* A texted code lists nothing confidential, nor a kind that the content does not have any more,
+ * which may have been confidential. */
 static void test_ask_is_discreet(void)
 {
     struct world world;
-    char ticket[TICKET_SIZE], hex[2 * HASH_SIZE + 1], phone[200];
+    char ticket[TICKET_SIZE];
+    struct buf found = {0};
+    struct arena arena = {0};
     unsigned char contact[HASH_SIZE];
     world_start(&world, 1);
     publish(
@@ -543,13 +545,13 @@ static void test_ask_is_discreet(void)
     CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM envelope WHERE contact IS NOT NULL"),
               3);
     memset(contact, 5, sizeof contact);
-    hex_encode(contact, sizeof contact, hex);
-    snprintf(phone, sizeof phone, "{\"ask\":\"phone\",\"contact\":\"%s\"}", hex);
-    CHECK_STR(ask(&world, phone), "{\"tickets\":[{\"kind\":\"request\",\"programme\":\"hazard\","
-                                  "\"at\":1795489200,\"title\":{\"zh\":\"N\",\"en\":\"\"}}],"
-                                  "\"called_off\":[]}");
+    CHECK(own_bookings_find(world.hub.store, contact, world.clock.wall, &arena) == NULL);
+    own_requests_put(world.hub.store, contact, &found);
     publish(&world, 3, "");
-    CHECK_STR(ask(&world, phone), "{\"tickets\":[],\"called_off\":[]}");
+    own_requests_put(world.hub.store, contact, &found);
+    CHECK_STR(found.data, "[{\"title\":{\"zh\":\"N\",\"en\":\"\"},\"state\":\"filed\"}][]");
+    buf_fini(&found);
+    arena_fini(&arena);
     world_stop(&world);
 }
 

@@ -5,6 +5,7 @@
 #include "core/store/records/query.h"
 #include "features/booking/change.h"
 #include "lib/sqlite/db.h"
+#include "service/public/own_bookings.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -71,18 +72,17 @@ static void check_in(struct world *world, const char *ticket, enum verdict_code 
     world_settle(world);
 }
 
-/* What the hub answers to who asks by a phone number. */
-static void check_found(struct world *world, int phone, const char *answer)
+/* What a texted code lists under a phone number. */
+static void check_found(struct world *world, int phone, const char *state, instant starts_at)
 {
     unsigned char contact[HASH_SIZE];
-    char hex[2 * HASH_SIZE + 1];
-    char body[200];
+    struct arena arena = {0};
     memset(contact, phone, sizeof contact);
-    hex_encode(contact, sizeof contact, hex);
-    snprintf(body, sizeof body, "{\"ask\":\"phone\",\"contact\":\"%s\"}", hex);
-    CHECK(sync_client_ask(world->kiosks[0].client, body));
-    CHECK(link_exchange(&world->kiosks[0], &world->hub, false));
-    CHECK_STR(sync_client_ask_answer(world->kiosks[0].client), answer);
+    const struct own_booking *one =
+        own_bookings_find(world->hub.store, contact, world->clock.wall, &arena);
+    CHECK(one != NULL && one->next == NULL && one->starts_at == starts_at);
+    CHECK_STR(one != NULL ? one->state : "", state);
+    arena_fini(&arena);
 }
 
 static void test_moved_by_hours(void)
@@ -104,9 +104,7 @@ static void test_moved_by_hours(void)
     CHECK_INT(rows[0].was_at, TEN);
     CHECK_INT(rows[0].starts_at, FIFTEEN);
     CHECK(!rows[0].is_called_off && !rows[0].has_phone && rows[1].has_phone);
-    check_found(&world, 1,
-                "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"small\",\"at\":1795590000,"
-                "\"was_at\":1795572000,\"title\":{\"zh\":\"K\",\"en\":\"\"}}],\"called_off\":[]}");
+    check_found(&world, 1, "booked", FIFTEEN);
     publish(&world, AT_FIFTEEN, notice);
     publish(&world, AT_FIFTEEN, ""); /* called off and back: the slip is still wrong by hours */
     check_everywhere(&world, ticket[0], "booked", FIFTEEN, TEN);
@@ -170,9 +168,7 @@ static void test_called_off(const char *rhythm, const char *rows)
     }
     CHECK_INT(changed(&world, changes), 3);
     CHECK(changes[0].is_called_off && changes[0].was_at == TEN);
-    check_found(&world, 3,
-                "{\"tickets\":[],\"called_off\":[{\"kind\":\"booking\",\"programme\":\"small\","
-                "\"at\":1795572000,\"title\":{\"zh\":\"K\",\"en\":\"\"}}]}");
+    check_found(&world, 3, "called_off", TEN);
     /* It does not count among the three that one phone number may have. */
     for (int day = 26; day < 29; day++) {
         char session[] = "large.2026-11-00";

@@ -12,6 +12,7 @@
 #include "features/requests/jot_repair.h"
 #include "hub/web/browser.h"
 #include "hub/web/front_desk/front_desk.h"
+#include "service/public/own_requests.h"
 #include "support/check.h"
 
 /* ---- somebody rings ---- */
@@ -285,44 +286,16 @@ static void test_draft_ends(void)
 
 /* ---- found by the phone number ---- */
 
-static bool is_listed(struct counter_world *home, const struct contact_cost *cost,
-                      enum contact_proof proof)
+static bool is_found(struct counter_world *home, const struct contact_cost *cost)
 {
     unsigned char contact[HASH_SIZE];
     struct buf found = {0};
     struct store *hub = home->world.hub.store;
     CHECK_INT(envelope_contact(hub, cost, "13800138000", contact), OK);
-    query_contact_json(hub, contact, proof, home->world.clock.wall, &found);
-    bool is_there = strstr(found.data, "\"tickets\":[{") != NULL;
+    own_requests_put(hub, contact, &found);
+    bool is_there = strstr(found.data, "[{") != NULL;
     buf_fini(&found);
     return is_there;
-}
-
-static bool is_found(struct counter_world *home, const struct contact_cost *cost)
-{
-    return is_listed(home, cost, CONTACT_TYPED);
-}
-
-/* With the dates of a public board, the list would tell who has complained. */
-static void test_number_does_not_expose(void)
-{
-#define FORM(id, more)                                                                             \
-    ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"name\":\"V\"," more                             \
-    "\"urgencies\":[{\"id\":\"usual\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}],"   \
-    "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}]"
-    static struct counter_world home;
-    struct browser li;
-    begin(&home, &li);
-    fixture_publish_changed(home.world.hub.store, 3, NULL, NULL,
-                            FORM("voice", "\"in_public\":{\"answer_hours\":1},") FORM("lamp", ""));
-    look(&li, "/new/request/voice");
-    submit(&li, "/counter/new/request/voice", "phone=13800138000");
-    CHECK(is_listed(&home, &contact_cost_least, CONTACT_CONFIRMED));
-    CHECK(!is_found(&home, &contact_cost_least));
-    look(&li, "/new/request/lamp");
-    submit(&li, "/counter/new/request/lamp", "phone=13800138000");
-    CHECK(is_found(&home, &contact_cost_least));
-    end(&home, &li);
 }
 
 static void jot_at_cost(struct counter_world *home, struct browser *li,
@@ -395,7 +368,6 @@ int main(void)
     test_form_is_withdrawn();
     test_two_calls();
     test_draft_ends();
-    test_number_does_not_expose();
     test_contact_key();
     test_contact_key_repaired();
     return check_done();

@@ -490,21 +490,6 @@ static void dispute(struct player *player, const char *text)
     }
 }
 
-static void answer_phone(struct player *player, const char *phone)
-{
-    struct world *world = player->world;
-    unsigned char contact[HASH_SIZE];
-    struct buf found = {0};
-    if (intent_contact(&world->maker, phone, contact) != OK) {
-        player_fail(player, "no phone number", phone);
-    }
-    query_contact_json(world->store, contact, CONTACT_TYPED, world->now, &found);
-    world_event(world, (struct event){.kind = EVENT_ANSWERED,
-                                      .ask_id = world->app.visit.lookup.ask_id,
-                                      .text = found.data});
-    buf_fini(&found);
-}
-
 static const struct {
     const char *name;
     void (*play)(struct player *player, const char *text);
@@ -549,7 +534,6 @@ static const struct {
     {"machine", open_machine},
     {"disk", set_disk},
     {"dispute", dispute},
-    {"found", answer_phone},
     {"microphone", play_microphone},
     {"speech", play_speech},
     {"content", change_content},

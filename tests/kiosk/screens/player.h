@@ -35,7 +35,6 @@
  *   machine         staff have signed in and open the page about the machine
  *   disk N          megabytes free on it; full: it takes nothing any more
  *   dispute REASON  the hub has refused what was told last
- *   found PHONE     the hub answers the look-up by this number
  *   content KIND ID MEMBERS   an editor changes these members (JSON) of this object, or adds it;
  *                             null takes it away
  *   hire ROLE NAME [GRID…]   somebody of staff

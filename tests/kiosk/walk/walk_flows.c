@@ -323,9 +323,8 @@ static void look_at_own(struct walk *walk)
         (void)snprintf(walk->way, sizeof walk->way, "own bookings, trouble %d", trouble);
         *own = (struct own_lookup){
             .typed.phone = "13800376021", .trouble = (enum own_trouble)trouble, .wait_s = 600};
-        const char *purpose = own_ask_word(trouble == OWN_OTHER_NUMBER ? OWN_ASK_CARD
-                                           : trouble == OWN_WRONG      ? OWN_ASK_TICKETS
-                                                                       : OWN_ASK_BOOKINGS);
+        const char *purpose =
+            own_ask_word(trouble == OWN_OTHER_NUMBER ? OWN_ASK_CARD : OWN_ASK_BOOKINGS);
         app_go(app, SCREEN_OWN_PHONE, purpose);
         walk_look_through(walk);
         app_go(app, SCREEN_OWN_CODE, purpose);
@@ -340,6 +339,7 @@ static void look_at_own(struct walk *walk)
         *date = (struct own_date){.state = "waiting", .starts_at = at, .ends_at = at + HOUR_S};
         (void)str_copy(date->title.zh, sizeof date->title.zh, name.zh);
         (void)str_copy(date->title.en, sizeof date->title.en, name.en);
+        own->requests[own->requests_n++].title = date->title;
     }
     app_go(app, SCREEN_OWN_LIST, "");
     walk_look_through(walk);

@@ -98,8 +98,6 @@ class BookingsTest(AfternoonTest):
         self.touch("ticket.cancel", "submit")
         self.reads("别的日子照旧")
         self.kiosk.end_visit()
-        self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
-        self.assertNotIn("四点半课堂", self.reads("这里没查到这个号码的事").text())
 
         other = self.stage.start_kiosk(content=self.content)
         other.wait(lambda tree: tree.screen in ("home", "attract"), "its content")
@@ -138,7 +136,7 @@ class BookingsTest(AfternoonTest):
         self.kiosk.end_visit()
         self.touches = 0
         self.touch("menu.tickets", "tickets.phone", *keys(PHONE), "tickets.go")
-        self.assertTrue(self.reads("共享会客厅").has("tickets.call"))
+        self.reads("已告诉服务台")
         self.took("slip lost, phone known", 14)
         self.sign_in(self.kiosk, *badge)
         self.touch("staff.lost", *keys(PHONE[-4:]))

@@ -19,3 +19,10 @@ add_test(NAME privacy_phone_readers COMMAND ${Python3_EXECUTABLE} -B test_phone_
 set_tests_properties(privacy_phone_readers PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_test_seconds(10 privacy_phone_readers)
 yizhan_long_tests(privacy_phone_readers)
+
+add_test(NAME privacy_neighbour COMMAND ${Python3_EXECUTABLE} -B test_neighbour.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(privacy_neighbour PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(30 privacy_neighbour)
+yizhan_long_tests(privacy_neighbour)
+yizhan_sample(privacy_neighbour centre)

@@ -1,5 +1,5 @@
 """Two readers whom the walk of test_markers.py lacks, because they need a browser's storage or the
-kiosk's look-up: the next user of a resident's phone, and a stranger who knows her number.
+kiosk: the next user of a resident's phone, and a stranger who reads a public board.
 
 With YIZHAN_SHOTS=DIR each page leaves its picture there.
 """
@@ -153,33 +153,12 @@ class PhoneReadersTest(StationTest):
         self.assertEqual(self.list_kept(), [tickets[0]])
 
     def read_as_stranger(self, kiosk):
-        for target in ("menu.tickets", "tickets.phone", *("key." + digit for digit in PHONE),
-                       "tickets.go"):
-            kiosk.tap(target)
-        found = kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list")
-        self.assertEqual(len(found.ids("tickets.found.")), 2)
-        for words in ("楼道灯", "最晚", "约在", "有的事这里不显示"):
-            self.assertIn(words, found.text())
-        for words in ("骑手有话说", BOARD_WORDS, NAME):
-            self.assertNotIn(words, found.text())
-        self.shoot(kiosk, "found")
-        opened = kiosk.tap("tickets.found.1")
-        self.assertTrue(opened.has("tickets.call"))
-        self.assertIn("只凭手机号", opened.text())
-        self.assertEqual(opened.ids("ticket."), [])
-        self.shoot(kiosk, "found-row")
-        kiosk.end_visit()
-
         kiosk.tap(next(one for one in kiosk.tree().ids("") if one.endswith(".rider")))
         kiosk.tap("menu.voice")
         kiosk.tap("item.concerns")
         board = kiosk.wait(lambda tree: BOARD_WORDS in tree.text(), "her complaint on the board")
         for words in (PHONE[-4:], NAME, "工钱被扣了"):
             self.assertNotIn(words, board.text())
-
-    def shoot(self, kiosk, name):
-        if "YIZHAN_SHOTS" in os.environ:
-            kiosk.screenshot(f"{os.environ['YIZHAN_SHOTS']}/{name}.png")
 
     def test_neither_reader_learns_anything(self):
         self.begin(capacity=4, question="有什么过敏？")

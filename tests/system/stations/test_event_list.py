@@ -126,11 +126,6 @@ class EventList(test_events.EventTest):
         self.assertIn("会打电话或发短信", self.ask(slip).text)
         nameless = self.ask(path, {**self.ask(path).hidden(), "f.seats": 1}).ticket_path()
         self.assertIn("不会有人打给您", self.ask(nameless).text)
-        self.kiosk.end_visit()
-        self.tap("menu.tickets", "tickets.phone", *("key." + one for one in phone), "tickets.go")
-        found = self.kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list").text()
-        self.assertEqual(("还没有位子" in found, "约在" in found), (True, False))
-        self.assertIn("手机上的码", self.tap("tickets.found.0").text())
 
     def read_sessions(self, query=""):
         """Returns the current tabs, and the page."""
@@ -160,14 +155,11 @@ class EventList(test_events.EventTest):
         self.kiosk.start()
         ways = self.tap("home.all", "session." + self.session, "session.check_in")
         self.assertIn("码签到", ways.text())
-        self.tap("arrive.call")
+        self.tap("arrive.call", *("key." + one for one in "13812345663"), "tickets.go")
         self.kiosk.wait(lambda tree: tree.has("call.off"), "the call to arrive")
         self.assertRegex(text(self.open("")), "有人叫.*没带小票，要签到")
-        self.kiosk.end_visit()
-        self.tap("menu.tickets", "tickets.phone", *("key." + one for one in "13812345663"),
-                 "tickets.go")
-        found = self.kiosk.wait(lambda tree: tree.screen == "ticket_list", "the list")
-        self.assertIn("约在 1月15日", found.text(), "a check-in does not take it off the list")
+        link, = (one for one in self.open("").links if "/search?call=" in one)
+        self.assertIn("3 位", text(self.client.get(link)), "the desk has her booking")
         self.kiosk.stop()
 
     def a_finished_session_stays_for_its_day(self):

@@ -120,7 +120,7 @@ struct station {
     bool has_microphone;   /* a spoken note may stand for typing */
     bool has_counter_page; /* its staff may use the hub's page for the counter's PC */
     uint32_t not_on_phone; /* 1 << enum station_page */
-    bool confirms_phones, has_no_phone_lookup; /* by a texted code; see phone_lookup.h */
+    bool confirms_phones, has_no_phone_lookup; /* The second: a texted code lists no request. */
     struct check_in {
         int32_t hours;    /* within which somebody's counts once; 0: there is none here */
         const char *grid; /* whose people they are; "": no grid's */

@@ -10,7 +10,6 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/content/catalogue/phone_lookup.h"
 #include "core/domain/agreed_visit.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
@@ -479,8 +478,6 @@ bool query_kiosk(struct store *store, const char *id, struct kiosk_row *out)
                       out);
 }
 
-/* ---- a contact's tickets ---- */
-
 void query_title_json(struct store *store, const char *programme, bool is_request, struct buf *out)
 {
     struct arena arena = {0};
@@ -491,138 +488,4 @@ void query_title_json(struct store *store, const char *programme, bool is_reques
     buf_put_json(out, title.en);
     buf_putc(out, '}');
     arena_fini(&arena);
-}
-
-bool query_has_open_lookup(struct store *store, const char *station)
-{
-    return phone_lookup_find(store_catalogue_locked(store), station) == PHONE_LOOKUP_OPEN;
-}
-
-/* A ticket belongs to its programme's station, and to the one where it was made. */
-static bool needs_code(struct store *store, bool is_request, const char *programme,
-                       const char *made_at)
-{
-    struct arena arena = {0};
-    const struct request_kind *kind =
-        is_request ? retired_find_request(store, programme, &arena) : NULL;
-    const struct series *series =
-        is_request ? NULL : retired_find_bookable(store, programme, &arena);
-    const char *station = kind != NULL ? kind->station : series != NULL ? series->station : "";
-    bool is_needed =
-        !query_has_open_lookup(store, station) || !query_has_open_lookup(store, made_at);
-    arena_fini(&arena);
-    return is_needed;
-}
-
-/* A public board shows the day of filing, which would tell who has complained or made a wish. A
- * child's booking would tell where the child is going to be. */
-static bool exposes_owner(struct store *store, bool is_request, const char *programme)
-{
-    struct arena arena = {0};
-    const struct request_kind *kind =
-        is_request ? retired_find_request(store, programme, &arena) : NULL;
-    const struct series *series =
-        is_request ? NULL : retired_find_bookable(store, programme, &arena);
-    bool is_so = kind != NULL ? kind->answer_hours > 0 : series != NULL && series->is_collected;
-    arena_fini(&arena);
-    return is_so ||
-           (is_request &&
-            db_int(
-                store->db, 0,
-                "SELECT 1 FROM content WHERE kind = 'wall' AND (body ->> 'request') = ?1 LIMIT 1",
-                "s", programme) != 0);
-}
-
-/* A repair is a visit to a home that its answers can make urgent. The state of any other request
- * could tell a stranger when somebody is cared for, or what came of a complaint. */
-static bool is_report_or_repair(struct store *store, const char *programme)
-{
-    struct arena arena = {0};
-    const struct request_kind *kind = retired_find_request(store, programme, &arena);
-    bool is_so = kind != NULL && (kind->is_joinable || kind->is_on_the_way);
-    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
-        is_so =
-            is_so || (kind->fields[i].kind == FIELD_PLACE && kind->fields[i].place == PLACE_DOOR &&
-                      kind->urgencies_len > 1 && kind->urgencies[0].is_arrival);
-    }
-    arena_fini(&arena);
-    return is_so;
-}
-
-/* Of rows whether it is a request, programme, instant, the minute or turn it was moved from or "",
- * the station where it was made, and its state. */
-static void put_found(struct store *store, struct query *query, enum contact_proof proof,
-                      struct buf *out)
-{
-    const char *separator = "";
-    buf_putc(out, '[');
-    while (query_next(query)) {
-        bool is_request = query_int(query, 0) != 0;
-        if (retired_is_discreet(store, is_request, query_text(query, 1)) ||
-            (proof != CONTACT_CONFIRMED &&
-             (needs_code(store, is_request, query_text(query, 1), query_text(query, 4)) ||
-              exposes_owner(store, is_request, query_text(query, 1))))) {
-            continue;
-        }
-        buf_printf(out, "%s{\"kind\":\"%s\"", separator, is_request ? "request" : "booking");
-        put_text(out, "programme", query_text(query, 1));
-        put_int(out, "at", query_int(query, 2));
-        instant was_at;
-        if ((minute_read(query_text(query, 3), &was_at) ||
-             str_to_int(query_text(query, 3), 1, INT64_MAX, &was_at)) &&
-            was_at != query_int(query, 2)) {
-            put_int(out, "was_at", was_at);
-        }
-        if (is_request && is_report_or_repair(store, query_text(query, 1))) {
-            put_text(out, "state", query_text(query, 5));
-        } else if (!is_request && str_equal(query_text(query, 5), "waiting")) {
-            put_int(out, "is_waiting", 1);
-        }
-        buf_puts(out, ",\"title\":");
-        query_title_json(store, query_text(query, 1), is_request, out);
-        buf_putc(out, '}');
-        separator = ",";
-    }
-    query_end(query);
-    buf_putc(out, ']');
-}
-
-void query_contact_json(struct store *store, const unsigned char contact[HASH_SIZE],
-                        enum contact_proof proof, instant now, struct buf *out)
-{
-    buf_puts(out, "{\"tickets\":");
-    put_found(
-        store,
-        db_query(
-            store->db,
-            "SELECT 0, b.programme, b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END,"
-            " coalesce((SELECT coalesce(o.data ->> 'turn_at', m.note) FROM ticket_event m"
-            "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), ''),"
-            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), b.state"
-            " FROM envelope e JOIN booking b ON b.op = e.op JOIN op o ON o.n = b.op"
-            " WHERE e.contact = ?1 AND " BOOKING_IS_CURRENT " AND b.ends_at > ?2"
-            /* Of a slip its next date, and those that were moved. */
-            " AND (EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket AND m.kind = 'moved')"
-            "  OR NOT EXISTS (SELECT 1 FROM ticket t JOIN ticket u ON u.lead = t.lead"
-            "  JOIN booking c ON c.op = u.op WHERE t.number = b.ticket AND c.ends_at > ?2"
-            "  AND c.starts_at < b.starts_at AND c.state IN(" BOOKING_OPEN_STATES
-            ", 'checked_in')))"
-            " UNION ALL SELECT 1, r.kind, r.due_at, '',"
-            " coalesce((SELECT station FROM kiosk WHERE id = r.kiosk), ''), r.state"
-            " FROM envelope e JOIN request r ON r.op = e.op"
-            " WHERE e.contact = ?1 AND " REQUEST_IS_CURRENT " ORDER BY 3",
-            "bi", contact, (size_t)HASH_SIZE, now),
-        proof, out);
-    buf_puts(out, ",\"called_off\":");
-    put_found(
-        store,
-        db_query(
-            store->db,
-            "SELECT 0, b.programme, b.starts_at, '',"
-            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', ''), ''"
-            " FROM envelope v JOIN booking b ON b.op = v.op JOIN op o ON o.n = b.op"
-            " WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_WAS_CALLED_OFF " ORDER BY 3",
-            "bi", contact, (size_t)HASH_SIZE, now),
-        proof, out);
-    buf_putc(out, '}');
 }

@@ -170,15 +170,6 @@ const unsigned char *query_ticket_key(struct store *store, const char number[TIC
 int64_t query_kiosk_after(struct store *store, const char *station, int64_t number);
 bool query_kiosk(struct store *store, const char *id, struct kiosk_row *out);
 
-/* Hub: whether the station shows its tickets to anybody who types their phone number. */
-bool query_has_open_lookup(struct store *store, const char *station);
-enum contact_proof { CONTACT_TYPED, CONTACT_CONFIRMED };
-/* Hub: appends {"tickets":[…],"called_off":[…]}, a contact's open tickets and its bookings that do
- * not take place. Each is {"kind":"booking"|"request","programme":…,"at":instant,"title":…}, with
- * "was_at" if it was moved. Nothing confidential is listed. A number that was only typed gets the
- * tickets of stations with an open look-up, and no others. */
-void query_contact_json(struct store *store, const unsigned char contact[HASH_SIZE],
-                        enum contact_proof proof, instant now, struct buf *out);
 /* What a programme is called in public, {"zh":…,"en":…}: terminals of other stations do not have
  * its content. Appends. */
 void query_title_json(struct store *store, const char *programme, bool is_request, struct buf *out);

@@ -91,7 +91,9 @@ int public_limits_peek(struct public_limits *limits, struct public_use use)
 int public_limits_weigh_own(void *limits, enum own_use use, const char *phone, const char *kiosk)
 {
     const struct public_use text[] = {{LIMIT_PHONE_CODES, phone}, {LIMIT_ADDRESS_CODES, kiosk}};
-    const struct public_use one = {use == OWN_USE_LIST ? LIMIT_PHONE_LOOKUPS : LIMIT_PHONE_TRIES,
+    const struct public_use one = {use == OWN_USE_LIST     ? LIMIT_PHONE_LOOKUPS
+                                   : use == OWN_USE_ADVICE ? LIMIT_PHONE_GUESSES
+                                                           : LIMIT_PHONE_TRIES,
                                    phone};
     return use == OWN_USE_TEXT ? weigh(limits, text, sizeof text / sizeof text[0], true)
                                : weigh(limits, &one, 1, use != OWN_USE_TRY);

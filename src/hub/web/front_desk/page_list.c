@@ -5,6 +5,7 @@
 #include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "features/help_calls/caller.h"
 #include "features/help_calls/rules.h"
 #include "hub/web/front_desk/front_desk.h"
 
@@ -21,10 +22,18 @@ static void put_call(struct html *html, const json_t *call, const char *chosen)
         is_answered ? html_say(html, is_recent ? MSG_COUNTER_GOES : MSG_COUNTER_WENT, name) : NULL;
     const char *purpose = str_equal(row_text(call, "screen"), CALL_TO_CHECK_IN)
                               ? html_say(html, MSG_COUNTER_CALLS_TO_CHECK_IN)
+                          : str_equal(row_text(call, "screen"), CALL_TO_LOOK_UP)
+                              ? html_say(html, MSG_COUNTER_CALLS_TO_LOOK_UP)
                               : NULL;
     html_write(html, "<li><span>%s %s%s%s</span>", html_say(html, MSG_COUNTER_CALLS, kiosk),
                markup_time(html, row_int(call, "called_at")), html_some(html, " · %s", purpose),
                html_some(html, " <b>%s</b>", goes));
+    if (purpose != NULL && caller_has_phone(html->store, row_text(call, "op"), "")) {
+        html_button(html, (struct web_button){html_say(html, MSG_COUNTER_CALLER_TICKETS),
+                                              .href = html_address(html->arena,
+                                                                   COUNTER_ROOT "/search?call=%s",
+                                                                   row_text(call, "op"))});
+    }
     html_form(html, "/call", "");
     html_hidden(html, "op", row_text(call, "op"));
     html_hidden(html, "ticket", chosen);

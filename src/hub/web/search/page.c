@@ -8,6 +8,7 @@
 #include "core/content/load/phrases.h"
 #include "core/crypto/ticket.h"
 #include "core/staff/member.h"
+#include "features/help_calls/caller.h"
 #include "features/residents/import/grammar.h"
 #include "hub/web/forms/typed.h"
 #include "hub/web/frame.h"
@@ -349,6 +350,12 @@ enum counter_next search_show(struct turn *turn)
     const char *item = turn_query(turn, "read");
     if (item != NULL) {
         return reading_show(turn, item);
+    }
+    const char *call = turn_query(turn, "call");
+    char *phone = arena_alloc(turn->arena, PHONE_SIZE);
+    if (call != NULL &&
+        caller_read_phone(turn->store, turn->counter->keys, call, turn->member.station, phone)) {
+        return search_go(turn, phone);
     }
     struct asked asked = read_address(turn);
     if (asked.typed != NULL) {

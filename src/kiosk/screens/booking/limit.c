@@ -1,8 +1,9 @@
 /* What one phone number may book, said when it has been typed and not after the last page. */
+#include <string.h>
+
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/wipe.h"
-#include "core/content/catalogue/phone_lookup.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/no_slip.h"
@@ -24,6 +25,10 @@ void limit_follow(struct app *app, struct effects *effects)
 {
     struct draft *draft = &app->visit.draft;
     struct lookup *lookup = &app->visit.lookup;
+    if (draft->kind == DRAFT_BOOKING && app->visit.submission.state == SUBMISSION_SENT) {
+        /* She has really booked, so her questions were no guesses. */
+        memset(app->lasting.tries_ms[TRIES_PHONE], 0, sizeof app->lasting.tries_ms[TRIES_PHONE]);
+    }
     if (!is_filling_in(app)) {
         return;
     }
@@ -78,10 +83,8 @@ void limit_put_ways(const struct canvas *canvas, struct column *column, enum rea
         rows[n++] = way(canvas, "limit.sharer", (struct action){.kind = ACT_SHARE}, "users",
                         MSG_LIMIT_SHARER, MSG_LIMIT_SHARER_LINE);
     }
-    const struct app_setup *setup = &canvas->app->setup;
-    bool has_lookup = phone_lookup_find(setup->catalogue, setup->station) != PHONE_LOOKUP_OFF;
     rows[n++] = way(canvas, "limit.tickets", (struct action){ACT_GO, SCREEN_TICKETS, ""}, "ticket",
-                    MSG_LIMIT_TICKETS, has_lookup ? MSG_LIMIT_TICKETS_LINE : MSG_TICKETS_SCAN);
+                    MSG_LIMIT_TICKETS, MSG_COUNT);
     column_rows(column, rows, n);
 }
 

@@ -1,6 +1,4 @@
 /* 叫人帮我: what became of a call, and what may help meanwhile. */
-#include "base/str.h"
-#include "features/help_calls/rules.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/emergency/sos.h"
@@ -179,10 +177,6 @@ static void put_sos(const struct canvas *canvas, struct column *column)
 
 static void put_ways(const struct canvas *canvas, struct column *column)
 {
-    if (str_equal(canvas->app->visit.call.intent.call.screen, CALL_TO_CHECK_IN)) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_ARRIVE_TELL_STAFF), NULL});
-    }
     if (!is_in_vain(canvas->app) && call_state_of(canvas->app) != CALL_COMING) {
         written_put_desk(canvas, column);
     }

@@ -1,9 +1,10 @@
-/* A phone number, the code from a text, and that number's bookings. The first two pages also lead
- * to the look-up by number, and confirm a rider's card. */
+/* A phone number, the code from a text, and that number's bookings and requests. The first two
+ * pages also confirm a rider's card. */
 #include <string.h>
 
 #include "base/str.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/passed_words.h"
 #include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/more.h"
@@ -11,8 +12,7 @@
 
 static const struct {
     enum msg title, go;
-} purposes[OWN_ASK_COUNT] = {[OWN_ASK_BOOKINGS] = {MSG_OWN_PHONE_TITLE, MSG_OWN_SHOW},
-                             [OWN_ASK_TICKETS] = {MSG_TICKETS_PHONE, MSG_TICKETS_PHONE_GO},
+} purposes[OWN_ASK_COUNT] = {[OWN_ASK_BOOKINGS] = {MSG_TICKETS_PHONE, MSG_TICKETS_PHONE_GO},
                              [OWN_ASK_CARD] = {MSG_OWN_CARD_TITLE, MSG_OWN_CARD_GO}};
 
 /* ---- a page with a field and the digit pad ---- */
@@ -252,24 +252,37 @@ static struct row date_row(const struct canvas *canvas, int i)
     return row;
 }
 
+static struct row request_row(const struct canvas *canvas, const struct own_request *request)
+{
+    return (struct row){
+        .icon = "doc",
+        .title = programme_words(canvas, (struct text){request->title.zh, request->title.en}),
+        .line = request_say(canvas->lang, &request->status, TOLD_LIST)};
+}
+
 static void body_list(const struct canvas *canvas, struct column *column)
 {
     const struct own_lookup *own = &canvas->app->visit.lookup.own;
-    struct row *rows = arena_array(canvas->arena, OWN_BOOKINGS_MAX, sizeof *rows);
+    struct row *rows =
+        arena_array(canvas->arena, OWN_BOOKINGS_MAX + OWN_REQUESTS_MAX, sizeof *rows);
+    size_t n = 0;
     for (int i = 0; i < own->dates_n; i++) {
-        rows[i] = date_row(canvas, i);
+        rows[n++] = date_row(canvas, i);
+    }
+    for (int i = 0; i < own->requests_n; i++) {
+        rows[n++] = request_row(canvas, &own->requests[i]);
     }
     column_title(column, T(canvas, MSG_MINE_TITLE),
                  own->dates_n > 0 ? T(canvas, MSG_OWN_LIST_HINT) : NULL);
-    struct banner others = {TONE_BLUE, "info", own->dates_n == 0 ? T(canvas, MSG_OWN_NONE) : NULL,
+    struct banner others = {TONE_BLUE, "info", n == 0 ? T(canvas, MSG_OWN_NONE) : NULL,
                             T(canvas, MSG_OWN_OTHERS)};
     bool is_wide = canvas->app->style.orientation == LANDSCAPE;
     if (is_wide) {
         column_banner(column, &others); /* The list then has the right column to itself. */
     }
-    if (own->dates_n > 0) {
-        column_rows(column, rows, (size_t)own->dates_n);
-        more_put_note(canvas, column, MSG_LIST_FOUND_MORE, own->dates_more);
+    if (n > 0) {
+        column_rows(column, rows, n);
+        more_put_note(canvas, column, MSG_LIST_FOUND_MORE, own->more);
     }
     if (!is_wide) {
         column_banner(column, &others);

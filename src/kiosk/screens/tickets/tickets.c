@@ -1,5 +1,6 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
+#include "kiosk/layout/written.h"
 #include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/forms/flow.h"
 
@@ -7,12 +8,11 @@
 
 #include "base/base32.h"
 #include "base/str.h"
-#include "base/wipe.h"
-#include "core/content/catalogue/phone_lookup.h"
 #include "core/domain/number.h"
+#include "features/help_calls/rules.h"
 #include "kiosk/app/own_lookup.h"
 
-/* Finding one's ticket: by its slip, its number, or, with a network, the phone number. */
+/* Finding one's ticket: by its slip, its number, a texted code, or with the help of staff. */
 
 enum { NUMBER_DIGITS = TICKET_SIZE - 1 };
 
@@ -66,34 +66,21 @@ static void view_sample_beside(const struct canvas *canvas, struct box *rest)
     card_slip_sample(&canvas->ui, at, &sample);
 }
 
-/* Why the hub cannot be asked by phone number. */
-static const char *no_phone_words(const struct canvas *canvas)
+/* A phone number alone shows nothing, so staff look it up. When none are there, the row says when
+ * they are back. */
+static struct row staff_row(const struct canvas *canvas)
 {
-    return T(canvas, canvas->app->link.is_refused ? MSG_REFUSED_PHONE : MSG_TICKETS_PHONE_OFFLINE);
-}
-
-static struct button help_button(const struct canvas *canvas)
-{
-    return (struct button){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
-                           .label = T(canvas, MSG_NAV_CALL),
-                           .icon = "bell",
-                           .kind = BUTTON_FILLED};
-}
-
-static struct row phone_row(const struct canvas *canvas, bool needs_code)
-{
-    bool is_online = canvas->app->link.state == LINK_ONLINE;
-    struct action typed = {ACT_GO, SCREEN_TICKET_PHONE, ""};
-    struct action by_code = {ACT_GO, SCREEN_OWN_PHONE, own_ask_word(OWN_ASK_TICKETS)};
-    return (struct row){.tap = {.id = "tickets.phone",
-                                .action = needs_code ? by_code : typed,
-                                .state = is_online ? TAP_NORMAL : TAP_DISABLED},
-                        .icon = "phone",
-                        .title = T(canvas, MSG_TICKETS_PHONE),
-                        .line = !is_online ? no_phone_words(canvas)
-                                           : T(canvas, needs_code ? MSG_TICKETS_PHONE_CODE
-                                                                  : MSG_TICKETS_PHONE_HINT),
-                        .end = ROW_CHEVRON};
+    struct row row = {.icon = "user", .title = T(canvas, MSG_TICKETS_BY_STAFF)};
+    if (written_find_desk(canvas->app) == DESK_EMPTY) {
+        struct banner desk = written_tell_desk(canvas);
+        row.line = desk.title;
+        row.line2 = desk.line;
+        return row;
+    }
+    row.tap = (struct tap){.id = "tickets.phone", .action = {ACT_CALL, 0, CALL_TO_LOOK_UP}};
+    row.line = T(canvas, MSG_TICKETS_BY_STAFF_LINE);
+    row.end = ROW_CHEVRON;
+    return row;
 }
 
 /* With a session as its ref, the screen shows only the ways that check in. */
@@ -113,8 +100,6 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     bool is_online = app->link.state == LINK_ONLINE;
     bool checks_in = is_to_check_in(app);
-    enum phone_lookup lookup =
-        checks_in ? PHONE_LOOKUP_OFF : phone_lookup_find(app->setup.catalogue, app->setup.station);
     struct row *rows = arena_array(canvas->arena, 4, sizeof *rows);
     size_t n = 2;
     rows[0] = (struct row){.icon = "scan",
@@ -126,19 +111,18 @@ static void body(const struct canvas *canvas, struct column *column)
                      .title = T(canvas, MSG_TICKETS_NUMBER),
                      .line = T(canvas, MSG_TICKETS_NUMBER_HINT),
                      .end = ROW_CHEVRON};
-    /* There is no look-up without a hub, or with a code that cannot be sent. */
-    if ((lookup == PHONE_LOOKUP_OPEN && app->link.state != LINK_NONE) ||
-        (lookup == PHONE_LOOKUP_BY_CODE && own_lookup_is_set_up(app))) {
-        rows[n++] = phone_row(canvas, lookup == PHONE_LOOKUP_BY_CODE);
-    }
     if (own_lookup_is_set_up(app)) {
-        rows[n++] = (struct row){.tap = {.id = "tickets.own",
-                                         .action = {ACT_GO, SCREEN_OWN_PHONE, ""},
-                                         .state = is_online ? TAP_NORMAL : TAP_DISABLED},
-                                 .icon = "sms",
-                                 .title = T(canvas, checks_in ? MSG_ARRIVE_BY_CODE : MSG_OWN_ROW),
-                                 .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
-                                 .end = ROW_CHEVRON};
+        rows[n++] =
+            (struct row){.tap = {.id = "tickets.own",
+                                 .action = {ACT_GO, SCREEN_OWN_PHONE, ""},
+                                 .state = is_online ? TAP_NORMAL : TAP_DISABLED},
+                         .icon = "sms",
+                         .title = T(canvas, checks_in ? MSG_ARRIVE_BY_CODE : MSG_TICKETS_PHONE),
+                         .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
+                         .end = ROW_CHEVRON};
+    }
+    if (!checks_in && no_slip_can_call(app)) {
+        rows[n++] = staff_row(canvas);
     }
     column_title(column, say_title(canvas), checks_in ? T(canvas, MSG_ARRIVE_HOW) : NULL);
     if (app->visit.rider.has_card) { /* it takes the place of the hint to scan */
@@ -156,11 +140,8 @@ static void body(const struct canvas *canvas, struct column *column)
 static void view(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
-    struct button help = help_button(canvas);
-    /* The open look-up offers help with its result. A visitor may be unable to use any other. */
-    bool is_open = phone_lookup_find(app->setup.catalogue, app->setup.station) == PHONE_LOOKUP_OPEN;
-    bool has_help =
-        is_to_check_in(app) ? no_slip_make_button(canvas, &help) : !is_open && call_is_offered(app);
+    struct button help;
+    bool has_help = is_to_check_in(app) && no_slip_make_button(canvas, &help);
     chrome_bottom(canvas, &rest, &help, has_help ? 1 : 0);
     view_sample_beside(canvas, &rest);
     chrome_column(canvas, rest, "list.tickets", say_title(canvas), body);
@@ -305,137 +286,3 @@ const struct screen screen_ticket_number = {.name = "ticket_number",
                                             .view = view_number,
                                             .act = act_number,
                                             .key = key_number};
-
-/* ---- by phone ---- */
-
-/* A question about a ticket that was looked at before is no reason to wait. */
-static bool asks_by_phone(const struct app *app)
-{
-    return app->visit.lookup.is_asking && app->visit.lookup.by == LOOKUP_BY_PHONE;
-}
-
-static const char *phone_go_label(const struct canvas *canvas)
-{
-    const struct app *app = canvas->app;
-    int left = (int)phone_lacks(app->visit.lookup.phone);
-    if (asks_by_phone(app)) {
-        return T(canvas, MSG_TICKETS_LOOKING);
-    }
-    if (app->link.state != LINK_ONLINE) {
-        return no_phone_words(canvas);
-    }
-    return left > 0 ? TF(canvas, MSG_TICKETS_DIGITS_LEFT, TN(canvas, left))
-                    : T(canvas, MSG_TICKETS_PHONE_GO);
-}
-
-static const char *phone_trouble(const struct canvas *canvas)
-{
-    const struct app *app = canvas->app;
-    int64_t wait_ms = lookup_wait_ms(app, TRIES_PHONE);
-    if (wait_ms > 0) {
-        return TF(canvas, MSG_TICKETS_PHONE_LIMIT,
-                  TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)));
-    }
-    return app->visit.lookup.state == LOOKUP_FAILED ? T(canvas, MSG_TICKETS_PHONE_FAILED) : NULL;
-}
-
-/* Title, field and what is wrong; returns how high they are. */
-static int put_phone_field(const struct canvas *canvas, struct box box)
-{
-    const struct app *app = canvas->app;
-    int top = box.y;
-    chrome_title(canvas, &box, T(canvas, MSG_TICKETS_PHONE), T(canvas, MSG_TICKETS_PHONE_HINT));
-    bool is_wrong = phone_is_wrong(app->visit.lookup.phone);
-    struct input input = {
-        .tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
-        .name = T(canvas, MSG_CONTACT_PHONE),
-        .text = text_phone(canvas->arena, canvas->app->visit.lookup.phone),
-        .hint = T(canvas, MSG_CONTACT_PHONE_EMPTY),
-        .is_bold = true,
-        .focus = FIELD_CURSOR,
-        .error = is_wrong ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
-    };
-    struct box natural = {box.x, box.y, box.w, 0};
-    natural.y += input_field(&canvas->ui, natural, &input) + app->style.gap_px;
-    const char *trouble = phone_trouble(canvas);
-    if (trouble) {
-        natural.y += widget_banner(&canvas->ui, natural,
-                                   &(struct banner){TONE_YELLOW, "info", trouble, NULL}) +
-                     app->style.gap_px;
-    }
-    return natural.y - top;
-}
-
-static void view_phone(const struct app *app, struct canvas *canvas)
-{
-    const struct style *style = &app->style;
-    bool is_whole = draft_phone_is_whole(app->visit.lookup.phone);
-    bool can_ask =
-        is_whole && lookup_wait_ms(app, TRIES_PHONE) == 0 && app->link.state == LINK_ONLINE;
-    canvas->has_keys = true;
-    struct box rest = chrome_begin(canvas);
-    struct button go = {
-        .tap = {.id = "tickets.go",
-                .action = {.kind = ACT_LOOK_UP},
-                .state = asks_by_phone(app) ? TAP_BUSY
-                         : can_ask          ? TAP_NORMAL
-                                            : TAP_DISABLED},
-        .label = phone_go_label(canvas),
-        .icon = "search",
-        .kind = BUTTON_FILLED,
-    };
-    chrome_bottom(canvas, &rest, &go, 1);
-    struct box box = box_inset(rest, style->margin_px, style->gap_px);
-    struct canvas measuring = *canvas;
-    measuring.ui = widget_dry(&canvas->ui);
-    struct box pad = chrome_pad(canvas, &box, put_phone_field(&measuring, box), 0);
-    put_phone_field(canvas, box);
-    struct keys keys = phone_keys(canvas, app->visit.lookup.phone);
-    input_digit_pad(&canvas->ui, pad, &keys);
-}
-
-/* A mobile number need not be typed again for a code. */
-static void look_up_phone(struct app *app, struct effects *effects)
-{
-    struct lookup *lookup = &app->visit.lookup;
-    wipe_memory(&lookup->own, sizeof lookup->own);
-    if (phone_is_mobile(lookup->phone)) {
-        (void)str_copy(lookup->own.typed.phone, sizeof lookup->own.typed.phone, lookup->phone);
-    }
-    lookup_phone(app, effects);
-}
-
-static void key_phone(struct app *app, uint32_t code, struct effects *effects)
-{
-    if (code == EVENT_KEY_ENTER && draft_phone_is_whole(app->visit.lookup.phone)) {
-        look_up_phone(app, effects);
-    } else {
-        phone_type(app->visit.lookup.phone, code);
-    }
-}
-
-static bool act_phone(struct app *app, const struct action *action, struct effects *effects)
-{
-    if (asks_by_phone(app) && (action->kind == ACT_KEY || action->kind == ACT_LOOK_UP)) {
-        return true;
-    }
-    switch ((enum action_kind)action->kind) {
-    case ACT_KEY:
-        key_phone(app, (uint32_t)action->arg, effects);
-        return true;
-    case ACT_LOOK_UP:
-        if (draft_phone_is_whole(app->visit.lookup.phone)) {
-            look_up_phone(app, effects);
-        }
-        return true;
-    default:
-        return false;
-    }
-}
-
-const struct screen screen_ticket_phone = {.name = "ticket_phone",
-                                           .is_entering = true,
-                                           .digits_max = DRAFT_PHONE_DIGITS,
-                                           .view = view_phone,
-                                           .act = act_phone,
-                                           .key = key_phone};

@@ -1,0 +1,16 @@
+/* The phone number that a visitor without a slip has passed to the desk with her call. It is in
+ * the envelope of the op `call`, and staff use it only to search for her tickets. Hub only. */
+#ifndef FEATURES_HELP_CALLS_CALLER_H
+#define FEATURES_HELP_CALLS_CALLER_H
+
+#include "core/crypto/keys.h"
+#include "core/domain/phone.h"
+#include "core/store/store.h"
+
+/* `call` is the op's id in hex, and `station` is the member's, or "" for all. Both functions return
+ * false unless the call is open at that station and has a number. */
+bool caller_has_phone(struct store *store, const char *call, const char *station);
+bool caller_read_phone(struct store *store, const struct hub_keys *keys, const char *call,
+                       const char *station, char out[PHONE_SIZE]);
+
+#endif

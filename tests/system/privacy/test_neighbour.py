@@ -1,0 +1,126 @@
+"""A neighbour knows her phone number, at each station that the wizard makes. He types it wherever a
+kiosk takes one, and sees the same as for a number that nobody has used.
+
+With YIZHAN_SHOTS=DIR the screens leave their pictures there.
+"""
+
+import os
+import re
+
+import stations
+
+import ending
+from afternoon import keys
+from system.stations.test_programmes import StationTest
+from system.upgrade.users import submit, text
+
+HERS, UNUSED = "13812345678", "13812345679"
+HAIRCUTS = {"name": "义务理发", "repeat.every": "date", "repeat.dates": "1月15日", "starts": "9:00",
+            "ends": "11:00", "capacity": "4", "turn_minutes": "30", "turn_minutes.people": "1"}
+HER_TURN_S = 90 * 60
+
+
+class NeighbourTest(StationTest):
+    def give_her_tickets(self):
+        """She books the turn at 10:30, and leaves a message about him."""
+        typed = {"f." + name: value for name, value in HAIRCUTS.items()}
+        self.manager.publish(submit(self.client, self.open("content/series/new"), 'id="editor"',
+                                    {"do": "publish", **typed}))
+        event, = (body["id"] for body in self.read_objects().values()
+                  if body.get("name") == HAIRCUTS["name"])
+        self.session = event + ".2027-01-15"
+        turn = int(self.own_moment(15, 9).timestamp()) + HER_TURN_S
+        submit(self.client, self.open("new/book/" + event), 'name="phone"',
+               {"phone": HERS, "f.name": "欧阳", "f.session": self.session, "f.turn": str(turn)})
+        submit(self.client, self.open("new/request/message"), 'name="phone"',
+               {"phone": HERS, "f.name": "欧阳", "f.a.words": "楼道里有人充电"})
+        self.assertTrue(self.hub.rows("SELECT 1 FROM request"))
+        self.assertTrue(self.hub.rows("SELECT 1 FROM booking"))
+
+    @staticmethod
+    def own_moment(day, hour):
+        return stations.MORNING.replace(day=day, hour=hour, minute=0, second=0)
+
+    def move_to(self, moment):
+        self.kiosk.stop()
+        self.hub.stop()
+        self.stage.clocks.pass_s(int((moment - self.now).total_seconds()))
+        self.now = moment
+        self.hub.start()
+        self.client.sign_in(self.own.manager)
+        self.kiosk.start()
+        self.kiosk.wait(lambda tree: tree.link["state"] == "online", "the hub")
+
+    def open_ways(self):
+        if not self.kiosk.settled().has("menu.tickets"):
+            self.tap("nav.home")
+        return self.tap("menu.tickets")
+
+    def shoot(self, name):
+        if "YIZHAN_SHOTS" in os.environ:
+            self.kiosk.screenshot(f"{os.environ['YIZHAN_SHOTS']}/{self.own.id}-{name}.png")
+
+    def try_number(self, phone):
+        """Returns what he reads, without the times of day, and what the desk finds."""
+        self.open_ways()
+        self.shoot("ways")
+        self.tap("tickets.phone", *keys(phone))
+        self.shoot("keypad")
+        self.tap("tickets.go")
+        seen = self.kiosk.wait(lambda tree: tree.has("call.off"), "the call to arrive").text()
+        today = self.open("")
+        self.assertNotIn(phone, text(today))
+        link, = (one for one in today.links if "/search?call=" in one)
+        found = text(self.client.get(link))
+        self.tap("call.off")
+        self.kiosk.wait_handed_over()
+        self.assertNotIn(phone, text(self.client.get(link)), "a closed call has no number")
+        self.kiosk.end_visit()
+        return re.sub(r"\d+:\d\d", "", seen), found
+
+    def book_in_her_name(self):
+        self.tap("home.all", "session." + self.session, "session.book", *keys(HERS))
+        told = self.kiosk.wait(lambda tree: tree.screen == "limit", "the refusal").text()
+        tree = self.tap("nav.back")
+        for step in ("contact.agree", "contact.next", "submit"):
+            tree = self.tap(step) if tree.has(step) else tree
+        told += self.kiosk.wait(lambda tree: tree.screen == "result", "the verdict").text()
+        self.assertEqual(len(self.hub.rows("SELECT 1 FROM op WHERE reason = 'already_booked'")), 1)
+        self.assertNotRegex(told, "10:30|欧阳")
+        self.kiosk.end_visit()
+
+    def read_as_neighbour(self, answers):
+        self.begin(answers)
+        self.now = stations.MORNING
+        self.kiosk = self.own.start_kiosk()
+        self.give_her_tickets()
+        self.move_to(answers.moments["staffed"])
+        seen, found = self.try_number(HERS)
+        seen_for_nobody, found_for_nobody = self.try_number(UNUSED)
+        self.assertEqual(seen, seen_for_nobody)
+        self.assertEqual([HAIRCUTS["name"] in page for page in (seen, found, found_for_nobody)],
+                         [False, True, False])
+        self.assertEqual(self.hub.rows("SELECT 1 FROM op WHERE body LIKE ?", f"%{HERS}%"), [])
+        if answers is stations.CENTRE:
+            self.book_in_her_name()
+
+        self.move_to(answers.moments["night"])
+        ways = self.open_ways()
+        self.shoot("night")
+        self.assertFalse(ways.has("tickets.phone"))
+        self.assertRegex(ways.text(), r"(?s)没人值班.*\d:\d\d 起有人")
+        self.assertEqual(self.hub.rows("SELECT 1 FROM envelope e JOIN op o ON o.n = e.op"
+                                       " WHERE o.kind = 'call' AND e.box IS NOT NULL"), [])
+
+    def test_centre(self):
+        self.read_as_neighbour(stations.CENTRE)
+
+    def test_rest_stop(self):
+        self.read_as_neighbour(stations.REST_STOP)
+
+    def test_point(self):
+        self.read_as_neighbour(stations.POINT)
+
+
+if __name__ == "__main__":
+    ending.main()
