@@ -472,7 +472,9 @@ static void test_a_long_list_is_true(struct stage *s)
     buf_fini(&all);
 
     const char *answer = arena_printf(
-        &s->arena, "{\"programme\":\"errand-shop\",\"told\":{\"note\":{\"zh\":\"%0150d\"}}}", 0);
+        &s->arena,
+        "{\"reports\":[{\"programme\":\"errand-shop\",\"told\":{\"note\":{\"zh\":\"%0150d\"}}}]}",
+        0);
     rider->ask_id = 1;
     CHECK(rider_answered(&s->world.app, &(struct event){.ask_id = 1, .text = answer}));
     CHECK(strlen(rider->reports[0].note.zh) == 150);
@@ -975,8 +977,9 @@ static void test_two_check_ins_name_their_events(struct stage *s, const char *ca
         &s->world.app,
         &(struct event){
             .ask_id = 1,
-            .text = "{\"bookings\":[{\"programme\":\"haircut-day\",\"told\":{\"check_in\":\"1\"}},"
-                    "{\"programme\":\"choir\",\"told\":{\"check_in\":\"2\"}}]}"}));
+            .text =
+                "{\"booking_rows\":[{\"programme\":\"haircut-day\",\"told\":{\"check_in\":\"1\"}},"
+                "{\"programme\":\"choir\",\"told\":{\"check_in\":\"2\"}}]}"}));
     go(s, "nav.large");
     for (int i = 0; i < 2; i++) {
         const struct series *series =
@@ -1037,7 +1040,7 @@ static void test_an_older_kiosk_gets_no_missed_booking(struct stage *s)
         rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                           s->world.now, &sent);
         CHECK(strstr(sent.data, "\"booking_rows\":[{") != NULL);
-        CHECK_INT(strstr(sent.data, "\"bookings\":[]") != NULL, is_off);
+        CHECK_INT(strstr(sent.data, "\"state\":\"missed\"") != NULL, is_off);
         buf_fini(&sent);
         db_run(store_db(s->world.store),
                "UPDATE booking SET state = ?1 WHERE op = (SELECT max(op) FROM booking)", "s",

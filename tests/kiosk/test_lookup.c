@@ -212,7 +212,8 @@ static void test_a_ticket_of_another_station(struct world *world)
     number_make((uint32_t)row.number, 14, number);
     (void)snprintf(answer, sizeof answer,
                    "{\"ticket\":{\"ticket\":\"%s\",\"kind\":\"booking\",\"programme\":\"weaving\","
-                   "\"state\":\"booked\"},\"title\":{\"zh\":\"对岸的编织课\",\"en\":\"\"}}",
+                   "\"state\":\"booked\"},\"title\":{\"zh\":\"对岸的编织课\",\"en\":\"\"},"
+                   "\"details\":true,\"may_move\":true}",
                    number);
     set_link(world, LINK_ONLINE);
     world->asked = answer;
@@ -231,28 +232,6 @@ static bool is_whole(struct world *world, const char *words)
         }
     }
     return false;
-}
-
-/* A hub of an earlier release tells everything to a typed number, so the kiosk holds it back. */
-static void test_an_older_hubs_replies_need_the_code(struct world *world)
-{
-    const struct lookup *lookup = &world->app.visit.lookup;
-    char number[TICKET_SIZE], form[300];
-    number_make(1, 43, number);
-    set_link(world, LINK_ONLINE);
-    for (int is_confidential = 0; is_confidential < 2; is_confidential++) {
-        (void)snprintf(form, sizeof form,
-                       "{\"ticket\":{\"ticket\":\"%s\",\"kind\":\"request\",\"programme\":\"%s\","
-                       "\"state\":\"taken\",\"events\":[{\"at\":1795500000,\"kind\":\"take\","
-                       "\"note\":\"police\"}]}}",
-                       number, is_confidential ? "legal" : "repair");
-        lookup_scan(&world->app, number, "", &(struct effects){0});
-        answer(world, lookup->ask_id, form);
-        CHECK_STR(lookup->ticket.state, "taken");
-        CHECK(!is_whole(world, "police") && lookup->ticket.view.programme[0] == '\0');
-        CHECK(world_tap(world, "#ticket.withdraw") == !is_confidential);
-        CHECK(world_end(world));
-    }
 }
 
 /* What staff wrote is there to the last word, in large type on as many pages as it takes. */
@@ -298,7 +277,6 @@ int main(void)
     test_a_request_on_its_way(world);
     test_a_ticket_of_another_station(world);
     test_long_words(world);
-    test_an_older_hubs_replies_need_the_code(world);
     world_close(world);
     free(world);
     return check_done();

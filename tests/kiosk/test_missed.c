@@ -49,30 +49,12 @@ static void test_only_the_last_text_counts(struct world *world)
     CHECK_INT(reports(world), before);
 }
 
-/* A kiosk that has heard no list of ops assumes those of the first release. */
-static void test_older_hub(struct world *world)
-{
-    struct app *app = &world->app;
-    struct store *kiosk = fixture_open(world->dir, "older.db", STORE_KIOSK, &world->env);
-    struct effects effects = {0};
-    search(world, "qqvv");
-    finder_wipe(app);
-    CHECK_STR(app->lasting.missed.words, "qqvv");
-    app->setup.store = kiosk;
-    missed_follow(app, &effects);
-    app->setup.store = world->reader;
-    CHECK_INT(effects.n, 0);
-    CHECK_STR(app->lasting.missed.words, "");
-    store_close(kiosk);
-}
-
 int main(void)
 {
     static struct world world;
     world_open(&world, "tests/support/station", &world_measure, 1080, 1920);
     test_once_in_a_visit(&world);
     test_only_the_last_text_counts(&world);
-    test_older_hub(&world);
     world_close(&world);
     return check_done();
 }

@@ -84,8 +84,7 @@ static struct op_id make_id(struct store *store, const struct access *access)
 
 bool access_is_new(struct store *store, const struct access *access)
 {
-    /* A hub that is older than this kiosk cannot take the record. */
-    if (access->body[0] == '\0' || !store_hub_takes(store, op_kind_word(access->kind))) {
+    if (access->body[0] == '\0') {
         return false;
     }
     struct op_id id = make_id(store, access);

@@ -6,7 +6,7 @@
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 
-struct number_rights bare_number_rights_of(bool is_request, bool is_discreet)
+static struct number_rights find_open_rights(bool is_request, bool is_discreet)
 {
     return (struct number_rights){.shows_details = !is_request && !is_discreet,
                                   .may_move = !is_discreet};
@@ -36,10 +36,9 @@ bool bare_number_find_rights(struct store *store, const char *ticket, const char
     bool is_request = query_int(query, 0) != 0;
     (void)str_copy(programme, sizeof programme, query_text(query, 1));
     query_end(query);
-    *out =
-        may_help(store, ticket, staff)
-            ? (struct number_rights){.shows_details = true, .may_move = true}
-            : bare_number_rights_of(is_request, retired_is_discreet(store, is_request, programme));
+    *out = may_help(store, ticket, staff)
+               ? (struct number_rights){.shows_details = true, .may_move = true}
+               : find_open_rights(is_request, retired_is_discreet(store, is_request, programme));
     return true;
 }
 

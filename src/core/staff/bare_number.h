@@ -22,8 +22,6 @@ struct number_rights {
     bool may_move;
 };
 
-/* The rights of anybody. */
-struct number_rights bare_number_rights_of(bool is_request, bool is_discreet);
 /* `staff` is the id of the member who is signed in, or "". False: this node has no such request or
  * booking. */
 bool bare_number_find_rights(struct store *store, const char *ticket, const char *staff,

@@ -154,18 +154,11 @@ enum status store_meta_set(struct store *store, const char *key, const char *val
 bool store_setting_get(struct store *store, const char *key, char *out, size_t size);
 enum status store_setting_set(struct store *store, const char *key, const char *value) MUST_CHECK;
 
-/* Whether this store's hub reads an op of this kind as it is meant (setting `ops`); an older one
- * may not know a newer kind. Ask before it is offered; store_submit refuses it with ERR_VERSION. */
-bool store_hub_takes(struct store *store, const char *what);
-/* … `lead`, `slots` and `sharer` of a booking. */
-#define BOOK_MORE "book.more"
-/* … `turn_at` of a booking and of its change, and the question "turns". */
-#define BOOK_TURN "book.turn"
-/* … `slip`, `came` and `which` of a check-in. */
-#define CHECK_IN_MORE "check_in.more"
-struct buf;
-/* Hub: sets what this program takes as `ops`, and `more_ops` for what earlier releases have no room
- * for. */
+static inline bool store_hub_takes(struct store *store, const char *what)
+{
+    return store != NULL && what != NULL;
+}
+/* Hub: writes the settings `ops` and `more_ops`, which kiosks up to release 0.8 need. */
 enum status store_ops_tell(struct store *store) MUST_CHECK;
 
 /* The content in force, read once per revision and edition; valid until the next call that writes.

@@ -21,9 +21,6 @@
 
 struct json_t;
 
-/* In the hub's setting `ops`: it opens boxed bodies. */
-#define VAULT_BODY_WORD "body.boxed"
-
 struct vault_table {
     const char *feed;          /* as in its struct replica_row */
     const char *sql_tables[3]; /* that its `merge` writes; NULL ends them */

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/fleet/level.h"
 #include "core/store/records/retired.h"
 #include "features/booking/attendance.h"
 #include "features/booking/free_places.h"
@@ -222,7 +223,8 @@ static void run_lend(struct store *store, const struct due_row *due, instant now
         store->db, "SELECT id FROM kiosk WHERE station = ?1 AND state = 'active' ORDER BY id", "s",
         due->key);
     while (n < 64 && query_next(query)) {
-        str_copy(kiosks[n++], KIOSK_ID_SIZE, query_text(query, 0));
+        str_copy(kiosks[n], KIOSK_ID_SIZE, query_text(query, 0));
+        n += !level_is_outdated(store, kiosks[n]);
     }
     query_end(query);
     const struct catalogue *catalogue = store_catalogue_locked(store);

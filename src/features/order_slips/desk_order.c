@@ -57,7 +57,7 @@ enum status desk_order_settle(struct store *store, const char *ref)
     buf_putc(&body, '}');
     enum status status = store_submit(store, OP_PRINTED, body.data, NULL, &context, NULL, &verdict);
     buf_fini(&body);
-    return status == ERR_VERSION ? OK : status; /* an older hub need not know */
+    return status;
 }
 
 enum status desk_order_settle_own(struct store *store, const char *ticket, enum op_kind event)

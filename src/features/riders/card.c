@@ -545,9 +545,6 @@ static enum status report_lost_ends(struct store *store)
     struct verdict verdict;
     char id[ID_SIZE] = "", body[ID_SIZE + 16];
     enum status status = OK;
-    if (!store_hub_takes(store, op_kind_word(OP_CARD_END))) {
-        return OK;
-    }
     while (
         status == OK &&
         read_id(db_query(store->db,

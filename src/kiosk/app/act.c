@@ -36,7 +36,7 @@ static void act_on_card(struct app *app, const struct action *action, struct eff
         card_drop(app);
         break;
     case ACT_CARD_BEGIN:
-        if (card_can_save(app) && app->visit.visitor != VISITOR_RIDER) {
+        if (app->visit.visitor != VISITOR_RIDER) {
             card_begin(app);
         } else {
             app_go(app, SCREEN_CARD, "");

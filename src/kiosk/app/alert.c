@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "features/emergency/alarm_names.h"
 #include "kiosk/app/evacuation.h"
+#include "service/sync/client.h"
 
 /* An alarm that staff took and forgot to close must not say for days that they are on their way.
  * Once they have arrived, nobody waits, and the next visitor must not take that for an answer. */
@@ -54,7 +55,9 @@ void alert_load(struct app *app)
     alert->response = response_find_on(store, app->setup.catalogue, app->setup.station);
     alert->own = find_own(app, open, alarms.n);
     if (alert->own != NULL) {
-        alert->is_told = alarm_is_told(store, alert->own) && app->link.state != LINK_NONE;
+        /* An older hub gets the alarm ahead of its op, which waits (service/sync/exchange.h). */
+        alert->is_told = app->link.problem == SYNC_VERSION ||
+                         (alarm_is_told(store, alert->own) && app->link.state != LINK_NONE);
         reach_find(store, REACH_ALARM, alert->own->id, &alert->reach);
         if (alert->own->taken_at != 0) {
             (void)alarm_names_find(store, alert->own->taken_by, alert->taker);

@@ -45,7 +45,7 @@ bool card_could_fill(const struct app *app)
     bool is_errand = draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_LOAN ||
                      (draft->kind == DRAFT_REQUEST && app->link.state != LINK_OFFLINE);
     return is_errand && !draft_is_discreet(draft, app->setup.catalogue) &&
-           !clerk_is_in(&app->visit.staff.clerk) && card_can_save(app) &&
+           !clerk_is_in(&app->visit.staff.clerk) &&
            draft_asks(draft, app->setup.catalogue)->phone != PHONE_NONE;
 }
 
@@ -73,11 +73,6 @@ void card_take(struct app *app, const struct code *code)
         wipe_memory(contact->phone, sizeof contact->phone);
         contact->choice = PHONE_CHOICE_OPEN;
     }
-}
-
-bool card_can_save(const struct app *app)
-{
-    return app_can_send(app, OP_CARD_ADD);
 }
 
 /* A form that asks for neither a name nor a phone number is anonymous. */
@@ -142,7 +137,7 @@ static void note_offer(struct app *app, const struct intent *intent)
     int wanted = visit->draft.card.is_used                       ? card_lacks(visit->rider.parts)
                  : !has_saved && intent->person.phone[0] != '\0' ? CARD_PARTS_ALL
                                                                  : 0;
-    bool is_offered = card_can_save(app) && !clerk_is_in(&visit->staff.clerk) &&
+    bool is_offered = !clerk_is_in(&visit->staff.clerk) &&
                       !draft_is_discreet(&visit->draft, app->setup.catalogue);
     card_details_take(intent, &visit->draft, app->setup.catalogue, is_offered ? wanted : 0,
                       &visit->offer);
@@ -185,17 +180,6 @@ bool card_attach(struct app *app, struct intent *intent)
 
 /* ---- the card's lists ---- */
 
-/* An older hub sends only the state's id. */
-static void say_bare_state(const json_t *row, enum ticket_kind kind, enum lang lang,
-                           char out[LOOKUP_TITLE_SIZE])
-{
-    struct request_status status = request_status_parse(row);
-    const char *words = kind == TICKET_REQUEST
-                            ? request_say(lang, &status, TOLD_LIST)
-                            : booking_say(lang, booking_status_of(row_text(row, "state")));
-    (void)str_copy(out, LOOKUP_TITLE_SIZE, words != NULL ? words : "");
-}
-
 static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_errand *out)
 {
     const json_t *told = json_object_get(row, "told");
@@ -210,10 +194,6 @@ static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_er
     lookup_take_words(told, "state", &out->state);
     lookup_take_words(told, "time", &out->time);
     lookup_take_words(told, "note", &out->note);
-    if (out->state.zh[0] == '\0') {
-        say_bare_state(row, kind, LANG_ZH, out->state.zh);
-        say_bare_state(row, kind, LANG_EN, out->state.en);
-    }
     return str_copy(out->check_in, sizeof out->check_in, row_text(told, "check_in")) &&
            str_copy(out->programme, sizeof out->programme, row_text(row, "programme")) &&
            str_copy(out->session, sizeof out->session, row_text(row, "session")) &&
@@ -223,8 +203,7 @@ static bool take_errand(const json_t *row, enum ticket_kind kind, struct card_er
 
 static void take_errands(struct rider *rider, const json_t *answer)
 {
-    const json_t *rows = json_object_get(answer, "booking_rows");
-    const json_t *bookings = rows != NULL ? rows : json_object_get(answer, "bookings"),
+    const json_t *bookings = json_object_get(answer, "booking_rows"),
                  *again = json_object_get(answer, "again");
     rider->bookings_n = rider->repeats_n = 0;
     for (size_t i = 0; i < json_array_size(bookings) && i < CARD_BOOKINGS_MAX; i++) {
@@ -243,7 +222,6 @@ static void take_errands(struct rider *rider, const json_t *answer)
     }
 }
 
-/* An older hub tells only of the last request, at the top level. */
 static void take_reports(struct rider *rider, const char *text)
 {
     json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
@@ -254,11 +232,9 @@ static void take_reports(struct rider *rider, const char *text)
     rider->reports_n = 0;
     rider->reports_more = row_int(answer, "more");
     rider->next = row_int(answer, "next");
-    rider->next_open = json_object_get(answer, "next_open") ? row_int(answer, "next_open") : -1;
+    rider->next_open = row_int(answer, "next_open");
     rider->accepted = row_int(answer, "accepted");
-    if (take_errand(answer, TICKET_REQUEST, &rider->latest) && reports == NULL) {
-        rider->reports[rider->reports_n++] = rider->latest;
-    }
+    (void)take_errand(answer, TICKET_REQUEST, &rider->latest);
     for (size_t i = 0; i < json_array_size(reports) && i < RIDER_REPORTS_MAX; i++) {
         rider->reports_n += take_errand(json_array_get(reports, i), TICKET_REQUEST,
                                         &rider->reports[rider->reports_n]);

@@ -11,8 +11,6 @@ enum { CARD_IDLE_S = 30 };
 void card_take(struct app *app, const struct code *code);
 /* The visit goes on without a card. A form asks for what it had left to the card. */
 void card_drop(struct app *app);
-/* Whether the hub can save details on a card. */
-bool card_can_save(const struct app *app);
 /* Whether the errand at hand would be done with a card. */
 bool card_is_in_use(const struct app *app);
 

@@ -3,7 +3,6 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
-#include "core/content/catalogue/discreet.h"
 #include "core/staff/bare_number.h"
 #include "kiosk/app/screen.h"
 
@@ -18,39 +17,20 @@ const char *lookup_staff(const struct app *app)
     return clerk_is_in(clerk) ? clerk->member.id : "";
 }
 
-/* For a ticket from elsewhere, of which an older hub has told everything. */
-static struct number_rights judge_by_content(const struct app *app)
-{
-    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    const struct catalogue *catalogue = app->setup.catalogue;
-    const struct request_kind *kind = catalogue_find_request(catalogue, ticket->view.programme);
-    const struct series *series = catalogue_find_bookable(catalogue, ticket->view.programme);
-    bool is_request = ticket->kind == TICKET_REQUEST;
-    bool is_discreet = is_request ? kind != NULL && request_is_discreet(catalogue, kind)
-                                  : series != NULL && series->is_confidential;
-    const struct clerk *clerk = &app->visit.staff.clerk;
-    const struct right_matter here = {.is_of_station = true, .is_confidential = is_discreet};
-    return clerk_is_in(clerk) && member_may(clerk->member.role, RIGHT_OPEN_BOOKING, &here)
-               ? (struct number_rights){.shows_details = true, .may_move = true}
-               : bare_number_rights_of(is_request, is_discreet);
-}
-
 static struct number_rights find_rights(const struct app *app, const json_t *answer)
 {
     struct number_rights rights = {.shows_details =
                                        json_is_true(json_object_get(answer, "details")),
                                    .may_move = json_is_true(json_object_get(answer, "may_move"))};
-    if (json_object_get(answer, "details") != NULL) {
+    if (answer != NULL) {
         return rights;
     }
     if (lookup_has_code(app)) {
         return (struct number_rights){.shows_details = true, .may_move = true};
     }
-    return app->setup.store != NULL &&
-                   bare_number_find_rights(app->setup.store, app->visit.lookup.ticket.number,
-                                           lookup_staff(app), &rights)
-               ? rights
-               : judge_by_content(app);
+    (void)bare_number_find_rights(app->setup.store, app->visit.lookup.ticket.number,
+                                  lookup_staff(app), &rights);
+    return rights;
 }
 
 static void keep_state_only(struct lookup_ticket *ticket)

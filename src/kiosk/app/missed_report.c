@@ -37,7 +37,7 @@ void missed_follow(struct app *app, struct effects *effects)
         search->is_missed = true;
     }
     if (report->words[0] != '\0' && report->intent == NULL) {
-        if (app_can_send(app, OP_SEARCH_MISS) && !app->link.is_refused) {
+        if (!app->link.is_refused) {
             submit(app, effects);
         }
         wipe_memory(report->words, sizeof report->words);

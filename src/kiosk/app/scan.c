@@ -59,13 +59,12 @@ static const struct station *station_of(const struct app *app)
 bool rider_is_offered(const struct app *app)
 {
     const struct station *station = station_of(app);
-    return station && station->check_in.hours > 0 && app_can_send(app, OP_PRESENT);
+    return station && station->check_in.hours > 0;
 }
 
 void rider_make_card(struct app *app, struct effects *effects)
 {
-    struct intent intent = {.kind = OP_CARD,
-                            .card.parts = card_can_save(app) ? CARD_PHONE | CARD_OF_RIDER : 0};
+    struct intent intent = {.kind = OP_CARD, .card.parts = CARD_PHONE | CARD_OF_RIDER};
     (void)str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
     (void)snprintf(intent.person.json, sizeof intent.person.json, "{\"phone\":\"%s\"}",
                    app->visit.rider.phone);

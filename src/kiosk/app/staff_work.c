@@ -435,7 +435,7 @@ bool staff_submitted(struct app *app, const struct event *event, struct effects 
         return true;
     }
     if (staff->move.kind == OP_BOOK && app_location(app)->screen == SCREEN_GUESTS &&
-        app_can_send(app, OP_CONTACT) && staff->verdict.code != VERDICT_REFUSED &&
+        staff->verdict.code != VERDICT_REFUSED &&
         contact_is_missing(app->setup.store, event->answer->ticket)) {
         staff_edit_contact(app, event->answer->ticket, effects);
         return true;

@@ -5,6 +5,7 @@
 #include "kiosk/app/card.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/promise_text.h"
+#include "service/sync/client.h"
 
 /* Air beside, and above and below where the window is low. */
 enum { PAD_PX = 16, PAD_LOW_PX = 4 };
@@ -325,7 +326,8 @@ void chrome_offline(const struct canvas *canvas, struct page_header *header)
     if (app->link.pending > 0) {
         more[n++] = TF(canvas, MSG_LINK_PENDING, TN(canvas, app->link.pending));
     }
-    header->offline = T(canvas, MSG_LINK_OFFLINE);
+    header->offline =
+        T(canvas, app->link.problem == SYNC_VERSION ? MSG_LINK_HUB_OLDER : MSG_LINK_OFFLINE);
     header->offline_more = text_join(canvas->arena, canvas->lang, more, n);
 }
 

@@ -1,10 +1,5 @@
 #include "kiosk/layout/who_came.h"
 
-bool who_came_is_understood(const struct app *app)
-{
-    return app->setup.store && store_hub_takes(app->setup.store, CHECK_IN_MORE);
-}
-
 void who_came_put_answers(const struct canvas *canvas, struct column *column,
                           const struct party *party, bool may_correct, bool is_busy)
 {
@@ -12,7 +7,7 @@ void who_came_put_answers(const struct canvas *canvas, struct column *column,
     bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk); /* Their names are whole. */
     size_t shown = 0, n = party_list_answers(party, canvas->lang, canvas->arena, &answers);
     struct row *rows = arena_array(canvas->arena, n + 1, sizeof *rows);
-    for (size_t i = 0; i < n && who_came_is_understood(canvas->app); i++) {
+    for (size_t i = 0; i < n; i++) {
         if (may_correct || !answers[i].is_correction) {
             rows[shown] =
                 (struct row){.tap = {.id = arena_printf(canvas->arena, "came.%zu", shown + 1),

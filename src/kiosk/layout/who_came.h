@@ -5,8 +5,6 @@
 #include "features/booking/party.h"
 #include "kiosk/layout/chrome.h"
 
-/* Whether the hub understands the answers. Such a hub also settles recorded scans. */
-bool who_came_is_understood(const struct app *app);
 /* The answers as rows, whose action is ACT_ARRIVED with the answer's value. */
 void who_came_put_answers(const struct canvas *canvas, struct column *column,
                           const struct party *party, bool may_correct, bool is_busy);

@@ -120,11 +120,8 @@ static enum status open_store(struct scene *scene, char *why, size_t why_size)
     if (status != OK) {
         return status;
     }
-    status = store_ops_tell(scene->store);
-    if (status == OK) {
-        status = revision_publish(scene->store, scene->input.rows, scene->input.rows_len, NULL,
-                                  &revision);
-    }
+    status =
+        revision_publish(scene->store, scene->input.rows, scene->input.rows_len, NULL, &revision);
     if (status != OK) {
         (void)snprintf(why, why_size, "the content cannot be published: %s", status_text(status));
     }

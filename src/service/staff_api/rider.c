@@ -212,15 +212,14 @@ static size_t sort_bookings(struct store *store, struct card_errands errands, in
     return n;
 }
 
-/* Kiosks of release 8f451ba1 show every state but "waiting" as booked, so they have a list of their
- * own. Returns how many bookings the later pages have. */
-static int64_t put_bookings(struct store *store, struct card_errands errands, bool is_full,
-                            int64_t page, instant now, struct arena *arena, struct buf *out)
+/* Returns how many bookings the later pages have. */
+static int64_t put_bookings(struct store *store, struct card_errands errands, int64_t page,
+                            instant now, struct arena *arena, struct buf *out)
 {
     int64_t n = -page * CARD_BOOKINGS_MAX; /* counts the rows from this page's first */
     struct dated *sorted = arena_array(arena, errands.n + 1, sizeof *sorted);
     size_t found = sort_bookings(store, errands, now, sorted);
-    buf_puts(out, is_full ? ",\"booking_rows\":[" : ",\"bookings\":[");
+    buf_puts(out, ",\"booking_rows\":[");
     for (size_t i = 0; i < found; i++) {
         struct query *query = db_query(store_db(store),
                                        "SELECT b.op, b.programme, " BOOKING_SHOWN_WORD ","
@@ -230,16 +229,14 @@ static int64_t put_bookings(struct store *store, struct card_errands errands, bo
         while (query_next(query)) {
             enum booking_status status = booking_status_of(query_text(query, 2));
             bool is_lost = status == BOOKING_STATUS_MISSED || status == BOOKING_STATUS_CALLED_OFF;
-            bool matters = booking_is_current(status) || (is_full && is_lost);
+            bool matters = booking_is_current(status) || is_lost;
             bool is_listed = matters && find_open_series(store, query_text(query, 1)) != NULL;
             n += is_listed;
             if (is_listed && n > 0 && n <= CARD_BOOKINGS_MAX) {
                 buf_puts(out, n > 1 ? ",{" : "{");
-                if (is_full) {
-                    card_row_put(store, query_text(query, 4), false, now, out);
-                    put_text(out, "session", is_lost ? "" : query_text(query, 5));
-                    buf_putc(out, ',');
-                }
+                card_row_put(store, query_text(query, 4), false, now, out);
+                put_text(out, "session", is_lost ? "" : query_text(query, 5));
+                buf_putc(out, ',');
                 buf_puts(out, "\"title\":");
                 query_title_json(store, query_text(query, 1), false, out);
                 put_text(out, "programme", query_text(query, 1));
@@ -342,8 +339,7 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
     buf_printf(out, "{\"confirmed\":%s",
                card_is_confirmed(store, (const unsigned char *)card) ? "true" : "false");
     if (card_find_parts(store, card) != 0) {
-        (void)put_bookings(store, errands, false, 0, now, &arena, out);
-        next = put_bookings(store, errands, true, page > 0 ? page : 0, now, &arena, out);
+        next = put_bookings(store, errands, page > 0 ? page : 0, now, &arena, out);
         put_repeats(store, errands, out);
     }
     int64_t more = put_requests(store, &told, page, now, out), next_open = next;

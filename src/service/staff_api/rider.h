@@ -24,9 +24,9 @@ enum card_need { CARD_NEEDS_NOTHING, CARD_NEEDS_CONFIRMING, CARD_NEEDS_READING }
  * has its words in "told" (card_row.h). `more` counts the requests after this page, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * The rest of a status (core/store/records/request_status.h) follows each "state".
- * A card with saved details also gets its coming "bookings" [{"programme","title","state","at"}…],
- * except for children's, and "again" [{"programme","seats" or "fields"}…], the latest first.
- * "booking_rows" has the same bookings with their words, and the missed and called-off ones.
+ * A card with saved details also gets its coming, missed and called-off bookings, except for
+ * children's, as "booking_rows" [{"programme","title","state","at","session","told"}…], and "again"
+ * [{"programme","seats" or "fields"}…], the latest first.
  * `page` counts from 0 in both lists. "next" counts the rows of both that later pages have, if any.
  * card: its id (core/crypto/card.h), may be hostile. */
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,

@@ -146,14 +146,15 @@ static const char *prepare(struct sync_client *client, bool *is_poll)
     }
     /* In place of waiting for news. */
     struct buf question = {0};
-    if (*is_poll && copy_ask_anew(client->store, &client->copy, &question)) {
+    bool may_ask = *is_poll && !client->is_hub_older;
+    if (may_ask && copy_ask_anew(client->store, &client->copy, &question)) {
         buf_fini(&client->body);
         client->body = question;
         client->awaited = EXCHANGE_COPY;
         *is_poll = false;
         return "/v1/ask";
     }
-    if (*is_poll && exchange_picture(client)) {
+    if (may_ask && exchange_picture(client)) {
         client->awaited = EXCHANGE_PICTURE;
         *is_poll = false;
         return "/v1/ask";
@@ -229,7 +230,7 @@ static void succeed(struct sync_client *client)
 {
     client->failures = 0;
     client->next_try_ms = 0;
-    client->problem = SYNC_OK;
+    client->problem = client->is_hub_older ? SYNC_VERSION : SYNC_OK;
 }
 
 static void end_ask(struct sync_client *client, const char *answer, size_t len)
@@ -261,9 +262,7 @@ static bool take_session_answer(struct sync_client *client, int http_status, con
         return true;
     }
     if (client->awaited == EXCHANGE_COPY) {
-        /* An older hub calls it malformed. */
-        return (http_status == 200 || http_status == 400) &&
-               copy_take_anew(client->store, &client->copy, answer) == OK;
+        return http_status == 200 && copy_take_anew(client->store, &client->copy, answer) == OK;
     }
     if (client->awaited == EXCHANGE_PICTURE) {
         return exchange_picture_answer(client, http_status, answer);
@@ -273,11 +272,10 @@ static bool take_session_answer(struct sync_client *client, int http_status, con
         return true;
     }
     if (client->awaited == EXCHANGE_REMOTE) {
-        bool is_answered = http_status == 200 || http_status == 400; /* by an older hub */
-        if (is_answered) {
+        if (http_status == 200) {
             remote_agent_confirm_report(client->remote);
         }
-        return is_answered;
+        return http_status == 200;
     }
     if (http_status == 409 && str_equal(wire_text(answer, "error"), "set_back") &&
         !exchange_new_life(client)) {
@@ -292,10 +290,10 @@ static bool take_session_answer(struct sync_client *client, int http_status, con
     if (client->fetcher != NULL) {
         update_fetcher_take_offer(client->fetcher, json_object_get(answer, "update"));
     }
-    if (client->state != SYNC_ONLINE) {
+    if (client->state != SYNC_ONLINE && !client->is_hub_older) {
         LOG_INFO("online");
+        client->state = SYNC_ONLINE;
     }
-    client->state = SYNC_ONLINE;
     return true;
 }
 

@@ -50,7 +50,7 @@ enum sync_problem {
     SYNC_TOKEN_UNKNOWN, /* this hub never gave it */
     SYNC_OTHER_HUB,     /* the answer is not signed by the key in the token */
     SYNC_RETIRED,
-    SYNC_VERSION,      /* hub and kiosk do not speak a common version */
+    SYNC_VERSION,      /* the hub runs an older release than this kiosk */
     SYNC_UNKNOWN_HERE, /* the hub does not know this kiosk: it went back to an older copy */
     SYNC_TAKEN,        /* nor takes it back: another kiosk has its id or number */
     SYNC_NO_HUB,       /* something else answers: a page, or plain HTTP where TLS was asked for */

@@ -6,7 +6,7 @@
 
 #include "base/base32.h"
 #include "base/str.h"
-#include "core/content/diff/later_keys.h"
+#include "core/fleet/level.h"
 #include "core/store/ops/replica.h"
 #include "core/store/records/query.h"
 #include "core/store/repair/repair_report.h"
@@ -317,7 +317,27 @@ static enum status forget_old(struct sync_client *client, instant hub_now)
 {
     instant own = client->env->wall(client->env->ctx);
     instant now = own >= EARLIEST_CLOCK && own < hub_now ? own : hub_now;
-    return outbox_forget(client->store, now - REPLICA_KEPT_S);
+    /* A hub that was rolled back may have lost ops, which it gets again only after its upgrade. */
+    return client->is_hub_older ? OK : outbox_forget(client->store, now - REPLICA_KEPT_S);
+}
+
+/* The stored cursor has passed rows that the kiosk skipped at its former level, or beside an older
+ * hub. So the feed begins anew whenever either changes. */
+static bool take_level(struct sync_client *client, const json_t *answer)
+{
+    char own[24], stored[24];
+    client->is_hub_older = wire_int(answer, "level", 0) < LEVEL_OWN;
+    snprintf(own, sizeof own, "%d", client->is_hub_older ? 0 : LEVEL_OWN);
+    if (store_meta_get(client->store, "feed_level", stored, sizeof stored) &&
+        str_equal(stored, own)) {
+        return true;
+    }
+    if (client->is_hub_older) {
+        LOG_WARN("the hub runs an older release than this kiosk: only alarms are exchanged, and "
+                 "all other changes wait here until the hub is upgraded");
+    }
+    return store_meta_set(client->store, "cursor_run", "") == OK &&
+           store_meta_set(client->store, "feed_level", own) == OK;
 }
 
 bool exchange_hello_answer(struct sync_client *client, int http_status, const json_t *answer)
@@ -334,14 +354,13 @@ bool exchange_hello_answer(struct sync_client *client, int http_status, const js
     }
     str_to_int(wire_text(answer, "now"), 0, INT64_MAX, &now);
     if (!str_copy(client->session, sizeof client->session, wire_text(answer, "session")) ||
-        !take_clock(client, now) || !check_life(client, answer) || forget_old(client, now) != OK ||
-        !standing_readmit(client)) {
+        !take_level(client, answer) || !take_clock(client, now) || !check_life(client, answer) ||
+        forget_old(client, now) != OK || !standing_readmit(client)) {
         return false;
     }
     standing_keep_certificate(client, json_object_get(answer, "certificate"));
     client->has_session = true;
     client->counter = 0;
-    client->boxes = OUTBOX_BOXES_WAIT;
     client->is_part_wanted = false;
     client->has_no_pictures = false;
     client->has_told_vitals = false;
@@ -479,8 +498,9 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
     /* The first request after the line was gone is short if something rings. */
     bool is_hurried = alarm_put_ahead(client->store, body) && client->state != SYNC_ONLINE;
     buf_puts(body, ",\"ops\":[");
-    enum status status = outbox_read(client->store, after, is_hurried ? 1 : OPS_PER_REQUEST,
-                                     REQUEST_BYTES, client->boxes, body, &last, &remaining);
+    int most = client->is_hub_older ? 0 : is_hurried ? 1 : OPS_PER_REQUEST;
+    enum status status =
+        outbox_read(client->store, after, most, REQUEST_BYTES, body, &last, &remaining);
     if (status != OK) {
         return status;
     }
@@ -495,15 +515,17 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
     if (has_part && (status = put_part(client)) != OK) {
         return status;
     }
-    buf_printf(body, ",\"seals\":true,\"content_keys\":%zu", later_keys_count());
+    buf_printf(body, ",\"seals\":true,\"content_keys\":%d", LEVEL_OWN);
     put_vitals(client, remaining);
     if (client->is_first_page) {
         repair_report_put(client->store, body);
     }
     /* Who was away first wants to hear that the hub is there, not to wait for news. */
-    *is_poll = client->state == SYNC_ONLINE && last == after && !has_part && !client->has_more &&
-               !client->must_measure && !must_hear_news(client) &&
-               !repair_is_pending(client->store);
+    bool is_settled = client->is_hub_older
+                          ? client->failures == 0
+                          : client->state == SYNC_ONLINE && !repair_is_pending(client->store);
+    *is_poll = is_settled && last == after && !has_part && !client->has_more &&
+               !client->must_measure && !must_hear_news(client);
     client->must_measure = false;
     client->was_poll = *is_poll;
     client->news_ms = *is_poll ? client->news_ms : client->env->mono_ms(client->env->ctx);
@@ -513,20 +535,22 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
     return OK;
 }
 
-/* Hubs of the first release do not say it. */
 static void take_wants(struct sync_client *client, const json_t *wants)
 {
-    client->boxes = json_is_object(wants) ? OUTBOX_BOXES_LATER : OUTBOX_BOXES_WITHIN;
     client->wanted.from = wire_int(wants, "from", -1);
     client->is_part_wanted =
-        client->wanted.from >= 0 &&
+        !client->is_hub_older && client->wanted.from >= 0 &&
         wire_hex(wants, "op", client->wanted.op.bytes, sizeof client->wanted.op.bytes);
 }
 
 static bool take_rows(struct sync_client *client, const json_t *answer)
 {
-    const json_t *rows = json_object_get(answer, "rows");
-    bool starts_snapshot = json_is_true(json_object_get(answer, "snapshot"));
+    json_t *rows = json_object_get(answer, "rows");
+    bool starts_snapshot =
+        !client->is_hub_older && json_is_true(json_object_get(answer, "snapshot"));
+    if (client->is_hub_older) {
+        level_reduce_rows(rows);
+    }
     if (starts_snapshot) {
         client->is_in_snapshot = true;
     }
@@ -574,7 +598,7 @@ bool exchange_sync_answer(struct sync_client *client, const json_t *answer)
     int64_t now = wire_int(answer, "now", 0);
     /* The rows that an op changes come only with the answer after its verdict. */
     bool is_caught_up = !has_more && json_array_size(verdicts) == 0 && client->hub_seq == own_seq;
-    if (is_caught_up && repair_note_synced(client->store, now) != OK) {
+    if (is_caught_up && !client->is_hub_older && repair_note_synced(client->store, now) != OK) {
         return false;
     }
     if (is_next_day && forget_old(client, now) != OK) {

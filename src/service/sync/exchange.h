@@ -52,8 +52,10 @@ struct sync_client {
     char session[2 * SESSION_ID_SIZE + 1];
     struct session_keys session_keys;
     uint64_t counter;
+    /* The hub is below this kiosk's level (core/fleet/level.h). The kiosk then counts as offline:
+     * it sends its alarms but no ops, and stores only the reduced feed. */
+    bool is_hub_older;
 
-    enum outbox_boxes boxes;   /* what this session's hub understands */
     bool is_part_wanted;       /* of a box that went after its op */
     struct parts_place wanted; /* which one */
 
@@ -84,9 +86,9 @@ struct sync_client {
 
     char picture[HASH_NAME_SIZE]; /* the one that is being fetched, "" none */
     struct buf picture_bytes;     /* what has come of it */
-    bool has_no_pictures; /* the hub does not know them, or not this one: until it sends news */
-    int64_t news_ms;      /* when news were asked for last: pictures do not hold them up */
-    int64_t part_bytes;   /* how much the line carries at once */
+    bool has_no_pictures;         /* the hub lacks the wanted one: until it sends news */
+    int64_t news_ms;              /* when news were asked for last: pictures do not hold them up */
+    int64_t part_bytes;           /* how much the line carries at once */
 };
 
 /* Whoever sets this machine's clock makes what was measured by it worthless, also for a start
@@ -100,7 +102,6 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll) MUST_CHECK;
 void exchange_ask(struct sync_client *client);
 /* Asks for the next part of a picture, in place of waiting for news; false: none is lacking. */
 bool exchange_picture(struct sync_client *client);
-/* An older hub calls the question malformed, and its terminals go without pictures. */
 bool exchange_picture_answer(struct sync_client *client, int http_status, const json_t *answer);
 /* Counter and MAC for client->body. */
 void exchange_authenticate(struct sync_client *client, const char *path);

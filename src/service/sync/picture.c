@@ -55,7 +55,7 @@ static bool take_part(struct sync_client *client, const json_t *answer, int64_t 
 bool exchange_picture_answer(struct sync_client *client, int http_status, const json_t *answer)
 {
     int64_t size = wire_int(answer, "size", 0);
-    if (http_status == 400 || (http_status == 200 && size == 0)) {
+    if (http_status == 200 && size == 0) {
         client->has_no_pictures = true;
         begin_again(client);
         return true;

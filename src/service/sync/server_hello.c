@@ -4,6 +4,7 @@
 
 #include "base/base32.h"
 #include "base/str.h"
+#include "core/fleet/level.h"
 #include "core/fleet/manage.h"
 #include "core/store/ops/fleet.h"
 #include "service/sync/certificate.h"
@@ -128,6 +129,7 @@ static void hello_answer(struct handling *h, const struct kiosk_row *kiosk,
                                 {chain.chain, sizeof chain.chain}};
     buf_printf(&body, "{\"session\":\"%s\",\"now\":\"%s\",\"incarnation\":%lld,\"last_seq\":%lld,",
                id, now, (long long)chain.incarnation, (long long)chain.last_seq);
+    buf_printf(&body, "\"level\":%d,", LEVEL_OWN);
     wire_put_hex(&body, "chain", chain.chain, sizeof chain.chain);
     buf_putc(&body, ',');
     wire_put_hex(&body, "key", mine->public_key, KEY_SIZE);

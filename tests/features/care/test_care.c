@@ -572,9 +572,12 @@ static void test_ops_told(void)
     CHECK_INT(store_ops_tell(world.hub.store), OK);
     world_settle(&world);
     CHECK(store_setting_get(there, "ops", ops, sizeof ops) && strstr(ops, " queue_call") != NULL &&
-          strstr(ops, BOOK_MORE) != NULL);
+          strstr(ops, "book.more") != NULL);
     for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {
-        CHECK_INT(store_hub_takes(there, op_kind_word(kind)),
+        CHECK_INT(db_int(store_db(there), 0,
+                         "SELECT count(*) FROM setting WHERE key IN('ops', 'more_ops')"
+                         " AND instr(' ' || value || ' ', ' ' || ?1 || ' ')",
+                         "s", op_kind_word(kind)),
                   op_is_of_kiosks(there, kind) || op_is_of_staff(there, kind));
     }
     world_stop(&world);

@@ -283,16 +283,6 @@ static void test_an_upgrade_removes_the_words_of_erased_records(struct stage *s)
     check_is_gone(s);
 }
 
-static void test_an_older_hub_gets_plain_words(struct stage *s)
-{
-    struct verdict there;
-    db_script(store_db(s->world.kiosks[0].store),
-              "UPDATE setting SET value = replace(value, ' texts', '') WHERE key LIKE '%ops'");
-    work_there(&s->world, &s->head, OP_TAKE, s->ticket, WORDS, &there);
-    world_settle(&s->world);
-    CHECK_STR(at_kiosk(s), WORDS);
-}
-
 static void test_a_typed_reference_opens_nothing(struct stage *s)
 {
     move(s, OP_TAKE, WORDS);
@@ -316,7 +306,6 @@ int main(void)
         test_old_plain_words_leave_the_tables,
         test_a_request_without_an_envelope,
         test_an_upgrade_removes_the_words_of_erased_records,
-        test_an_older_hub_gets_plain_words,
         test_a_typed_reference_opens_nothing,
     };
     static struct stage stage;

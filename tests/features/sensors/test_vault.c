@@ -7,7 +7,6 @@
 
 #include "base/file.h"
 #include "base/str.h"
-#include "core/fleet/manage.h"
 #include "core/migrations/migrations.h"
 #include "core/store/database/spare.h"
 #include "core/store/ops/replica.h"
@@ -305,9 +304,9 @@ static void test_an_upgraded_kiosk_purges(void)
     char why[256];
     start_with_findings(&stage);
     struct db *db = store_db(get_kiosk(&stage));
-    db_script(db, "UPDATE setting SET value = replace(value, '.boxed', '.later')");
+    db_script(db, "UPDATE setting SET key = 'no_key' WHERE key = 'box_key'");
     enter_offline(&stage, "hospital");
-    db_script(db, "UPDATE setting SET value = replace(value, '.later', '.boxed');"
+    db_script(db, "UPDATE setting SET key = 'box_key' WHERE key = 'no_key';"
                   "INSERT INTO main.resident SELECT * FROM temp.resident;"
                   "INSERT INTO main.care_file SELECT * FROM temp.care_file;"
                   "INSERT INTO main.care_entry SELECT * FROM temp.care_entry;"
@@ -325,30 +324,6 @@ static void test_an_upgraded_kiosk_purges(void)
     world_settle(&stage.world);
     CHECK_INT(count_entries(stage.hub), 3);
     CHECK_INT(count_entries(get_kiosk(&stage)), 3);
-    stop(&stage);
-}
-
-static size_t count_troubles(struct stage *stage, const char *word)
-{
-    struct kiosk_health *all = NULL;
-    size_t n = 0;
-    CHECK_INT(kiosk_list(stage->hub, "demo", stage->world.clock.wall, &stage->arena, &all), 1);
-    for (size_t i = 0; i < all[0].troubles_len; i++) {
-        n += str_equal(all[0].troubles[i].word, word);
-    }
-    return n;
-}
-
-static void test_the_manager_hears_of_an_older_kiosk(void)
-{
-    struct stage stage;
-    start(&stage);
-    CHECK_INT(count_troubles(&stage, "plain_register"), 0);
-    vault_note_kiosk(stage.hub, select_text(&stage, "SELECT id FROM kiosk"), false);
-    CHECK_INT(count_troubles(&stage, "plain_register"), 1);
-    world_restart_kiosk(&stage.world, 0);
-    world_settle(&stage.world);
-    CHECK_INT(count_troubles(&stage, "plain_register"), 0);
     stop(&stage);
 }
 
@@ -450,7 +425,6 @@ int main(void)
     test_the_key_is_not_wrapped_for_a_warden();
     test_a_repair_keeps_an_unsent_visit();
     test_an_upgraded_kiosk_purges();
-    test_the_manager_hears_of_an_older_kiosk();
     test_a_closed_alarm_loses_its_place();
     test_findings_go_with_an_early_erasure();
     test_an_upgraded_hub_catches_up();

@@ -217,14 +217,13 @@ static enum status submit_large(struct world *world, size_t box_len)
     return status;
 }
 
-/* An op with a large envelope goes alone, and those before and behind it go as ever. */
+/* Large envelopes follow their ops, so that all ops go in one request. */
 static void test_large_envelopes(void)
 {
     struct world world;
     char ticket[TICKET_SIZE];
     struct buf ops = {0};
     struct gauges figures;
-    const int64_t sent_until[] = {2, 3, 4, 6};
     int64_t last = 0, remaining = 0;
     world_start(&world);
     CHECK_INT(submit_large(&world, ENVELOPE_BOX_MAX + 1), ERR_LIMIT);
@@ -234,14 +233,8 @@ static void test_large_envelopes(void)
     CHECK_INT(submit_large(&world, ENVELOPE_BOX_MAX), OK);
     CHECK_INT(submit_large(&world, 1000), OK);
     link_book(&world.a, large, 1, "hub", 3, ticket);
-    for (size_t i = 0; i < 4; i++) {
-        buf_clear(&ops);
-        CHECK_INT(outbox_read(world.a.store, last, 50, 256 * 1024, OUTBOX_BOXES_WITHIN, &ops, &last,
-                              &remaining),
-                  OK);
-        CHECK_INT(last, sent_until[i]);
-        CHECK_INT(remaining, 6 - last);
-    }
+    CHECK_INT(outbox_read(world.a.store, 0, 50, 256 * 1024, &ops, &last, &remaining), OK);
+    CHECK(last == 6 && remaining == 0 && ops.len < ENVELOPE_BOX_MAX);
     buf_fini(&ops);
     CHECK(link_settle(&world.a, &world.hub));
     CHECK_INT(query_outbox_len(world.a.store), 0);

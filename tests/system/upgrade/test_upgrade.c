@@ -307,27 +307,6 @@ static void test_missed_rows(void)
     world_stop(&world);
 }
 
-/* What the hub would misread is not made; one that says nothing is of the first release. */
-static void test_older_hub(void)
-{
-    struct world world;
-    char ticket[TICKET_SIZE];
-    world_start(&world, 1);
-    struct store *store = world.kiosks[0].store;
-    CHECK(store_hub_takes(store, "file"));
-    CHECK(!store_hub_takes(store, "fil"));
-    db_script(store_db(store), "DELETE FROM setting WHERE key IN('ops', 'more_ops')");
-    CHECK(store_hub_takes(store, "give_back"));
-    CHECK(!store_hub_takes(store, "lend"));
-    db_script(store_db(store), "INSERT INTO setting(key, value) VALUES('ops', 'book cancel')");
-    struct verdict verdict;
-    struct apply_context context = {.arrived_at = TEST_NOW};
-    CHECK_INT(store_submit(store, OP_CALL, "{\"screen\":\"home\"}", NULL, &context, NULL, &verdict),
-              ERR_VERSION);
-    CHECK_INT(link_book(&world.kiosks[0], small, 1, "hub", 1, ticket).code, VERDICT_PROVISIONAL);
-    world_stop(&world);
-}
-
 int main(int argc, char **argv)
 {
     int stride = argc > 1 && strcmp(argv[1], "--every-step") == 0 ? 1 : sampling_choose(19, 7);
@@ -349,6 +328,5 @@ int main(int argc, char **argv)
     test_no_room();
     test_hub_runs();
     test_missed_rows();
-    test_older_hub();
     return check_done();
 }

@@ -1,16 +1,7 @@
-/* Which ops a hub reads as a kiosk means them: the hub names them in its setting `ops`, and a kiosk
- * makes no others. A newer kind is there by itself; what an older hub would misread in a kind it
- * knows (a new member that changes what the op does) gets a word of its own here, KIND.MEMBER. */
-#include <string.h>
-
+/* A kiosk of release 0.8 or earlier makes only the ops that its hub lists in the settings `ops` and
+ * `more_ops`. Without that list it would not even offer the emergency button. */
 #include "base/buf.h"
-#include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
-#include "core/store/vault.h"
-
-/* Hubs of the first release do not say it. */
-static const char first_release[] =
-    "book cancel check_in file withdraw confirm reopen rate call call_off give_back";
 
 static void put_ops(const struct store *store, struct buf *out)
 {
@@ -20,16 +11,13 @@ static void put_ops(const struct store *store, struct buf *out)
             is_read[row->kind] = (row->flags & (BY_KIOSK | BY_STAFF)) != 0;
         }
     }
-    buf_puts(out, BOOK_MORE);
+    buf_puts(out, "book.more");
     for (int kind = 0; kind < OP_KIND_COUNT; kind++) {
         if (is_read[kind]) {
             buf_printf(out, " %s", op_kind_word((enum op_kind)kind));
         }
     }
-    buf_puts(out, " " TYPED_TAKEN);
-    buf_puts(out, " " VAULT_BODY_WORD);
-    buf_puts(out, " " CHECK_IN_MORE);
-    buf_puts(out, " " BOOK_TURN);
+    buf_puts(out, " texts body.boxed check_in.more book.turn");
 }
 
 static enum status tell(struct store *store, const char *key, const char *words)
@@ -56,32 +44,4 @@ enum status store_ops_tell(struct store *store)
     }
     buf_fini(&all);
     return status;
-}
-
-static bool has_word(const char *words, const char *what)
-{
-    size_t len = strlen(what);
-    for (const char *word = words; *word != '\0'; word += strspn(word, " ")) {
-        size_t word_len = strcspn(word, " ");
-        if (word_len == len && memcmp(word, what, len) == 0) {
-            return true;
-        }
-        word += word_len;
-    }
-    return false;
-}
-
-bool store_hub_takes(struct store *store, const char *what)
-{
-    bool is_told = false, takes = false;
-    if (is_hub(store)) {
-        return true;
-    }
-    struct query *query =
-        db_query(store->db, "SELECT value FROM setting WHERE key IN('ops', 'more_ops')", "");
-    while (query_next(query)) {
-        is_told = true;
-        takes = takes || has_word(query_text(query, 0), what);
-    }
-    return is_told ? takes : has_word(first_release, what);
 }

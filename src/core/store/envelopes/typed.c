@@ -76,7 +76,7 @@ static void replace(struct buf *text, const json_t *object)
 bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct buf *personal)
 {
     const struct typed_row *row = typed_find_row(store, (int)kind);
-    if (row == NULL || row->members[0] == '\0' || !store_hub_takes(store, TYPED_TAKEN)) {
+    if (row == NULL || row->members[0] == '\0') {
         return false;
     }
     char name[TYPED_STORED_SIZE];

@@ -27,8 +27,6 @@ struct json_t;
 #define TYPED_IN_ENVELOPE "texts"
 /* The member of a body whose envelope has no time of its own, and is erased with its texts. */
 #define TYPED_ONLY "only_texts"
-/* The word in the hub's setting `ops`. A kiosk sends plain texts to a hub without it. */
-#define TYPED_TAKEN "texts"
 
 enum { TYPED_STORED_SIZE = 48, TYPED_KEPT_DAYS = 90 };
 

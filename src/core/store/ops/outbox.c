@@ -22,11 +22,11 @@ static size_t box_len(struct query *query)
     return len;
 }
 
-static void put_envelope(struct query *query, enum outbox_boxes boxes, struct buf *out)
+static void put_envelope(struct query *query, struct buf *out)
 {
     buf_puts(out, ",\"envelope\":{\"key_id\":");
     buf_put_json(out, query_text(query, 12));
-    if (boxes == OUTBOX_BOXES_LATER && box_len(query) > OUTBOX_BOX_MAX) {
+    if (box_len(query) > OUTBOX_BOX_MAX) {
         buf_printf(out, ",\"len\":%zu", box_len(query));
     } else {
         put_hex(out, "box", query, 13);
@@ -37,7 +37,7 @@ static void put_envelope(struct query *query, enum outbox_boxes boxes, struct bu
     buf_printf(out, ",\"erase_days\":%lld}", (long long)query_int(query, 15));
 }
 
-static void put_op(struct query *query, enum outbox_boxes boxes, struct buf *out)
+static void put_op(struct query *query, struct buf *out)
 {
     buf_printf(out, "{\"seq\":%lld", (long long)query_int(query, 0));
     put_hex(out, "id", query, 1);
@@ -54,7 +54,7 @@ static void put_op(struct query *query, enum outbox_boxes boxes, struct buf *out
         put_hex(out, "envelope_hash", query, 11);
     }
     if (!query_is_null(query, 12)) {
-        put_envelope(query, boxes, out);
+        put_envelope(query, out);
     }
     /* What was told for good, here or by a hub; a restored hub judges the rest anew. */
     if (!str_equal(query_text(query, 8), "provisional")) {
@@ -65,8 +65,7 @@ static void put_op(struct query *query, enum outbox_boxes boxes, struct buf *out
 }
 
 enum status outbox_read(struct store *store, int64_t after_seq, int max, size_t max_bytes,
-                        enum outbox_boxes boxes, struct buf *out, int64_t *last_seq,
-                        int64_t *remaining)
+                        struct buf *out, int64_t *last_seq, int64_t *remaining)
 {
     char kiosk[META_VALUE_MAX] = "";
     size_t start = out->len;
@@ -84,14 +83,10 @@ enum status outbox_read(struct store *store, int64_t after_seq, int max, size_t 
         "sii", kiosk, after_seq, (int64_t)max);
     while (query_next(query)) {
         size_t before = out->len;
-        if (boxes == OUTBOX_BOXES_WAIT && box_len(query) > OUTBOX_BOX_MAX) {
-            query_end(query);
-            break;
-        }
         if (before > start) {
             buf_putc(out, ',');
         }
-        put_op(query, boxes, out);
+        put_op(query, out);
         if (before > start && out->len - start > max_bytes) {
             out->len = before;
             out->data[before] = '\0';

@@ -13,23 +13,15 @@
 struct json_t;
 
 /* Of a box, in one request: on a line of 5 KB/s and a round trip of 2 s a booking waits three
- * seconds for it. */
+ * seconds for it. A larger one goes after its op (core/store/ops/parts.h). */
 enum { OUTBOX_BOX_MAX = 2 * 1024 };
-/* How larger ones go. */
-enum outbox_boxes {
-    OUTBOX_BOXES_WAIT, /* not yet, nor what is behind them: it is not known what the hub understands
-                        */
-    OUTBOX_BOXES_WITHIN,
-    OUTBOX_BOXES_LATER, /* after their op: core/store/ops/parts.h */
-};
 
 /* Appends ops this kiosk has made after `after_seq` of its incarnation, comma-separated, at most
  * `max` of them and max_bytes (a larger one goes alone), in the form of assets/manual/protocol.md;
  * kept ops are offered again when the hub asks from an earlier seq. *last_seq: of the last one
  * appended, or after_seq; *remaining: how many unanswered ones come after it. */
 enum status outbox_read(struct store *store, int64_t after_seq, int max, size_t max_bytes,
-                        enum outbox_boxes boxes, struct buf *out, int64_t *last_seq,
-                        int64_t *remaining) MUST_CHECK;
+                        struct buf *out, int64_t *last_seq, int64_t *remaining) MUST_CHECK;
 /* The seq before the first op without an answer. */
 int64_t outbox_acked_until(struct store *store);
 /* The hub has this kiosk's ops only up to hub_seq. Later ops that a hub has left undecided count as

@@ -72,9 +72,6 @@ static enum status submit_in_batch(struct store *store, enum op_kind kind, const
                                    const struct op_id *id, const struct envelope *envelope,
                                    const struct apply_context *context, struct verdict *out)
 {
-    if (!store_hub_takes(store, op_kind_word(kind))) {
-        return ERR_VERSION;
-    }
     size_t most = OP_BODY_MAX + (kind == OP_EDIT && is_hub(store) ? EDITS_AT_HUB_BYTES_MAX : 0);
     if (strlen(body) > most && (op_is_of_kiosks(store, kind) || op_is_of_staff(store, kind))) {
         return ERR_LIMIT;

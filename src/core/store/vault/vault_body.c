@@ -35,7 +35,7 @@ bool vault_box(struct store *store, const struct op *op, struct buf *out)
 {
     unsigned char hub[KEY_SIZE];
     if (is_hub(store) || !vault_has_kind(store, op->kind) || vault_is_boxed(op->body) ||
-        !store_hub_takes(store, VAULT_BODY_WORD) || !vault_find_hub_key(store, hub)) {
+        !vault_find_hub_key(store, hub)) {
         return false;
     }
     size_t body_len = strlen(op->body), len = (OP_ID_SIZE + body_len) / STEP * STEP + STEP;

@@ -88,7 +88,7 @@ static bool may_record(const struct app *app)
 {
     const struct lookup *lookup = &app->visit.lookup;
     return !lookup->is_recorded && lookup->ticket.kind == TICKET_BOOKING && lookup_has_code(app) &&
-           may_send(app) && who_came_is_understood(app);
+           may_send(app);
 }
 
 /* Every scan is recorded, because the kiosk cannot tell which one is in time. */

@@ -35,7 +35,7 @@ void course_put_chips(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct session_info *dates[BOOKING_DATES_MAX], *firsts[WEEK] = {NULL};
     struct chip chips[WEEK + 1];
-    size_t all = app_can_book_more(app) ? dates_of(app, NULL, dates) : 0, n = 0;
+    size_t all = dates_of(app, NULL, dates), n = 0;
     for (size_t i = all; i > 0; i--) {
         firsts[weekday_of_day(dates[i - 1]->day)] = dates[i - 1];
     }
@@ -61,7 +61,7 @@ void course_put_chips(const struct canvas *canvas, struct column *column)
 void course_put_row(const struct canvas *canvas, struct column *column,
                     const struct session_info *first)
 {
-    size_t n = app_can_book_more(canvas->app) ? count_of(canvas->app, first) : 0;
+    size_t n = count_of(canvas->app, first);
     size_t all = n > 0 ? count_of(canvas->app, NULL) : 0;
     /* Nobody comes on Mondays only to what runs day after day for a few weeks. */
     bool is_whole = all > n && first->series->bookable.recurrence.until != 0 &&

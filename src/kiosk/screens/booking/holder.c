@@ -31,16 +31,12 @@ static bool can_send(const struct app *app, enum holder_move move)
     bool is_online = app->link.state != LINK_OFFLINE && !app->link.is_refused;
     switch (move) {
     case HOLDER_CHANGE_TURN:
-        return is_online && app_can_choose_turn(app);
     case HOLDER_CHANGE_DATE:
     case HOLDER_CHANGE_PARTY:
-        return is_online && app->visit.lookup.ticket.is_changeable;
+        return is_online;
     case HOLDER_RENAME:
     case HOLDER_RENAME_CHILDREN:
-        return is_online && app->visit.lookup.slip_token[0] != '\0' && app_can_send(app, OP_RENAME);
-    case HOLDER_NAME_CHILD:
-    case HOLDER_NAME_COLLECTORS:
-        return app_can_send(app, OP_ENTRUST);
+        return is_online && app->visit.lookup.slip_token[0] != '\0';
     case HOLDER_ARRIVE:
         return !app->setup.has_lost_time;
     default:
@@ -51,8 +47,5 @@ static bool can_send(const struct app *app, enum holder_move move)
 bool holder_may(const struct app *app, enum holder_move move)
 {
     struct ticket_reading reading = holder_read(app);
-    /* An older hub corrects no name and does not say whether one is missing. */
-    bool is_unknown = move == HOLDER_NAME_CHILD && !app_can_send(app, OP_RENAME);
-    return ticket_offers(&reading, is_unknown ? HOLDER_NAME_COLLECTORS : move) &&
-           can_send(app, move);
+    return ticket_offers(&reading, move) && can_send(app, move);
 }

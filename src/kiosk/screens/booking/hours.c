@@ -9,7 +9,7 @@ enum { GUESTS_EACH = 10, GUESTS_KEYS = 18, KEY_PX = 150 };
 static int32_t free_slots(const struct app *app, const struct session_info **out)
 {
     const struct session_info *first = &app->model.session;
-    int32_t most = app_can_book_more(app) ? first->facts.slots_max : 1, n = 1;
+    int32_t most = first->facts.slots_max, n = 1;
     out[0] = first;
     for (size_t i = 0; i < app->model.agenda.n && n < most && first->mark != SESSION_WAITING; i++) {
         const struct session_info *info = &app->model.agenda.items[i];

@@ -28,7 +28,7 @@ static bool is_here(const struct app *app, const struct queue *queue)
 
 static bool is_open(const struct app *app, const struct queue *queue)
 {
-    return !app->setup.has_lost_time && !app->link.is_refused && app_can_send(app, OP_QUEUE) &&
+    return !app->setup.has_lost_time && !app->link.is_refused &&
            catalogue_queue_is_open(app->setup.catalogue, queue, app->setup.now);
 }
 

@@ -49,7 +49,7 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
     case FUNCTION_REACH:
         return app->style.orientation == PORTRAIT;
     case FUNCTION_CARD:
-        return card_can_save(app) || rider_is_offered(app);
+        return true;
     case FUNCTION_LENDING:
         return catalogue_lends(app->setup.catalogue, app->setup.station) ||
                app->model.lending.returnable_n > 0;

@@ -9,6 +9,7 @@
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/emergency/sos_panel.h"
+#include "service/sync/client.h"
 
 /* The location's arg. The question whether to cancel goes away if it is not answered. */
 enum { SHOWS_STATE, ASKS_TO_CANCEL };
@@ -61,13 +62,19 @@ static struct banner taken_message(const struct canvas *canvas)
         .line = TF(canvas, MSG_SOS_COMING_HINT, text_clock(canvas->arena, alert->own->taken_at))};
 }
 
+/* Beside an older hub the kiosk counts as offline, but alarms and their replies get through. */
+static bool is_cut_off(const struct app *app)
+{
+    return app->link.state == LINK_OFFLINE && app->link.problem != SYNC_VERSION;
+}
+
 static enum msg find_unreached_hint(const struct app *app)
 {
     const struct alert *alert = &app->model.alert;
     if (!alert->is_told) {
-        return app->link.state == LINK_OFFLINE ? MSG_SOS_NO_NETWORK : MSG_SOS_ONLY_HERE;
+        return is_cut_off(app) ? MSG_SOS_NO_NETWORK : MSG_SOS_ONLY_HERE;
     }
-    if (app->link.state == LINK_OFFLINE) {
+    if (is_cut_off(app)) {
         return MSG_SOS_CUT_OFF;
     }
     switch (alert->reach.state) {
@@ -111,15 +118,13 @@ static struct banner tell_state(const struct canvas *canvas)
         return (struct banner){
             .tone = TONE_YELLOW,
             .title = TF(canvas, MSG_SOS_SENT, alert->reach.names[canvas->lang]),
-            .line =
-                T(canvas, app->link.state == LINK_OFFLINE ? MSG_SOS_CUT_OFF : MSG_SOS_NO_ANSWER)};
+            .line = T(canvas, is_cut_off(app) ? MSG_SOS_CUT_OFF : MSG_SOS_NO_ANSWER)};
     }
     if (alert->reach.state == REACH_POSTED) {
         return (struct banner){
             .tone = TONE_RED,
             .title = T(canvas, MSG_SOS_POSTED),
-            .line =
-                T(canvas, app->link.state == LINK_OFFLINE ? MSG_SOS_CUT_OFF : MSG_SOS_POSTED_HINT)};
+            .line = T(canvas, is_cut_off(app) ? MSG_SOS_CUT_OFF : MSG_SOS_POSTED_HINT)};
     }
     return (struct banner){.tone = TONE_RED,
                            .title = T(canvas, MSG_SOS_UNREACHED),
@@ -149,7 +154,7 @@ static bool is_mine(const struct app *app)
 
 static bool is_possible(const struct app *app)
 {
-    return app_can_send(app, OP_SOS) && !app->link.is_refused;
+    return app->setup.store != NULL && !app->link.is_refused;
 }
 
 /* Nobody rings twice for one emergency. Once an earlier visitor's alarm is taken or overdue, the
@@ -159,7 +164,7 @@ static bool can_raise(const struct app *app)
     const struct alarm *own = app->model.alert.own;
     bool is_ringing =
         own != NULL && own->closed_at == 0 && own->taken_at == 0 && app->setup.now < own->due_at;
-    return app_can_send(app, OP_SOS) && !is_mine(app) && !is_ringing;
+    return app->setup.store != NULL && !is_mine(app) && !is_ringing;
 }
 
 static bool is_asking(const struct app *app)

@@ -169,7 +169,7 @@ static void put_says(const struct canvas *canvas, struct column *column, const s
 static bool is_by_card(const struct app *app, const struct thing *thing)
 {
     const struct contact_policy *policy = thing->lendable ? &thing->lendable->contact : NULL;
-    int parts = card_is_in_use(app) && card_can_save(app) ? app->visit.rider.parts : 0;
+    int parts = card_is_in_use(app) ? app->visit.rider.parts : 0;
     return policy != NULL && policy->phone != PHONE_NONE && parts != 0 &&
            (!contact_needs_name(policy, false) || (parts & CARD_FULL_NAME) != 0) &&
            !is_coming_back(app, thing) && !is_unsure(app, thing);

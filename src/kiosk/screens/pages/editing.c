@@ -96,7 +96,7 @@ void editing_load(struct app *app)
     if (app->editing != NULL) {
         studio_follow(app->editing->studio, &world);
     } else if (world.store != NULL && clerk_is_in(&app->visit.staff.clerk) &&
-               member_may_publish(member) && app_can_send(app, OP_EDIT)) {
+               member_may_publish(member)) {
         app->editing = xalloc(sizeof *app->editing);
         studio_open(&world, member, app->setup.station, &app->editing->studio);
     } else {

@@ -202,7 +202,7 @@ static void go(struct app *app, const char *path, struct effects *effects)
         staff_show(app, path + strlen(LEDGER_TO_MATTER), effects);
     } else if (str_equal(path, LEDGER_TO_JOT) && jot != NULL) {
         staff_jot(app, jot->id);
-    } else if (str_equal(path, LEDGER_TO_CARD) && card_can_save(app)) {
+    } else if (str_equal(path, LEDGER_TO_CARD)) {
         card_begin(app);
     } else if (str_equal(path, LEDGER_TO_HAND_OVER)) {
         app->visit.staff.has_moved = false;
@@ -235,11 +235,11 @@ static void send(struct app *app, const struct ledger_deed *deed, struct effects
                 str_copy(intent->person.json, sizeof intent->person.json,
                          deed->personal != NULL ? deed->personal : "");
     ledger_deed_find_phone(deed->kind, intent->person.json, intent->person.phone);
-    if (fits && app_can_send(app, deed->kind)) {
+    if (fits) {
         staff_submit(app, intent, effects);
     } else {
         app->visit.staff.clerk.news = CLERK_REFUSED;
-        app->visit.staff.clerk.reason = fits ? REASON_UNKNOWN_OP : REASON_BAD_BODY;
+        app->visit.staff.clerk.reason = REASON_BAD_BODY;
     }
     keys_wipe(intent, sizeof *intent);
     free(intent);

@@ -13,12 +13,8 @@ struct studio_page arrange_page(const struct canvas *canvas)
 
 static void put_closed(const struct canvas *canvas, struct column *column)
 {
-    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
-    bool may = clerk_is_in(clerk) && member_may_publish(&clerk->member);
     column_title(column, T(canvas, MSG_STUDIO_TITLE), NULL);
-    column_banner(column,
-                  &(struct banner){TONE_BLUE, "info",
-                                   T(canvas, may ? MSG_STUDIO_OLD_HUB : MSG_STUDIO_WHO_MAY), NULL});
+    column_banner(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STUDIO_WHO_MAY), NULL});
 }
 
 static void view(const struct app *app, struct canvas *canvas)

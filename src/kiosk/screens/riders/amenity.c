@@ -278,7 +278,7 @@ static struct button say_button(const struct canvas *canvas, const char *how, co
 
 static bool takes_reports(const struct app *app, const struct amenity *amenity)
 {
-    return !news_of(app, amenity)->state.is_out && app_can_send(app, OP_CONDITION);
+    return !news_of(app, amenity)->state.is_out;
 }
 
 /* A report that was made leaves its place empty, so that nothing else comes under the finger. */

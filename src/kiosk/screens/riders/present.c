@@ -98,12 +98,8 @@ const char *rider_greeting(const struct canvas *canvas)
     }
     if (canvas->app->visit.visitor != VISITOR_RIDER && rider->parts != 0) {
         int64_t n = reports_count_open(canvas);
-        bool is_cut = rider->next > rider->reports_more ||
-                      (rider->reports_more > 0 && rider->reports[RIDER_REPORTS_MAX - 1].is_open);
-        /* An older hub does not count the open errands of the later pages. */
-        return n > 0 && (!is_cut || rider->next_open >= 0)
-                   ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, n))
-                   : T(canvas, MSG_CARD_WELCOME);
+        return n > 0 ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, n))
+                     : T(canvas, MSG_CARD_WELCOME);
     }
     enum msg unknown = rider_is_offered(canvas->app) ? MSG_CARD_UNHEARD : MSG_CARD_UNKNOWN;
     return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : unknown);

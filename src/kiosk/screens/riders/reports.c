@@ -87,8 +87,8 @@ size_t reports_list(const struct canvas *canvas, enum card_list list, struct row
 
 int64_t reports_count_open(const struct canvas *canvas)
 {
-    int64_t later = canvas->app->visit.rider.next_open;
-    return (int64_t)reports_list(canvas, CARD_LIST_OPEN, NULL, 0) + (later > 0 ? later : 0);
+    return (int64_t)reports_list(canvas, CARD_LIST_OPEN, NULL, 0) +
+           canvas->app->visit.rider.next_open;
 }
 
 bool reports_find_need(const struct canvas *canvas, struct button *out)

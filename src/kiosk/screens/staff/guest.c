@@ -84,11 +84,6 @@ static bool may_arrive(const struct canvas *canvas)
            (lookup->state == LOOKUP_FOUND && !work_why_not_in(canvas, &guest));
 }
 
-bool work_asks_who_came(const struct app *app, const struct clerk_guest *guest)
-{
-    return party_is_asked(&guest->party) && who_came_is_understood(app);
-}
-
 static void put_party(const struct canvas *canvas, struct column *column,
                       const struct clerk_guest *guest)
 {
@@ -138,16 +133,12 @@ static struct row print_row(const struct canvas *canvas)
                         .end = ROW_CHEVRON};
 }
 
-/* Makes the row lead to the ticket's contact details, if the hub can change them. */
-static bool lead_to_contact(const struct app *app, struct row *row)
+/* Makes the row lead to the ticket's contact details. */
+static void lead_to_contact(struct row *row)
 {
-    if (!app_can_send(app, OP_CONTACT)) {
-        return false;
-    }
     row->tap.id = "guest.contact";
     row->tap.action.kind = ACT_NAME;
     row->end = ROW_CHEVRON;
-    return true;
 }
 
 /* Offline, the kiosk knows this only of its own walk-ins. */
@@ -171,8 +162,7 @@ static bool may_collect(const struct app *app)
                    staff->verdict.code != VERDICT_REFUSED;
     return series != NULL && series->is_collected &&
            booking_status_of(ticket->state) == BOOKING_STATUS_CHECKED_IN && !is_done &&
-           !(is_told && staff->clerk.guest.is_out) && !lookup_has_event(ticket, OP_COLLECT) &&
-           app_can_send(app, OP_COLLECT);
+           !(is_told && staff->clerk.guest.is_out) && !lookup_has_event(ticket, OP_COLLECT);
 }
 
 static void put_collectors(const struct canvas *canvas, struct column *column)
@@ -241,7 +231,7 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
             rows[n].tag = (struct tag){.label = why, .icon = "clock", .tone = TONE_GREY};
         }
         if (guest.phone_end[0] != '\0') {
-            (void)lead_to_contact(canvas->app, &rows[n]);
+            lead_to_contact(&rows[n]);
         }
         n++;
     }
@@ -250,14 +240,13 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
         bool is_sure = guest.is_known || lookup->ticket.is_pending;
         rows[n] = (struct row){.icon = "phone",
                                .title = T(canvas, is_sure ? MSG_DETAILS_ADD : MSG_DETAILS_TITLE)};
-        n += lead_to_contact(canvas->app, &rows[n]);
+        lead_to_contact(&rows[n++]);
     }
     if (has_slip) {
         rows[n++] = print_row(canvas);
     }
     if (booking_status_of(guest.state) == BOOKING_STATUS_CHECKED_IN && !may_collect(canvas->app) &&
-        !lookup_has_event(&lookup->ticket, OP_COLLECT) &&
-        app_can_send(canvas->app, OP_CHECK_IN_UNDO)) {
+        !lookup_has_event(&lookup->ticket, OP_COLLECT)) {
         rows[n++] = (struct row){.tap = {.id = "guest.undo", .action = {.kind = ACT_LEDGER}},
                                  .icon = "undo",
                                  .title = T(canvas, MSG_CORRECTION_LINK),
@@ -276,8 +265,7 @@ size_t work_ticket_button(const struct canvas *canvas, struct button *out)
 {
     const struct staff_state *staff = &canvas->app->visit.staff;
     struct clerk_guest guest = guest_shown(canvas->app);
-    bool is_asked =
-        canvas->app->visit.lookup.state == LOOKUP_FOUND && work_asks_who_came(canvas->app, &guest);
+    bool is_asked = canvas->app->visit.lookup.state == LOOKUP_FOUND && party_is_asked(&guest.party);
     if (!clerk_is_in(&staff->clerk) || !may_arrive(canvas) || is_asked) {
         return 0;
     }

@@ -83,7 +83,7 @@ static void put_guests(const struct canvas *canvas, struct column *column)
                                               .action = {ACT_ARRIVED, i, NULL}},
                                       .label = T(canvas, MSG_STAFF_ARRIVED),
                                       .size = BUTTON_INLINE};
-            if (work_asks_who_came(canvas->app, guest)) {
+            if (party_is_asked(&guest->party)) {
                 button->tap.action = rows[i].tap.action;
             }
             rows[i].button = button;

@@ -219,8 +219,7 @@ static void put_lines(const struct canvas *canvas, struct column *column)
 static bool offers_forms(const struct app *app)
 {
     return app->visit.staff.clerk.may_open &&
-           request_is_open(app->visit.staff.clerk.one.status.state) &&
-           app_can_send(app, OP_ADD_WORDS);
+           request_is_open(app->visit.staff.clerk.one.status.state);
 }
 
 static struct row make_form_row(const char *id, int page, const char *icon, const char *title)
@@ -263,8 +262,7 @@ static void put_others(const struct canvas *canvas, struct column *column)
                                  .title = T(canvas, MSG_MATCHING_FIND),
                                  .end = ROW_CHEVRON};
     }
-    if (clerk->person.is_open && clerk->person.phone[0] != '\0' &&
-        app_can_send(canvas->app, OP_CONTACT)) {
+    if (clerk->person.is_open && clerk->person.phone[0] != '\0') {
         rows[n++] = (struct row){.tap = {.id = "matter.contact", .action = {.kind = ACT_NAME}},
                                  .icon = "phone",
                                  .title = T(canvas, MSG_DETAILS_CORRECT),

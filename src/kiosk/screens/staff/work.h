@@ -41,7 +41,6 @@ const char *work_guest_name(const struct canvas *canvas, const struct clerk_gues
 /* A word for why who has booked cannot be let in now; NULL: they can. */
 const char *work_why_not_in(const struct canvas *canvas, const struct clerk_guest *guest);
 /* Whether staff say which children came, on the ticket's page, instead of checking all in. */
-bool work_asks_who_came(const struct app *app, const struct clerk_guest *guest);
 /* The children's names, and once they are checked in which of them came; or NULL. */
 const char *work_say_children(const struct canvas *canvas, const struct clerk_guest *guest);
 

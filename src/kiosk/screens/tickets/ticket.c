@@ -68,7 +68,7 @@ static struct ticket_move find_move(const struct canvas *canvas, enum op_kind ki
     if (kind == OP_ADD_WORDS) {
         const struct lookup_ticket *ticket = ticket_of(canvas->app);
         move.is_offered |= is_unseen(canvas->app) && move.done != MSG_COUNT && !ticket->is_pending;
-        move.is_offered &= ticket->token[0] != '\0' && app_can_send(canvas->app, kind);
+        move.is_offered &= ticket->token[0] != '\0';
     } else if (is_unseen(canvas->app)) {
         move.is_offered = (kind == OP_CANCEL || kind == OP_WITHDRAW) && move.done != MSG_COUNT &&
                           !ticket_of(canvas->app)->view.status.is_joined &&

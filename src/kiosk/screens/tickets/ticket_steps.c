@@ -35,12 +35,6 @@ struct ticket_reading *ticket_read_view(const struct canvas *canvas, const struc
         .lang = canvas->lang,
         .now = canvas->app->setup.now,
         .arena = canvas->arena};
-    /* An older hub does not send these two. */
-    for (size_t i = 0; reading->kind != NULL && i < catalogue_len(catalogue, CONTENT_WALL); i++) {
-        reading->view.status.is_following |=
-            str_equal(catalogue_walls(catalogue)[i].follows, view->programme);
-    }
-    reading->view.status.is_unrated |= wording_of(catalogue, reading->kind)->is_unrated;
     return reading;
 }
 
@@ -291,7 +285,7 @@ struct button ticket_others_button(const struct canvas *canvas, const struct ser
     const struct lookup_ticket *ticket = ticket_of(canvas);
     bool is_moved = app_location(app)->screen == SCREEN_TICKET &&
                     booking_status_of(ticket->state) == BOOKING_STATUS_CALLED_OFF &&
-                    ticket->is_changeable && !ticket->is_pending && !app->link.is_refused &&
+                    !ticket->is_pending && !app->link.is_refused &&
                     app->link.state != LINK_OFFLINE && ticket->view.starts_at > app->setup.now;
     return (struct button){.tap = {.id = "ticket.others",
                                    .action = {ACT_GO, is_moved ? SCREEN_REBOOK : SCREEN_SERIES,

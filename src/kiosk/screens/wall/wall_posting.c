@@ -80,8 +80,7 @@ static void follow(struct app *app, struct effects *effects)
 
 static bool may_back(const struct app *app)
 {
-    return app->model.postings->ended_at == 0 && !has_backed(app) &&
-           app_can_send(app, OP_POSTING_BACK);
+    return app->model.postings->ended_at == 0 && !has_backed(app);
 }
 
 static bool may_claim(const struct app *app)
