@@ -110,6 +110,8 @@ extern const char format_51_calls[];
 extern const char format_52_additions[];
 extern const char format_53_whereabouts[];
 extern const char format_54_editing[];
+/* The parts of format 55. */
+extern const char format_55_sensor_gaps[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

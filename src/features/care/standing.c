@@ -343,6 +343,21 @@ static instant find_watch_start(const struct tally *tally, const struct care_pla
     return midnight + (can_wait ? second : 0);
 }
 
+static bool has_daily_check(const struct care_standing *standing)
+{
+    return care_due_by(standing, CARE_BY_CALL) != NULL ||
+           care_due_by(standing, CARE_BY_CURTAIN) != NULL;
+}
+
+static bool has_life_sensor(struct store *store, const char *person)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM sensor_device d JOIN content c ON c.kind = 'sensor'"
+                  " AND c.id = d.type WHERE d.person = ?1 AND d.detached_at = 0"
+                  " AND CAST(c.body ->> 'life_hours' AS INTEGER) > 0 LIMIT 1",
+                  "s", person) != 0;
+}
+
 /* Sets where she is, and what staff must confirm about that. */
 static void find_whereabouts(struct store *store, struct tally *tally, day_number today)
 {
@@ -360,8 +375,8 @@ static void find_whereabouts(struct store *store, struct tally *tally, day_numbe
                                       : CARE_IS_AWAY;
     out->doubt_on = tally->doubt_on = out->place != CARE_AT_HOME ? tally->doubt_on : 0;
     out->confirm_by = care_tally_find_limit(tally);
-    out->has_watch =
-        care_due_by(out, CARE_BY_CALL) != NULL || care_due_by(out, CARE_BY_CURTAIN) != NULL;
+    out->has_watch = out->confirm_by != 0 &&
+                     (has_daily_check(out) || has_life_sensor(store, tally->file->person.id));
     if (today <= tally->trip.back_on) {
         out->trip = tally->trip;
     }
@@ -399,7 +414,7 @@ static void stand_under(struct store *store, const struct care_file *stored,
     find_whereabouts(store, &tally, day_of_instant(now));
     put_off_dues(out, day_of_instant(now));
     bool is_home = out->place != CARE_IN_HOSPITAL || out->doubt_on != 0;
-    bool is_unconfirmed = out->has_watch && out->confirm_by != 0 && now >= out->confirm_by;
+    bool is_unconfirmed = has_daily_check(out) && out->confirm_by != 0 && now >= out->confirm_by;
     const struct care_due *curtain = is_home ? care_due_by(out, CARE_BY_CURTAIN) : NULL;
     const struct care_due *call = is_home ? care_due_by(out, CARE_BY_CALL) : NULL;
     out->rings_at = is_home ? tally.rings_at : 0;

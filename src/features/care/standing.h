@@ -92,9 +92,9 @@ struct care_standing {
     /* The day of a contact during the absence whose author did not know of the absence, or 0. */
     day_number doubt_on;
     /* By when such a doubt must be settled, or a stay in hospital confirmed; or 0. After that her
-     * silent sensors count again, and with `has_watch` she has the alert CARE_NOT_CALLED. */
+     * silent sensors count again, and calls or a curtain watch give her CARE_NOT_CALLED. */
     instant confirm_by;
-    bool has_watch; /* She has calls or a curtain watch. */
+    bool has_watch; /* There is such a limit, and calls, a curtain or a sensor then ring staff. */
     /* An announced absence that nobody has confirmed yet. It pauses nothing. */
     struct care_trip {
         day_number leaves_on, back_on; /* 0: there is none */

@@ -268,7 +268,7 @@ bool sensor_device_is_silent(struct store *store, const struct sensor_device *de
         device->heard_at > device->attached_at ? device->heard_at : device->attached_at;
     instant patience_s = type->silent_hours * (instant)HOUR_S;
     return patience_s > 0 && now >= heard_at + patience_s &&
-           now >= sensor_gap_skip(store, heard_at) + patience_s;
+           now >= sensor_gap_find_due(store, heard_at, patience_s);
 }
 
 bool sensor_station_is_deaf(struct store *store, const char *station)

@@ -14,18 +14,28 @@ void sensor_gap_detect(struct store *store, instant planned_at, instant now)
     instant restored_at = notification_restored_at(store);
     bool is_restored = restored_at > last_at && restored_at <= now &&
                        restored_at >= planned_at - SENSOR_WATCH_EVERY_S;
-    if (is_restored) {
-        /* The backup does not know whether its silences went on, so this gap is their first. */
-        db_run(store->db, "DELETE FROM sensor_gap", "");
-    }
     if (is_restored || (now - planned_at > LATE_S && last_at <= planned_at)) {
-        db_run(store->db, "INSERT INTO sensor_gap(ended_at) VALUES(?1)", "i", now);
+        /* A backup may have been made just after the last watch. */
+        instant began_at = is_restored ? planned_at - SENSOR_WATCH_EVERY_S : planned_at;
+        db_run(store->db, "INSERT INTO sensor_gap(began_at, ended_at) VALUES(?1, ?2)", "ii",
+               began_at, now);
     }
 }
 
-instant sensor_gap_skip(struct store *store, instant heard_at)
+instant sensor_gap_find_due(struct store *store, instant heard_at, instant patience_s)
 {
-    return db_int(store->db, heard_at,
-                  "SELECT ended_at FROM sensor_gap WHERE ended_at > ?1 ORDER BY ended_at LIMIT 1",
-                  "i", heard_at);
+    instant due_at = heard_at + patience_s, latest_at = INT64_MAX;
+    struct query *gaps =
+        db_query(store->db,
+                 "SELECT began_at, ended_at FROM sensor_gap WHERE ended_at > ?1 ORDER BY ended_at",
+                 "i", heard_at);
+    while (query_next(gaps) && query_int(gaps, 0) <= due_at) {
+        instant began_at = query_int(gaps, 0), ended_at = query_int(gaps, 1);
+        due_at += ended_at - (began_at > heard_at ? began_at : heard_at);
+        latest_at = latest_at < INT64_MAX ? latest_at : ended_at + patience_s;
+    }
+    query_end(gaps);
+    /* A restored backup does not know whether its silences went on, so they are not cut short. */
+    bool is_restored = due_at > latest_at && notification_restored_at(store) > heard_at;
+    return due_at < latest_at || is_restored ? due_at : latest_at;
 }

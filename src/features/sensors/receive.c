@@ -530,7 +530,7 @@ static instant watch_life(struct report *report, int32_t hours)
     /* The note is repeated daily, because it calls nobody while the resident is said to be away. */
     instant due_at = silent_at > last
                          ? later_of(last + hours * (instant)HOUR_S, silent_at + DAY_S)
-                         : sensor_gap_skip(report->store, last) + hours * (instant)HOUR_S;
+                         : sensor_gap_find_due(report->store, last, hours * (instant)HOUR_S);
     if (report->now >= due_at) {
         note(report, "no_life");
     }

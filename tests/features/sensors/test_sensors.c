@@ -204,6 +204,23 @@ static void test_a_sign_during_a_stay_in_hospital(void)
     stop(&stage);
 }
 
+/* Her only care is the sensor, which rings staff to her flat if nobody confirms the stay. */
+static void test_a_stay_in_hospital_names_its_limit(void)
+{
+    struct stage stage;
+    start(&stage);
+    CHECK_INT(act(&stage, &stage.manager, OP_RESIDENT_STATE, ",\"state\":\"in_hospital\""),
+              REASON_NONE);
+    pass(&stage, 7 * (instant)DAY_S + 4 * (instant)HOUR);
+    CHECK_INT(find_alert(&stage), CARE_CALM);
+    CHECK(shows(&stage, &stage.manager,
+                arena_printf(&stage.arena, "care/enter/%s/visit", stage.person),
+                "staff will be rung"));
+    pass(&stage, DAY_S);
+    CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
+    stop(&stage);
+}
+
 static void test_signs_of_life(void)
 {
     struct stage stage;
@@ -361,26 +378,44 @@ static void test_a_lost_type_still_rings(void)
 
 static const char silent_tasks[] = "SELECT count(*) FROM sensor_task WHERE event = '_silent'";
 
+/* The hub watches hourly, so it knows an outage's beginning to the hour. */
+static void test_only_an_outage_is_subtracted(void)
+{
+    static const instant outages[] = {7 * (instant)HOUR / 2, 12 * (instant)HOUR,
+                                      3 * (instant)DAY_S};
+    struct stage stage;
+    start(&stage);
+    for (instant before = HOUR; before < DAY_S - HOUR; before += 7 * (instant)HOUR) {
+        for (size_t i = 0; i < sizeof outages / sizeof outages[0]; i++) {
+            CHECK(push(&stage, "\"door\":1", 0));
+            pass(&stage, before);
+            leap(&stage, outages[i]);
+            pass(&stage, DAY_S - before - HOUR - 1);
+            CHECK_INT(find_alert(&stage), CARE_CALM);
+            pass(&stage, HOUR + 1);
+            CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
+        }
+    }
+    stop(&stage);
+}
+
 static void test_a_hub_that_was_off(void)
 {
     struct stage stage;
     start(&stage);
     pass(&stage, 20 * (instant)HOUR);
     leap(&stage, 3 * (instant)DAY_S);
-    pass(&stage, 23 * (instant)HOUR);
-    CHECK_INT(find_alert(&stage), CARE_CALM);
+    pass(&stage, 28 * (instant)HOUR);
     CHECK_INT(world_int(stage.hub, silent_tasks), 0);
-    pass(&stage, HOUR);
-    CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
-    pass(&stage, 26 * (instant)HOUR);
+    pass(&stage, 2 * (instant)HOUR);
     CHECK_INT(world_int(stage.hub, silent_tasks), 1);
 
     /* A hub that is switched off every night still finds a silence. */
     CHECK(push(&stage, "\"door\":1", 0));
     for (int night = 0; night < 2; night++) {
-        pass(&stage, 12 * (instant)HOUR);
+        pass(&stage, 9 * (instant)HOUR);
         CHECK_INT(find_alert(&stage), CARE_CALM);
-        leap(&stage, 12 * (instant)HOUR);
+        leap(&stage, 15 * (instant)HOUR);
     }
     world_settle(&stage.world);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
@@ -393,7 +428,7 @@ static void test_a_restored_hub(void)
     struct stage stage;
     start(&stage);
     leap(&stage, DAY_S);
-    pass(&stage, 23 * (instant)HOUR);
+    pass(&stage, 20 * (instant)HOUR);
     world_copy(&stage.world, "hub");
     CHECK(push(&stage, "\"door\":1", 0));
     pass(&stage, HOUR);
@@ -403,9 +438,9 @@ static void test_a_restored_hub(void)
     stage.hub = stage.world.hub.store;
     CHECK_INT(notification_note_restore(stage.hub, stage.world.clock.wall), OK);
     leap(&stage, 0);
-    pass(&stage, 23 * (instant)HOUR);
+    pass(&stage, 2 * (instant)HOUR);
     CHECK_INT(find_alert(&stage), CARE_CALM);
-    pass(&stage, HOUR);
+    pass(&stage, 2 * (instant)HOUR);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
     stop(&stage);
 }
@@ -631,7 +666,9 @@ int main(void)
     test_the_watch_begins_anew();
     test_little_is_kept();
     test_a_lost_type_still_rings();
+    test_only_an_outage_is_subtracted();
     test_a_hub_that_was_off();
+    test_a_stay_in_hospital_names_its_limit();
     test_a_restored_hub();
     test_a_late_visit();
     test_a_visit_counts_for_its_own_day();
