@@ -256,7 +256,7 @@ static void put_next(struct ledger_call *call, struct care_case *one, const stru
     }
 }
 
-static void put_callers(struct ledger_call *call, struct care_cases cases)
+static void put_callers(struct ledger_call *call, struct care_cases cases, bool has_own)
 {
     const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
     size_t shown = 0;
@@ -268,7 +268,7 @@ static void put_callers(struct ledger_call *call, struct care_cases cases)
             shown++;
         }
     }
-    if (shown == 0) {
+    if (shown == 0 && !has_own) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_DAY_OFF_NONE), NULL);
     }
 }
@@ -334,7 +334,7 @@ bool care_page_day_off(struct ledger_call *call)
         }
     }
     if (has_files) {
-        put_callers(call, cases);
+        put_callers(call, cases, has_today || own != NULL);
     }
     return true;
 }

@@ -18,17 +18,14 @@ bool care_is_day_off(const struct catalogue *catalogue, const char *station, ins
 {
     const struct station *found = catalogue_find_station(catalogue, station);
     const struct calendar *calendar = &catalogue->calendar;
-    const struct care_plan *plan = catalogue_find_care(catalogue, station);
-    if (found != NULL && plan != NULL && plan->has_duty_calls &&
-        !calendar_is_working_day(calendar, day_of_instant(due_at - 1))) {
+    if (found != NULL && !calendar_is_working_day(calendar, day_of_instant(due_at - 1))) {
         return true;
     }
     for (instant at = find_calling_start(due_at); found != NULL && at < due_at;
          at = presence_find_edge(catalogue, found, at)) {
         struct station_presence presence = presence_find(catalogue, found, at);
         if (presence.is_desk_time && presence.closure == NULL) {
-            return days_contain(calendar->holidays, calendar->holidays_len,
-                                day_of_instant(due_at - 1));
+            return false;
         }
     }
     return found != NULL;

@@ -25,8 +25,8 @@ struct care_owed care_find_owed_today(struct store *store, const struct care_fil
                                       instant now);
 /* The rota's duty whose member owes the station's overdue curtains now, or NULL. */
 const struct duty *care_find_duty(struct store *store, const char *station, instant now);
-/* Whether it is a public holiday, or the desk is shut from the morning until then. A duty on the
- * rota does not make a working day. Where the calls follow the rota, an open weekend is off too. */
+/* Whether it is a weekend or a public holiday, or the desk is shut from the morning until then. A
+ * duty on the rota does not make a working day. */
 bool care_is_day_off(const struct catalogue *catalogue, const char *station, instant due_at);
 /* The resident's call that must be made on that day, or NULL. For a later day it assumes that each
  * call before it is made in time. */

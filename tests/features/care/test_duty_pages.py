@@ -160,6 +160,63 @@ class DutyTest(PageTest):
             self.assertEqual("王秀英" in calls, is_hers, day)
             press(gao if is_hers else boss, f"care/enter/{person}/call", "result.phoned")
 
+    def begin_centre_with_saturdays(self):
+        """Returns the manager and the elder. 刘姐 looks after the elder, and 小高 after nobody."""
+        hours = {**stations.CENTRE.hours, "sat.open": "9:00-12:00", "sat.staffed": "9:00-12:00"}
+        programmes = {**stations.CENTRE.programmes, "take.care.demo-care": "1"}
+        own = stations.start(self.stage, dataclasses.replace(stations.CENTRE, hours=hours,
+                                                             programmes=programmes))
+        self.hub = own.hub
+        register = pathlib.Path(self.stage.folder, "register.csv")
+        register.write_text("姓名,住址,手机号码\n王秀英,北苑小区3栋2单元301,13800000001\n", "utf-8")
+        self.hub.ctl("import", str(register), "--station", own.id)
+        person, = self.hub.rows("SELECT id FROM resident")
+        grid = re.search(r"id: ([\w-]+)", pathlib.Path(own.export(), own.id, "grids.yaml").read_text())[1]
+        self.hired = {"head": own.manager}
+        for who, name, *grids in ("liu", "刘姐", "--grids", grid), ("gao", "小高"):
+            self.hired[who] = self.hub.ctl("staff", "add", "--station", own.id, "--id", who,
+                                           "--name", name, "--role", "officer", *grids)
+        liu = self.sign_in_as("liu")
+        press(liu, "care/new/" + person["id"], "care.open")
+        press(liu, f"care/kinds/{person['id']}/daily-call", "consent.self")
+        return own.client, person["id"]
+
+    def sign_in_as(self, who):
+        client = Client(self.hub.port)
+        client.sign_in(self.hired[who])
+        return client
+
+    def call_until_saturday(self, person):
+        for _ in range(4):
+            press(self.sign_in_as("liu"), f"care/enter/{person}/call", "result.phoned")
+            self.pass_days(1)
+
+    def test_the_chosen_caller_has_a_staffed_saturday_too(self):
+        boss, person = self.begin_centre_with_saturdays()
+        press(boss, "care/kinds/" + person, "caller.head")
+        self.call_until_saturday(person)
+        self.assertEqual(["今天 16:00 前" in text(self.sign_in_as(who).get("/counter"))
+                          for who in ("head", "liu")], [True, False])
+
+    def test_no_page_denies_the_call_of_an_officer_on_duty(self):
+        boss, person = self.begin_centre_with_saturdays()
+        press(boss, "care/off", "care.duty_calls")
+        week = urllib.parse.unquote(text(boss.get(LEDGER + "rota/2027-01-16")))
+        press(boss, re.search(r"rota/2027-01-16/\d+/[\w-]+", week)[0], "rota.save", who="gao",
+              scope="once", attends="at_station")
+        self.call_until_saturday(person)
+        gao = self.sign_in_as("gao")
+        expect(gao.get(LEDGER + "care/off"), "王秀英")
+        for path in "/counter", LEDGER + "care", LEDGER + "care/day", LEDGER + "care/off":
+            with self.subTest(path):
+                self.assertEqual(re.findall("没有要做的|没有要在休息日打", text(gao.get(path))), [])
+
+    def test_the_rota_says_that_the_desks_hours_win(self):
+        boss, _ = self.begin_centre_with_saturdays()
+        week = urllib.parse.unquote(text(boss.get(LEDGER + "rota/2027-01-13")))
+        form = boss.get(LEDGER + re.search(r"rota/2027-01-13/\d+/[\w-]+", week)[0])
+        expect(expect(form, "只接电话"), "服务台有人的钟点里，仍请居民在站里等")
+
     def begin_eve(self):
         content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
                                   pathlib.Path(self.stage.folder, "with-calls"))
