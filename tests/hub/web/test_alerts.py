@@ -12,6 +12,7 @@ LISTEN = """window.tones = [];
 const start = OscillatorNode.prototype.start;
 OscillatorNode.prototype.start = function () {
   if (this.context.state === "running") tones.push(this.type);
+  window.rangAs = navigator.audioSession?.type;
   start.call(this);
 };"""
 # Holds back each copy of the page that the hub has sent, until the test calls its function.
@@ -45,6 +46,30 @@ class AlertsTest(PageTest):
         browser.run("held[0]()")
         browser.wait("held.length === 2")
         self.assertIn("有险情", browser.value("document.title"))
+
+    def test_the_silent_switch_is_overruled_only_while_it_rings(self):
+        """Only Safari has an audio session, so an object stands in for it."""
+        self.begin(count=0, words="sos", content=os.path.join(ROOT, "kiosk-config"))
+        browser = self.open_browser()
+        browser.ask("Page.enable")
+        browser.ask("Page.addScriptToEvaluateOnNewDocument",
+                    source="navigator.audioSession = {type: 'auto'};" + LISTEN)
+        self.sign_in(browser, self.head)
+        browser.wait("tones.includes('square')")
+        self.assertEqual(browser.value("rangAs"), "playback")
+        browser.wait("navigator.audioSession.type === 'auto'")
+
+    def test_memory_saver_spares_a_signed_out_tab(self):
+        self.begin(count=0, words="", content=os.path.join(ROOT, "kiosk-config"))
+        browser = self.open_browser(is_whole=True)
+        browser.ask("Target.createTarget", url="about:blank")
+        browser.wait("document.hidden")
+        browser.wait("/^值班台 · \\d\\d:\\d\\d$/.test(document.title)")
+        title = browser.value("document.title")
+        self.stage.clocks.pass_s(60)
+        browser.wait("document.title !== '%s'" % title)
+        browser.ask("Page.bringToFront")
+        browser.wait("document.title === '值班台'")
 
     def test_the_pc_sounds(self):
         self.begin(count=0, words="", content=os.path.join(ROOT, "kiosk-config"))

@@ -23,7 +23,10 @@ const alertLines = () => [...alerts.children];
 
 function showState() {
   const titles = [...new Set(alertLines().map(line => line.dataset.title))];
-  document.title = titles.length ? "⚠ " + titles.join(" · ") + " | " + plainTitle : plainTitle;
+  /* Chromium's Memory Saver spares a tab whose title changes in the background. The time also shows
+     since when a tab has been asleep. */
+  const title = plainTitle + (document.hidden ? " · " + new Date().toTimeString().slice(0, 5) : "");
+  document.title = titles.length ? "⚠ " + titles.join(" · ") + " | " + title : title;
   /* A line need not lead to the page that is open, as long as that page works. */
   for (const line of alertLines()) {
     line.hidden = !isPaused() && line.firstChild.getAttribute("href").startsWith(root + "/ledger/") &&
@@ -42,6 +45,12 @@ function showState() {
 
 /* ---- sound ---- */
 
+/* An iPhone's silent switch mutes every kind of audio session but "playback". That kind stops other
+   apps' music, so the page has it only while it rings. */
+function setSession(type) {
+  if (navigator.audioSession) navigator.audioSession.type = type;
+}
+
 /* A browser allows sound only after a click or a key on this site. Until then, resume() never ends. */
 async function startSound() {
   clearTimeout(soundTimer);
@@ -49,7 +58,7 @@ async function startSound() {
   await Promise.race([sound.resume(), new Promise(end => setTimeout(end, SOUND_START_MS))]);
   isMuted = sound.state !== "running";
   showState();
-  if (!isMuted) soundTimer = setTimeout(() => sound.suspend(), 2500);
+  if (!isMuted) soundTimer = setTimeout(() => sound.suspend().then(() => isRinging || setSession("auto")), 2500);
   return !isMuted;
 }
 
@@ -79,6 +88,7 @@ async function ring() {
   if (isRinging || !findDue()) return;
   isRinging = true;
   try {
+    setSession("playback");
     const due = await startSound() && findDue();
     if (due) {
       browserStorage.setItem("yizhan.rang." + due.kind, JSON.stringify({at: Date.now(), marks: due.marks}));
@@ -113,7 +123,8 @@ async function checkAlerts() {
   }
 }
 
-/* Edge and Chrome put idle tabs to sleep, but spare those that hold a lock. */
+document.addEventListener("visibilitychange", showState);
+/* Edge and Chrome freeze idle tabs, but spare those that hold a lock. */
 if (navigator.locks) navigator.locks.request("yizhan-alerts", {mode: "shared"}, () => new Promise(() => {}));
 
 showState();
