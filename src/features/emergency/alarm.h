@@ -6,7 +6,8 @@
  *   sos_off       op                          … pressed it by mistake
  *   whistle       by station kind minutes what_zh what_en where_zh where_en
  *                                             (the words go along: neighbours lack the content)
- *   alarm_take    op by [to link_at] [after]    alarm_arrive  op by    alarm_close  op by result
+ *   alarm_take    op by [to link_at] [after]    alarm_arrive  op by [after]
+ *   alarm_close   op by result
  *   alarm_ahead   op kiosk kind at due_at what_zh … [request_ticket] [discreet]
  *                                             (the hub's: alarm_raise_ahead)
  *   alarm_take_by_link  op member             (the hub's: the holder of a link chose this name)
@@ -19,7 +20,8 @@
  * signed-in members did, and `taken_at`, `taken_by` and `is_by_link` are computed from both.
  *
  * `after` drops the takings up to that time, unless somebody has arrived. The alarm then rings
- * again, or belongs to the member whose alarm_take says so. */
+ * again, or belongs to the member who takes it or arrives. An arrival without `after` is the
+ * taker's, whoever records it. */
 #ifndef FEATURES_EMERGENCY_ALARM_H
 #define FEATURES_EMERGENCY_ALARM_H
 

@@ -339,17 +339,28 @@ static void put_taking(struct ledger_call *call, const struct alarm *alarm,
                          .deed = ledger_deed(call, OP_ALARM_TAKE, body, NULL, NULL, said)});
 }
 
-static void put_arriving(struct ledger_call *call, const struct alarm *alarm, bool is_main)
+/* `body` is taken over. */
+static void put_arriving(struct ledger_call *call, enum outline_part_kind kind, const char *id,
+                         const char *label, json_t *body)
 {
-    ledger_add(call,
-               (struct outline_part){
-                   .kind = is_main ? OUTLINE_MAIN : OUTLINE_TOOL,
-                   .id = "alarm.arrive",
-                   .icon = is_main ? "check" : NULL,
-                   .label = is_main ? LT(call, MSG_ALARM_ARRIVE)
-                                    : LF(call, MSG_ALARM_THERE, name_of(call, alarm->taken_by)),
-                   .deed = ledger_deed(call, OP_ALARM_ARRIVE, json_pack("{s:s}", "op", alarm->id),
-                                       NULL, NULL, LT(call, MSG_ALARM_NOTED))});
+    ledger_add(call, (struct outline_part){.kind = kind,
+                                           .id = id,
+                                           .icon = kind == OUTLINE_MAIN ? "check" : NULL,
+                                           .label = label,
+                                           .deed = ledger_deed(call, OP_ALARM_ARRIVE, body, NULL,
+                                                               NULL, LT(call, MSG_ALARM_NOTED))});
+}
+
+/* A colleague says either that she is there herself, which makes the alarm hers, or that the taker
+ * is. */
+static void put_colleague_arriving(struct ledger_call *call, const struct alarm *alarm)
+{
+    put_arriving(
+        call, OUTLINE_TOOL, "alarm.arrive", LT(call, MSG_ALARM_ARRIVE_FIRST),
+        json_pack("{s:s, s:I}", "op", alarm->id, "after", (json_int_t)alarm_last_taking(alarm)));
+    put_arriving(call, OUTLINE_TOOL, "alarm.there",
+                 LF(call, MSG_ALARM_THERE, name_of(call, alarm->taken_by)),
+                 json_pack("{s:s}", "op", alarm->id));
 }
 
 static void put_moves(struct ledger_call *call, const struct alarm *alarm)
@@ -360,10 +371,10 @@ static void put_moves(struct ledger_call *call, const struct alarm *alarm)
     if (is_overdue && is_own) {
         put_taking(call, alarm, OUTLINE_TOOL, MSG_FOLLOW_STILL_GOING,
                    LF(call, MSG_FOLLOW_MORE_TIME, LN(call, ALARM_WAY_MINUTES)));
-    } else if (is_overdue) {
-        put_arriving(call, alarm, false);
     } else if (alarm->is_by_link && !is_own) {
         put_taking(call, alarm, OUTLINE_TOOL, MSG_ALARM_TAKE_INSTEAD, yours);
+    } else if (!is_own && alarm->taken_at != 0 && alarm->arrived_at == 0) {
+        put_colleague_arriving(call, alarm);
     }
     put_closings(call, alarm);
     if (alarm->is_by_link) {
@@ -372,8 +383,9 @@ static void put_moves(struct ledger_call *call, const struct alarm *alarm)
         put_taking(call, alarm, OUTLINE_MAIN, MSG_ALARM_TAKE, yours);
     } else if (is_overdue && !is_own) {
         put_taking(call, alarm, OUTLINE_MAIN, MSG_ALARM_TAKE_INSTEAD, yours);
-    } else if (alarm->arrived_at == 0) {
-        put_arriving(call, alarm, true);
+    } else if (is_own && alarm->arrived_at == 0) {
+        put_arriving(call, OUTLINE_MAIN, "alarm.arrive", LT(call, MSG_ALARM_ARRIVE),
+                     json_pack("{s:s}", "op", alarm->id));
     }
 }
 

@@ -154,6 +154,9 @@ void alarm_row_mark(struct store *store, const char *id)
     if (!alarm.is_discreet) {
         mark_for(store, id, alarm.station);
     }
+    if (alarm.kind[0] == '\0' && alarm.closed_at != 0) {
+        feed_mark(store, "call", alarm.kiosk); /* The visitor's call for staff ends with it. */
+    }
     for (size_t i = 0; !alarm.is_discreet && emergency != NULL && i < emergency->neighbours_len;
          i++) {
         mark_for(store, id, emergency->neighbours[i]);

@@ -8,6 +8,7 @@
 #include "core/content/catalogue/inferred.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
+#include "core/domain/rules_version.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
@@ -398,7 +399,15 @@ static void move_alarm(struct application *a, const struct alarm *alarm)
         TAKE(news.closed_by, a->body.by);
         TAKE(news.result, ALARM_SETTLED);
     } else {
-        news.taken_at = at > alarm->dropped_at ? at : alarm->dropped_at + 1;
+        bool comes_first = a->kind == OP_WORK && alarm->taken_at != 0 && alarm->arrived_at == 0 &&
+                           !str_equal(alarm->taken_by, a->body.by);
+        if (comes_first && !a->store->is_rebuilding) {
+            a->verdict.rules = RULES_LATEST;
+        }
+        bool takes_over = comes_first && a->verdict.rules >= RULES_NAMED_ARRIVALS;
+        news.dropped_at = takes_over ? alarm_last_taking(alarm) : 0;
+        instant after = takes_over ? news.dropped_at : alarm->dropped_at;
+        news.taken_at = at > after ? at : after + 1;
         news.arrived_at = a->kind == OP_WORK ? at : 0;
         TAKE(news.taken_by, a->body.by);
     }

@@ -28,12 +28,10 @@ static void move_request(struct store *store, const struct alarm *alarm, enum op
     buf_fini(&body);
 }
 
-static bool is_in_state(struct store *store, const char *ticket, enum request_state state,
-                        const char *owner)
+static bool is_in_state(struct store *store, const char *ticket, enum request_state state)
 {
-    return db_int(store->db, 0,
-                  "SELECT 1 FROM request WHERE ticket = ?1 AND state = ?2 AND ?3 IN('', owner)",
-                  "sss", ticket, request_state_word(state), owner) != 0;
+    return db_int(store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND state = ?2", "ss",
+                  ticket, request_state_word(state)) != 0;
 }
 
 /* A neighbour can take the alarm, but not the request. Taking the request of a group would also
@@ -54,10 +52,11 @@ static void follow_alarm(struct store *store, const struct alarm *alarm, instant
         !member.is_active || !alarm_may_have_request(store, alarm, &member)) {
         return;
     }
-    if (is_in_state(store, alarm->ticket, REQUEST_FILED, "")) {
+    if (is_in_state(store, alarm->ticket, REQUEST_FILED)) {
         move_request(store, alarm, OP_TAKE, member.id, now);
     }
-    if (alarm->arrived_at != 0 && is_in_state(store, alarm->ticket, REQUEST_TAKEN, member.id)) {
+    /* She may have come in the place of the colleague who has the request. */
+    if (alarm->arrived_at != 0 && is_in_state(store, alarm->ticket, REQUEST_TAKEN)) {
         move_request(store, alarm, OP_WORK, member.id, now);
     }
 }

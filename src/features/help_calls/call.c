@@ -10,20 +10,32 @@
 #include "core/store/records/query.h"
 #include "features/help_calls/rules.h"
 
+/* A call c is part of an alarm if the same kiosk's 紧急求助 followed within five minutes. Staff
+ * then see only the alarm, and the call ends with it. Kiosks up to 0.8 call just after each alarm.
+ */
+#define OF_ITS_ALARM                                                                               \
+    " FROM alarm a WHERE a.kiosk = c.kiosk AND a.kind = ''"                                        \
+    " AND a.raised_at BETWEEN c.called_at - 10 AND c.called_at + 300"
+#define HAS_OPEN_ALARM "EXISTS (SELECT 1" OF_ITS_ALARM " AND a.closed_at = 0)"
+#define CLOSED_AT                                                                                  \
+    "coalesce(c.closed_at, (SELECT min(a.closed_at)" OF_ITS_ALARM " AND a.closed_at > c.called_at))"
+
 /* ---- facts ---- */
 
 int64_t call_count_waiting(struct store *store, instant now)
 {
     return db_int(store->db, 0,
-                  "SELECT count(*) FROM call WHERE closed_at IS NULL AND called_at > ?1", "i",
-                  now - CALL_LATE_S);
+                  "SELECT count(*) FROM call c WHERE c.closed_at IS NULL AND called_at > ?1"
+                  " AND " CLOSED_AT " IS NULL",
+                  "i", now - CALL_LATE_S);
 }
 
 static void gather_open(struct application *a, struct call_facts *facts)
 {
     struct query *query =
         db_query(a->store->db,
-                 "SELECT called_at FROM call WHERE kiosk = ?1 AND closed_at IS NULL"
+                 "SELECT called_at FROM call c WHERE kiosk = ?1 AND closed_at IS NULL"
+                 " AND " CLOSED_AT " IS NULL"
                  " AND answered_at IS NULL ORDER BY called_at DESC, id DESC LIMIT 1",
                  "s", a->op->kiosk);
     if (query_next(query)) {
@@ -169,7 +181,7 @@ static void call_merge(struct store *store, const char *kiosk, const struct call
 
 #define CALL_COLUMNS                                                                               \
     "SELECT c.id, c.kiosk, c.screen, c.called_at, coalesce(c.answered_at, 0), c.answered_by,"      \
-    " coalesce(c.closed_at, 0), coalesce(o.code = 'accepted', TRUE) FROM call c"                   \
+    " coalesce(" CLOSED_AT ", 0), coalesce(o.code = 'accepted', TRUE) FROM call c"                 \
     " LEFT JOIN op o ON o.id = c.id "
 
 static void read_call(struct query *query, struct call_row *out)
@@ -219,6 +231,7 @@ size_t call_open(struct store *store, const char *station, struct call_row *out,
     struct query *query = db_query(
         store->db,
         CALL_COLUMNS "JOIN kiosk k ON k.id = c.kiosk WHERE c.closed_at IS NULL"
+                     " AND " CLOSED_AT " IS NULL AND NOT " HAS_OPEN_ALARM
                      " AND (?1 = '' OR k.station = ?1) ORDER BY c.called_at DESC, c.id DESC",
         "s", station);
     while (n < max && query_next(query)) {

@@ -36,6 +36,7 @@ struct http_answer {
     const char *body;
     size_t body_len;
     int retry_after_s;
+    int refresh_s; /* The browser loads the page again after this time, unless it is 0. */
     const char *allow;
     const char *mac;    /* Yizhan-Mac; goes gzipped to a client that takes that */
     const char *policy; /* Content-Security-Policy */

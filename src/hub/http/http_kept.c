@@ -71,6 +71,10 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
         snprintf(number, sizeof number, "%d", answer->retry_after_s);
         add_header(response, MHD_HTTP_HEADER_RETRY_AFTER, number);
     }
+    if (answer->refresh_s > 0) {
+        snprintf(number, sizeof number, "%d", answer->refresh_s);
+        add_header(response, "Refresh", number);
+    }
     if (answer->allow != NULL) {
         add_header(response, MHD_HTTP_HEADER_ALLOW, answer->allow);
     }

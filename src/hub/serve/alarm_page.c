@@ -15,6 +15,8 @@
 #include "hub/public/files.h"
 #include "hub/public/frame/page.h"
 
+enum { REFRESH_S = 15 };
+
 struct link_page {
     struct html html;
     const struct alarm_page_request *request;
@@ -365,6 +367,8 @@ void alarm_page_write(struct arena *arena, struct store *reader,
         .request = request,
         .catalogue = store_catalogue(reader)};
     out->status = write_page(&page);
+    /* The page of an untaken alarm would lose the name that its reader has just chosen. */
+    out->refresh_s = out->status == 200 && page.alarm.taken_at != 0 ? REFRESH_S : 0;
     html_write(&page.html, "</main>");
     out->html = html_end(&page.html);
 }

@@ -12,6 +12,7 @@
 struct hub_page {
     int status; /* of HTTP */
     const char *html;
+    int refresh_s; /* 0: it does not load itself again */
 };
 
 #define ALARM_PAGE_POLICY                                                                          \

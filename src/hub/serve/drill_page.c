@@ -119,6 +119,6 @@ bool drill_page_write(struct arena *arena, struct store *reader,
                                                                  : MSG_DRILL_NOTHING_TO_DO));
     }
     html_write(&html, "</main>");
-    *out = (struct hub_page){200, html_end(&html)};
+    *out = (struct hub_page){.status = 200, .html = html_end(&html)};
     return true;
 }

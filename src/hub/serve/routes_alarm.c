@@ -119,5 +119,6 @@ void routes_handle_alarm(struct routes *routes, struct http_request *request)
                                         .type = "text/html; charset=utf-8",
                                         .body = page.html,
                                         .body_len = strlen(page.html),
+                                        .refresh_s = page.refresh_s,
                                         .policy = ALARM_PAGE_POLICY});
 }

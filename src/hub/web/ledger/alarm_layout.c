@@ -155,11 +155,11 @@ bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_
     html_write(html, "<main id=\"main\" class=\"studio carded one-alarm\">\n"
                      "<div id=\"siren\" data-live>");
     put_siren(&view, ledger->ledger->up);
-    html_write(html, "</div><div class=\"stack loose\">");
+    /* The note goes with the next change, after which "It has stopped ringing" may be untrue. */
+    html_write(html, "</div><div class=\"stack loose\" id=\"live\" data-live>");
     if (news != NULL) {
         part_put_note(html, ledger, news);
     }
-    html_write(html, "<div class=\"stack loose\" id=\"live\" data-live>");
     if (view.door.place != NULL) {
         put_door(&view);
     }
@@ -169,6 +169,6 @@ bool ledger_put_alarm(struct turn *turn, struct html *html, const struct studio_
         put_buttons(&view);
     }
     put_cards(&view, AT_END, "stack loose");
-    html_write(html, "</div></div></main>\n");
+    html_write(html, "</div></main>\n");
     return true;
 }

@@ -245,6 +245,13 @@ static void put_main(struct turn *turn, struct html *html, const struct studio_v
     html_write(html, "</main>\n");
 }
 
+/* Other ledgers can take long to make, and do not change from second to second. */
+static bool is_live(const struct ledger_page *page)
+{
+    return page->input.kind == LEDGER_NO_INPUT && !answers_are_asked(&page->outline) &&
+           navigation_is_live(page->path);
+}
+
 static void show(struct turn *turn, struct showing *showing)
 {
     struct html html;
@@ -263,9 +270,7 @@ static void show(struct turn *turn, struct showing *showing)
     struct markup opened = showing->has_inner ? make_inner(turn, &html, showing) : MARKUP("");
     view.opened = &opened;
     view.ticked = showing->has_inner ? ledger_find_ticks(turn, &showing->address) : NULL;
-    /* Other ledgers can take long to make, and do not change from second to second. */
-    view.is_live = page->input.kind == LEDGER_NO_INPUT && !answers_are_asked(&page->outline) &&
-                   !showing->has_inner && navigation_is_live(page->path);
+    view.is_live = !showing->has_inner && is_live(page);
     if (showing->has_inner || !ledger_put_alarm(turn, &html, &view, showing->note)) {
         put_main(turn, &html, &view,
                  showing->has_inner && showing->is_note_within ? NULL : showing->note);
@@ -295,6 +300,21 @@ void ledger_show_again(struct turn *turn, const struct ledger_sent *sent, enum o
         showing.has_inner = !is_instead(&sent->page, sent->address.inner);
     }
     show(turn, &showing);
+}
+
+/* A live page renews itself from its address, which the answer to a form does not have. */
+static void refuse_outdated(struct turn *turn, const struct ledger_sent *sent)
+{
+    const char *note = text_get(turn->lang, MSG_LEDGER_OUTDATED);
+    struct ledger_outcome *deed = &turn->session->deed;
+    if (sent->is_inner || !is_live(&sent->page)) {
+        ledger_show_again(turn, sent, OUTLINE_CAUTION, note, false);
+        return;
+    }
+    *deed = (struct ledger_outcome){
+        .is_there = true, .status = OK, .verdict.code = VERDICT_ACCEPTED, .is_partial = true};
+    (void)str_copy(deed->said, sizeof deed->said, note);
+    counter_redirect(turn->answer, ledger_lead_on(turn, sent, sent->page.path, ""));
 }
 
 const char *ledger_lead_on(struct turn *turn, const struct ledger_sent *sent, const char *path,
@@ -584,8 +604,7 @@ enum counter_next ledger_take(struct turn *turn)
     }
     if (!is_same || part == NULL || part->deed == NULL ||
         !str_equal(mark, ledger_deed_mark(turn->arena, part))) {
-        ledger_show_again(turn, &sent, OUTLINE_CAUTION, text_get(turn->lang, MSG_LEDGER_OUTDATED),
-                          false);
+        refuse_outdated(turn, &sent);
         return COUNTER_ANSWERS;
     }
     ledger_begin_deed(turn, &sent, part->deed);

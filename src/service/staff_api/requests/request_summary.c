@@ -18,6 +18,7 @@
 #include "core/store/records/promised.h"
 #include "core/store/records/request_status.h"
 #include "core/store/records/retired.h"
+#include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/requests/additions.h"
 #include "features/requests/answers.h"
@@ -496,6 +497,16 @@ static bool may_move(const struct request_reader *reader, const struct right_mat
            member_may(reader->member->role, right_of_move(kind), rights);
 }
 
+/* Every staff page then has a line with the alarm's own button, which takes the request too. */
+static bool is_ringing(const struct request_reader *reader, const struct request_summary *summary)
+{
+    struct alarm *alarms = NULL;
+    return summary->urgency == URGENCY_URGENT &&
+           life_list(reader->store, summary->ticket, reader->arena, &alarms) > 0 &&
+           alarms[0].closed_at == 0 && !alarms[0].is_discreet &&
+           (alarms[0].taken_at == 0 || alarms[0].is_by_link);
+}
+
 /* The request's description uses the same two rules. */
 static void judge(const struct request_reader *reader, const struct right_matter *rights,
                   const struct urgency *urgency, struct request_summary *out)
@@ -506,6 +517,9 @@ static void judge(const struct request_reader *reader, const struct right_matter
     out->main_move =
         ticket_choose_main_move(&out->status, may_move(reader, rights, &out->status, OP_TAKE),
                                 may_move(reader, rights, &out->status, OP_DONE));
+    if (out->main_move == OP_TAKE && is_ringing(reader, out)) {
+        out->main_move = OP_KIND_COUNT;
+    }
     out->is_arrival = urgency != NULL && urgency->is_arrival;
     if (out->has_come) {
         out->is_arrival = is_kept_by_arrival(reader, out->op, out->is_arrival);
