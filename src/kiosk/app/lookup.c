@@ -585,7 +585,8 @@ static void ticket_answered(struct lookup *lookup, instant now, const json_t *an
         free(json);
     } else if (reason_parse(row_text(answer, "refused")) > REASON_NONE &&
                json_array_size(json_object_get(answer, "dates")) == 0 &&
-               lookup->state != LOOKUP_FOUND) {
+               (lookup->state != LOOKUP_FOUND ||
+                !booking_has_place(booking_status_of(lookup->ticket.state)))) {
         lookup->state = LOOKUP_LOST;
         lookup->ticket.refusal = (enum reason)reason_parse(row_text(answer, "refused"));
     } else if (json_is_null(ticket) && lookup->ticket.token[0] != '\0' &&
