@@ -6,10 +6,12 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/domain/number.h"
 #include "features/jobs/link.h"
 #include "features/requests/matter.h"
 #include "lib/db/db.h"
 #include "service/intent/addition.h"
+#include "service/staff_api/token.h"
 #include "support/check.h"
 #include "system/moves/walk.h"
 
@@ -30,7 +32,12 @@ const char *walk_make_token(struct walk *walk, int slip)
                           .verdict = VERDICT_ACCEPTED};
     char *token = arena_alloc(&walk->phone.arena, TOKEN_TEXT_SIZE);
     str_copy(said.number, sizeof said.number, find_lead(walk, slip));
-    ticket_sign(&said, &walk->home.world.kiosks[0].keys, token);
+    if (number_enrolment(said.number) == NUMBER_OF_HUB) {
+        const struct desk desk = {.store = walk->hub, .keys = &walk->home.world.hub.keys};
+        CHECK(token_make(&desk, &said, token));
+    } else {
+        ticket_sign(&said, &walk->home.world.kiosks[0].keys, token);
+    }
     return token;
 }
 

@@ -98,7 +98,7 @@ bool walk_wait(struct walk *walk, const struct walk_move *move, int slip)
     return slip == 0;
 }
 
-static void open_world(struct walk *walk)
+void walk_open(struct walk *walk)
 {
     char *badge = walk->badge;
     struct test_hub *hub = &walk->home.world.hub;
@@ -127,8 +127,7 @@ static void open_world(struct walk *walk)
     sign_in(&walk->browser, badge, pin);
 }
 
-/* Stopping checks that a replay of the ops gives the same tables. */
-static void close_world(struct walk *walk)
+void walk_close(struct walk *walk)
 {
     phone_close(&walk->phone);
     close_browser(&walk->browser);
@@ -211,7 +210,7 @@ static void walk_all(struct walk *walk, int start)
     const char *from = walk->table->starts[start];
     int steps = count_moves(walk) * WALK_SLIPS_MAX;
     for (int first = 0; first < steps; first++) {
-        open_world(walk);
+        walk_open(walk);
         begin(walk, from);
         while (first < steps && !(is_in_part(walk, start, first) && take_step(walk, first))) {
             first++;
@@ -227,7 +226,7 @@ static void walk_all(struct walk *walk, int start)
                 walk->is_repeating = false;
             }
         }
-        close_world(walk);
+        walk_close(walk);
     }
 }
 
@@ -284,9 +283,9 @@ static void walk_sample_of_0_6(struct walk *walk)
     walk->is_0_6 = true;
     for (int move = 0; move < count_moves(walk); move++) {
         if (walk->table->moves[move].is_new) {
-            open_world(walk);
+            walk_open(walk);
             walk_beside_0_6(walk, move * WALK_SLIPS_MAX, starts);
-            close_world(walk);
+            walk_close(walk);
         }
     }
 }
@@ -335,7 +334,7 @@ static void walk_pairs_of_turn(struct walk *walk)
 
 static void walk_sample(struct walk *walk)
 {
-    open_world(walk);
+    walk_open(walk);
     for (const char *const *from = walk->table->starts; *from != NULL; from++) {
         bool was_new = true;
         for (int i = 0; was_new; i++) {
@@ -358,21 +357,21 @@ static void walk_sample(struct walk *walk)
         }
     }
     walk_pairs_of_turn(walk);
-    close_world(walk);
+    walk_close(walk);
 }
 
 static void walk_randomly(struct walk *walk, uint64_t seed)
 {
     enum { HISTORIES = 4, LENGTH = 10 };
     for (const char *const *from = walk->table->starts; *from != NULL; from++) {
-        open_world(walk);
+        walk_open(walk);
         for (int i = 0; i < HISTORIES; i++) {
             begin(walk, *from);
             for (int taken = 0; taken < LENGTH && take_random_step(walk, &seed) >= 0; taken++) {
                 walk_compare(walk);
             }
         }
-        close_world(walk);
+        walk_close(walk);
     }
 }
 
@@ -391,13 +390,13 @@ int walk_main(const struct walk_table *table, int argc, char **argv)
         walk_chosen(walk, argv[2]);
     } else {
         walk->is_0_6 = argc > 2 && str_equal(argv[2], "0.6");
-        open_world(walk);
+        walk_open(walk);
         begin(walk, argv[1]);
         walk_compare(walk);
         if (table->subject != OF_OTHERS) {
             printf("%s\n%s\n", walk_read(walk, ON_PHONE, 0), walk_read(walk, ON_WEB, 0));
         }
-        close_world(walk);
+        walk_close(walk);
     }
     printf("%lld pairs, %lld moves\n", (long long)walk->pairs, (long long)walk->steps);
     free(walk);

@@ -9,7 +9,8 @@
 #include "hub/web/browser.h"
 #include "service/intent/intent.h"
 
-enum { WALK_SLIPS_MAX = 4, WALK_MOVES_MAX = 100 };
+/* Pairs of moves are walked on the first WALK_SLIPS_MAX slips. */
+enum { WALK_SLIPS_MAX = 4, WALK_TICKETS_MAX = 8, WALK_MOVES_MAX = 100 };
 
 enum walk_surface {
     ON_PHONE,       /* the resident's page of the slip */
@@ -68,14 +69,14 @@ struct walk {
     char badge[BADGE_CODE_SIZE];
     int revision, changes; /* Each bit is a change of the content that is in force. */
     struct phone phone;    /* Its arena lasts until the next `begin`. */
-    char tickets[WALK_SLIPS_MAX][TICKET_SIZE];
+    char tickets[WALK_TICKETS_MAX][TICKET_SIZE];
     int slips;
     /* The slips are from a kiosk of 0.6, and a second kiosk makes the moves that it lacks. */
     bool is_0_6;
     bool is_repeating; /* These moves were checked when they were first made. */
     int64_t part, parts;
-    const char *pages[WALK_SLIPS_MAX][ON_KIOSK]; /* as read since the last move */
-    const char *history;                         /* the moves since `begin` */
+    const char *pages[WALK_TICKETS_MAX][ON_KIOSK]; /* as read since the last move */
+    const char *history;                           /* the moves since `begin` */
     int64_t presses[WALK_MOVES_MAX], steps, pairs;
 };
 
@@ -86,6 +87,10 @@ struct walk {
  * random histories. Any other argument is a history to repeat, with that kiosk if "0.6" follows.
  * Returns the exit status. */
 int walk_main(const struct walk_table *table, int argc, char **argv);
+
+/* For a test that makes its own histories. Closing checks that a replay gives the same tables. */
+void walk_open(struct walk *walk);
+void walk_close(struct walk *walk);
 
 /* Files a request at the kiosk as the next slip. Its urgency is "urgent". `posting` may be "". */
 void walk_file(struct walk *walk, const char *kind, const char *posting);
