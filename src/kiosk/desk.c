@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
+#include "features/emergency/alarm.h"
 #include "features/help_calls/call.h"
 #include "features/help_calls/rules.h"
 #include "features/order_slips/desk_order.h"
@@ -268,6 +269,11 @@ static bool is_wanted(struct shell *shell, const struct order *order)
     if (!desk_slip_waits(shell->data.reader, &slip)) {
         return false;
     }
+    if (order->event == OP_SOS) {
+        struct alarm alarm;
+        return alarm_find(shell->data.reader, order->ref, &alarm) && alarm.closed_at == 0 &&
+               alarm.arrived_at == 0;
+    }
     if (order->event != OP_CALL) {
         return true;
     }
@@ -281,7 +287,8 @@ static void drop_late(struct shell *shell)
 {
     struct orders *orders = &shell->desk.orders;
     struct order *order = orders->is_held ? orders_in_printer(orders) : NULL;
-    bool may_be_late = order && (order->event == OP_CALL || order->event == OP_PRINTED);
+    bool may_be_late =
+        order && (order->event == OP_CALL || order->event == OP_SOS || order->event == OP_PRINTED);
     if (may_be_late && !is_wanted(shell, order)) {
         printer_cancel(shell->desk.printer, order->job);
         settle(shell, order, 0);

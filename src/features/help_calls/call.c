@@ -11,10 +11,11 @@
 #include "features/help_calls/rules.h"
 
 /* A call c is part of an alarm if the same kiosk's 紧急求助 followed within five minutes. Staff
- * then see only the alarm, and the call ends with it. Kiosks up to 0.8 call just after each alarm.
- */
+ * then see only the alarm, and the call ends with it, unless it has an errand of its own.
+ * Kiosks up to 0.8 call just after each alarm. */
 #define OF_ITS_ALARM                                                                               \
     " FROM alarm a WHERE a.kiosk = c.kiosk AND a.kind = ''"                                        \
+    " AND c.screen NOT IN('" CALL_TO_CHECK_IN "', '" CALL_TO_LOOK_UP "')"                          \
     " AND a.raised_at BETWEEN c.called_at - 10 AND c.called_at + 300"
 #define HAS_OPEN_ALARM "EXISTS (SELECT 1" OF_ITS_ALARM " AND a.closed_at = 0)"
 #define CLOSED_AT                                                                                  \

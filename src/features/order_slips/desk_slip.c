@@ -14,7 +14,7 @@ enum { KEPT_S = 45 * DAY_S };
 struct desk_slip desk_slip_of(enum op_kind kind, const char *ticket, const struct op_id *op)
 {
     struct desk_slip slip = {.event = kind};
-    if (kind == OP_CALL) {
+    if (kind == OP_CALL || kind == OP_SOS) {
         hex_encode(op->bytes, sizeof op->bytes, slip.ticket);
     } else {
         (void)str_copy(slip.ticket, sizeof slip.ticket, ticket);
@@ -50,6 +50,7 @@ static bool is_for_desk(struct store *store, enum op_kind kind, const char *tick
     case OP_REBOOK:
     case OP_WITHDRAW:
     case OP_CALL:
+    case OP_SOS:
         return true;
     case OP_BOOK: /* the day's list has the others */
         return is_today(store, ticket, now);
@@ -83,7 +84,7 @@ static void expect(struct store *store, const struct op *op, enum op_kind kind,
     if (is_nothing || !has_desk_printer(store, op->kiosk)) {
         return;
     }
-    if (kind == OP_CALL_OFF) { /* nobody is sent to who does not wait */
+    if (kind == OP_CALL_OFF || kind == OP_SOS_OFF) { /* nobody is sent to who does not wait */
         db_run(store->db, "DELETE FROM desk_slip WHERE ticket = ?1 ->> 'op' AND printed_at IS NULL",
                "s", op->body);
         return;

@@ -192,6 +192,32 @@ static void test_whose(void)
     world_stop(&world);
 }
 
+/* A kiosk of release 0.8 that has a desk printer calls just after its SOS. */
+static void test_a_call_beside_an_alarm(void)
+{
+    struct world world;
+    struct op_id alarm, id;
+    struct call_row open[4];
+    world_start(&world, 1);
+    struct test_kiosk *kiosk = &world.kiosks[0];
+    submit(kiosk->store, &kiosk->env, OP_SOS, "{}", false, &alarm);
+    call(&world, 0, &id);
+    world_settle(&world);
+    CHECK_INT(call_open(world.hub.store, "demo", open, 4), 0);
+    CHECK_INT(last(kiosk->store).closed_at, 0); /* Otherwise the desk's slip would be dropped. */
+
+    world.clock.wall += 5;
+    submit(kiosk->store, &kiosk->env, OP_SOS_OFF, body_about(&alarm, ""), false, NULL);
+    world_settle(&world);
+    CHECK_INT(call_open(world.hub.store, "demo", open, 4), 0);
+    CHECK_INT(world_int(kiosk->store, "SELECT closed_at FROM call"), TEST_NOW + 5);
+
+    call(&world, 0, &id);
+    world_settle(&world);
+    CHECK_INT(call_open(world.hub.store, "demo", open, 4), 1);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_a_call();
@@ -199,5 +225,6 @@ int main(void)
     test_late();
     test_restored();
     test_whose();
+    test_a_call_beside_an_alarm();
     return check_done();
 }

@@ -28,3 +28,15 @@ foreach(start RANGE 3)
   add_test(NAME booking_moves_all_${start} COMMAND ${YIZHAN_OPTIMISED}/test_booking_moves all ${start})
   yizhan_extra_tests(booking_moves_all_${start})
 endforeach()
+
+add_test(NAME alarm_moves COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_alarm_moves.py)
+set_tests_properties(alarm_moves PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_long_tests(alarm_moves)
+yizhan_test_seconds(30 alarm_moves)
+foreach(source press_sos call_then_press_sos press_sos_then_call whistle press_home_button report_danger)
+  add_test(NAME alarm_moves_all_${source} COMMAND ${Python3_EXECUTABLE} -B
+    ${CMAKE_CURRENT_SOURCE_DIR}/test_alarm_moves.py -k printer -k without)
+  set_tests_properties(alarm_moves_all_${source} PROPERTIES
+    ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED};YIZHAN_ALARM_SOURCE=${source}")
+  yizhan_extra_tests(alarm_moves_all_${source})
+endforeach()

@@ -2,12 +2,29 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
 #include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/records/query.h"
 #include "features/help_calls/caller.h"
 #include "features/help_calls/rules.h"
 #include "hub/web/front_desk/front_desk.h"
+
+/* A member of several stations sees the calls of all, and each may have a kiosk 1. */
+static const char *name_kiosk(struct html *html, const char *id)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const char *name = kiosk_name(html->store, html->arena, html->lang, id);
+    struct kiosk_row kiosk;
+    const struct station *station =
+        catalogue != NULL && catalogue->stations_len > 1 && query_kiosk(html->store, id, &kiosk)
+            ? catalogue_find_station(catalogue, kiosk.station)
+            : NULL;
+    return station != NULL
+               ? kiosk_name_at(html->arena, html->lang, text_in(station->name, html->lang), name)
+               : name;
+}
 
 /* Whoever answers stays at the matter that is open. */
 static void put_call(struct html *html, const json_t *call, const char *chosen)
@@ -15,7 +32,7 @@ static void put_call(struct html *html, const json_t *call, const char *chosen)
     struct member member;
     bool is_answered = row_int(call, "answered_at") != 0;
     const char *by = row_text(call, "by");
-    const char *kiosk = kiosk_name(html->store, html->arena, html->lang, row_text(call, "kiosk"));
+    const char *kiosk = name_kiosk(html, row_text(call, "kiosk"));
     const char *name = is_answered && member_find(html->store, by, &member) ? member.name : by;
     bool is_recent = html->now - row_int(call, "answered_at") < HOUR_S;
     const char *goes =

@@ -257,8 +257,6 @@ static void view(const struct app *app, struct canvas *canvas)
 static void submit(struct app *app, enum op_kind kind, struct effects *effects)
 {
     struct intent *intent = &app->lasting.sos;
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
     if (app->visit.sos.sending != 0) {
         return;
     }
@@ -273,11 +271,6 @@ static void submit(struct app *app, enum op_kind kind, struct effects *effects)
         (void)str_copy(intent->whole.body, sizeof intent->whole.body, "{}");
     }
     app_submit(app, intent, effects);
-    /* The printer behind the counter gets a call for help, with or without a network. */
-    if (kind == OP_SOS && station != NULL && station->desk_printer_uri[0] != '\0') {
-        call_load(app);
-        call_desk(app, app_screen(app)->name, effects);
-    }
 }
 
 void sos_raise(struct app *app, struct effects *effects)

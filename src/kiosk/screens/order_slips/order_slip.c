@@ -166,6 +166,8 @@ static const char *heading(enum op_kind kind)
         return text_get(LANG_ZH, MSG_ORDER_REOPENED);
     case OP_CALL:
         return text_get(LANG_ZH, MSG_ORDER_CALLED);
+    case OP_SOS:
+        return text_get(LANG_ZH, MSG_SOS_TITLE);
     default:
         return text_get(LANG_ZH, MSG_ORDER_FILED);
     }
@@ -248,7 +250,8 @@ static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *
     }
 }
 
-static void put_call(const struct canvas *canvas, const char *kiosk, struct slip_data *out)
+static void put_call(const struct canvas *canvas, const char *kiosk, instant at,
+                     struct slip_data *out)
 {
     const struct duty *duty = desk_phone(canvas->app).duty;
     out->title = TF(canvas, MSG_ORDER_CALLED_TITLE, kiosk);
@@ -257,8 +260,8 @@ static void put_call(const struct canvas *canvas, const char *kiosk, struct slip
             (struct slip_field){T(canvas, MSG_ORDER_ON_DUTY), canvas_text(canvas, duty->name)};
     }
     if (!canvas->app->setup.has_lost_time) {
-        out->when = (struct slip_field){T(canvas, MSG_ORDER_CALLED_AT),
-                                        text_clock(canvas->arena, canvas->app->setup.now)};
+        out->when =
+            (struct slip_field){T(canvas, MSG_ORDER_CALLED_AT), text_clock(canvas->arena, at)};
     }
 }
 
@@ -330,7 +333,13 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
     (void)store_meta_get(app->setup.store, "kiosk", id, sizeof id);
     const char *kiosk = kiosk_name(app->setup.store, canvas.arena, canvas.lang, id);
     if (order->event == OP_CALL) {
-        put_call(&canvas, kiosk, out);
+        put_call(&canvas, kiosk, app->setup.now, out);
+    } else if (order->event == OP_SOS) {
+        struct alarm alarm;
+        if (!alarm_find(app->setup.store, order->ref, &alarm)) {
+            return false;
+        }
+        put_call(&canvas, kiosk, alarm.raised_at, out);
     } else {
         read_ticket(app, order->ref, &ticket);
         /* A booking's word for it is the same. */

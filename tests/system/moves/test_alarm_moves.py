@@ -1,0 +1,412 @@
+"""One emergency is one story. Alarms of every source go through every order of their moves, at a
+station that the wizard has made, with and without a printer behind the desk. After each move the
+kiosk, 今天, the alarm's page, its link and the messages must agree with a small model.
+
+An order repeats no state. YIZHAN_ALARM_SOURCE names a source, such as whistle, whose orders are all
+played. Without it, the SOS button gets each move in each state, and the other sources get a share.
+"""
+
+import dataclasses
+import html
+import json
+import os
+import pathlib
+import re
+import shutil
+import typing
+import urllib.request
+from urllib.parse import urlencode
+
+import ending
+import ledger_forms
+import stations
+from messaging_server import MessagingServer
+from paths import ROOT
+from plain_client import Client
+from printer import Printer
+from stage import PATIENCE_S, StageTest, wait_until
+
+NAMES = {"li": "李姐", "wang": "王哥"}
+OTHER = {"li": "wang", "wang": "li"}
+
+
+class State(typing.NamedTuple):
+    phase: str  # waiting, linked, going, overdue, there or closed
+    who: str = ""
+    has_waited: bool = False  # The visitor's visit at the kiosk has ended by itself.
+
+
+def list_moves(state, source):
+    """Yields the name of a Story's method, the member who makes that move, and the next state."""
+    phase, who, has_waited = state
+
+    def to(next_phase, member=""):
+        return State(next_phase, member, has_waited)
+
+    if phase == "waiting":
+        yield "take", "li", to("going", "li")
+        yield "take_by_link", "li", to("linked", "li")
+        if source.is_request:
+            yield "take_request", "li", to("going", "li")
+    if phase == "linked":
+        yield "confirm", OTHER[who], to("going", who)
+        yield "take_over", OTHER[who], to("going", OTHER[who])
+        yield "wait", "", State("waiting", "", True)
+    if phase == "going":
+        yield "wait", "", State("overdue", who, True)
+    if phase == "overdue":
+        yield "take_over", who, to("going", who)
+        yield "take_over", OTHER[who], to("going", OTHER[who])
+        yield "wait", "", State("waiting", "", True)
+    if phase in ("going", "overdue"):
+        yield "arrive", who, to("there", who)
+        yield "arrive", OTHER[who], to("there", OTHER[who])
+        if source.is_request:
+            yield "begin_work", OTHER[who], to("there", OTHER[who])
+        yield "report_arrival", OTHER[who], to("there", who)
+    if phase != "closed":
+        yield "close", "wang", to("closed")
+    if phase != "closed" and source.is_sos and not has_waited:
+        yield "cancel", "", to("closed")
+
+
+def list_orders(source, state=State("waiting"), seen=frozenset()):
+    """A move that returns to an earlier state is made, and then the alarm is closed."""
+    for name, member, after in list_moves(state, source):
+        step = (state, name, member, after)
+        if after.phase == "closed":
+            yield [step]
+        elif after[:2] in seen | {state[:2]}:
+            yield [step, (after, "close", "wang", State("closed", "", after.has_waited))]
+        else:
+            for rest in list_orders(source, after, seen | {state[:2]}):
+                yield [step, *rest]
+
+
+def cover(orders):
+    """Returns few orders that still make each move in each phase."""
+    def moves(order):
+        return {(state.phase, name, member == state.who) for state, name, member, _ in order}
+    missing, chosen = set().union(*map(moves, orders)), []
+    while missing:
+        chosen.append(max(orders, key=lambda order: (len(moves(order) & missing), -len(order))))
+        missing -= moves(chosen[-1])
+    return chosen
+
+
+def read_text(markup):
+    return html.unescape(re.sub(r"<[^>]*>", " ", markup))
+
+
+def find_region(page, pattern):
+    found = re.search(pattern, page.body.decode(), re.DOTALL)
+    return found[0] if found else ""
+
+
+class Story:
+    """The moves and the views of one alarm."""
+
+    def __init__(self, test, source):
+        self.test, self.source, self.hub, self.kiosk = test, source, test.hub, test.kiosk
+        self.heard = len(test.hook.messages)
+        known = {row["id"] for row in self.hub.rows("SELECT id FROM alarm")}
+        source.raise_alarm(test)
+        self.row, = wait_until(lambda: [row for row in self.hub.rows("SELECT * FROM alarm")
+                                        if row["id"] not in known], "the alarm")
+        self.path = "/counter/ledger/alarm/one/" + self.row["id"]
+        self.link = self.hub.url + wait_until(
+            lambda: re.findall(r"(?i)/A/\w+\.\w+", " ".join(self.list_messages())), "its link")[0]
+        self.first_page = test.get("wang", "/counter")
+
+    def press(self, member, path, part):
+        page = self.test.get(member, path)
+        self.test.assertIn('value="%s"' % part, page.body.decode(), "the button is missing")
+        return ledger_forms.fill(self.test.clients[member], page, part, {})
+
+    def take(self, member):
+        self.press(member, "/counter", "alarm.take")
+
+    def take_by_link(self, member):
+        self.open_link(b"member=" + member.encode())
+
+    def take_request(self, member):
+        page = self.test.get(member, "/counter/matter/" + self.row["ticket"])
+        form = next(one for one in page.forms
+                    if "take" in one.fields.get("move", ()) or ("move", "take") in one.buttons)
+        self.test.clients[member].submit(form, {**form.shown, "move": "take"})
+
+    def begin_work(self, member):
+        self.hub.ctl("request", self.row["ticket"], "work", "--by", member, "--note", "到了")
+
+    def confirm(self, member):
+        self.press(member, self.path, "alarm.confirm")
+
+    def take_over(self, member):
+        self.press(member, self.path, "alarm.take")
+
+    def arrive(self, member):
+        self.press(member, self.path, "alarm.arrive")
+
+    def report_arrival(self, member):
+        self.press(member, self.path, "alarm.there")
+
+    def close(self, member):
+        self.press(member, self.path + "/settled", "alarm.end")
+
+    def cancel(self, _):
+        self.kiosk.tap("sos.off")
+        self.kiosk.tap("sos.cancel")
+
+    def wait(self, _):
+        """Until the hub's next timer for this alarm."""
+        def find_next():
+            rows = self.hub.rows("SELECT at FROM due WHERE key LIKE ?", "%" + self.row["id"])
+            return rows and min(row["at"] for row in rows) > now and max(row["at"] for row in rows)
+        now = self.test.stage.clocks.now().timestamp()
+        self.test.stage.clocks.pass_s(wait_until(find_next, "a timer") - now + 1)
+
+    def press_late(self):
+        """The second responder still has the button that 今天 showed at first."""
+        client = self.test.clients["wang"]
+        token = self.test.get("wang", "/counter").forms[0].shown["token"]
+        form = next(one for one in self.first_page.forms if one.shown.get("part") == "alarm.take")
+        page = client.send("POST", form.action, urlencode({**form.shown, "token": token}))
+        self.test.assertTrue((page.location or "").startswith(self.path),
+                             "without its address, the page cannot renew itself")
+        client.follow(page)
+
+    def open_link(self, form=None):
+        try:
+            with urllib.request.urlopen(self.link, form, PATIENCE_S) as answer:
+                return answer.read().decode(), answer.headers
+        except urllib.error.HTTPError as error:
+            return error.read().decode(), error.headers
+
+    def list_messages(self):
+        return [one.text for one in self.test.hook.messages[self.heard:]
+                if one.text and one.type.startswith(("alarm.", "request."))]
+
+    def check_today(self, state):
+        for member in NAMES:
+            page = self.test.get(member, "/counter")
+            lines = find_region(page, r'<div id="alerts".*?<p id="stale"')
+            body = lines + find_region(page, r"<main.*")
+            kinds = re.findall(r'<div class="(\w+)[^>]* data-marks', lines)
+            wanted = {"waiting": ["alarm"], "linked": ["confirm"]}.get(state.phase, [])
+            assert kinds == wanted, kinds
+            assert 'action="/counter/call"' not in body, "a call for staff stands beside the alarm"
+            buttons = re.findall(r'value="(?:alarm\.)?take"', body)
+            if state.phase != "closed":
+                assert len(buttons) <= 1 and (buttons or state.phase != "waiting"), buttons
+                assert self.path in body, "it does not lead to the alarm"
+            else:
+                assert self.path not in body, "it still shows the alarm"
+
+    def check_pages(self, state):
+        name = NAMES.get(state.who)
+        words = {"waiting": "还没人接", "linked": f"{name}点链接", "going": f"{name}在路上",
+                 "overdue": f"{name}还没报到场", "there": f"{name}已到场",
+                 "closed": "处置完了|误报"}[state.phase]
+        siren = read_text(find_region(self.test.get("li", self.path), r'id="siren".*?</div>'))
+        assert re.search(words, siren), siren
+        page, headers = self.open_link()
+        words = {"linked": f"{name}在路上", "closed": "已经结束"}.get(state.phase, words)
+        assert words in re.search("<title>.*?</header>", page, re.DOTALL)[0], "the link's page"
+        # A page with the list of names must not drop the name that has just been chosen.
+        assert ("Refresh" in headers) == (state.phase not in ("waiting", "closed")), "its updates"
+
+    def check_kiosk(self, state):
+        tree = self.kiosk.tree()
+        text, name = tree.text(), NAMES.get(state.who)
+        assert all(one not in text for one in NAMES.values() if one != name), text
+        if not self.source.is_sos:
+            rings = state.phase == "waiting" and not self.source.is_silent
+            assert ("有险情" in text) == rings, text
+            return
+        words = {"waiting": "还没有人回话|还不知道有没有人看到|正在发通知", "linked": f"{name}马上来",
+                 "going": f"{name}马上来", "overdue": "还没等到人", "there": f"{name}已到场",
+                 "closed": "已经结束"}[state.phase]
+        if state.has_waited and state.phase in ("there", "closed"):
+            assert not re.search("马上来|还没等到人|还没有人回话|有险情", text), text
+        else:
+            assert re.search(words, text), text
+
+    def check_messages(self, state):
+        name, last = NAMES.get(state.who), self.list_messages()[-1]
+        words = {"waiting": "【紧急】|【还没人接】", "linked": f"{name}点了“我去”",
+                 "going": f"{name}在路上", "overdue": f"{name}接了，但还没报到场",
+                 "there": f"{name}已到场|{name}在路上", "closed": "【已结束】"}[state.phase]
+        assert re.search(words, last), last
+
+    def check_request(self, state):
+        """The arrival keeps the request's promise that somebody will come."""
+        if self.source.is_request and state.phase in ("going", "there"):
+            row, = self.hub.report("request", ticket=self.row["ticket"])
+            assert row["state"] == {"going": "taken", "there": "working"}[state.phase], row
+
+    def check(self, state):
+        """Returns the views that do not come to agree with the state."""
+        views, faults = [self.check_pages, self.check_today, self.check_messages,
+                         self.check_kiosk, self.check_request], {}
+
+        def agree():
+            for view in list(views):
+                try:
+                    view(state)
+                    views.remove(view)
+                except AssertionError as error:
+                    faults[view] = error
+            return not views
+        try:
+            wait_until(agree, "the views")
+        except TimeoutError:
+            pass
+        return ["%s: %s" % (view.__name__, faults[view]) for view in views]
+
+
+def press_sos(test):
+    test.kiosk.tap("nav.sos")
+    test.kiosk.tap("sos.call")
+
+
+def call_then_press_sos(test):
+    test.kiosk.tap("nav.call")
+    test.kiosk.wait_handed_over()
+    test.kiosk.tap("nav.home")
+    press_sos(test)
+
+
+def press_sos_then_call(test):
+    press_sos(test)
+    test.kiosk.tap("nav.call")
+
+
+def whistle(test):
+    page = test.get("wang", "/counter/ledger/alarm/new/hurt/here/any/10")
+    ledger_forms.fill(test.clients["wang"], page, "alarm.whistle", {})
+
+
+def press_home_button(test):
+    report = {"deviceId": "d1", "timestamp": int(test.stage.clocks.now().timestamp() * 1000),
+              "payload": {"sos": 1}}
+    test.clients["li"].send("POST", test.sensor_path, json.dumps(report), "application/json")
+
+
+def report_danger(test):
+    page = test.get("wang", "/counter/new/request/flood")
+    form = next(one for one in page.forms if "f.a.depth" in one.fields)
+    values = {name: value for name, value in form.shown.items() if name != "take"}
+    test.clients["wang"].submit(form, {**values, "f.a.depth": "knee", "f.a.trapped": "somebody",
+                                       "f.a.place.at": test.estate, "f.a.place.building": "3"})
+
+
+class Source(typing.NamedTuple):
+    raise_alarm: typing.Callable
+    is_sos: bool = False
+    is_request: bool = False
+    is_silent: bool = False
+
+
+SOURCES = [Source(press_sos, is_sos=True), Source(call_then_press_sos, is_sos=True),
+           Source(press_sos_then_call, is_sos=True), Source(whistle), Source(press_home_button),
+           Source(report_danger, is_request=True)]
+
+
+class AlarmMovesTest(StageTest):
+    wakes = True
+
+    def begin(self, printer):
+        own = stations.start(self.stage, stations.CENTRE)
+        self.hub, self.printer = own.hub, printer
+        self.hub.stop()
+        self.hub.public_url = "https://hub.example"  # Without one, messages have no link.
+        self.hub.start()
+        folder = pathlib.Path(own.export(), own.id)
+        shutil.copy(pathlib.Path(ROOT, "kiosk-config", "demo", "sensors.yaml"), folder)
+        if printer is not None:
+            with open(folder / "station.yaml", "a", encoding="utf-8") as file:
+                file.write("  desk_printer: {uri: '%s', cutter: true}\n" % printer.uri)
+        self.hub.ctl("load", str(folder.parent))
+        self.estate = "estate/" + re.search(r"id: ([\w-]+)",
+                                            (folder / "estates.yaml").read_text("utf-8"))[1]
+        self.sensor_path = self.hub.ctl("sensors", "add", "aep", "--format", "aep").split()[-1]
+        self.hub.ctl("sensors", "attach", "aep", "--device", "d1", "--type", "sos-button",
+                     "--station", own.id)
+        self.hook = self.enterContext(MessagingServer(now=self.stage.clocks.now)).add("webhook")
+        self.hub.ctl("channel", "add", "--id", "hook", "--kind", "webhook", "--url", self.hook.url,
+                     "--secret", self.hook.secret)
+        self.hired = {member: self.hub.ctl("staff", "add", "--id", member, "--name", name,
+                                           "--role", "head", "--station", own.id)
+                      for member, name in NAMES.items()}
+        self.clients = {member: Client(self.hub.port) for member in NAMES}
+        self.kiosk = own.start_kiosk(size=(768, 1024))
+
+    def get(self, member, path):
+        """Logins end as the hours pass."""
+        client = self.clients[member]
+        page = client.get(path)
+        if b'<body class="staff"' not in page.body:
+            client.sign_in(self.hired[member])
+            page = client.get(path)
+        return page
+
+    def count_slips(self):
+        return len(self.printer.slips) if self.printer is not None else 0
+
+    def play(self, source, order):
+        self.stage.clocks.pass_s(2)  # A sensor's report is new only after the last alarm's end.
+        if self.kiosk.settled().screen == "attract":
+            self.kiosk.display.hand.tap(384, 20)
+        slips = self.count_slips()
+        story, told = Story(self, source), [source.raise_alarm.__name__]
+        self.assertEqual(story.check(State("waiting")), [], told)
+        if source.is_sos and self.printer is not None:
+            slips += 2 if source.raise_alarm is call_then_press_sos else 1
+            wait_until(lambda: self.count_slips() >= slips, "the desk's slip")
+        for _, name, member, after in order:
+            self.stage.clocks.pass_s(1)  # The hub keeps whole seconds.
+            told.append(" ".join((member, name)))
+            getattr(story, name)(member)
+            if after.phase in ("going", "there") and after.who != "wang":
+                story.press_late()
+            self.assertEqual(story.check(after), [], told)
+        if source.is_sos and self.printer is not None:
+            self.assertEqual(self.count_slips(), slips, "one emergency has one slip")
+        if source.is_request:
+            self.hub.ctl("request", story.row["ticket"], "refuse", "--by", "head", "--note", "好了")
+        if self.kiosk.settled().has("nav.end"):
+            self.kiosk.end_visit()
+
+    def play_all(self, share):
+        only = os.environ.get("YIZHAN_ALARM_SOURCE")
+        by_name = {source.raise_alarm.__name__: source for source in SOURCES}
+        for number, source in enumerate([by_name[only]] if only else SOURCES):
+            orders = list(list_orders(source))
+            if not only:
+                orders = cover(orders)
+                stride = 2 if source.raise_alarm is press_sos else 2 * (len(SOURCES) - 1)
+                orders = orders[(2 * number + share) % stride::stride]
+            for order in orders:
+                self.play(source, order)
+
+    def test_with_a_desk_printer(self):
+        self.begin(self.enterContext(Printer()))
+        self.play_all(0)
+
+    def test_a_call_names_its_station(self):
+        own = stations.start(self.stage, stations.REST_STOP)
+        other = dataclasses.replace(stations.REST_STOP,
+                                    station={**stations.REST_STOP.station, "name": "江北驿站"})
+        other_id = stations.answer_wizard(own.client, other)
+        own.start_kiosk().tap("nav.call")
+        own.hub.wait_report("call")
+        page = own.client.get("/counter?station=" + other_id)
+        self.assertIn("桥头驿站 1 号机有人叫", page.body.decode())
+
+    def test_without_one(self):
+        self.begin(None)
+        self.play_all(1)
+
+
+if __name__ == "__main__":
+    ending.main()
