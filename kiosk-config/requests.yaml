@@ -295,7 +295,7 @@ requests:
     name: {zh: 表扬、建议、投诉, en: Give feedback}
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
     found_by: {zh: 提意见 感谢 意见箱, en: thanks feedback}
-    who: {zh: 驿站负责人, en: The station manager}
+    # The ids complaint, head and terminal decide who may read a request of this form.
     fields:
       - id: words
         kind: text

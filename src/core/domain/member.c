@@ -56,6 +56,9 @@ static bool covers(enum extent extent, const struct right_matter *matter)
 bool member_may(enum member_role role, enum right right, const struct right_matter *matter)
 {
     assert((size_t)role < MEMBER_COUNT && (size_t)right < RIGHT_COUNT);
+    if (matter->is_barred && right != RIGHT_LIST) {
+        return false;
+    }
     /* Whoever may take a waiting request could pass it on afterwards, and so may assign it. */
     if (right == RIGHT_PASS && matter->is_waiting && !matter->is_confidential) {
         right = RIGHT_TAKE;

@@ -53,6 +53,7 @@ struct right_matter {
     bool is_of_own_grid; /* … looks after its grid */
     bool is_of_station;  /* … works where it is settled */
     bool is_confidential; /* by its kind, or as a twin (core/staff/twin.h) */
+    bool is_barred;       /* a complaint that is not for this member (core/staff/complaint.h) */
     bool is_answering;    /* The member has taken its open alarm, and works at its station. */
     bool is_booking;      /* nobody takes those: they are everybody's at the counter */
 };
@@ -76,6 +77,9 @@ enum {
     MEMBER_SECRET_SIZE = 48,
     MEMBER_BADGE_SIZE = 33,
 };
+
+/* The id of the account that `yizhanctl setup` makes. */
+#define MEMBER_FIRST_MANAGER "head"
 
 /* An account's tick for changing screens and events. The numbers are stored. */
 enum member_editing { EDITING_BY_ROLE, EDITING_ALLOWED, EDITING_DENIED };

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/domain/member_name.h"
+#include "core/staff/complaint.h"
 #include "core/staff/former_post.h"
 #include "core/staff/owner.h"
 #include "core/staff/right.h"
@@ -283,8 +284,9 @@ bool member_matter(struct store *store, const struct member *member, const char 
     if (out->is_booking) {
         out->is_of_station = member_expects(store, ticket, programme, member->station);
     }
+    out->is_barred = !out->is_booking && complaint_bars(store, member, ticket);
     out->is_confidential =
-        is_confidential(store, programme, out->is_booking) ||
+        out->is_barred || is_confidential(store, programme, out->is_booking) ||
         (!out->is_booking && twin_is_confidential_for(store, member->role, programme, out));
     return true;
 }

@@ -148,7 +148,7 @@ static int take_name(struct hub_setup *setup)
     int wrong = ask_if_missing(setup, NAME, text_get(setup->lang, MSG_HUB_SETUP_ASK_NAME), "");
     const char *name = setup->values[NAME];
     struct member *manager = &setup->manager;
-    *manager = (struct member){.id = "head", .role = MEMBER_HEAD};
+    *manager = (struct member){.id = MEMBER_FIRST_MANAGER, .role = MEMBER_HEAD};
     if (wrong == EXIT_SUCCESS &&
         (name == NULL || !utf8_is_valid(name, strlen(name)) ||
          !ctl_copy_words(manager->name, sizeof manager->name, name, false) ||

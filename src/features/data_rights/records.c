@@ -11,6 +11,7 @@
 #include "core/domain/phone.h"
 #include "core/i18n/phrase.h"
 #include "core/parse/person_name.h"
+#include "core/staff/complaint.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
@@ -158,6 +159,11 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
     }
     json_decref(body);
     query_end(query);
+    if (complaint_bars(call->store, call->member, record->ticket)) {
+        record->is_confidential = true;
+        record->station = "another manager's"; /* It is left out like another station's record. */
+        return record;
+    }
     read_name(call, record);
     return record;
 }
@@ -405,6 +411,9 @@ enum status rights_find(struct ledger_call *call, const struct contact_cost *cos
     struct db *db = store_db(call->store);
     int64_t failures = db_failures(db);
     *out = (struct rights_found){.name = subject->name, .phone = subject->phone};
+    if (subject->ticket[0] != '\0' && complaint_bars(call->store, call->member, subject->ticket)) {
+        return db_status(db); /* Its phone number would lead to her other records. */
+    }
     struct rights_search search = {call, subject, out, "", "", .owners = json_object()};
     const char *relative = add_resident(&search);
     int64_t asked = db_int(db, 0, "SELECT op FROM ticket WHERE number = ?1 ORDER BY op LIMIT 1",

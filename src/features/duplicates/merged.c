@@ -7,6 +7,7 @@
 #include "core/domain/rules_version.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
+#include "core/staff/complaint.h"
 #include "core/staff/right.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
@@ -379,8 +380,10 @@ static enum reason find_own_objection(struct store *store, const char *ticket,
     }
     const struct request_kind *kind = retired_find_request(store, ties->kind, &arena);
     enum reason reason =
-        !ties->is_open || !str_equal(ties->lead, ticket)       ? REASON_NOT_ALLOWED_NOW
-        : kind == NULL || request_is_discreet(catalogue, kind) ? REASON_NOT_ALIKE
+        !ties->is_open || !str_equal(ties->lead, ticket) ? REASON_NOT_ALLOWED_NOW
+        : kind == NULL || request_is_discreet(catalogue, kind) ||
+                complaint_is_about_staff(store, ticket)
+            ? REASON_NOT_ALIKE
         : ties->is_on_board || request_kind_has_own_course(catalogue, kind, ties->station)
             ? REASON_OWN_COURSE
             : REASON_NONE;

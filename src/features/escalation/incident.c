@@ -12,6 +12,7 @@
 #include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
 #include "core/i18n/text.h"
+#include "core/staff/complaint.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/records/promised.h"
@@ -290,7 +291,8 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
         "s", out->ref);
     out->state = state_of_request(store, query_text(row, AT_STATE), out->owner);
     /* Nobody knows whether a kind that the content has lost was confidential. */
-    out->is_confidential = kind == NULL || request_is_discreet(catalogue, kind);
+    out->is_confidential = kind == NULL || request_is_discreet(catalogue, kind) ||
+                           complaint_is_about_staff(store, out->ref);
     if (out->is_confidential) {
         out->title = kind != NULL ? kind->shown : text_of_message(MSG_ESCALATION_REQUEST);
     } else {

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
+#include "core/staff/complaint.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/consent/agreement.h"
@@ -228,7 +229,8 @@ bool job_may_pass(struct store *store, const char *ticket)
     bool may =
         query_next(row) &&
         request_allows(request_state_of(query_text(row, 0)), false, OP_TRANSFER, MOVER_STAFF) &&
-        !retired_is_discreet(store, true, query_text(row, 1));
+        !retired_is_discreet(store, true, query_text(row, 1)) &&
+        !complaint_is_about_staff(store, ticket);
     query_end(row);
     return may;
 }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/staff/complaint.h"
 #include "core/store/records/retired.h"
 #include "lib/db/db.h"
 #include "service/api/cursor.h"
@@ -68,7 +69,8 @@ static bool is_listed(const struct api_call *call, const struct listing *page, s
     return api_key_has_station(&call->key, station) &&
            (page->station == NULL || str_equal(page->station, station)) &&
            (str_equal(query_text(row, AT_OWNER), call->key.actor) ||
-            !retired_is_discreet(call->store, true, query_text(row, AT_KIND)));
+            !(retired_is_discreet(call->store, true, query_text(row, AT_KIND)) ||
+              complaint_is_about_staff(call->store, query_text(row, AT_TICKET))));
 }
 
 /* The cursor stays at the last request if it can, because a restore is less likely to lose an

@@ -9,6 +9,7 @@
 #include "core/crypto/letter.h"
 #include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
+#include "core/staff/complaint.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/vault.h"
@@ -33,8 +34,13 @@ static size_t find_readers(struct store *store, const char *station, const struc
     struct member *members = xalloc(room * sizeof *members);
     size_t all = member_list(store, station, members, room), n = 0;
     bool is_confidential = member_op_is_confidential(store, op);
+    char ticket[TICKET_SIZE] = "";
+    struct query *row = db_query(store_db(store), "SELECT ticket FROM op WHERE id = ?1", "b",
+                                 op->bytes, sizeof op->bytes);
+    (void)str_copy(ticket, sizeof ticket, query_next(row) ? query_text(row, 0) : "");
+    query_end(row);
     for (size_t i = 0; i < all && i < room; i++) {
-        if (may_ever(&members[i], is_confidential)) {
+        if (may_ever(&members[i], is_confidential) && !complaint_bars(store, &members[i], ticket)) {
             members[n++] = members[i];
         }
     }

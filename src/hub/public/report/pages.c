@@ -5,6 +5,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/i18n/passed_words.h"
+#include "core/staff/complaint.h"
 #include "core/store/body.h"
 #include "core/store/records/request_status.h"
 #include "features/escalation/promise.h"
@@ -279,6 +280,9 @@ enum route_next report_show_form(struct report *report, int status)
     }
     put_promise(report);
     html_notice(html, "warn", kind->answer_hours > 0 ? html_say(html, MSG_REPORT_IS_PUBLIC) : NULL);
+    html_notice(
+        html, "warn",
+        complaint_say_readers(html->store, kind, report->origin.station, html->lang, html->arena));
     phone_form_put_questions(&report->form);
     public_crisis_put_in_form(visit, &report->form);
     if (!kind->wording.is_untimed || poster_is_report(kind) || report->photos.n > 0) {

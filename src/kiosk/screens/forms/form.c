@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "core/staff/complaint.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
@@ -90,9 +91,17 @@ static void put_title(const struct canvas *canvas, struct column *column,
                       const struct request_kind *kind, const struct field *field)
 {
     const char *name = canvas_text(canvas, kind->shown);
+    const struct app *app = canvas->app;
     const char *hint = form_field_hint(canvas, field);
+    const char *readers = field->kind == FIELD_TEXT
+                              ? complaint_say_readers(app->setup.store, kind, app->setup.station,
+                                                      canvas->lang, canvas->arena)
+                              : NULL;
     if (field->kind == FIELD_NUMBER) { /* its stepper asks */
         column_title(column, name, NULL);
+    } else if (readers != NULL) {
+        column_title(column, canvas_text(canvas, field->label),
+                     hint ? arena_printf(canvas->arena, "%s · %s", hint, readers) : readers);
     } else {
         column_title(column, canvas_text(canvas, field->label),
                      hint ? arena_printf(canvas->arena, "%s · %s", name, hint) : name);

@@ -577,7 +577,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     const struct urgency *urgency = promised_read(kind, query_text(row, AT_URGENCY),
                                                   query_text(row, AT_PROMISED), reader->arena);
     out->urgency = request_urgency_of(catalogue, kind, urgency, out->station);
-    out->is_discreet = request_kind_is_discreet(catalogue, kind);
+    out->is_discreet = rights.is_barred || request_kind_is_discreet(catalogue, kind);
     judge(reader, &rights, urgency, out);
     read_party(reader, row, out);
     out->kind = out->what = kind != NULL ? text_in(kind->shown, reader->lang)

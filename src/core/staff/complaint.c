@@ -1,0 +1,161 @@
+#include "core/staff/complaint.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/request_sql.h"
+#include "core/store/internal.h"
+#include "core/store/records/retired.h"
+
+#define ANSWER_COMPLAINT "complaint"
+#define ANSWER_MANAGER "head"
+#define ANSWER_KIOSK "terminal"
+
+enum subject { ABOUT_NO_STAFF, ABOUT_STAFF, ABOUT_MANAGER };
+
+static const struct field *find_question(const struct request_kind *form, const char *answer)
+{
+    for (size_t i = 0; form != NULL && i < form->fields_len; i++) {
+        const struct field *field = &form->fields[i];
+        if (field->kind != FIELD_TEXT && field_find_option(field, answer) != NULL) {
+            return field;
+        }
+    }
+    return NULL;
+}
+
+bool complaint_is_offered(const struct request_kind *form)
+{
+    return find_question(form, ANSWER_COMPLAINT) != NULL;
+}
+
+/* An answer is OPTION or OPTION.DETAIL. */
+static bool is_option(const json_t *value, const char *option)
+{
+    const char *id = json_string_value(value);
+    return id != NULL && strcspn(id, ".") == strlen(option) && str_starts(id, option);
+}
+
+/* An encrypted answer cannot be read here, so it counts as given. */
+static bool may_have_answer(const struct request_kind *form, const json_t *body, const char *option)
+{
+    const struct field *question = find_question(form, option);
+    bool has = question != NULL && question->class == FIELD_CLASS_PERSONAL;
+    const char *id;
+    json_t *value;
+    json_object_foreach(json_object_get(body, "fields"), id, value)
+    {
+        has = has || is_option(value, option);
+        for (size_t i = 0; i < json_array_size(value); i++) {
+            has = has || is_option(json_array_get(value, i), option);
+        }
+    }
+    return has;
+}
+
+static enum subject read_subject(const struct request_kind *form, const char *text)
+{
+    if (text[0] == '\0' ||
+        (!complaint_is_offered(form) && strstr(text, "\"" ANSWER_COMPLAINT) == NULL)) {
+        return ABOUT_NO_STAFF;
+    }
+    json_t *body = json_loads(text, 0, NULL);
+    const struct field *whom = find_question(form, ANSWER_KIOSK);
+    bool is_about_kiosk =
+        whom != NULL &&
+        is_option(json_object_get(json_object_get(body, "fields"), whom->id), ANSWER_KIOSK);
+    enum subject subject = !may_have_answer(form, body, ANSWER_COMPLAINT) ? ABOUT_NO_STAFF
+                           : is_about_kiosk                               ? ABOUT_NO_STAFF
+                           : may_have_answer(form, body, ANSWER_MANAGER)  ? ABOUT_MANAGER
+                                                                          : ABOUT_STAFF;
+    json_decref(body);
+    return subject;
+}
+
+struct complaint {
+    enum subject subject;
+    char station[KIOSK_ID_SIZE];
+    instant filed_at;
+};
+
+/* A correction of the answers can make a complaint, but cannot unmake one. */
+static struct complaint read_complaint(struct store *store, const char *ticket)
+{
+    struct complaint found = {.subject = ABOUT_NO_STAFF};
+    struct query *row = db_query(store->db,
+                                 "SELECT " REQUEST_FIRST_KIND ", o.body, r.corrected_body,"
+                                 " k.station, r.filed_at FROM request r JOIN op o ON o.n = r.op"
+                                 " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1",
+                                 "s", ticket);
+    if (!query_next(row)) {
+        return found;
+    }
+    struct arena arena = {0};
+    const struct request_kind *form = retired_find_request(store, query_text(row, 0), &arena);
+    enum subject filed = read_subject(form, query_text(row, 1)),
+                 corrected = read_subject(form, query_text(row, 2));
+    found.subject = filed > corrected ? filed : corrected;
+    (void)str_copy(found.station, sizeof found.station, query_text(row, 3));
+    found.filed_at = query_int(row, 4);
+    query_end(row);
+    arena_fini(&arena);
+    return found;
+}
+
+bool complaint_is_about_staff(struct store *store, const char *ticket)
+{
+    return read_complaint(store, ticket).subject != ABOUT_NO_STAFF;
+}
+
+/* Lists the id and name of the managers above the station's own. One who has left since
+ * `promised_at` still counts, so that her leaving does not hand a complaint to its subject. */
+static struct query *list_others(struct store *store, const char *station, instant promised_at)
+{
+    return db_query(
+        store->db,
+        "SELECT m.id, m.name FROM member m WHERE m.role = 'head' AND m.station = ''"
+        " AND (m.is_active <> 0 OR EXISTS (SELECT 1 FROM member_key k WHERE k.member = m.id"
+        "  AND k.is_ended <> 0 AND k.until > ?2))"
+        " AND EXISTS (SELECT 1 FROM member own WHERE own.role = 'head' AND own.is_active <> 0"
+        "  AND own.id <> m.id AND (own.station = ?1 OR (own.station = '' AND own.id = ?3)))"
+        " ORDER BY m.name, m.id",
+        "sis", station, promised_at, MEMBER_FIRST_MANAGER);
+}
+
+bool complaint_bars(struct store *store, const struct member *member, const char *ticket)
+{
+    struct complaint complaint = read_complaint(store, ticket);
+    if (complaint.subject != ABOUT_MANAGER || member->role != MEMBER_HEAD) {
+        return complaint.subject != ABOUT_NO_STAFF && member->role != MEMBER_HEAD;
+    }
+    bool has_others = false, is_other = false;
+    struct query *row = list_others(store, complaint.station, complaint.filed_at);
+    while (query_next(row)) {
+        has_others = true;
+        is_other = is_other || str_equal(query_text(row, 0), member->id);
+    }
+    return has_others && !is_other;
+}
+
+const char *complaint_say_readers(struct store *store, const struct request_kind *form,
+                                  const char *station, enum lang lang, struct arena *arena)
+{
+    enum { NAMES_MAX = 3 };
+    if (store == NULL || !complaint_is_offered(form)) {
+        return NULL;
+    }
+    const char *names[NAMES_MAX];
+    size_t n = 0;
+    struct query *row = list_others(store, station, INT64_MAX);
+    for (; query_next(row); n++) {
+        if (n < NAMES_MAX) {
+            names[n] = arena_strdup(arena, query_text(row, 1));
+        }
+    }
+    return n == 0 ? text_get(lang, MSG_COMPLAINT_NO_OTHER)
+                  : text_fmt(arena, lang, MSG_COMPLAINT_TO_OTHER,
+                             n > NAMES_MAX ? text_get(lang, MSG_COMPLAINT_OTHERS)
+                                           : text_join(arena, lang, names, n));
+}
