@@ -6,10 +6,12 @@
 
 #include <jansson.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/parse/person_name.h"
 #include "core/store/internal.h"
+#include "features/residents/merged.h"
 #include "lib/db/rehearsal.h"
 
 /* Of one call of quick_copy_catch_up, which kiosks wait for. */
@@ -56,6 +58,37 @@ bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks 
     *out = (struct person_marks){(uint32_t)query_int(query, 0), (uint32_t)query_int(query, 1)};
     query_end(query);
     return true;
+}
+
+/* The id of the entry that the op `o` has made or corrected. */
+#define ENTRY_ID "coalesce(nullif(o.body ->> 'person', ''), lower(hex(o.id)))"
+
+static bool find_resident(struct store *store, const char *entry, struct person *out)
+{
+    return people_find(store, entry, out) || merged_find_kept(store, entry, out);
+}
+
+struct lookup quick_copy_index_former(struct store *store, struct arena *arena)
+{
+    enum { USUAL_COUNT = 4096 };
+    struct lookup index = lookup_make(arena, USUAL_COUNT);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT coalesce(m.kept, " ENTRY_ID "), c.home_mark, c.birth_mark,"
+                 " o.body ->> 'estate', CAST(o.body ->> 'building' AS INTEGER), lower(hex(o.id))"
+                 " FROM resident_copy c JOIN op o ON o.n = c.op"
+                 " LEFT JOIN resident_merged m ON m.id = " ENTRY_ID
+                 " WHERE NOT EXISTS (SELECT 1 FROM resident r WHERE r.op > 0 AND r.op = c.op)",
+                 "");
+    while (query_next(row)) {
+        struct former_marks *one = arena_alloc(arena, sizeof *one);
+        *one = (struct former_marks){{(uint32_t)query_int(row, 1), (uint32_t)query_int(row, 2)},
+                                     arena_strdup(arena, query_text(row, 3)),
+                                     (int32_t)query_int(row, 4),
+                                     str_equal(query_text(row, 0), query_text(row, 5))};
+        lookup_add(&index, hash_part(HASH_BEGIN, query_text(row, 0)), one);
+    }
+    return index;
 }
 
 /* ---- reading ---- */
@@ -195,15 +228,30 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
 
 /* ---- erasing ---- */
 
+/* False: the op has no copy, or its entry has left the register for good, as by an undone import.
+ */
+static bool find_copied(struct store *store, int64_t op, struct person *out)
+{
+    struct query *row =
+        db_query(store->db,
+                 "SELECT " ENTRY_ID " FROM resident_copy c JOIN op o ON o.n = c.op WHERE c.op = ?1",
+                 "i", op);
+    bool is_found = query_next(row) && find_resident(store, query_text(row, 0), out);
+    query_end(row);
+    return is_found;
+}
+
 void quick_copy_hear(struct application *a)
 {
     if (a->kind != OP_ERASE) {
         return;
     }
     struct db *db = a->store->db;
+    struct person person;
     int64_t op = db_int(db, 0, "SELECT n FROM op WHERE id = ?1", "b", a->body.op.bytes,
                         sizeof a->body.op.bytes);
-    if (db_int(db, 0, "SELECT 1 FROM resident WHERE op > 0 AND op = ?1", "i", op) == 0) {
+    if (db_int(db, 0, "SELECT 1 FROM resident WHERE op > 0 AND op = ?1", "i", op) == 0 &&
+        !find_copied(a->store, op, &person)) {
         db_run(db, "DELETE FROM resident_copy WHERE op = ?1", "i", op);
         return;
     }
@@ -215,7 +263,21 @@ void quick_copy_hear(struct application *a)
 
 void quick_copy_forget_marks(struct store *store, const struct due_row *due, instant now)
 {
-    (void)now;
-    db_run(store->db, "DELETE FROM resident_copy WHERE op = CAST(?1 AS INTEGER)", "s", due->key);
+    struct person person;
+    int64_t op = 0;
+    bool is_former = str_to_int(due->key, 1, INT64_MAX, &op) && find_copied(store, op, &person) &&
+                     person.op != op;
+    instant until = !is_former ? 0
+                               : db_int(store->db, 0,
+                                        "SELECT coalesce((SELECT at FROM due WHERE kind = ?1"
+                                        " AND key = CAST(c.op AS TEXT)), ?3)"
+                                        " FROM resident_copy c WHERE c.op = ?2",
+                                        "sii", due->kind, person.op,
+                                        now + QUICK_COPY_MARK_DAYS * (instant)DAY_S);
+    if (until > now) {
+        due_set(store, due->kind, due->key, until);
+        return;
+    }
+    db_run(store->db, "DELETE FROM resident_copy WHERE op = ?1", "i", op);
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
 }

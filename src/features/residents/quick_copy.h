@@ -4,11 +4,13 @@
  *
  * Two short keyed hashes, the marks, stay for QUICK_COPY_MARK_DAYS after a resident who moved away
  * or died was erased. An import recognises such a person in an old table by them. They are too
- * short to give back a name. */
+ * short to give back a name. An old table may still have her name from before a correction or a
+ * merge, so the marks of her former entries stay as long as her own. */
 #ifndef FEATURES_RESIDENTS_QUICK_COPY_H
 #define FEATURES_RESIDENTS_QUICK_COPY_H
 
 #include "core/crypto/copy_key.h"
+#include "features/residents/lookup.h"
 #include "features/residents/people.h"
 
 enum { QUICK_COPY_MARK_DAYS = 3 * 365 };
@@ -25,6 +27,15 @@ struct person_marks quick_copy_make_marks(const struct copy_key *key, const char
                                           int32_t building, const struct person_details *details,
                                           bool is_as_typed);
 bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks *out);
+
+struct former_marks {
+    struct person_marks marks;
+    const char *estate;
+    int32_t building;
+    bool is_first; /* They are of the entry that made the resident. */
+};
+/* The marks of all former entries, each under the hash_part of its resident's id. */
+struct lookup quick_copy_index_former(struct store *store, struct arena *arena);
 
 /* Reads the details of many residents. */
 struct quick_reader {

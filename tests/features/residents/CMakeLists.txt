@@ -1,5 +1,6 @@
 yizhan_test(test_people SOURCES test_people.c LINKS store_fixture)
 yizhan_test(test_import_undo SOURCES test_import_undo.c LINKS store_fixture)
+yizhan_test(test_import_corrected SOURCES test_import_corrected.c LINKS store_fixture)
 
 # Both doors of a running hub.
 add_test(NAME people_import COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_import.py)
@@ -16,4 +17,4 @@ yizhan_long_tests(building_labels)
 add_test(NAME people_village COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_village.py)
 set_tests_properties(people_village PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(people_village)
-yizhan_long_tests(test_import_undo)
+yizhan_long_tests(test_import_undo test_import_corrected)

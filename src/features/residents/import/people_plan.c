@@ -1,7 +1,8 @@
 /* A listed person is the resident who has that name behind that door. Failing that, it is the
- * resident with that name and the same date of birth or phone number, who has moved. The import
- * never guesses between namesakes. A table only adds: an empty cell keeps what is known, classes
- * are added to the existing ones, and a resident who is missing from the table stays. */
+ * resident with that name and the same date of birth or phone number, who has moved, or the
+ * resident behind that door whose name was corrected from this one. The import never guesses
+ * between namesakes. A table only adds: an empty cell keeps what is known, classes are added to the
+ * existing ones, and a resident who is missing from the table stays. */
 #include "features/residents/import/people_plan.h"
 
 #include <string.h>
@@ -10,6 +11,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/parse/person_name.h"
 #include "core/store/internal.h"
 #include "features/residents/content.h"
@@ -41,9 +43,11 @@ struct planner {
     struct one *file;
     size_t n;
     struct lookup in_file, in_register;
-    struct lookup homes;  /* by door: people whose household a newcomer joins */
-    struct lookup gone;   /* by mark: residents who moved away or died, and were erased */
-    struct lookup merged; /* the entries that a merge has replaced */
+    struct lookup homes;   /* by door: people whose household a newcomer joins */
+    struct lookup gone;    /* by mark: residents who moved away or died, and were erased */
+    struct lookup merged;  /* the entries that a merge has replaced */
+    struct lookup former;  /* by resident: the marks from before corrections and merges */
+    struct lookup renamed; /* by mark: the same of the residents who are not erased */
     struct quick_reader reader;
     const struct op_id *new_households;
     struct arena arena, scratch;
@@ -311,18 +315,54 @@ static struct person *keep_person(struct planner *p, const struct person *person
     return memcpy(arena_alloc(p->import->arena, sizeof *person), person, sizeof *person);
 }
 
-/* A resident without marks is found by the building alone. */
+static const struct lookup_link *next_former(const struct planner *p, const struct person *person,
+                                             const struct lookup_link *at)
+{
+    return lookup_next(&p->former, hash_part(HASH_BEGIN, person->id), at);
+}
+
+static uint64_t find_former_building(const struct planner *p, const struct former_marks *was)
+{
+    return building_key(catalogue_find_estate(p->import->catalogue, was->estate), was->building);
+}
+
+static void add_gone(struct planner *p, struct person *person, uint64_t building,
+                     struct person_marks marks)
+{
+    lookup_add(&p->gone, hash_word(building, marks.home), person);
+    if (marks.birth != 0) {
+        lookup_add(&p->gone, marks.birth, person);
+    }
+}
+
+/* Releases before 0.9 dropped the marks of an entry when it was corrected. */
+static bool has_lost_marks(const struct planner *p, const struct person *person)
+{
+    bool has_first = false;
+    for (const struct lookup_link *at = NULL; (at = next_former(p, person, at)) != NULL;) {
+        has_first = has_first || ((const struct former_marks *)at->item)->is_first;
+    }
+    return !has_first && db_int(p->reader.store->db, 0,
+                                "SELECT 1 FROM op WHERE n = ?1 AND body ->> 'person' = ?2", "is",
+                                person->op, person->id) != 0;
+}
+
+/* A resident who lacks some marks is also found by the building alone. */
 static void note_gone(struct planner *p, const struct one *one)
 {
     uint64_t building = building_key(one->estate, one->building);
     struct person *person = keep_person(p, one->person);
     struct person_marks marks;
-    if (quick_copy_find_marks(p->reader.store, person->op, &marks)) {
-        lookup_add(&p->gone, hash_word(building, marks.home), person);
-        if (marks.birth != 0) {
-            lookup_add(&p->gone, marks.birth, person);
-        }
-    } else if (p->import->today - day_of_instant(person->state_at) < QUICK_COPY_MARK_DAYS) {
+    bool has_marks = quick_copy_find_marks(p->reader.store, person->op, &marks);
+    if (has_marks) {
+        add_gone(p, person, building, marks);
+    }
+    for (const struct lookup_link *at = NULL; (at = next_former(p, person, at)) != NULL;) {
+        const struct former_marks *was = at->item;
+        add_gone(p, person, find_former_building(p, was), was->marks);
+    }
+    if (p->import->today - day_of_instant(person->state_at) < QUICK_COPY_MARK_DAYS &&
+        (!has_marks || has_lost_marks(p, person))) {
         lookup_add(&p->gone, building, person);
     }
 }
@@ -338,6 +378,11 @@ static void consider(void *ctx, const struct person *person, const struct person
     struct one one = {.estate = catalogue_find_estate(p->import->catalogue, person->estate),
                       .building = person->building,
                       .person = person};
+    for (const struct lookup_link *at = NULL;
+         details != NULL && (at = next_former(p, person, at)) != NULL;) {
+        const struct former_marks *was = at->item;
+        lookup_add(&p->renamed, hash_word(find_former_building(p, was), was->marks.home), at->item);
+    }
     if (details == NULL) {
         if (person_has_ended(person)) {
             note_gone(p, &one);
@@ -382,13 +427,58 @@ static bool is_known_by_phone(const struct one *one)
     return one->match != NULL && str_equal(one->details.phone, one->match->details.phone);
 }
 
+static bool had_name(const struct planner *p, const struct one *one, const struct one *resident)
+{
+    bool had = false;
+    for (const struct lookup_link *at = NULL;
+         (at = next_former(p, resident->person, at)) != NULL;) {
+        const struct former_marks *was = at->item;
+        struct person_marks marks =
+            quick_copy_make_marks(&p->reader.key, was->estate, was->building, &one->details, false);
+        had = had || marks.home == was->marks.home;
+    }
+    return had;
+}
+
+/* The names differ in one character, or the days of birth are the same. */
+static bool may_be_misspelt(const struct planner *p, const struct one *one,
+                            const struct one *resident)
+{
+    const char *a = one->details.name, *b = resident->details.name;
+    size_t differences = 0, a_len = 0, b_len = 0;
+    (void)p;
+    for (; *a != '\0' && *b != '\0'; a += a_len, b += b_len) {
+        differences += utf8_next(a, strlen(a), &a_len) != utf8_next(b, strlen(b), &b_len);
+    }
+    return (*a == *b && differences == 1 && births_agree(one, resident)) ||
+           (strlen(one->details.born) == DATE_TEXT_SIZE - 1 &&
+            str_equal(one->details.born, resident->details.born));
+}
+
+/* Returns a resident behind the row's door whom no row means so far, and of whom this holds. */
+static struct one *find_at_door(const struct planner *p, const struct one *one,
+                                bool (*holds)(const struct planner *, const struct one *,
+                                              const struct one *))
+{
+    uint64_t key = room_key(one, one->details.room);
+    for (const struct lookup_link *at = NULL; (at = lookup_next(&p->homes, key, at)) != NULL;) {
+        struct one *other = at->item;
+        if (other->person != NULL && other->match == NULL && shares_building(one, other) &&
+            agree(one->details.unit, other->details.unit) && holds(p, one, other)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
 /* Twins are two people only if the register already has both. */
 static void match(struct planner *p)
 {
-    for (size_t i = 0; i < LIKENESSES; i++) {
+    for (size_t i = 0; i <= LIKENESSES; i++) {
         for (struct one *one = p->file; one < p->file + p->n; one++) {
             if (one->match == NULL) {
-                one->match = find_like(one, &p->in_register, &likenesses[i]);
+                one->match = i < LIKENESSES ? find_like(one, &p->in_register, &likenesses[i])
+                                            : find_at_door(p, one, had_name);
             }
             if (one->match != NULL) {
                 one->match->match = one;
@@ -489,6 +579,15 @@ static const char *doubt_of(struct planner *p, const struct one *one)
                 return IT(p->import, MSG_IMPORT_DOUBT_NAMESAKE);
             }
         }
+        const struct one *alike = find_at_door(p, one, may_be_misspelt);
+        if (alike != NULL) {
+            return IF(p->import, MSG_IMPORT_DOUBT_MISSPELT, alike->details.name);
+        }
+        struct person_marks marks = quick_copy_make_marks(&p->reader.key, one->estate->id,
+                                                          one->building, &one->details, false);
+        if (has_key(&p->renamed, hash_word(building_key(one->estate, one->building), marks.home))) {
+            return IT(p->import, MSG_IMPORT_DOUBT_FORMER);
+        }
         return has_key(&p->gone, building_key(one->estate, one->building))
                    ? IT(p->import, MSG_IMPORT_DOUBT_GONE)
                    : NULL;
@@ -574,6 +673,8 @@ void people_plan(struct import *import, const struct listed_person *listed, size
     p.homes = lookup_make(&p.arena, n);
     p.gone = lookup_make(&p.arena, n);
     p.merged = merged_index(store, import->request->keys, import->request->station, &p.arena);
+    p.renamed = lookup_make(&p.arena, n);
+    p.former = quick_copy_index_former(store, &p.arena);
     quick_reader_init(&p.reader, store, import->request->keys);
     merge_listed(&p, listed, n);
     read_register(&p);

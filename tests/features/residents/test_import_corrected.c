@@ -1,0 +1,209 @@
+/* An office keeps its old table. Whatever staff have corrected since, importing it again neither
+ * doubles a resident nor brings her back. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "features/data_rights/erase.h"
+#include "features/residents/details.h"
+#include "features/residents/enter.h"
+#include "features/residents/import_runs/import_writer.h"
+#include "features/residents/quick_copy.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+#define ESTATE                                                                                     \
+    "[\"estate\",\"east\",{\"id\":\"east\",\"station\":\"demo\",\"grid\":\"g1\","                  \
+    "\"name\":{\"zh\":\"east\"},\"buildings\":[{\"first\":1,\"last\":3,\"floors\":6}]}]"
+#define HEADER "姓名,住址,电话,出生日期\n"
+
+enum correction { ONE_CHARACTER, WHOLE_NAME, TWICE, BUILDING, MERGED, CORRECTIONS };
+enum fate { STAYS, IS_ERASED, DIES, FATES };
+static const char *const tables[] = {HEADER "孙立秋,east 1-301\n",
+                                     HEADER "孙立秋,east 1-301,13800000001,1950-03-08\n"};
+
+struct scene {
+    struct world world;
+    struct store *hub;
+    struct clerk head;
+    struct arena arena;
+};
+
+static void pass(struct scene *s, instant seconds)
+{
+    s->world.clock.wall += seconds;
+    s->world.clock.mono_ms += seconds * 1000;
+    world_hub_time(&s->world);
+    CHECK_INT(store_begin(s->hub), OK);
+    (void)quick_copy_catch_up(s->hub, &s->world.hub.keys);
+    CHECK_INT(store_commit(s->hub), OK);
+}
+
+static void pass_days(struct scene *s, int days)
+{
+    for (; days > 0; days -= 20) {
+        pass(s, 20 * (instant)DAY_S);
+    }
+}
+
+static struct import_plan import(struct scene *s, const char *table, bool writes)
+{
+    struct import_request request = {s->hub, &s->world.hub.keys, NULL, "demo", LANG_ZH,
+                                     table,  strlen(table)};
+    struct import_plan plan = import_plan(&request, &s->arena);
+    CHECK_INT(plan.lines[IMPORT_MISTAKE].n, 0);
+    if (writes) {
+        struct import_writer writer;
+        import_writer_init(&writer, &request, &plan);
+        for (int i = 0; i < 9 && !writer.is_finished; i++) {
+            import_writer_prepare(&writer);
+            CHECK_INT(store_begin(s->hub), OK);
+            CHECK_INT(import_writer_write(&writer, s->hub), OK);
+            CHECK_INT(store_commit(s->hub), OK);
+        }
+        import_writer_fini(&writer);
+    }
+    return plan;
+}
+
+static struct person find(struct scene *s, int32_t number)
+{
+    struct person person = {0};
+    CHECK(people_find_number(s->hub, "demo", number, &person));
+    return person;
+}
+
+static void enter(struct scene *s, enum op_kind kind, json_t *body, json_t *personal)
+{
+    struct verdict verdict = {0};
+    CHECK_INT(people_enter(s->hub, NULL, kind, body, personal, NULL, &verdict), OK);
+    CHECK_INT(verdict.reason, REASON_NONE);
+    pass(s, 1);
+}
+
+static void write_entry(struct scene *s, const struct person *was, const char *name,
+                        int32_t building, json_t *more)
+{
+    const struct estate *estate = catalogue_find_estate(store_catalogue(s->hub), "east");
+    json_t *body = resident_body(estate, building, was != NULL ? was->household : "", was);
+    json_object_update_new(body, more != NULL ? more : json_object());
+    enter(s, OP_RESIDENT, body,
+          person_details_json(&(struct person_details){.name = name, .room = "301"}));
+}
+
+/* Returns her number afterwards. */
+static int32_t correct(struct scene *s, enum correction how)
+{
+    struct person first = find(s, 1);
+    if (how == MERGED) {
+        write_entry(s, NULL, "孙丽秋", 1, NULL);
+        struct person kept = find(s, 2);
+        write_entry(
+            s, &kept, "孙丽秋", 1,
+            json_pack("{ss sI}", "merge", first.id, "merge_version", (json_int_t)first.version));
+        return 2;
+    }
+    write_entry(s, &first, how == WHOLE_NAME ? "欧阳小梅" : "孙丽秋", how == BUILDING ? 2 : 1,
+                NULL);
+    if (how == TWICE) {
+        struct person second = find(s, 1);
+        write_entry(s, &second, "孙丽秀", 1, NULL);
+    }
+    return 1;
+}
+
+static void erase(struct scene *s, const struct person *person)
+{
+    struct ledger_call call = {.store = s->hub,
+                               .keys = &s->world.hub.keys,
+                               .member = &s->head.member,
+                               .station = "demo",
+                               .catalogue = store_catalogue(s->hub),
+                               .now = s->world.clock.wall,
+                               .arena = &s->arena};
+    struct rights_found found;
+    struct rights_erased erased;
+    struct buf plan = {0};
+    CHECK_INT(rights_find(&call, &contact_cost_least,
+                          &(struct rights_subject){person->id, "", "", ""}, &found),
+              OK);
+    rights_put_plan(&found, &plan);
+    CHECK_INT(rights_erase(s->hub, "wang", "demo", plan.data, &erased), OK);
+    buf_fini(&plan);
+    pass(s, 1);
+}
+
+static void begin(struct scene *s, const char *table)
+{
+    world_start_with(&s->world, 1, ESTATE);
+    s->hub = s->world.hub.store;
+    hire(&s->world, "wang", MEMBER_HEAD, "demo", &s->head);
+    import(s, table, true);
+}
+
+static void end(struct scene *s)
+{
+    world_stop(&s->world);
+    arena_fini(&s->arena);
+}
+
+/* Returns what an import would do with the table's only row. */
+static const char *try_again(struct scene *s, const char *table)
+{
+    struct import_plan plan = import(s, table, false);
+    const struct import_line *added = plan.lines[IMPORT_NEW].first;
+    return added == NULL ? "not added" : added->doubt != NULL ? "doubted" : "added";
+}
+
+/* `is_old`: an earlier release has made the correction, and has kept nothing of her former name. */
+static void check_case(const char *table, enum correction how, enum fate fate, bool is_old)
+{
+    struct scene s = {0};
+    begin(&s, table);
+    struct person her = find(&s, correct(&s, how));
+    pass_days(&s, 60);
+    if (is_old) {
+        world_int(s.hub, "DELETE FROM resident_copy WHERE box IS NULL");
+    }
+    if (fate == IS_ERASED) {
+        erase(&s, &her);
+    } else if (fate == DIES) {
+        enter(&s, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", her.id, "state", "died"), NULL);
+        pass_days(&s, 40);
+    }
+    const char *expected = is_old || (how == BUILDING && fate == STAYS) ? "doubted" : "not added";
+    const char *name =
+        arena_printf(&s.arena, "correction %d, fate %d, %zu bytes:", how, fate, strlen(table));
+    CHECK_STR(arena_printf(&s.arena, "%s %s", name, try_again(&s, table)),
+              arena_printf(&s.arena, "%s %s", name, expected));
+    CHECK(is_old || str_equal(try_again(&s, HEADER "赵大勇,east 1-301\n"), "added"));
+    end(&s);
+}
+
+static void test_former_marks_last_as_long_as_her_own(void)
+{
+    struct scene s = {0};
+    begin(&s, tables[0]);
+    struct person her = find(&s, correct(&s, WHOLE_NAME));
+    pass_days(&s, QUICK_COPY_MARK_DAYS + 100);
+    erase(&s, &her);
+    pass_days(&s, QUICK_COPY_MARK_DAYS - 40);
+    CHECK_STR(try_again(&s, tables[0]), "not added");
+    pass_days(&s, 60);
+    CHECK_INT(world_int(s.hub, "SELECT count(*) FROM resident_copy"), 0);
+    end(&s);
+}
+
+int main(void)
+{
+    for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
+        for (enum fate fate = 0; fate < FATES; fate++) {
+            for (enum correction how = 0; how < CORRECTIONS; how++) {
+                check_case(tables[i], how, fate, false);
+            }
+            check_case(tables[i], ONE_CHARACTER, fate, true);
+        }
+    }
+    test_former_marks_last_as_long_as_her_own();
+    return check_done();
+}
