@@ -23,6 +23,8 @@ TRANSFER_TABLE = "stage"
 # From version 0.7 on, the hub files a sensor's task even at a station whose kiosks are retired,
 # so none waits in its data. The four archives before that have rows in this table.
 UNUSED_TABLES = {"sensor_unfiled"} if FACTS["commit"] in ("bcb53ca8", "e2723c1e") else set()
+# Version 0.8 records a look only at an overdue loan with a phone number, and its data has none.
+UNUSED_TABLES |= {"loan_look"} if FACTS["commit"] == "e2723c1e" else set()
 FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]
 YEAR_S = 365 * 86400
 

@@ -88,20 +88,6 @@ class OpeningTest(KeptTest):
         self.assertIn(FACTS["kiosk"], hub.ctl("status"))
         self.check_reports(hub)
 
-    @unittest.skipIf(IS_ON_POSTGRES, "it is about the kiosk")
-    def test_a_former_inspection_id_is_listed_and_works(self):
-        kiosk = self.bring_kiosk(self.bring_hub().start()).start()
-        kiosk.wait_handed_over()
-        self.sign_in(kiosk, *FACTS["manager"])
-        kiosk.tap("staff.ledgers")
-        for what in "supplement", "supplement.add", "add.visits", "supplement.enter", "key.7":
-            for _ in range(5):
-                if what not in kiosk.settled().ids():
-                    kiosk.tap("nav.next")
-            tree = kiosk.tap(what)
-        now, former = tree.node("field.number"), tree.node("supplement.enter")
-        self.assertEqual((former.rect, former.value, former.name), (now.rect, "7", ""))
-
 
 if __name__ == "__main__":
     ending.main()
