@@ -52,6 +52,8 @@ void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t fr
                app_is_settled(app) ? "true" : "false", frame);
     buf_printf(out, ",\"size\":[%d,%d],\"lang\":\"%s\"", app->setup.width_px, app->setup.height_px,
                app->visit.lang == LANG_EN ? "en" : "zh");
+    buf_printf(out, ",\"revision\":%" PRId64,
+               app->setup.catalogue != NULL ? app->setup.catalogue->revision : 0);
     buf_printf(out, ",\"link\":{\"state\":\"%s\",\"pending\":%" PRId64 "}",
                link_word(app->link.state), app->link.pending);
     buf_printf(out,

@@ -160,14 +160,11 @@ class Closures(PageTest):
         submit(client, review, 'data-part="publish"')
         told = both + ".*1月18日 周一至1月19日 周二：周二至周五"
         self.assertRegex(self.hub.get("/S/" + self.own.id)[1], told)
-
-        def is_told():  # A visit keeps the content that it began with.
-            self.tap("home.search", *("key." + letter for letter in "kaimen"))
-            self.kiosk.wait(lambda tree: tree.has("candidate.0"), "the word")
-            words = self.tap("candidate.0", "found.function.hours").text()
-            self.kiosk.end_visit()
-            return re.search(told, words)
-        wait_until(is_told, "the coming days")
+        self.kiosk.wait_revision()
+        self.tap("home.search", *("key." + letter for letter in "kaimen"))
+        self.kiosk.wait(lambda tree: tree.has("candidate.0"), "the word")
+        self.assertRegex(self.tap("candidate.0", "found.function.hours").text(), told)
+        self.kiosk.end_visit()
 
         self.hub.stop()
         self.kiosk.wait(lambda tree: tree.link["state"] == "offline", "the lost hub")

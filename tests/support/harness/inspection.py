@@ -39,6 +39,7 @@ class Tree:
         self.frame = document["frame"]
         self.size = tuple(document["size"])
         self.lang = document["lang"]
+        self.revision = document.get("revision")  # of the content; releases up to 0.8 have none
         self.link = document["link"]
         self.printer = document["printer"]
         self.speech = document.get("speech")  # the first release has none

@@ -431,6 +431,22 @@ class Kiosk:
         return self.wait(lambda tree: tree.link == {"state": "online", "pending": 0},
                          "everything to be handed over")
 
+    def wait_revision(self):
+        """Waits until it shows the hub's present content. A visit keeps the content that it began
+        with, so end that first."""
+        row, = self.hub.rows("SELECT value FROM setting WHERE key = 'revision'")
+        return self.wait(lambda tree: tree.revision >= int(row["value"]) and tree.settled,
+                         "revision " + row["value"])
+
+    def catch_up(self):
+        """Returns when the kiosk has acted on all that the hub knows now, so that a test can see
+        that nothing has happened. It loads one more search word into the hub, and waits for it."""
+        self.wait_handed_over()
+        with open(os.path.join(self.hub.content, "mark.yaml"), "w", encoding="utf-8") as file:
+            file.write("vocabulary:\n  - {id: mark, zh: 记号, en: mark%d}\n" % self.tree().revision)
+        self.hub.ctl("load", self.hub.content)
+        return self.wait_revision()
+
     def screenshot(self, path):
         screenshot(self.display.name, path)
 

@@ -53,9 +53,7 @@ class DayTest(FormTest):
         self.assertEqual(self.sheets(second), ["demo-1"])
         first.kill9()
         first.start()
-        first.wait_online()
-        first.settled()
-        time.sleep(3)
+        first.catch_up()
         self.assertEqual(len(self.counter.slips), 1)
         self.assertEqual(self.counter.problems, [])
 
@@ -114,7 +112,9 @@ class DayTest(FormTest):
         self.assertEqual(self.counter.slips[1].qr_texts(), [])
         wait_until(lambda: hub.rows("SELECT 1 FROM desk_order WHERE ref LIKE '%/cancel'"
                                     " AND kiosk = 'demo-1'"), "it to be noted")
-        time.sleep(3)
+        there.end_visit()
+        for kiosk in self.stage.kiosks:
+            kiosk.catch_up()
         self.assertEqual(len(self.counter.slips), 2)
 
 

@@ -4,7 +4,6 @@ import contextlib
 import os
 import re
 import sqlite3
-import time
 
 import ending
 from forms import PHONE, SURNAME, FormTest
@@ -103,7 +102,8 @@ class OrdersTest(FormTest):
         kiosk.tap(kiosk.settled().ids("session.small.")[0])
         kiosk.tap("session.book")
         self.assertEqual(kiosk.tap("submit").screen, "result")
-        time.sleep(1)
+        kiosk.end_visit()
+        kiosk.catch_up()
         self.assertEqual(len(self.counter.slips), 4)
         self.assertEqual(find_in_clear(self.stage.folder, PHONE), [])
 
