@@ -26,7 +26,7 @@ bool care_may_enter(const struct member *member, const struct care_file *file,
 
 /* ---- enter ---- */
 
-/* An older kiosk refuses a result that it does not know, so the op gives one that it does. */
+/* Ops up to release 0.8 give two of the results in `exact`, behind a simpler `result`. */
 static int read_result(const struct application *a)
 {
     int result = care_result_parse(row_text(a->body.json, "result"));
@@ -399,30 +399,6 @@ void care_wish_effect(struct application *a)
 
 /* ---- replication ---- */
 
-/* Kiosks up to version 0.7 ignore `says`. They get the result that keeps her where she is, and
- * later kiosks read the entry's own from `own`. */
-static void put_result(struct buf *body, const char *word, enum care_says says)
-{
-    int result = care_result_parse(word), older = result;
-    if (says == CARE_SAYS_HOSPITAL) {
-        older = CARE_HOSPITAL;
-    } else if (says == CARE_SAYS_STILL_OUT) {
-        older = CARE_ELSEWHERE;
-    }
-    const char *older_word = older == result ? word : care_result_word((enum care_result)older);
-    put_text(body, "result",
-             care_result_needs_exact(older) ? care_result_word(CARE_REACHED) : older_word);
-    if (care_result_needs_exact(older)) {
-        put_text(body, "exact", older_word);
-    }
-    if (older != result) {
-        put_text(body, "own", word);
-    }
-    if (says != CARE_SAYS_BY_RESULT) {
-        put_text(body, "says", care_says_word(says));
-    }
-}
-
 void care_entry_put(struct store *store, const char *id)
 {
     struct buf body = {0};
@@ -442,7 +418,8 @@ void care_entry_put(struct store *store, const char *id)
     put_int(&body, "turn", query_int(query, 2));
     put_text(&body, "person", query_text(query, 3));
     put_text(&body, "way", query_text(query, 4));
-    put_result(&body, query_text(query, 5), care_says_parse(query_text(query, 10)));
+    put_text(&body, "result", query_text(query, 5));
+    put_text(&body, "says", query_text(query, 10));
     put_text(&body, "member", query_text(query, 6));
     put_text(&body, "undone", query_text(query, 7));
     if (query_int(query, 9) != 0) {
@@ -464,6 +441,7 @@ void care_entry_merge(struct store *store, const char *id, const char *text,
     (void)text;
     db_run(store->db, "DELETE FROM care_entry WHERE id = ?1", "s", id);
     if (body != NULL) {
+        /* A kiosk keeps rows as they came, and up to release 0.8 they had `own` or `exact`. */
         bool is_exact = care_result_needs_exact(care_result_parse(row_text(body, "exact")));
         db_run(store->db,
                "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"

@@ -6,9 +6,8 @@
  *               With the result `away`, `back` may give the day of the return.
  *               With `late`: 1, it does not overrule what staff told the register on a later day.
  *               The result `going` takes an alert, and is refused without one.
- *               With `exact`: "elsewhere", the result `phoned` is entered as that.
- *               With `exact`: "planned", the result `later` is entered as that, in the way
- *               `exact_way`. `leaves` and `returns` give the days; without them it is called off.
+ *               The result `planned` has its way in `exact_way`. `leaves` and `returns` give the
+ *               days; without them it is called off.
  *               `says` is what it says about where she is (whereabouts.h).
  *               `noted_at` is when it was noted, if it has waited on a phone.
  *   care_undo   op [restores] [keeps]   of the entry. With `restores`, the register's state and its

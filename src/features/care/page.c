@@ -152,22 +152,16 @@ static void set_number(json_t *body, const char *key, int64_t value)
     }
 }
 
-/* Older kiosks also sign and apply the op, so it has a way and a result that they know. */
 static json_t *make_entry_body(const struct care_case *one, struct care_report report,
                                day_number day)
 {
     bool is_trip = report.result == CARE_PLANNED;
-    enum care_result older = is_trip                           ? CARE_LATER
-                             : report.result == CARE_MET       ? CARE_SEEN
-                             : report.result == CARE_ELSEWHERE ? CARE_PHONED
-                                                               : report.result;
-    json_t *body = json_pack(
-        "{ss ss ss si ss* ss* ss*}", "person", one->file.person.id, "way",
-        care_way_word(is_trip ? CARE_BY_VISIT : report.way), "result", care_result_word(older),
-        "day", (int)day, "exact",
-        is_trip || report.result == CARE_ELSEWHERE ? care_result_word(report.result) : NULL,
-        "exact_way", is_trip ? care_way_word(report.way) : NULL, "says",
-        report.says != CARE_SAYS_BY_RESULT ? care_says_word(report.says) : NULL);
+    const char *way = care_way_word(report.way);
+    json_t *body =
+        json_pack("{ss ss ss si ss* ss*}", "person", one->file.person.id, "way", way, "result",
+                  care_result_word(report.result == CARE_MET ? CARE_SEEN : report.result), "day",
+                  (int)day, "exact_way", is_trip ? way : NULL, "says",
+                  report.says != CARE_SAYS_BY_RESULT ? care_says_word(report.says) : NULL);
     set_number(body, "leaves", report.trip.leaves_on);
     set_number(body, is_trip ? "returns" : "back", report.trip.back_on);
     set_number(body, "late", report.days_ago > 0 && report.result != CARE_MOVED);

@@ -46,8 +46,7 @@ bool care_result_is_contact(int result);
 /* The contacts that the figures count. */
 #define CARE_COUNTED_RESULTS "('seen', 'phoned')"
 
-/* Version 0.6 lacks these results. Ops and the feed therefore give a contact that it knows, and
- * put the result into the field `exact`. */
+/* The op `reach` gives these results in the field `exact`, as stored ops and rows may. */
 static inline bool care_result_needs_exact(int result)
 {
     return result == CARE_ELSEWHERE || result == CARE_EVACUATED;

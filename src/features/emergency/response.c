@@ -157,21 +157,6 @@ static void effect(struct application *a)
     feed_mark(a->store, "response", key);
 }
 
-/* The row that older kiosks have of a check follows its entry. */
-static void follow_undo(struct application *a)
-{
-    struct person person;
-    char key[ROW_KEY_SIZE];
-    if ((a->kind == OP_CARE_UNDO || a->kind == OP_CARE_RESTORE) && is_hub(a->store) &&
-        people_find(a->store, row_text(a->body.json, "person"), &person)) {
-        snprintf(key, sizeof key, "%s/reach/%s", person.station, person.id);
-        if (db_int(a->store->db, 0, "SELECT 1 FROM feed WHERE tbl = 'response' AND key = ?1", "s",
-                   key) != 0) {
-            feed_mark(a->store, "response", key);
-        }
-    }
-}
-
 /* ---- replication, under STATION/TOPIC/REF ---- */
 
 static bool take_key(const char *key, struct saying *out)
@@ -186,26 +171,6 @@ static bool take_key(const char *key, struct saying *out)
     return str_copy(out->ref, sizeof out->ref, ref + 1);
 }
 
-/* Kiosks up to version 0.6 make their offline list of words, so the hub sends them the last check
- * as one. Later kiosks drop such a row, which has `of_entry`. */
-static struct response_word read_check(struct store *store, const char *person)
-{
-    struct response_word said = {.at = 0};
-    struct query *query =
-        db_query(store->db,
-                 "SELECT CASE result WHEN 'evacuated' THEN 'moved' WHEN 'elsewhere' THEN 'reached'"
-                 " ELSE result END, member, at FROM care_entry WHERE person = ?1 AND undone = ''"
-                 " AND (result = 'unreached' OR result IN" CARE_CHECK_RESULTS ")"
-                 " ORDER BY at DESC, turn DESC LIMIT 1",
-                 "s", person);
-    while (query_next(query)) {
-        (void)str_copy(said.word, sizeof said.word, query_text(query, 0));
-        (void)str_copy(said.member, sizeof said.member, query_text(query, 1));
-        said.at = query_int(query, 2);
-    }
-    return said;
-}
-
 static void put_word(struct store *store, const char *key)
 {
     char scope[48];
@@ -215,8 +180,8 @@ static void put_word(struct store *store, const char *key)
         return;
     }
     struct response_word said = read_word(store, one.station, one.topic, one.ref);
+    /* A care entry has replaced the word, so kiosks drop theirs. */
     bool is_of_entry = said.at == 0 && str_equal(one.topic, op_kind_word(OP_REACH));
-    said = is_of_entry ? read_check(store, one.ref) : said;
     buf_printf(&body, "{\"at\":%lld", (long long)said.at);
     put_text(&body, "word", said.word);
     put_text(&body, "member", said.member);
@@ -262,8 +227,7 @@ static bool is_over(struct store *store, const char *key, instant before)
 {
     struct saying one;
     return take_key(key, &one) && str_equal(one.topic, op_kind_word(OP_REACH)) &&
-           read_word(store, one.station, one.topic, one.ref).at < before &&
-           read_check(store, one.ref).at < before;
+           read_word(store, one.station, one.topic, one.ref).at < before;
 }
 
 static void forget(struct store *store, instant before)
@@ -292,6 +256,5 @@ const struct mechanism mechanism_response = {.ops = ops,
                                              .rows = rows,
                                              .derived = derived,
                                              .due = due,
-                                             .attend = follow_undo,
                                              .heard = care_link_hear,
                                              .ledger = &response_ledger};

@@ -177,16 +177,16 @@ static void test_an_entry_that_waited_on_a_phone_counts_from_then(struct scene *
     expect_place(scene, CARE_IN_HOSPITAL);
 }
 
-static void test_older_kiosks_get_results_that_keep_her_there(struct scene *scene)
+static void test_kiosks_get_the_true_results(struct scene *scene)
 {
 #define SENT(condition)                                                                            \
     world_int(scene->hub, "SELECT count(*) FROM feed WHERE tbl = 'care_entry' AND " condition)
     go_away(scene, 5);
     click(scene, LIU, "care/enter", "result.met");
-    CHECK_INT(SENT("body ->> 'result' = 'reached' AND body ->> 'exact' = 'elsewhere'"), 1);
+    CHECK_INT(SENT("body ->> 'result' = 'seen' AND body ->> 'says' <> ''"), 1);
     click(scene, LIU, "care/enter", "result.hospital");
     click(scene, LIU, "care/enter", "result.met");
-    CHECK_INT(SENT("body ->> 'result' = 'hospital'"), 2);
+    CHECK_INT(SENT("body ->> 'result' = 'hospital'"), 1);
     CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM report_presence WHERE kind = 'visit'"),
               2);
 }
@@ -406,7 +406,7 @@ int main(void)
         test_a_late_word_of_the_register_does_not_count,
         test_a_late_move_ends_no_care,
         test_an_entry_that_waited_on_a_phone_counts_from_then,
-        test_older_kiosks_get_results_that_keep_her_there,
+        test_kiosks_get_the_true_results,
         test_an_announced_absence_begins_when_it_is_confirmed,
         test_an_unconfirmed_absence_pauses_nothing,
         test_an_early_return_does_not_announce_the_absence_again,
