@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/diff/later_keys.h"
+#include "core/fleet/level.h"
 
 #include "load.h"
 
@@ -27,7 +27,7 @@ void speaker_put_sync(const struct plan *plan, struct speaker *speaker, const ch
     buf_clear(body);
     buf_printf(body, "{\"incarnation\":%lld,", (long long)plan->incarnation);
     buf_puts(body, ops);
-    buf_printf(body, ",\"content_keys\":%zu", later_keys_count());
+    buf_printf(body, ",\"content_keys\":%d", LEVEL_OWN);
     buf_printf(body, ",\"cursor\":{\"run\":\"%s\",\"seq\":%lld},\"wait_ms\":%d}",
                speaker->cursor.run, (long long)speaker->cursor.seq, wait_ms);
     put_signed(speaker, out);

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/enrolment.h"
@@ -13,7 +15,6 @@
 #include "core/store/ops/fleet.h"
 #include "core/store/records/query.h"
 #include "core/store/vault.h"
-#include "support/old_release.h"
 
 void link_hub_start(struct test_hub *hub, const char *folder, struct test_clock *clock)
 {
@@ -89,8 +90,7 @@ static bool carry(struct test_kiosk *kiosk, struct test_hub *hub, struct sync_re
         sync_client_failed(kiosk->client, false);
         return false;
     }
-    enum release release = kiosk->is_0_6 ? RELEASE_0_6 : RELEASE_TODAY;
-    release_send(release, kiosk->client, request);
+    release_send(kiosk->release, kiosk->client, request);
     struct hub_request call = {.path = request->path,
                                .session = request->session,
                                .counter = request->counter,
@@ -107,8 +107,16 @@ static bool carry(struct test_kiosk *kiosk, struct test_hub *hub, struct sync_re
         if (kiosk->heard != NULL) {
             buf_append(kiosk->heard, answer.body, answer.body_len);
         }
-        release_answer(release, kiosk->client, answer.http_status, answer.mac, answer.retry_after_s,
-                       answer.body, answer.body_len);
+        if (hub->is_rolled_back && str_equal(request->path, "/v1/hello")) {
+            json_t *hello = json_loadb(answer.body, answer.body_len, 0, NULL);
+            char *text = arena_alloc(&arena, answer.body_len);
+            json_object_del(hello, "level");
+            answer.body_len = json_dumpb(hello, text, answer.body_len, JSON_COMPACT);
+            answer.body = text;
+            json_decref(hello);
+        }
+        sync_client_answer(kiosk->client, answer.http_status, answer.mac, answer.retry_after_s,
+                           answer.body, answer.body_len);
     }
     arena_fini(&arena);
     return !is_held;

@@ -6,6 +6,7 @@
 #include "service/engine/step.h"
 #include "service/sync/client.h"
 #include "support/fixture.h"
+#include "support/old_release.h"
 
 struct test_hub {
     struct store *store;
@@ -13,6 +14,7 @@ struct test_hub {
     struct hub *hub;
     struct env env;
     const char *folder;
+    bool is_rolled_back; /* Like a hub of release 0.8, it does not say its level. */
 };
 
 enum { LINK_READERS_MAX = 8 };
@@ -25,8 +27,8 @@ struct test_kiosk {
     /* link_settle opens the sealed rows with the first of these that can (support/hire.h). */
     struct member_keys readers[LINK_READERS_MAX];
     int readers_len;
-    bool is_older;     /* its bookings do not say which time the visitor read */
-    bool is_0_6;       /* It syncs as that release does (support/old_release.h). */
+    bool is_older; /* its bookings do not say which time the visitor read */
+    enum release release;
     struct buf *heard; /* If set, it collects the hub's answers. */
 };
 

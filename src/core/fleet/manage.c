@@ -4,9 +4,9 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/fleet/level.h"
 #include "core/fleet/name.h"
 #include "core/store/internal.h"
-#include "core/store/vault.h"
 
 /* ---- the list ---- */
 
@@ -39,9 +39,8 @@ static void read_health(struct store *store, instant now, struct arena *arena,
         add_trouble(health, words[i], "");
     }
     repair_each_trouble(store, id, now, add_trouble, health);
-    const char *plain = vault_find_trouble(store, id, health->status.kiosk.station);
-    if (plain != NULL) {
-        add_trouble(health, plain, "");
+    if (level_is_outdated(store, id)) {
+        add_trouble(health, TROUBLE_OUTDATED, "");
     }
 }
 

@@ -1,6 +1,6 @@
 /* How a kiosk keeps the answers to a form, though it knows no forms. Texts are among its typed
- * ones. Choices are in the path, as a token of a few letters for each chosen option, so that a
- * kiosk of an earlier release needs its eight places only for texts. */
+ * ones. Choices are in the path, as a token of a few letters for each chosen option, because
+ * the touch on an option can only lead to a path. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -43,8 +43,7 @@ bool kept_has_room(struct ledger_call *call, const char *name, int most)
             bytes += strlen(typed->text);
         }
     }
-    size_t places = call->place->keeps_few ? LEDGER_TYPED_FIRST : LEDGER_TYPED_MAX;
-    return others < places && bytes <= TYPED_BYTES_MOST;
+    return others < LEDGER_TYPED_MAX && bytes <= TYPED_BYTES_MOST;
 }
 
 /* The id "" stands for the answer that nothing is chosen. */

@@ -7,7 +7,6 @@
 #include "base/str.h"
 #include "core/pages/clerk.h"
 #include "core/pages/ledger.h"
-#include "core/pages/older.h"
 #include "core/pages/paging.h"
 #include "core/pages/privacy.h"
 #include "core/pages/ringing.h"
@@ -198,9 +197,6 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
         privacy_describe_refusal(asker->store, &call.page, asker->member, place->path, access);
     }
     privacy_move_title(&call);
-    if (!ledger_asker_knows(question, OUTLINE_CELL)) {
-        call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);
-    }
     buf_puts(out, "{\"page\":");
     while (!ledger_page_put(&call.page, out)) {
         if (call.page.outline.n <= 2) {

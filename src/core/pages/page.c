@@ -7,7 +7,6 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/content/diff/later_keys.h"
 #include "core/crypto/keys.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
@@ -18,7 +17,6 @@ static const enum outline_part_kind kinds[] = {
     OUTLINE_CHOICE, OUTLINE_TAB,     OUTLINE_TOOL,  OUTLINE_MAIN, OUTLINE_CELL,
     OUTLINE_MAP,    OUTLINE_PIN,     OUTLINE_LEGEND};
 enum { KINDS = sizeof kinds / sizeof kinds[0] };
-enum { FIRST_KINDS = 9 }; /* of terminals that do not say how many they know */
 
 /* ---- the place ---- */
 
@@ -97,9 +95,6 @@ void ledger_place_put(const struct ledger_place *place, struct buf *out)
 {
     put_text(out, "station", place->station);
     put_text(out, "path", place->path);
-    put_int(out, "kinds", KINDS);
-    put_int(out, "content_keys", (int64_t)later_keys_count());
-    put_int(out, "typed_most", LEDGER_TYPED_MAX);
     buf_puts(out, ",\"typed\":{");
     for (size_t i = 0; i < LEDGER_TYPED_MAX && place->typed[i].name[0] != '\0'; i++) {
         buf_puts(out, i > 0 ? "," : "");
@@ -117,24 +112,10 @@ void ledger_place_take(const json_t *question, struct ledger_place *out)
     memset(out, 0, sizeof *out);
     (void)str_copy(out->station, sizeof out->station, row_text(question, "station"));
     (void)str_copy(out->path, sizeof out->path, ledger_path_is_good(path) ? path : "");
-    out->lacks_closures = row_int(question, "content_keys") <= LATER_KEYS_OF_8F451BA1;
-    out->lacks_during = row_int(question, "content_keys") <= LATER_KEYS_OF_980583E1;
-    out->keeps_few = row_int(question, "typed_most") < LEDGER_TYPED_MAX;
     json_object_foreach(typed, name, text)
     {
         keep(out, name, json_is_string(text) ? json_string_value(text) : "", LEDGER_TEXT_MOST);
     }
-}
-
-bool ledger_asker_knows(const json_t *question, enum outline_part_kind kind)
-{
-    int64_t known = row_int(question, "kinds");
-    for (int i = 0; i < KINDS; i++) {
-        if (kinds[i] == kind) {
-            return i < (known > 0 ? known : FIRST_KINDS);
-        }
-    }
-    return false;
 }
 
 /* ---- the page ---- */

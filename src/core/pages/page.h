@@ -22,7 +22,6 @@ struct json_t;
 enum {
     LEDGER_PATH_SIZE = 256,
     LEDGER_TYPED_MAX = 16,
-    LEDGER_TYPED_FIRST = 8, /* of kiosks that do not say how many texts they keep */
     LEDGER_TEXT_MOST = 200, /* characters */
     LEDGER_TEXT_SIZE = 4 * LEDGER_TEXT_MOST + 1,
     LEDGER_PARTS_MAX = 240,
@@ -56,10 +55,6 @@ struct ledger_place {
     struct ledger_typed {
         char name[16], text[LEDGER_TEXT_SIZE];
     } typed[LEDGER_TYPED_MAX];
-    bool keeps_few;      /* the kiosk that asks keeps only LEDGER_TYPED_FIRST of them */
-    bool lacks_closures; /* That kiosk would refuse to publish a `closure`, or a duty with
-                            `attends`. */
-    bool lacks_during;   /* It would refuse `during`, and a duty without hours or a phone. */
 };
 
 /* What a touch does: an op that the member signs. */
@@ -131,8 +126,6 @@ void ledger_path_after(const char *then, const struct op_id *op, char out[LEDGER
 /* As members of a question: appends ,"station":… and so on; and back. */
 void ledger_place_put(const struct ledger_place *place, struct buf *out);
 void ledger_place_take(const struct json_t *question, struct ledger_place *out);
-/* Whether the terminal that asks can draw such parts. */
-bool ledger_asker_knows(const struct json_t *question, enum outline_part_kind kind);
 
 /* NULL: it has none with this id that can be touched. */
 const struct outline_part *ledger_page_part(const struct ledger_page *page, const char *id);

@@ -1,5 +1,4 @@
-/* A form or a filter as a kiosk shows it: one question a screen, and then the answers as rows. Only
- * kinds of parts and inputs that every release knows are used. */
+/* A form or a filter as a kiosk shows it: one question a screen, and then the answers as rows. */
 #include <string.h>
 
 #include "base/str.h"

@@ -62,9 +62,5 @@ bool vault_answer_anew(struct store *store, const struct hub_keys *keys, const c
 bool vault_is_boxed(const char *body);
 /* Returns the body in clear, or NULL if it is not boxed for these keys and this op. */
 const char *vault_unbox(const struct hub_keys *keys, const struct op *op, struct arena *arena);
-/* Records whether the kiosk's release seals its rows. */
-void vault_note_kiosk(struct store *store, const char *kiosk, bool seals);
-/* The word of the trouble of a kiosk that stores residents in clear, or NULL. */
-const char *vault_find_trouble(struct store *store, const char *kiosk, const char *station);
 
 #endif

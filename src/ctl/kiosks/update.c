@@ -137,6 +137,13 @@ static bool is_newer(const char *version, const char *other)
     return its_time != NULL && other_time != NULL && strcmp(its_time, other_time) > 0;
 }
 
+/* The builds of one release have one level (core/fleet/level.h). A kiosk of a later release would
+ * deliver only alarms to this hub. */
+static bool is_of_own_release(const char *version)
+{
+    return strncmp(version, version_text, strcspn(version_text, "+") + 1) == 0;
+}
+
 /* Notes the newer offers that `update` is about to replace. */
 static void note_newer_offers(struct job *job, const struct update *update)
 {
@@ -168,8 +175,8 @@ static int add(struct job *job)
         return status == ERR_PARSE ? FAIL(job, MSG_UPDATE_NOT_AN_UPDATE, job->argument)
                                    : FAIL(job, MSG_UPDATE_FILE_DAMAGED, job->argument);
     }
-    if (is_newer(update.version, version_text)) {
-        fprintf(stderr, "%s: %s\n", program.name, SAY(job, MSG_UPDATE_HUB_OLDER, version_text));
+    if (is_newer(update.version, version_text) && !is_of_own_release(update.version)) {
+        return FAIL(job, MSG_UPDATE_HUB_OLDER, version_text);
     }
     note_newer_offers(job, &update);
     update_add(job->ctl.store, &update, bytes);

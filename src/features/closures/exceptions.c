@@ -1,7 +1,6 @@
 /* The duties and moved sessions that take place in spite of the closure that is being reviewed. */
 #include "core/pages/form.h"
 #include "features/closures/pages.h"
-#include "features/publishing/page_edit.h"
 
 enum { DAYS_NAMED = 8 };
 
@@ -51,7 +50,7 @@ void closures_ask_exceptions(struct ledger_call *call, struct closure_draft *dra
     const char *stored = "";
     size_t n = 0;
     put_sessions(call, draft);
-    for (size_t i = 0; i < catalogue->duties_len && !page_edit_lacks_during(call); i++) {
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
         const struct duty *duty = &catalogue->duties[i];
         bool stays = draft->replaced != NULL && closure_ids_have(duty->during, draft->replaced->id);
         bool is_asked =

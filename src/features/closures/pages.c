@@ -8,7 +8,6 @@
 #include "core/parse/moment.h"
 #include "core/parse/value.h"
 #include "core/store/mechanism.h"
-#include "features/publishing/page_edit.h"
 #include "features/publishing/publication.h"
 
 static const char *make_path(struct ledger_call *call, instant from, instant until, bool is_shut,
@@ -187,8 +186,7 @@ static bool show_end(struct ledger_call *call)
 
 static bool may_publish(const struct ledger_call *call)
 {
-    return publication_may(call->store, call->member, call->station) &&
-           !page_edit_is_for_older_kiosk(call);
+    return publication_may(call->store, call->member, call->station);
 }
 
 static bool show(struct ledger_call *call)

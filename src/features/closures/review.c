@@ -3,7 +3,6 @@
 #include "core/content/catalogue/presence_words.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/request_sql.h"
-#include "core/fleet/known_keys.h"
 #include "core/pages/form.h"
 #include "core/staff/station_choice.h"
 #include "core/store/internal.h"
@@ -11,7 +10,6 @@
 #include "features/closures/pages.h"
 #include "features/escalation/reach.h"
 #include "features/lending/loan_list.h"
-#include "features/publishing/page_edit.h"
 
 enum { SENTENCE_MOST = 60, ROWS_MAX = 40, DATES_MAX = 6 };
 
@@ -223,12 +221,6 @@ static void put_loans(struct ledger_call *call, const struct closure *closure)
 
 static void put_warnings(struct ledger_call *call, const struct station *station)
 {
-    const char *older = known_keys_name_lacking(call->store, station->id, "closure", call->now,
-                                                call->lang, call->arena);
-    if (older != NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_SHARED_OLDER_KIOSKS, older),
-                    LT(call, MSG_CLOSURE_OLDER_LINE));
-    }
     /* The desk's phone and those on duty there will be of no use, so they do not count. */
     struct reach_ways ways;
     reach_find_ways(call->store, station->id, &ways);
@@ -354,11 +346,6 @@ bool closures_show_review(struct ledger_call *call)
     put_tab(call, "away", MSG_CLOSURE_AWAY);
     put_tab(call, "shut", MSG_KEY_CLOSURE_SHUT);
     const struct notice *replaced = put_others(call, station, &closure);
-    if (replaced != NULL && page_edit_lacks_during(call) &&
-        station_needs_during(call->catalogue, call->station, call->now)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ROTA_OLDER_KIOSK), NULL);
-        return true;
-    }
     put_return(call, leave_out(station, replaced, call->arena), &closure);
     put_warnings(call, station);
     put_requests(call, &closure);

@@ -1,12 +1,10 @@
 /* The checks of channels, alarms and kiosks. */
 #include "base/str.h"
-#include "core/content/catalogue/building.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/address_change.h"
-#include "core/fleet/known_keys.h"
+#include "core/fleet/level.h"
 #include "core/fleet/trouble.h"
 #include "core/store/internal.h"
-#include "core/store/vault.h"
 #include "features/escalation/content.h"
 #include "features/escalation/on_duty.h"
 #include "features/health/checks.h"
@@ -187,8 +185,9 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     struct health_finding finding = {.level = is_problem ? HEALTH_PROBLEM : HEALTH_WARNING,
                                      .trouble = arena_strdup(health->arena, word),
                                      .remedy = health_say_help(word),
-                                     .audience = is_silent || has_crashed ? HEALTH_TECHNICIANS
-                                                                          : HEALTH_NOBODY,
+                                     .audience = str_equal(word, TROUBLE_OUTDATED) ? HEALTH_MANAGERS
+                                                 : is_silent || has_crashed ? HEALTH_TECHNICIANS
+                                                                            : HEALTH_NOBODY,
                                      .is_event = has_crashed};
     for (enum lang lang = 0; is_silent && lang < LANG_COUNT; lang++) {
         const char *advice =
@@ -202,58 +201,6 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
         finding.what.in[lang] = trouble_what(health->arena, lang, &trouble, health->now);
     }
     add_kiosk(check, finding);
-}
-
-/* At such a kiosk, visitors choose among numbers that are on no building. */
-static void check_building_labels(const struct kiosk_check *check,
-                                  const struct catalogue *catalogue)
-{
-    const struct kiosk_row *kiosk = &check->status->kiosk;
-    if (building_has_labels(catalogue, kiosk->station) &&
-        known_keys_lack(check->health->store, kiosk->id, "labels")) {
-        add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,
-                                                 .trouble = "old_buildings",
-                                                 .what = health_say(MSG_BUILDING_OLDER_KIOSK),
-                                                 .remedy = health_say(MSG_HOURS_OLDER_KIOSK_DO)});
-    }
-}
-
-/* Whether a kiosk that knows no closures, planned weeks or duties by phone would say otherwise. */
-static bool has_newer_hours(const struct catalogue *catalogue, const struct station *station,
-                            instant now)
-{
-    bool has = false;
-    for (const struct station_period *one = station->periods; one != NULL; one = one->next) {
-        has = has || (now < one->until && one->until != INT64_MAX);
-    }
-    for (size_t i = 0; i < catalogue->duties_len; i++) {
-        const struct duty *duty = &catalogue->duties[i];
-        has =
-            has ||
-            (str_equal(duty->station, station->id) &&
-             (duty->attends == DUTY_BY_PHONE ||
-              (duty->attends == DUTY_UNCHOSEN && (duty->dates_len == 0 || duty->ends_s > DAY_S))) &&
-             presence_exceeds_desk(catalogue, station, duty, now));
-    }
-    return has;
-}
-
-/* Such a kiosk asks visitors to wait for staff who are not there. */
-static void check_week(const struct kiosk_check *check, const struct catalogue *catalogue)
-{
-    const struct kiosk_row *kiosk = &check->status->kiosk;
-    const struct station *station = catalogue_find_station(catalogue, kiosk->station);
-    if (station != NULL &&
-        ((station->week != NULL && known_keys_lack(check->health->store, kiosk->id, "week")) ||
-         (station_needs_during(catalogue, station->id, check->health->now) &&
-          known_keys_lack(check->health->store, kiosk->id, "during")) ||
-         (has_newer_hours(catalogue, station, check->health->now) &&
-          known_keys_lack(check->health->store, kiosk->id, "closure")))) {
-        add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,
-                                                 .trouble = "old_hours",
-                                                 .what = health_say(MSG_HOURS_OLDER_KIOSK),
-                                                 .remedy = health_say(MSG_HOURS_OLDER_KIOSK_DO)});
-    }
 }
 
 static void check_kiosk(void *ctx, const struct fleet_status *status)
@@ -284,19 +231,14 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
         add_trouble(&check, words[i], "");
     }
     repair_each_trouble(health->store, status->kiosk.id, health->now, add_trouble, &check);
-    const char *plain = vault_find_trouble(health->store, status->kiosk.id, status->kiosk.station);
-    if (plain != NULL) {
-        add_trouble(&check, plain, "");
+    if (level_is_outdated(health->store, status->kiosk.id)) {
+        add_trouble(&check, TROUBLE_OUTDATED, "");
     }
     if (has_vitals && vitals.is_paused) {
         add_kiosk(&check, (struct health_finding){.level = HEALTH_WARNING,
                                                   .trouble = "paused",
                                                   .what = health_say(MSG_HEALTH_KIOSK_PAUSED),
                                                   .remedy = health_say(MSG_HEALTH_PAUSED_DO)});
-    }
-    if (has_vitals && catalogue != NULL) {
-        check_week(&check, catalogue);
-        check_building_labels(&check, catalogue);
     }
     if (health->n == before) {
         add_kiosk(&check, (struct health_finding){.what = health_say(MSG_WEB_KIOSKS_WELL)});

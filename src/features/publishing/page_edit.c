@@ -1,29 +1,12 @@
 #include "features/publishing/page_edit.h"
 
-#include "core/content/diff/later_keys.h"
 #include "core/store/internal.h"
 
-bool page_edit_is_for_older_kiosk(const struct ledger_call *call)
-{
-    return call->place != NULL && call->place->lacks_closures;
-}
-
-bool page_edit_lacks_during(const struct ledger_call *call)
-{
-    return call->place != NULL && (call->place->lacks_during || call->place->lacks_closures);
-}
-
-/* A kiosk checks the edits against its own content, which lacks the keys that it does not know. */
 struct page_edit page_edit_begin(struct ledger_call *call)
 {
     struct content_row *rows = NULL;
     size_t n = store_content(call->store, call->station, call->arena, &rows);
     json_t *before = copy_of_rows(rows, n);
-    for (size_t i = 0; page_edit_is_for_older_kiosk(call) && i < n; i++) {
-        (void)later_keys_remove(rows[i].kind,
-                                (json_t *)copy_object(before, rows[i].kind, rows[i].id),
-                                LATER_KEYS_OF_8F451BA1);
-    }
     return (struct page_edit){call, before, json_copy(before)};
 }
 

@@ -17,9 +17,5 @@ json_t *page_edit_end(struct page_edit *edit);
 /* Takes over the edits. */
 struct ledger_deed *page_edit_publish(struct ledger_call *call, json_t *edits, const char *then,
                                       const char *said);
-/* Whether the page is for a kiosk that would refuse a closure, or a duty with `attends`. */
-bool page_edit_is_for_older_kiosk(const struct ledger_call *call);
-/* The same for `during`, and for a duty without hours or a phone. */
-bool page_edit_lacks_during(const struct ledger_call *call);
 
 #endif

@@ -4,7 +4,6 @@
 #include "core/content/catalogue/during.h"
 #include "core/content/catalogue/presence.h"
 #include "core/domain/phone.h"
-#include "core/fleet/known_keys.h"
 #include "core/store/internal.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/week.h"
@@ -26,13 +25,6 @@ const char *rota_find_kept_phone(const struct ledger_call *call, const struct du
                    !str_equal(duty->phone, station->night_phone) &&
                    !(phone_dial(duty->phone, dialled) && phone_is_mobile(dialled));
     return is_kept ? duty->phone : "";
-}
-
-bool rota_can_follow(const struct ledger_call *call)
-{
-    return !page_edit_lacks_during(call) &&
-           known_keys_name_lacking(call->store, call->station, "during", call->now, call->lang,
-                                   call->arena) == NULL;
 }
 
 const char *rota_name_attends(enum duty_attends attends)
@@ -143,22 +135,12 @@ static void give(struct page_edit *editor, json_t *like, day_number day, bool is
 
 /* ---- changes ---- */
 
-/* An older kiosk ignores a duty without a phone, so the duty gets a copy of the station's. */
-static void set_person(const struct page_edit *editor, json_t *duty,
-                       const struct rota_person *person, const struct duty *shift)
+static void set_person(json_t *duty, const struct rota_person *person, const struct duty *shift)
 {
-    const struct ledger_call *call = editor->call;
-    const struct station *station = catalogue_find_station(call->catalogue, call->station);
-    bool is_night = station->night_phone[0] != '\0' &&
-                    (shift->attends == DUTY_BY_PHONE ||
-                     (shift->attends == DUTY_UNCHOSEN && shift->is_overnight));
     json_object_set_new(duty, "name", json_make_text(person->name.zh, person->name.en));
     json_object_del(duty, "phone");
     if (shift->phone[0] != '\0') {
         json_object_set_new(duty, "phone", json_string(shift->phone));
-    } else if (!rota_can_follow(call)) {
-        json_object_set_new(duty, "phone",
-                            json_string(is_night ? station->night_phone : station->phone));
     }
     json_object_del(duty, "member");
     if (person->member[0] != '\0') {
@@ -168,10 +150,8 @@ static void set_person(const struct page_edit *editor, json_t *duty,
 
 bool rota_exceeds_desk(const struct ledger_call *call, const struct duty *duty)
 {
-    return !page_edit_is_for_older_kiosk(call) &&
-           presence_exceeds_desk(call->catalogue,
-                                 catalogue_find_station(call->catalogue, call->station), duty,
-                                 call->now);
+    return presence_exceeds_desk(
+        call->catalogue, catalogue_find_station(call->catalogue, call->station), duty, call->now);
 }
 
 static void replace_all(struct page_edit *editor, const struct rota_change *change)
@@ -190,7 +170,7 @@ static void replace_all(struct page_edit *editor, const struct rota_change *chan
                 str_equal(change->shift.phone, rota_find_kept_phone(call, change->replaced))
                     ? rota_find_kept_phone(call, duty)
                     : change->shift.phone;
-            set_person(editor, object, &change->person, &shift);
+            set_person(object, &change->person, &shift);
             put(editor, object);
         }
     }
@@ -241,7 +221,7 @@ json_t *rota_edit(struct ledger_call *call, const struct rota_change *change)
                   shift->follows_hours ? NULL : write_clock(call, shift->ends_s), "overnight",
                   shift->is_overnight ? json_true() : NULL, "attends",
                   rota_name_attends(shift->attends), "during", during_make_json(shift->during));
-    set_person(&editor, duty, &change->person, shift);
+    set_person(duty, &change->person, shift);
     give(&editor, duty, change->day, is_weekly);
     return page_edit_end(&editor);
 }

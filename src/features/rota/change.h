@@ -45,8 +45,4 @@ struct json_t *rota_edit_usual(struct ledger_call *call, day_number day);
 bool rota_can_repeat(const struct ledger_call *call, day_number day);
 struct json_t *rota_edit_repeat(struct ledger_call *call, day_number monday);
 
-/* Whether a duty may go without hours and a phone of its own. Kiosks up to release 980583e1 ignore
- * such a duty, and would name the weekly person whom it replaces. */
-bool rota_can_follow(const struct ledger_call *call);
-
 #endif

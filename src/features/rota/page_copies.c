@@ -65,9 +65,6 @@ void rota_remind_copies(struct ledger_call *call, bool is_only_if_misleading)
     for (size_t i = 0; may && i < call->catalogue->duties_len; i++) {
         struct copied copied = find_copied(call, &call->catalogue->duties[i]);
         if (is_only_if_misleading ? copied.is_misleading : copied.has_hours || copied.has_phone) {
-            if (!rota_can_follow(call)) {
-                return;
-            }
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = "rota.copies",
                                                    .icon = "clock",
@@ -99,9 +96,6 @@ static void remove_copies(struct page_edit *edit, const struct duty *duty)
 bool rota_show_copies(struct ledger_call *call)
 {
     enum { ASKED_MAX = 16 }; /* The reminder leads to the rest. */
-    if (!rota_can_follow(call)) {
-        return false;
-    }
     struct ledger_option options[ASKED_MAX];
     const struct duty *duties[ASKED_MAX];
     const char *all = "";

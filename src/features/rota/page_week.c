@@ -13,16 +13,9 @@
 
 enum { DAYS_AHEAD = 366 };
 
-static bool is_too_new(const struct ledger_call *call)
-{
-    return page_edit_lacks_during(call) &&
-           station_needs_during(call->catalogue, call->station, call->now);
-}
-
 static bool may_change(const struct ledger_call *call)
 {
-    return call->keys != NULL && publication_may(call->store, call->member, call->station) &&
-           !is_too_new(call);
+    return call->keys != NULL && publication_may(call->store, call->member, call->station);
 }
 
 static const char *say_day(struct ledger_call *call, day_number day)
@@ -252,8 +245,6 @@ static void put_verdict(struct ledger_call *call, const struct station *station,
     }
     if (call->keys == NULL) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_OFFLINE), NULL);
-    } else if (is_too_new(call)) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_OLDER_KIOSK), NULL);
     }
 }
 

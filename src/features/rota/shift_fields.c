@@ -5,7 +5,6 @@
 #include "core/domain/phone.h"
 #include "core/parse/moment.h"
 #include "core/parse/value.h"
-#include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
 
 enum { PHONE_TYPED_MOST = 20 };
@@ -15,7 +14,6 @@ struct shift_form {
     const struct station *station;
     struct rota_change *change;
     struct opening_day staffed; /* the desk's hours on that day, without regard to closures */
-    bool can_follow;
 };
 
 /* Whether another duty of that day has some of the desk's hours. */
@@ -74,12 +72,7 @@ static void ask_hours(const struct shift_form *form)
     struct ledger_call *call = form->call;
     struct duty *shift = &form->change->shift;
     struct desk_hours desk = form->station->desk;
-    bool can_follow =
-        form->can_follow && (shift->is_overnight ? desk.closes_s < DAY_S : form->staffed.n > 0);
-    if (shift->follows_hours && !can_follow && !shift->is_overnight && form->staffed.n > 0) {
-        shift->starts_s = form->staffed.spans[0].from_s;
-        shift->ends_s = form->staffed.spans[0].until_s;
-    }
+    bool can_follow = shift->is_overnight ? desk.closes_s < DAY_S : form->staffed.n > 0;
     shift->follows_hours = shift->follows_hours && can_follow;
     int32_t starts_s =
         ask_time(form,
@@ -142,9 +135,6 @@ static void ask_place(const struct shift_form *form)
     shift->during = str_equal(place, rota_name_attends(DUTY_AT_STATION))
                         ? during_list(form->station, from, until, call->arena)
                         : (struct closure_ids){0};
-    if (shift->during.n > 0 && page_edit_lacks_during(call)) {
-        ledger_field_error(call, "attends", LT(call, MSG_ROTA_OLDER_KIOSK));
-    }
 }
 
 static void ask_phone(const struct shift_form *form)
@@ -152,12 +142,11 @@ static void ask_phone(const struct shift_form *form)
     struct ledger_call *call = form->call;
     const struct duty *replaced = form->change->replaced;
     const char *kept = replaced != NULL ? rota_find_kept_phone(call, replaced) : "";
-    enum msg hint = form->can_follow ? MSG_ROTA_PHONE_HINT : MSG_ROTA_PHONE_HINT_COPY;
     const char *phone =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
                                                  .name = "phone",
                                                  .label = LT(call, MSG_KEY_DUTY_PHONE),
-                                                 .hint = LT(call, hint),
+                                                 .hint = LT(call, MSG_ROTA_PHONE_HINT),
                                                  .stored = kept,
                                                  .is_default = true,
                                                  .most = PHONE_TYPED_MOST,
@@ -175,8 +164,7 @@ void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     const struct shift_form form = {call, station, change,
-                                    week_find_desk(call->catalogue, station, cell->day),
-                                    rota_can_follow(call)};
+                                    week_find_desk(call->catalogue, station, cell->day)};
     struct duty *shift = &change->shift;
     *shift = change->replaced != NULL ? *change->replaced : suggest_shift(&form, cell);
     if (shift->attends == DUTY_UNCHOSEN) {
@@ -185,7 +173,7 @@ void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
         shift->attends = is_by_day ? DUTY_AT_STATION : DUTY_BY_PHONE;
     }
     /* A stored copy of the desk's hours is not passed on to the next person. */
-    if (form.can_follow && form.staffed.n > 0 && shift->attends == DUTY_AT_STATION &&
+    if (form.staffed.n > 0 && shift->attends == DUTY_AT_STATION &&
         (change->replaced != NULL || !is_desk_shared(&form)) &&
         shift->starts_s == station->desk.opens_s && shift->ends_s == station->desk.closes_s) {
         shift->follows_hours = true;
@@ -195,14 +183,7 @@ void rota_ask_shift(struct ledger_call *call, const struct week_cell *cell,
         ask_hours(&form);
     }
     ask_phone(&form);
-    if (page_edit_is_for_older_kiosk(call)) {
-        shift->attends = DUTY_UNCHOSEN;
-    } else if (change->scope != ROTA_ALL) {
+    if (change->scope != ROTA_ALL) {
         ask_place(&form);
-    }
-    /* The only number to copy would be that of the empty desk. */
-    if (!form.can_follow && shift->attends == DUTY_BY_PHONE && shift->phone[0] == '\0' &&
-        station->night_phone[0] == '\0') {
-        ledger_field_error(call, "phone", LT(call, MSG_ROTA_NEEDS_PHONE));
     }
 }

@@ -9,7 +9,6 @@
 #include "core/content/catalogue/services.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/domain/request_sql.h"
-#include "core/fleet/known_keys.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/content.h"
@@ -382,33 +381,7 @@ static void note_tiles(struct survey *survey)
     }
 }
 
-/* ---- older kiosks ---- */
-
-static void note_kiosks(struct survey *survey, const char *key, enum msg line)
-{
-    const struct studio *studio = survey->studio;
-    /* Only the hub knows the kiosks' releases. */
-    const char *names = studio->is_at_kiosk
-                            ? NULL
-                            : known_keys_name_lacking(survey->store, studio->station, key,
-                                                      studio->now, survey->lang, survey->arena);
-    if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_SHARED_OLDER_KIOSKS, names), text_get(survey->lang, line));
-    }
-}
-
-static bool hides_shared_form(const struct survey *survey)
-{
-    for (size_t i = 0; i < survey->after->requests_len; i++) {
-        const struct request_kind *now = &survey->after->requests[i];
-        const struct request_kind *was =
-            now->not_at_len > 0 ? catalogue_find_request(survey->before, now->id) : NULL;
-        if (was != NULL && request_is_offered(was, survey->studio->station)) {
-            return true;
-        }
-    }
-    return false;
-}
+/* ---- buildings ---- */
 
 static void note_renamed_buildings(struct survey *survey, const struct estate *now)
 {
@@ -438,9 +411,6 @@ static void note_buildings(struct survey *survey)
     for (size_t i = 0; i < survey->after->estates_len; i++) {
         note_renamed_buildings(survey, &survey->after->estates[i]);
     }
-    if (building_has_labels(survey->after, survey->studio->station)) {
-        note_kiosks(survey, "labels", MSG_BUILDING_OLDER_LINE);
-    }
 }
 
 static void note_rules(struct survey *survey)
@@ -452,15 +422,6 @@ static void note_rules(struct survey *survey)
     note_tiles(survey);
     if (edits_station(survey->studio, "week")) {
         note_stranded_requests(survey);
-        note_kiosks(survey, "week", MSG_HOURS_OLDER_LINE);
-    }
-    if ((edits_station(survey->studio, "week") || edits_station(survey->studio, "desk.opens") ||
-         edits_station(survey->studio, "desk.closes")) &&
-        (survey->studio->first != 0 || survey->studio->last != 0)) {
-        note_kiosks(survey, "closure", MSG_HOURS_OLDER_PLAN);
-    }
-    if (hides_shared_form(survey)) {
-        note_kiosks(survey, "declines", MSG_SHARED_OLDER_LINE);
     }
 }
 

@@ -1,5 +1,5 @@
 /* What a draft does beyond the objects that it names: it may change other stations, silence an
- * alarm, promise more than the hours allow, or be misread by older kiosks. The review says so. */
+ * alarm, or promise more than the hours allow. The review says so. */
 #ifndef FEATURES_STUDIO_IMPACT_H
 #define FEATURES_STUDIO_IMPACT_H
 

@@ -4,13 +4,12 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/fleet/known_keys.h"
+#include "core/fleet/level.h"
 #include "core/fleet/vitals.h"
 #include "core/store/database/feed.h"
 #include "core/store/ops/fleet.h"
 #include "core/store/records/query.h"
 #include "core/store/repair/repair_report.h"
-#include "core/store/vault.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/advice.h"
 #include "features/booking/free_turns.h"
@@ -144,17 +143,19 @@ static bool take_vitals(struct handling *h)
 {
     struct vitals vitals;
     return !vitals_take(json_object_get(h->body, "vitals"), &vitals) ||
-           (vitals_keep(h->server->store, h->session->kiosk, &vitals) == OK &&
-            known_keys_keep(h->server->store, h->session->kiosk, server_older_known_keys(h)) == OK);
+           vitals_keep(h->server->store, h->session->kiosk, &vitals) == OK;
 }
 
-static void note_release(struct handling *h)
+/* Releases up to 0.3 send none. */
+static int64_t read_level(const struct handling *h)
 {
-    if (!h->session->is_noted) {
-        vault_note_kiosk(h->server->store, h->session->kiosk,
-                         json_is_true(json_object_get(h->body, "seals")));
-        h->session->is_noted = true;
-    }
+    return wire_int(h->body, "content_keys", 0);
+}
+
+static void note_level(struct handling *h)
+{
+    h->session->is_noted = h->session->is_noted ||
+                           level_keep(h->server->store, h->session->kiosk, read_level(h)) == OK;
 }
 
 /* The request is held instead if the kiosk wants to wait and there is nothing to tell. */
@@ -163,9 +164,11 @@ static void answer_with_feed(struct handling *h, const struct buf *verdicts, int
     struct store *store = h->server->store;
     const json_t *from = json_object_get(h->body, "cursor");
     struct feed_cursor cursor = {.seq = wire_int(from, "seq", 0)};
-    size_t known = server_older_known_keys(h);
+    bool is_outdated = read_level(h) < LEVEL_MINIMUM;
     str_copy(cursor.run, sizeof cursor.run, wire_text(from, "run"));
-    server_older_mask_run(cursor.run, known);
+    if (is_outdated) {
+        server_outdated_mirror_run(cursor.run);
+    }
     if (wait_ms > 0 && verdicts->len == 0 && !h->call->is_last_chance &&
         !feed_has_news(store, h->session->kiosk, h->session->station, &cursor)) {
         h->reply->hold = true;
@@ -177,8 +180,9 @@ static void answer_with_feed(struct handling *h, const struct buf *verdicts, int
     enum status status =
         feed_page(store, h->session->kiosk, h->session->station, &cursor, PAGE_BYTES, &rows, &page);
     if (status == OK) {
-        server_older_mask_run(page.cursor.run, known);
-        server_older_reduce_rows(h, &rows, known);
+        if (is_outdated) {
+            server_outdated_reduce(h->arena, &rows, &page);
+        }
         sync_answer(h, verdicts, &rows, &page);
     } else {
         server_answer_error(h, 503, status_text(status));
@@ -211,7 +215,7 @@ static void handle_sync(struct handling *h)
     }
     if (!h->call->is_resumed && !h->call->is_disk_full) {
         server_take_part(h);
-        note_release(h);
+        note_level(h);
         repair_report_take(server->store, h->session->kiosk, json_object_get(h->body, "repair"),
                            server_now(h));
     }
@@ -258,7 +262,9 @@ static void handle_ask(struct handling *h)
     struct buf out = {0};
     unsigned char contact[HASH_SIZE];
     const char *ask = wire_text(h->body, "ask");
-    if (str_equal(ask, "ticket")) {
+    /* A kiosk that does not say who is signed in would print a slip from a partial answer. */
+    if (str_equal(ask, "ticket") &&
+        (json_object_get(h->body, "staff") != NULL || json_object_get(h->body, "short") != NULL)) {
         server_ask_ticket(h, &out);
         server_answer(h, 200, &out);
     } else if (h->proof->is_unreadable) {

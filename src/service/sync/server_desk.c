@@ -82,18 +82,12 @@ void sync_server_prepare(struct sync_server *server, struct store *reader,
 
 void server_ask_desk(struct handling *h, struct buf *out)
 {
-    size_t start = out->len;
     if (h->proof->answer.len == 0) {
         answer_question(h->server, h->server->store, h->call, h->proof, NULL, out);
     } else if (access_record(h->server->store, &h->proof->access) == OK) {
         buf_append(out, h->proof->answer.data, h->proof->answer.len);
     } else {
         buf_puts(out, "{\"refused\":\"awaiting_hub\"}");
-        return;
-    }
-    if (!str_equal(out->data + start, NOT_PROVEN)) {
-        (void)str_copy(h->session->helper, sizeof h->session->helper, wire_text(h->body, "by"));
-        h->session->helped_at = h->server->env->wall(h->server->env->ctx);
     }
 }
 

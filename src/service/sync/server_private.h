@@ -5,6 +5,7 @@
 #include "core/crypto/session.h"
 #include "core/domain/op.h"
 #include "core/staff/access.h"
+#include "core/store/database/feed.h"
 #include "core/store/records/query.h"
 #include "service/sync/own_question.h"
 #include "service/sync/server.h"
@@ -26,10 +27,10 @@ struct link_session {
     instant written_at; /* which of these the database has */
     instant ask_window_at;
     int asks;
-    bool is_noted;             /* whether the kiosk seals its rows */
+    bool is_noted;             /* the kiosk's level is stored */
     char scanned[TICKET_SIZE]; /* the last slip whose code this kiosk has shown */
     instant scanned_at;
-    char helper[CONTENT_ID_SIZE]; /* the last member of staff who signed a question */
+    char helper[CONTENT_ID_SIZE];
     instant helped_at;
 };
 
@@ -108,15 +109,12 @@ bool server_must_defer_ops(struct handling *h);
 void server_enroll(struct handling *h);
 void server_hello(struct handling *h);
 
-/* server_older.c */
-/* How many of core/content/diff/later_keys.h the kiosk knows. Call it after its vitals are kept. */
-size_t server_older_known_keys(struct handling *h);
-/* Turns the id of a run into the one that such a kiosk sees, and back. A cursor is thus unknown
- * once the kiosk is due other keys than it got, and it takes a snapshot. */
-void server_older_mask_run(char *run, size_t known);
-/* Takes the replies and the agreed visit out of a request. False: the ticket is no request. */
 bool server_older_withhold_replies(json_t *ticket);
-void server_older_reduce_rows(struct handling *h, struct buf *rows, size_t known);
+/* server_outdated.c */
+/* Turns a run's id into the one that an outdated kiosk sees, and back. The whole feed does not know
+ * such a cursor, so the kiosk gets a snapshot once it is no longer outdated. */
+void server_outdated_mirror_run(char *run);
+void server_outdated_reduce(struct arena *arena, struct buf *rows, struct feed_page *page);
 
 /* server_ops.c */
 enum op_answer {

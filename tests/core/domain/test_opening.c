@@ -2,7 +2,6 @@
 #include "core/content/catalogue/week_json.h"
 #include "core/content/catalogue/working_time.h"
 #include "core/content/diff/copy.h"
-#include "core/content/diff/later_keys.h"
 #include "core/i18n/opening_words.h"
 #include "core/parse/spans.h"
 #include "support/check.h"
@@ -112,27 +111,12 @@ static void test_time_limits(struct arena *arena)
     CHECK_STR(due(arena, &week, TERM_WORKING_DAYS, 1, "26 11:00"), "29 17:00");
 }
 
-static void test_an_older_kiosk_gets_hours_and_a_desk(struct arena *arena)
-{
-    struct opening_week week = make_week("135", "10-14");
-    json_t *station = json_pack("{so}", "week", week_make_json(&week));
-    CHECK(!later_keys_remove("station", station, later_keys_count()));
-    CHECK(later_keys_remove("station", station, LATER_KEYS_OF_78D5200C));
-    CHECK(json_object_get(station, "week") == NULL);
-    CHECK_STR(json_word(json_object_get(station, "desk"), "opens"), "10:00");
-    CHECK_STR(json_word(json_object_get(station, "desk"), "closes"), "14:00");
-    CHECK_STR(json_word(json_object_get(station, "hours"), "zh"),
-              opening_say_week(arena, LANG_ZH, &week));
-    json_decref(station);
-}
-
 int main(void)
 {
     struct arena arena = {0};
     test_typing(&arena);
     test_words(&arena);
     test_time_limits(&arena);
-    test_an_older_kiosk_gets_hours_and_a_desk(&arena);
     arena_fini(&arena);
     return check_done();
 }

@@ -480,10 +480,11 @@ static void test_ask(void)
     world_start(&world, 2);
     link_book(&world.kiosks[1], small, 1, "hub", 5, ticket);
     world_settle(&world);
-    snprintf(body, sizeof body, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"\"}", ticket);
+    snprintf(body, sizeof body,
+             "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"\",\"staff\":\"\"}", ticket);
     CHECK(strstr(ask(&world, body), "\"state\":\"booked\"") != NULL);
-    snprintf(body, sizeof body, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"AAAA\"}",
-             ticket);
+    snprintf(body, sizeof body,
+             "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"AAAA\",\"staff\":\"\"}", ticket);
     CHECK_STR(ask(&world, body), "{\"ticket\":null,\"forged\":true}");
     CHECK_STR(ask(&world, "{\"ask\":\"weather\"}"), "");
     memset(contact, 5, sizeof contact);

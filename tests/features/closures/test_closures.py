@@ -1,7 +1,6 @@
 """A keeper says that she is away or closed, and which duties are by phone. The kiosk follows."""
 
 import datetime
-import json
 import os
 import pathlib
 import re
@@ -124,16 +123,9 @@ class Closures(PageTest):
         self.read_kiosk("notice")
         self.assertRegex(self.tap("menu.lend", "雨伞").text(), "1月18日.*17:30")
 
-        self.kiosk.stop()
-        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
-        self.hub.stop()
-        self.hub.execute("UPDATE meta SET value = '15' WHERE key LIKE 'content_keys.%'")
-        self.hub.start()
-        expect(self.client.sign_in(self.own.manager), "版本旧")
         end = self.client.get(next(link for link in listed.links if "/end/" in link))
         submit(self.client, end, "closure.end")
         self.hub.wait_report("booking", state="booked")
-        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
 
     def close(self, **fields):
         """Returns the review, and the page after publishing it."""
@@ -315,29 +307,6 @@ class Closures(PageTest):
                        **{"f.services.haircut." + key: fact for key, fact in facts.items()}})
         expect(submit(client, form, 'class="adopt"'), "不办，别的日子照常")
         expect(client.get("/counter/content/series"), "在首页")
-
-    def test_the_rota_stays_readable_for_a_kiosk_of_0_6(self):
-        self.open_station(stations.POINT)
-        expect(self.take_shift(self.open_shift(16)), "已排给")
-        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
-        self.kiosk.stop()
-        self.hub.stop()
-        self.hub.execute("UPDATE meta SET value = '17' WHERE key LIKE 'content_keys.%'")
-        self.hub.start()
-        expect(self.client.sign_in(self.own.manager), "版本旧")
-
-        expect(self.take_shift(self.open_shift(16)), "已排给")
-        asked = expect(self.take_shift(self.open_shift(13, -1)), "请填一个有人接的号码")
-        week = expect(self.take_shift(asked, phone="13900005555"), "已排给")
-        self.assertNotIn("rota/copies", text(week))
-        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
-        duties = map(json.loads, (row["body"] for row in self.hub.rows(
-            "SELECT body FROM content WHERE kind = 'duty'")))
-        self.assertCountEqual([(one["starts"], one["ends"], one["phone"]) for one in duties],
-                              [("14:00", "17:00", "13900003333"),
-                               ("17:00", "09:00", "13900005555")])
-        self.kiosk.start().wait_online()
-        wait_until(lambda: "rota/copies" in text(self.client.get(LEDGER + "rota")), "the offer")
 
     def test_the_studio_and_the_files_say_what_a_closure_cancels(self):
         self.open_station(stations.CENTRE)

@@ -8,8 +8,6 @@
 
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
-#include "core/content/diff/later_keys.h"
-#include "core/fleet/known_keys.h"
 #include "core/pages/form.h"
 #include "features/closures/colleagues.h"
 #include "features/closures/model.h"
@@ -523,8 +521,6 @@ static void run_history(uint64_t seed, int (*publish)(struct history *h))
     struct history *h = calloc(1, sizeof *h);
     rng_init(&h->rng, seed);
     world_start(&h->world, 1);
-    /* A real kiosk tells the hub this with its vitals. */
-    CHECK_INT(known_keys_keep(h->world.hub.store, "demo-1", later_keys_count()), OK);
     colleagues_hire(&h->world);
     int slot = publish(h);
     world_settle(&h->world);

@@ -269,19 +269,6 @@ static void test_the_phone_needs_acceptance_and_agreement(struct stage *s)
     REFUSED(s, OP_JOB_LOOK, REASON_NOT_ALLOWED_NOW, BY_LINK);
 }
 
-static void test_older_kiosks_get_words_that_fit(struct stage *s)
-{
-    struct buf json = {0};
-    pass_and_finish(s);
-    CHECK(query_ticket_json(hub_of(s), s->ticket, &json, NULL));
-    CHECK(strstr(json.data, "\"step\":\"job_finished\"") != NULL);
-    CHECK(strstr(json.data, "\"kind\":\"job_") == NULL && strstr(json.data, "\"is\"") == NULL);
-    for (enum msg words = MSG_EVENT_JOB_PASSED; words <= MSG_EVENT_JOB_NOT_MENDED; words++) {
-        CHECK(strlen(text_get(LANG_ZH, words)) < OP_KIND_SIZE);
-    }
-    buf_fini(&json);
-}
-
 static void test_referring_is_apart_from_refusing(struct stage *s)
 {
     const char *referral = text_get(LANG_ZH, MSG_STAFF_WORDS_REFUSE_1);
@@ -294,14 +281,9 @@ static void test_referring_is_apart_from_refusing(struct stage *s)
     CHECK(!at_kiosk(s).status.is_referred);
     struct store *stores[] = {hub_of(s), s->world.kiosks[0].store};
     for (size_t i = 0; i < 2; i++) {
-        struct buf json = {0};
         struct ticket_view view = view_at(s, stores[i]);
         CHECK_STR(view.events[view.events_len - 3].kind, EVENT_REFERRAL);
         CHECK_STR(view.events[view.events_len - 1].kind, "refuse");
-        /* Older kiosks read only "kind" and "is". */
-        CHECK(query_ticket_json(stores[i], s->ticket, &json, NULL));
-        CHECK(strstr(json.data, "\"kind\":\"refuse\",\"step\":\"refer\",\"note\"") != NULL);
-        buf_fini(&json);
     }
     CHECK(typed_is_ready(text_get(LANG_ZH, MSG_PASSED_FORMER_CLOSING)));
 }
@@ -459,7 +441,6 @@ int main(void)
         test_a_removed_partner_loses_the_job,
         test_a_kind_that_becomes_confidential_loses_the_job,
         test_the_phone_needs_acceptance_and_agreement,
-        test_older_kiosks_get_words_that_fit,
         test_referring_is_apart_from_refusing,
         test_a_system_replaces_the_party_and_is_shown_alike,
         test_texts_go_with_the_request,

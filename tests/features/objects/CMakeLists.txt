@@ -1,7 +1,7 @@
 add_library(objects_fixture STATIC office.c)
 target_link_libraries(objects_fixture PRIVATE flags PUBLIC studio_fixture)
 
-foreach(test affected building_labels edits groups old_kiosk rights retiring)
+foreach(test affected building_labels edits groups rights retiring)
   yizhan_test(test_objects_${test} SOURCES test_${test}.c LINKS objects_fixture)
 endforeach()
 yizhan_test(test_objects_one_station SOURCES test_one_station.c LINKS objects_fixture public_phone)

@@ -1,8 +1,5 @@
 /* Staff give buildings labels, and each spelling of a label finds one building or none. */
 #include "core/content/catalogue/building.h"
-#include "core/content/diff/later_keys.h"
-#include "core/fleet/known_keys.h"
-#include "core/fleet/manage.h"
 #include "features/objects/office.h"
 #include "lib/db/db.h"
 #include "support/check.h"
@@ -60,17 +57,10 @@ static void test_unclear_labels_are_refused(struct office *office, const char *i
 
 static void test_the_review(struct office *office, const char *id)
 {
-    struct store *store = office->world.hub.store;
-    struct kiosk_health *kiosks = NULL;
-    CHECK(kiosk_list(store, "demo", 0, &office->arena, &kiosks) >= 2);
-    db_run(store_db(store), "UPDATE kiosk SET last_contact = 1", "");
-    CHECK_INT(known_keys_keep(store, kiosks[0].status.kiosk.id, later_keys_count()), OK);
-    CHECK_INT(known_keys_keep(store, kiosks[1].status.kiosk.id, LATER_KEYS_OF_78D5200C), OK);
     CHECK_STR(label(office, &office->head, id, "{'number':1,'name':'A栋'}"), "");
     (void)office_studio(&office->head);
     editor_do(&office->head, "@review");
     CHECK(editor_reads(&office->head, "1 号楼 → A栋"));
-    CHECK(editor_reads(&office->head, "版本旧：2 号机"));
     (void)office_publish(office, &office->head);
 }
 

@@ -43,12 +43,11 @@ static void test_a_kiosk_makes_one(struct office *office)
     editor_close(&kiosk);
 }
 
-static void test_an_older_kiosk_gets_the_whole_list(struct office *office)
+static void test_a_stored_edit_of_release_0_6_fits(struct office *office)
 {
     json_t *copy = station_content(&office->world, AT_HUB, "demo"), *older = json_deep_copy(copy);
     struct thing thing = {"menu", "resident", json_word(find_tile(office, "为老服务"), "id"), ""};
-    CHECK(
-        later_keys_remove("menu", json_object_get(older, "menu/resident"), LATER_KEYS_OF_980583E1));
+    CHECK(later_keys_remove("menu", json_object_get(older, "menu/resident"), 17));
     CHECK_INT(edit_fit(copy, &(struct edit){thing, copy_holder(older, &thing), NULL}), EDIT_FITS);
     thing.key = KEY_TARGET;
     json_t *seen = copy_get(older, &thing);
@@ -140,7 +139,7 @@ int main(void)
     static struct office office;
     office_open(&office);
     test_a_kiosk_makes_one(&office);
-    test_an_older_kiosk_gets_the_whole_list(&office);
+    test_a_stored_edit_of_release_0_6_fits(&office);
     test_it_goes_with_its_last_thing(&office);
     test_the_form(&office);
     test_further_categories(&office);

@@ -4,10 +4,7 @@
 
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/promise_words.h"
-#include "core/content/diff/later_keys.h"
 #include "core/content/diff/offer.h"
-#include "core/fleet/known_keys.h"
-#include "core/fleet/manage.h"
 #include "features/escalation/on_duty.h"
 #include "features/jobs/route.h"
 #include "features/objects/office.h"
@@ -171,13 +168,6 @@ static void test_declining(struct office *office, const char *id)
 static void test_the_review_of_a_week(struct office *office)
 {
     struct editor *head = &office->head;
-    struct store *store = office->world.hub.store;
-    struct kiosk_health *kiosks = NULL;
-    size_t n = kiosk_list(store, "demo", 0, &office->arena, &kiosks);
-    db_run(store_db(store), "UPDATE kiosk SET last_contact = 1", "");
-    for (size_t i = 0; i < n; i++) {
-        CHECK_INT(known_keys_keep(store, kiosks[i].status.kiosk.id, later_keys_count()), OK);
-    }
     CHECK_STR(office_paths(office, office_change(office, head, CONTENT_STATION, "demo",
                                                  "'week':{'mon':{'open':'9-8'}}")),
               "[week.mon.open]");
@@ -186,10 +176,9 @@ static void test_the_review_of_a_week(struct office *office)
                       "'week':{'mon':{'open':'6-22','staffed':'8-12 14-17'},'tue':{'open':'6-22'}}")
             .errors,
         0);
-    CHECK(!review_says(head, "到期前没人值班") && !review_says(head, "版本旧"));
-    CHECK_INT(known_keys_keep(store, kiosks[1].status.kiosk.id, LATER_KEYS_OF_78D5200C), OK);
+    CHECK(!review_says(head, "到期前没人值班"));
     CHECK_INT(office_change(office, head, CONTENT_STATION, "demo", "'night_phone':null").errors, 0);
-    CHECK(review_says(head, "到期前没人值班") && review_says(head, "版本旧：2 号机"));
+    CHECK(review_says(head, "到期前没人值班"));
     (void)office_publish(office, head);
     CHECK(!objects_may_edit_key(office_studio(head), CONTENT_STATION, "desk.opens"));
 }

@@ -114,8 +114,7 @@ static void test_both_slips_follow_and_neither_reads_the_other(struct stage *s)
     CHECK(strstr(told(s, hub_of(s), s->a), WORDS) && strstr(told(s, hub_of(s), s->a), ready));
     CHECK(!strstr(told(s, hub_of(s), s->b), "Zhang") && !strstr(told(s, hub_of(s), s->b), s->a));
     CHECK(!strstr(told(s, hub_of(s), s->a), s->b));
-    /* An older kiosk shows the kind of an event as it is. */
-    CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), text_get(LANG_ZH, MSG_EVENT_MERGE)));
+    CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), "\"kind\":\"merge\""));
     CHECK_INT(say(s, OP_CONFIRM, s->a, ",\"rating\":5").code, VERDICT_ACCEPTED);
     check_states(s, "confirmed", "done");
     CHECK_INT(say(s, OP_REOPEN, s->b, "").code, VERDICT_ACCEPTED);
@@ -341,9 +340,9 @@ static void test_a_duplicate_shares_the_referral(struct stage *s)
             .code,
         VERDICT_ACCEPTED);
     world_settle(&s->world);
-    CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), "\"step\":\"refer\""));
+    CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), "\"kind\":\"refer\""));
     CHECK(matter_put(hub_of(s), &s->head.member, s->b, &json));
-    CHECK(strstr(json.data, "\"step\":\"refer\""));
+    CHECK(strstr(json.data, "\"kind\":\"refer\""));
     buf_fini(&json);
 }
 

@@ -347,8 +347,7 @@ static void test_views(void)
     world_stop(&world);
 }
 
-/* A kiosk of an older release shows an event's "kind" as it is if it has no words for it. */
-static void test_reply_for_older_kiosks(void)
+static void test_a_reply_reaches_the_kiosk(void)
 {
     struct world world;
     struct ticket_view view;
@@ -357,9 +356,6 @@ static void test_reply_for_older_kiosks(void)
     world_file(&world.kiosks[0], ticket);
     world_settle(&world);
     CHECK_INT(staff(&world, OP_REPLY, ticket, by).code, VERDICT_ACCEPTED);
-    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM feed"
-                                         " WHERE body ->> '$.events[0].kind' = '工作人员回复'"),
-              1);
     CHECK_INT(
         world_int(world.kiosks[0].store, "SELECT count(*) FROM ticket_event WHERE kind = 'reply'"),
         1);
@@ -376,6 +372,6 @@ int main(void)
     test_refuse_and_withdraw();
     test_kind_that_is_gone();
     ON_SQLITE(test_views());
-    test_reply_for_older_kiosks();
+    test_a_reply_reaches_the_kiosk();
     return check_done();
 }

@@ -86,8 +86,7 @@ class Labels(StageTest):
         self.begin()
         for step in (self.addresses_are_read, self.columns_and_titles_are_read,
                      self.pages_show_labels, self.the_kiosk_shows_labels, self.the_api_takes_both,
-                     self.records_follow_a_new_label, self.a_group_has_houses,
-                     self.doctor_names_older_kiosks):
+                     self.records_follow_a_new_label, self.a_group_has_houses):
             with self.subTest(step.__name__):
                 step()
 
@@ -165,12 +164,6 @@ class Labels(StageTest):
                      "place.2"):
             tree = self.kiosk.tap(what)
         self.assertTrue(tree.has("field.place"), str(tree))
-
-    def doctor_names_older_kiosks(self):
-        self.assertNotIn("不显示楼的名称", self.hub.ctl("doctor", "--lang", "zh", check=False).stdout)
-        self.kiosk.stop()
-        self.hub.execute("UPDATE meta SET value = '9' WHERE key LIKE 'content_keys.%'")
-        self.assertIn("不显示楼的名称", self.hub.ctl("doctor", "--lang", "zh", check=False).stdout)
 
 
 if __name__ == "__main__":

@@ -1,8 +1,6 @@
 /* The rota as a week, changed from a kiosk. Today is Tuesday, 24 November 2026. */
 #include <string.h>
 
-#include "core/content/diff/later_keys.h"
-#include "core/fleet/known_keys.h"
 #include "features/escalation/on_duty.h"
 #include "features/rota/week.h"
 #include "support/hire.h"
@@ -34,8 +32,6 @@ static void begin(struct stage *stage)
 {
     stage->arena = (struct arena){0};
     world_start(&stage->world, 1);
-    /* A real kiosk tells the hub this with its vitals. */
-    CHECK_INT(known_keys_keep(stage->world.hub.store, "demo-1", later_keys_count()), OK);
     fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL, content);
     hire(&stage->world, "head", MEMBER_HEAD, "demo", &stage->head);
     hire(&stage->world, "liu", MEMBER_OFFICER, "demo", &stage->liu);
@@ -243,35 +239,8 @@ static void test_who_may_change_it(void)
     end(&stage);
 }
 
-static struct ledger_page open_at_older_kiosk(struct stage *stage, const char *path)
-{
-    struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
-                                 &stage->head.member, stage->world.clock.wall, LANG_EN};
-    struct ledger_place place = {.lacks_during = true};
-    CHECK(str_copy(place.path, sizeof place.path, path));
-    return ledger_make(&asker, &place, &stage->arena);
-}
-
-/* Such a kiosk would refuse to publish a duty without a phone. */
-static void test_an_older_kiosk(void)
-{
-    struct stage stage;
-    begin(&stage);
-    struct ledger_page page = open_at_older_kiosk(
-        &stage, walk(&stage, &stage.head, STEPS("shift.6.0800", "who.sun")).path);
-    const struct outline_part *part = ledger_page_part(&page, "rota.save");
-    CHECK(part != NULL &&
-          strstr(((const struct ledger_deed *)part->deed)->body, "\"phone\":\"000\"") != NULL);
-    CHANGE(&stage, "shift.6.0800", "who.sun");
-    page = open_at_older_kiosk(&stage, "rota");
-    CHECK_STR(page.outline.title, "Rota");
-    CHECK(ledger_page_part(&page, "shift.7.0800") == NULL);
-    end(&stage);
-}
-
 int main(void)
 {
-    test_an_older_kiosk();
     test_gaps();
     test_the_past_keeps_its_names();
     test_a_swap();

@@ -97,11 +97,11 @@ static void operator_does(struct stage *s, enum op_kind kind, const char *ticket
     buf_fini(&body);
 }
 
-/* The second kiosk asks. Without `staff` this is the question of every release. */
+/* The second kiosk asks. */
 static const char *ask(struct stage *s, const char *ticket, const char *token, const char *staff)
 {
     struct test_kiosk *kiosk = &s->world.kiosks[1];
-    const char *more = staff != NULL ? arena_printf(&s->arena, ",\"staff\":\"%s\"", staff) : "";
+    const char *more = arena_printf(&s->arena, ",\"staff\":\"%s\"", staff != NULL ? staff : "");
     CHECK(sync_client_ask(kiosk->client,
                           arena_printf(&s->arena,
                                        "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"%s}",
@@ -148,7 +148,7 @@ static void test_replies_need_the_code(struct stage *s)
     }
     CHECK(has(typed, "\"state\":\"taken\"") && has(typed, "\"events\":[]"));
     CHECK(has(typed, "\"may_move\":true"));
-    CHECK(has(by_staff, "Repair") && !has(by_staff, "police") && !has(by_staff, "door_word"));
+    CHECK(has(by_staff, "Repair") && !has(by_staff, "door_word"));
     CHECK_STR(ask(s, ticket, "", "nobody"), typed);
     CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", ""), "withdrawn");
 }

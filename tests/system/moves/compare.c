@@ -188,9 +188,8 @@ static void compare_residents(struct walk *walk, int slip)
 
     if (offline.due_at != online.due_at || offline.agreed_at != online.agreed_at ||
         offline.party_comes_at != online.party_comes_at || offline.rating != online.rating ||
-        offline.status.noted_rating != (walk->is_0_6 ? 0 : online.status.noted_rating) ||
-        offline.status.is_confirmation_noted !=
-            (!walk->is_0_6 && online.status.is_confirmation_noted) ||
+        offline.status.noted_rating != online.status.noted_rating ||
+        offline.status.is_confirmation_noted != online.status.is_confirmation_noted ||
         offline.events_len != online.events_len) {
         walk_fail(walk, slip, "the offline slip", "its times, rating or history differ");
     }

@@ -256,7 +256,6 @@ static bool press_as_staff(struct walk *walk, const struct walk_move *move, int 
 static bool press_as_resident(struct walk *walk, const struct walk_move *move, int slip)
 {
     struct request_status status = walk_read_slip(walk, walk->hub, slip).status;
-    status.is_confirmation_noted &= !walk->is_0_6;
     const char *rating = find_value(move, "rating=");
     bool may_rate = request_offers(&status, status.passed == PASSED_FINISHED ? OP_CONFIRM : OP_RATE,
                                    MOVER_VISITOR);

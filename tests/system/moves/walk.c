@@ -7,13 +7,11 @@
 #include "core/staff/member.h"
 #include "service/public/switch.h"
 #include "support/check.h"
-#include "support/old_release.h"
 #include "support/sampling.h"
 
 void walk_fail(struct walk *walk, int slip, const char *what, const char *detail)
 {
-    check_fail("%s: %s, on slip %d after \"%s\"%s", what, detail, slip, walk->history,
-               walk->is_0_6 ? " 0.6" : "");
+    check_fail("%s: %s, on slip %d after \"%s\"", what, detail, slip, walk->history);
 }
 
 struct intent *walk_make_intent(struct walk *walk, enum op_kind kind, int person)
@@ -33,8 +31,7 @@ struct intent *walk_make_intent(struct walk *walk, enum op_kind kind, int person
 
 struct intent_answer walk_submit(struct walk *walk, const struct intent *intent)
 {
-    struct test_kiosk *kiosk =
-        &walk->home.world.kiosks[walk->is_0_6 && !release_knows(RELEASE_0_6, intent->kind)];
+    struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
     struct op_maker maker = {.store = kiosk->store,
                              .env = &kiosk->env,
                              .keys = &kiosk->keys,
@@ -103,14 +100,6 @@ void walk_open(struct walk *walk)
     char *badge = walk->badge;
     struct test_hub *hub = &walk->home.world.hub;
     start(&walk->home);
-    if (walk->is_0_6) {
-        struct world *world = &walk->home.world;
-        char token[96];
-        link_token(hub, token);
-        link_kiosk_start(&world->kiosks[world->kiosks_len++], world->folder, "k1.db", &world->clock,
-                         token);
-        world->kiosks[0].is_0_6 = true;
-    }
     walk->hub = hub->store;
     walk->revision = 1;
     walk->slips = 0;
@@ -200,11 +189,6 @@ static bool is_in_part(const struct walk *walk, int start, int step)
            walk->part - 1;
 }
 
-static bool is_new(const struct walk *walk, int step)
-{
-    return walk->table->moves[step / WALK_SLIPS_MAX].is_new;
-}
-
 static void walk_all(struct walk *walk, int start)
 {
     const char *from = walk->table->starts[start];
@@ -217,8 +201,7 @@ static void walk_all(struct walk *walk, int start)
         }
         walk_compare(walk);
         for (int second = 0; first < steps && second < steps; second++) {
-            if ((!walk->is_0_6 || is_new(walk, first) || is_new(walk, second)) &&
-                take_step(walk, second)) {
+            if (take_step(walk, second)) {
                 repeat_pair(walk, first, second);
                 walk->is_repeating = true;
                 begin(walk, from);
@@ -250,44 +233,6 @@ static void walk_chosen(struct walk *walk, char *which)
         }
     }
     CHECK(walk->pairs > 0);
-}
-
-/* Pairs a new move with each move that the kiosk of 0.6 then offers, from one start that offers it.
- */
-static void walk_beside_0_6(struct walk *walk, int first, size_t starts)
-{
-    const char *from = NULL;
-    for (size_t i = 0; from == NULL && i < starts; i++) {
-        const char *start = walk->table->starts[(sampling_turn() + (size_t)first + i) % starts];
-        begin(walk, start);
-        from = take_step(walk, first) ? start : NULL;
-    }
-    CHECK(from != NULL);
-    walk_compare(walk);
-    for (int move = 0; from != NULL && move < count_moves(walk); move++) {
-        if (walk->table->moves[move].surface >= ON_KIOSK &&
-            take_step(walk, move * WALK_SLIPS_MAX)) {
-            repeat_pair(walk, first, move * WALK_SLIPS_MAX);
-            begin(walk, from);
-            CHECK(take_step(walk, first));
-        }
-    }
-}
-
-static void walk_sample_of_0_6(struct walk *walk)
-{
-    size_t starts = 0;
-    while (walk->table->starts[starts] != NULL) {
-        starts++;
-    }
-    walk->is_0_6 = true;
-    for (int move = 0; move < count_moves(walk); move++) {
-        if (walk->table->moves[move].is_new) {
-            walk_open(walk);
-            walk_beside_0_6(walk, move * WALK_SLIPS_MAX, starts);
-            walk_close(walk);
-        }
-    }
 }
 
 /* Takes a step of the offered move that was pressed least. Returns -1 if none is offered. */
@@ -382,14 +327,11 @@ int walk_main(const struct walk_table *table, int argc, char **argv)
     int64_t seed = 0;
     if (argc < 2) {
         walk_sample(walk);
-        walk_sample_of_0_6(walk);
     } else if (str_to_int(argv[1], 0, INT64_MAX, &seed)) {
         walk_randomly(walk, (uint64_t)seed);
-    } else if (str_equal(argv[1], "all") || str_equal(argv[1], "new")) {
-        walk->is_0_6 = str_equal(argv[1], "new");
+    } else if (str_equal(argv[1], "all")) {
         walk_chosen(walk, argv[2]);
     } else {
-        walk->is_0_6 = argc > 2 && str_equal(argv[2], "0.6");
         walk_open(walk);
         begin(walk, argv[1]);
         walk_compare(walk);

@@ -36,8 +36,7 @@ struct walk_move {
     /* If set, it makes the move instead. It returns false, and changes nothing, if the move is not
      * offered. The hub must accept all the ops that it makes. */
     bool (*press)(struct walk *walk, const struct walk_move *move, int slip);
-    int value;   /* for `press` */
-    bool is_new; /* Release 0.6 lacked it. */
+    int value; /* for `press` */
 };
 
 struct walk_table {
@@ -71,8 +70,6 @@ struct walk {
     struct phone phone;    /* Its arena lasts until the next `begin`. */
     char tickets[WALK_TICKETS_MAX][TICKET_SIZE];
     int slips;
-    /* The slips are from a kiosk of 0.6, and a second kiosk makes the moves that it lacks. */
-    bool is_0_6;
     bool is_repeating; /* These moves were checked when they were first made. */
     int64_t part, parts;
     const char *pages[WALK_TICKETS_MAX][ON_KIOSK]; /* as read since the last move */
@@ -82,9 +79,8 @@ struct walk {
 
 /* Without arguments it walks a sample that has every start and every move, and a few
  * pairs that YIZHAN_TURN chooses. "all" walks all pairs,
- * "all N" those of one start, and "all K/N" the K-th of N parts. "new" takes the same arguments,
- * and walks the pairs that have a new move, with a kiosk of 0.6. A number is the seed of longer,
- * random histories. Any other argument is a history to repeat, with that kiosk if "0.6" follows.
+ * "all N" those of one start, and "all K/N" the K-th of N parts. A number is the seed of longer,
+ * random histories. Any other argument is a history to repeat.
  * Returns the exit status. */
 int walk_main(const struct walk_table *table, int argc, char **argv);
 

@@ -1,5 +1,5 @@
-/* A kiosk of 0.6 does not know that added words and corrected answers are personal, and would show
- * them. So the hub must send them neither in its feed nor in the answer to a slip. */
+/* Added words and corrected answers are personal, so the hub sends a kiosk neither in its feed nor
+ * in the answer to a slip. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +11,7 @@
 
 #define MARKER "Marker"
 
-static void send_from_newer_kiosk(struct world *world, const struct intent *intent)
+static void send_from_other_kiosk(struct world *world, const struct intent *intent)
 {
     struct op_maker maker = maker_of(&world->kiosks[1]);
     struct intent_answer answer;
@@ -20,14 +20,14 @@ static void send_from_newer_kiosk(struct world *world, const struct intent *inte
     CHECK(intent_read_verdict(maker.store, &answer) && answer.verdict.code == VERDICT_ACCEPTED);
 }
 
-static void make_newer_moves(struct world *world, const struct clerk *head, const char *ticket,
-                             const char *token)
+static void make_moves(struct world *world, const struct clerk *head, const char *ticket,
+                       const char *token)
 {
     struct intent intent = {0};
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket);
     str_copy(intent.move.token, sizeof intent.move.token, token);
     CHECK(intent_compose_addition(MARKER "Added", &intent));
-    send_from_newer_kiosk(world, &intent);
+    send_from_other_kiosk(world, &intent);
     intent = (struct intent){
         .kind = OP_CONTACT,
         .is_signed = true,
@@ -38,7 +38,7 @@ static void make_newer_moves(struct world *world, const struct clerk *head, cons
                    .erase_days = 30}};
     (void)snprintf(intent.whole.body, sizeof intent.whole.body,
                    "{\"ticket\":\"%s\",\"by\":\"wang\",\"amends\":1}", ticket);
-    send_from_newer_kiosk(world, &intent);
+    send_from_other_kiosk(world, &intent);
     CHECK_INT(work(world, head, OP_TAKE, ticket, "").code, VERDICT_ACCEPTED);
     CHECK_INT(work(world, head, OP_DONE, ticket, "Mended").code, VERDICT_ACCEPTED);
     CHECK_INT(world_do(world->hub.store, &world->hub.env, OP_CONFIRM, ticket,
@@ -83,21 +83,20 @@ int main(void)
     struct ticket slip = {.kind = TICKET_REQUEST, .issued_at = TEST_NOW};
     char token[TOKEN_TEXT_SIZE];
     world_start(&world, 2);
-    world.kiosks[0].is_0_6 = true;
     world.kiosks[0].heard = &heard;
     hire(&world, "li", MEMBER_GREETER, "demo", &greeter);
     hire(&world, "wang", MEMBER_HEAD, "demo", &head);
     file(&world, slip.number);
     ticket_sign(&slip, &world.kiosks[0].keys, token);
 
-    make_newer_moves(&world, &head, slip.number, token);
-    expect_no_marker(&heard, "补了一句");
+    make_moves(&world, &head, slip.number, token);
+    expect_no_marker(&heard, "add_words");
     look_up(&world, slip.number, token);
-    expect_no_marker(&heard, "补了一句");
+    expect_no_marker(&heard, "add_words");
     look_up(&world, slip.number, "");
     expect_no_marker(&heard, "confirmed");
     open_as(&world, &greeter, slip.number);
-    expect_no_marker(&heard, "补了一句");
+    expect_no_marker(&heard, "add_words");
     open_as(&world, &head, slip.number);
     CHECK(strstr(heard.data, MARKER "Added") != NULL);
     world_stop(&world);

@@ -19,4 +19,4 @@ yizhan_long_programs(marked-hub)
 yizhan_long_tests(test_op_rights test_op_bystanders test_op_sequences web_escaping)
 yizhan_long_tests(test_personal_pages)
 
-yizhan_test(test_rights_at_0_6 SOURCES test_rights_at_0_6.c LINKS store_fixture)
+yizhan_test(test_rights_of_corrections SOURCES test_rights_of_corrections.c LINKS store_fixture)

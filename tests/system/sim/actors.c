@@ -424,8 +424,8 @@ static void ask(struct act *act)
         return;
     }
     const struct slip *slip = &model->slips[rng_range(act->rng, 0, (int64_t)model->slips_len - 1)];
-    buf_printf(&act->body, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"}", slip->number,
-               slip->token);
+    buf_printf(&act->body, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\"}",
+               slip->number, slip->token);
     act->world->visits++;
     if (!sync_client_ask(kiosk->client, act->body.data)) {
         return;

@@ -7,15 +7,13 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
-#include "core/i18n/text.h"
 #include "core/store/records/query.h"
 #include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 
 #include "trace.h"
 
-/* One thing both sides know, as lines of text in the same order; ?1 is the kiosk. ?2 says
- * whether it runs 0.6, which has no noted ratings and stores the newer events as words. */
+/* One thing both sides know, as lines of text in the same order; ?1 is the kiosk. */
 struct subject {
     const char *what;
     const char *hub, *kiosk;
@@ -119,7 +117,7 @@ static const struct subject subjects[] = {
      true},
     {"its requests",
      "SELECT ticket || ' ' || state || ' ' || due_at || ' ' || coalesce(closed_at, 0) || ' ' ||"
-     " iif(?2 AND is_rating_noted, 0, coalesce(rating, 0))"
+     " coalesce(rating, 0)"
      " || ' ' || passed || ' ' || party_name || ' ' || is_referred"
      " FROM request WHERE kiosk = ?1"
      " AND op IN (SELECT n FROM op WHERE kiosk = ?1) ORDER BY 1", /* not those from phones */
@@ -137,8 +135,7 @@ static const struct subject subjects[] = {
      " WHERE kiosk = ?1 ORDER BY 1",
      true},
     {"its timelines",
-     "SELECT ticket || ' ' || turn || ' ' || CASE WHEN ?2 AND kind = 'add_words' THEN ?3"
-     " WHEN ?2 AND kind = 'contact' THEN ?4 ELSE kind END || ' ' || CASE WHEN note = '[erased]' THEN ''"
+     "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || CASE WHEN note = '[erased]' THEN ''"
      " WHEN substr(note, 1, 2) <> '[#' THEN note"
      " WHEN kind IN('reopen', 'job_not_mended', 'add_words') THEN '' ELSE '[sealed]' END"
      " FROM ticket_event WHERE ticket IN"
@@ -184,12 +181,7 @@ static void compare(struct world *world, const struct kiosk_node *kiosk, const c
                     const struct subject *subject)
 {
     struct db *hub_db = store_db(world->hub.ctl), *kiosk_db = store_db(kiosk->app);
-    const char *types = strstr(subject->hub, "?4")   ? "siss"
-                        : strstr(subject->hub, "?2") ? "si"
-                                                     : "s";
-    struct query *hub =
-        db_query(hub_db, subject->hub, types, kiosk_id, (int64_t)(kiosk->release == RELEASE_0_6),
-                 text_get(LANG_ZH, MSG_EVENT_ADD_WORDS), text_get(LANG_ZH, MSG_EVENT_CONTACT));
+    struct query *hub = db_query(hub_db, subject->hub, "s", kiosk_id);
     struct query *own = db_query(kiosk_db, subject->kiosk, "s", kiosk_id);
     for (;;) {
         bool has_hub = query_next(hub), has_own = query_next(own);

@@ -26,8 +26,8 @@ void kiosk_init(struct world *world, int index, const struct enrol_token *token)
     node_env_plant(&kiosk->env, world->options.plant);
     struct rng release = rng_fork(&rng, 3);
     bool is_old = rng_chance(&release, 700);
-    kiosk->release = index == 1             ? (is_old ? RELEASE_0_6 : RELEASE_0_7)
-                     : index == 2 && is_old ? RELEASE_0_7
+    kiosk->release = index == 1             ? (is_old ? RELEASE_0_7 : RELEASE_0_8)
+                     : index == 2 && is_old ? RELEASE_0_8
                                             : RELEASE_TODAY;
     char name[16];
     snprintf(name, sizeof name, "kiosk-%d", index);
@@ -247,8 +247,8 @@ void kiosk_answer(struct world *world, struct kiosk_node *kiosk, struct packet *
     }
     kiosk->is_exchanging = kiosk->is_polling = false;
     trace(world, kiosk->label, "hears %d, %zu bytes", answer->http_status, answer->body_len);
-    release_answer(kiosk->release, kiosk->client, answer->http_status, answer->mac,
-                   answer->retry_after_s, answer->body, answer->body_len);
+    sync_client_answer(kiosk->client, answer->http_status, answer->mac, answer->retry_after_s,
+                       answer->body, answer->body_len);
     packet_free(answer);
     if (!kiosk_stands(world, kiosk)) {
         return;

@@ -347,6 +347,8 @@ void troubles_end(struct world *world)
         struct kiosk_node *kiosk = &world->kiosks[i];
         repair(kiosk->vfs);
         kiosk->is_cut_off = false;
+        /* An outdated kiosk is updated, and must then catch up on all that it was not sent. */
+        kiosk->release = kiosk->release == RELEASE_0_7 ? RELEASE_0_8 : kiosk->release;
         node_env_set_clock(&kiosk->env, 0, 0);
     }
 }

@@ -9,7 +9,6 @@ import stations
 from test_programmes import StationTest
 
 from clocks import BEIJING  # the modules above have put these folders on the path
-from stage import wait_until
 from support.postgres_server import SWITCH
 from system.upgrade.users import expect, submit, text
 
@@ -133,16 +132,6 @@ class FirstWeek(StationTest):
         self.assertNotIn("本站改过", text(expect(self.open("content"), "值班时间 2 小时内")))
         self.manager.edit_form(self.own.id + "-steward-call", {"f.line": "有事就说"})
         expect(self.open("content"), "本站改过")
-
-        kiosk = self.own.start_kiosk()
-        known = "FROM meta WHERE key LIKE 'content_keys.%'"
-        wait_until(lambda: self.hub.rows("SELECT 1 " + known), "the kiosk's report")
-        kiosk.stop()
-        self.assertNotIn("版本旧", text(expect(self.client.get("/counter"), "1 号机")))
-        self.hub.stop()
-        self.hub.execute("DELETE " + known)
-        self.hub.start()
-        expect(self.client.sign_in(self.own.manager), "版本旧")
 
 
 if __name__ == "__main__":

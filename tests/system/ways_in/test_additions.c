@@ -185,8 +185,8 @@ static void test_a_card_stops_announcing_a_reply_that_she_has_seen(struct scene 
             } else {
                 CHECK(sync_client_ask(
                     s->home.world.kiosks[0].client,
-                    FORMAT("{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"}", s->ticket,
-                           has_slip ? s->token : "")));
+                    FORMAT("{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\"}",
+                           s->ticket, has_slip ? s->token : "")));
                 world_settle(&s->home.world);
             }
         }
@@ -272,8 +272,7 @@ static void test_the_event_for_an_older_kiosk(struct scene *s)
     struct buf out = {0};
     phone_send(&s->phone, open_form(s), "words=Third+floor");
     CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, s->ticket, &out, NULL));
-    CHECK(strstr(out.data, ",\"kind\":\"补了一句\",\"event\":\"add_words\",\"note\":\"\"}") !=
-          NULL);
+    CHECK(strstr(out.data, ",\"kind\":\"add_words\",\"note\":\"\"}") != NULL);
     buf_fini(&out);
 }
 

@@ -158,22 +158,6 @@ bool duty_is_over(const struct duty *duty, instant now)
            instant_of_day(duty->dates[duty->dates_len - 1], duty->ends_s) <= now;
 }
 
-bool station_needs_during(const struct catalogue *catalogue, const char *station, instant now)
-{
-    bool needs = false;
-    for (size_t i = 0; !needs && i < catalogue->duties_len; i++) {
-        const struct duty *duty = &catalogue->duties[i];
-        needs = is_of(duty, station) && !duty_is_over(duty, now) &&
-                (duty->follows_hours || duty->follows_phone || duty->during.n > 0);
-    }
-    for (size_t i = 0; !needs && i < catalogue->changes_len; i++) {
-        const struct session_change *change = &catalogue->changes[i];
-        needs =
-            change->during.n > 0 && change->ends_at > now && str_equal(change->station, station);
-    }
-    return needs;
-}
-
 bool station_rota_is_dated(struct station_rota rota, const char *station, day_number day)
 {
     for (size_t i = 0; i < rota.n; i++) {

@@ -89,9 +89,6 @@ struct station_rota station_find_rota(const struct catalogue *catalogue,
 /* The duty's start and end. Without its own, a day shift has the desk's, and a night shift lasts
  * from the desk's closing until its opening. */
 struct opening_span duty_find_bounds(const struct duty *duty, struct desk_hours desk);
-/* Whether a coming duty or moved session of the station is one that kiosks up to release 980583e1
- * misread: it has `during`, or no hours or phone of its own. */
-bool station_needs_during(const struct catalogue *catalogue, const char *station, instant now);
 /* Whether the duty has no shift that ends after this instant. */
 bool duty_is_over(const struct duty *duty, instant now);
 /* Whether the day has duties with its date, which replace all weekly ones. */

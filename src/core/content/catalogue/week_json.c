@@ -1,7 +1,6 @@
 #include "core/content/catalogue/week_json.h"
 
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/i18n/opening_words.h"
 #include "core/parse/spans.h"
 
@@ -43,43 +42,6 @@ json_t *week_make_json(const struct opening_week *week)
     }
     arena_fini(&arena);
     return json;
-}
-
-/* An older kiosk refuses to edit a station whose hours are longer than this. */
-static const char *say_briefly(struct arena *arena, enum lang lang, const struct opening_week *week)
-{
-    static const size_t most[LANG_COUNT] = {[LANG_ZH] = 72, [LANG_EN] = 186};
-    const char *text = opening_say_week(arena, lang, week);
-    if (utf8_count(text) > most[lang]) {
-        text = opening_say_fully(arena, lang, week, OPENING_OPEN);
-    }
-    return utf8_count(text) > most[lang] ? text_get(lang, MSG_HOURS_VARY) : text;
-}
-
-static json_t *make_clock(int32_t second)
-{
-    return json_sprintf("%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
-}
-
-void week_fill_older_keys(json_t *station)
-{
-    struct arena arena = {0};
-    struct opening_week week;
-    if (!week_read_json(json_object_get(station, "week"), &week)) {
-        return;
-    }
-    struct desk_hours desk = opening_find_desk(&week);
-    if (!opening_has_any(&week, OPENING_STAFFED)) {
-        desk.opens_s =
-            desk.closes_s - MINUTE_S; /* They need a desk, and claim staff in its hours. */
-    }
-    json_object_set_new(station, "hours",
-                        json_pack("{s:s, s:s}", "zh", say_briefly(&arena, LANG_ZH, &week), "en",
-                                  say_briefly(&arena, LANG_EN, &week)));
-    json_object_set_new(station, "desk",
-                        json_pack("{s:o, s:o}", "opens", make_clock(desk.opens_s), "closes",
-                                  make_clock(desk.closes_s)));
-    arena_fini(&arena);
 }
 
 bool week_replaces_key(const char *shape, const char *key)

@@ -10,8 +10,6 @@
 bool week_read_json(const json_t *json, struct opening_week *out);
 /* The caller owns the result. */
 json_t *week_make_json(const struct opening_week *week);
-/* Sets a station's `hours` and `desk` from its week, if it has one, for kiosks that know none. */
-void week_fill_older_keys(json_t *station);
 
 /* Whether a station's week takes the place of this key of a shape, or of a part of such a key. */
 bool week_replaces_key(const char *shape, const char *key);

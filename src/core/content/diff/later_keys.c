@@ -1,18 +1,17 @@
 #include "core/content/diff/later_keys.h"
 
-#include <assert.h>
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
 #include "core/content/catalogue/places.h"
-#include "core/content/catalogue/week_json.h"
 
-/* The keys that the studio's kinds have gained since release 9652cf89. Kiosks tell the hub how many
- * of them they know, so add a new one at the end and never remove one. test_later_keys fails
- * until a new key is here. */
-static const struct later_key keys[] = {
+/* In the order in which the releases gained them. Stored ops depend on it, so it never changes. */
+static const struct {
+    const char *kind;
+    const char *path; /* keys with dots between them; it leads through every entry of a list */
+} keys[] = {
     {"amenity", "subjects"},
     {"gift", "closes"},
     {"series", "subjects"},
@@ -20,37 +19,24 @@ static const struct later_key keys[] = {
     {"series", "kiosk_places"},
     {"station", "not_on_phone"},
     {"station", "confirm_phones"},
-    /* Release 78d5200c ends here. */
-    /* Without these two, a kiosk shows a moved session at its usual location. */
     {"change", "where"},
     {"change", "room"},
-    /* Release 110ee341 ends here. */
-    /* An older kiosk still offers the look-up by phone number, which the hub refuses. It lists a
-     * declined form, and shows a poster as a plain notice. */
     {"station", "no_phone_lookup"},
     {"station", "week"},
     {"station", "declines"},
     {"notice", "photo"},
     {"notice", "series"},
-    /* No kiosk edits an estate, but the hub must know which kiosks lack the labels. */
     {"estate", "labels"},
-    /* Release 8f451ba1 ends here. */
-    /* An older kiosk shows a closure only as a notice, and takes a duty by phone for one at the
-     * station. */
     {"notice", "closure"},
     {"duty", "attends"},
-    /* Release 980583e1 ends here. */
     {"duty", "during"},
     {"change", "during"},
     {"estate", "buildings.typed_doors"},
-    /* An older kiosk ignores these, so a tile with `holds` opens the whole list of services. */
     {"station", "lacks"},
     {"station", "nearest"},
     {"series", "also_in"},
     {"menu", "items.holds"},
     {"season", "items.holds"},
-    /* Release bcb53ca8 ends here. */
-    /* An older kiosk limits diners as it does other visitors, and does not ask the question. */
     {"series", "meals"},
     {"series", "question"},
     {"amenity", "essential"},
@@ -59,12 +45,6 @@ static const struct later_key keys[] = {
 size_t later_keys_count(void)
 {
     return sizeof keys / sizeof keys[0];
-}
-
-const struct later_key *later_key_at(size_t n)
-{
-    assert(n < later_keys_count());
-    return &keys[n];
 }
 
 bool later_keys_concern(const char *kind, size_t known)
@@ -91,8 +71,7 @@ static bool remove_path(json_t *value, const char *path)
                              : remove_path(json_object_getn(value, path, len), path + len + 1);
 }
 
-/* An older kiosk would take a building without counts for a house, and ask for no door. With these
- * counts it offers the usual doors, and a visitor gives any other in words. */
+/* Those hubs sent these counts in place of `typed_doors`. */
 static void list_typed_doors(json_t *estate)
 {
     const json_t *runs = json_object_get(estate, "buildings");
@@ -110,13 +89,10 @@ bool later_keys_remove(const char *kind, json_t *object, size_t known)
 {
     bool has_removed = false;
     for (size_t i = known; i < later_keys_count(); i++) {
-        if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "week")) {
-            week_fill_older_keys(object);
-        }
         if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "buildings.typed_doors")) {
             list_typed_doors(object);
         }
-        /* An older kiosk would take a night shift without hours for one of the whole day. */
+        /* They also withheld `overnight` from a duty without hours. */
         if (str_equal(kind, "duty") && str_equal(keys[i].path, "during") &&
             json_object_get(object, "starts") == NULL && remove_path(object, "overnight")) {
             has_removed = true;

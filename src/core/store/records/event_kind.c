@@ -4,8 +4,6 @@
 
 #include "base/str.h"
 #include "core/domain/passed.h"
-#include "core/domain/request.h"
-#include "core/i18n/text.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 
@@ -29,31 +27,10 @@ const char *event_kind_find(struct store *store, int64_t turn, const char *store
 
 void event_kind_put(const char *kind, struct buf *out)
 {
-    if (str_equal(kind, EVENT_REFERRAL)) {
-        put_text(out, "kind", op_kind_word(OP_REFUSE));
-        put_text(out, "step", kind);
-        return;
-    }
-    bool is_step = str_starts(kind, JOB_EVENT_START) || str_equal(kind, op_kind_word(OP_MERGE)) ||
-                   str_equal(kind, op_kind_word(OP_RECLASSIFY)) || str_equal(kind, "carried_on") ||
-                   str_equal(kind, "relocated") || str_equal(kind, "resized") ||
-                   str_equal(kind, EVENT_CONTACTED);
-    bool is_latest =
-        str_equal(kind, op_kind_word(OP_CONTACT)) || str_equal(kind, op_kind_word(OP_ADD_WORDS));
-    const char *words = is_step || is_latest ? text_word(LANG_ZH, "event", kind) : NULL;
-    if (words != NULL) {
-        put_text(out, "kind", words);
-        put_text(out, is_latest ? "event" : "step", kind);
-        return;
-    }
-    /* Kiosks of release 9652cf89 have room for 23 bytes of these words. */
-    bool is_new = str_equal(kind, op_kind_word(OP_REPLY));
-    put_text(out, "kind", is_new ? text_get(LANG_ZH, MSG_EVENT_REPLY) : kind);
-    if (is_new) {
-        put_text(out, "is", kind);
-    }
+    put_text(out, "kind", kind);
 }
 
+/* Rows that a release up to 0.8 has stored give the newer kinds in one of three other fields. */
 const char *event_kind_read(const json_t *event)
 {
     const char *kind = row_text(event, row_text(event, "step")[0] != '\0' ? "step" : "is");

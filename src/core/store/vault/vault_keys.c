@@ -231,24 +231,3 @@ bool vault_answer_anew(struct store *store, const struct hub_keys *keys, const c
     arena_fini(&arena);
     return true;
 }
-
-/* ---- kiosks of earlier releases ---- */
-
-void vault_note_kiosk(struct store *store, const char *kiosk, bool seals)
-{
-    char key[sizeof META_PLAIN_ROWS + KIOSK_ID_SIZE];
-    (void)snprintf(key, sizeof key, META_PLAIN_ROWS ".%s", kiosk);
-    if (store_meta_int(store, key, 0) != !seals) {
-        store_meta_int_set(store, key, !seals);
-    }
-}
-
-const char *vault_find_trouble(struct store *store, const char *kiosk, const char *station)
-{
-    char key[sizeof META_PLAIN_ROWS + KIOSK_ID_SIZE];
-    (void)snprintf(key, sizeof key, META_PLAIN_ROWS ".%s", kiosk);
-    bool is_plain = store_meta_int(store, key, 0) != 0 &&
-                    db_int(store->db, 0, "SELECT 1 FROM resident WHERE station = ?1 LIMIT 1", "s",
-                           station) != 0;
-    return is_plain ? "plain_register" : NULL;
-}

@@ -70,8 +70,7 @@ void limit_put_ways(const struct canvas *canvas, struct column *column, enum rea
     if (reason != REASON_ALREADY_BOOKED && reason != REASON_TOO_MANY_BOOKINGS) {
         return;
     }
-    if (reason == REASON_ALREADY_BOOKED && limit == 1 && app_can_book_more(canvas->app) &&
-        draft->kind == DRAFT_BOOKING) {
+    if (reason == REASON_ALREADY_BOOKED && limit == 1 && draft->kind == DRAFT_BOOKING) {
         if (draft->contact.card_name != 0 && canvas->app->visit.rider.ask_id == 0 &&
             !reports_has_booked(canvas->app) &&
             !draft_is_for_children(draft, canvas->app->setup.catalogue)) {

@@ -92,9 +92,8 @@ static enum reason send(struct stage *stage, const struct clerk *clerk, const ch
                                                   : work_verdict(&stage->world, &answer.op).reason;
 }
 
-/* As a terminal gets it: one of this release, or of that before. */
-static struct ledger_page page_at(struct stage *stage, const struct clerk *clerk, const char *path,
-                                  bool is_older)
+/* As a terminal gets it. */
+static struct ledger_page page_at(struct stage *stage, const struct clerk *clerk, const char *path)
 {
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &clerk->member,
                                  stage->world.clock.wall, LANG_EN};
@@ -105,9 +104,6 @@ static struct ledger_page page_at(struct stage *stage, const struct clerk *clerk
     ledger_place_put(place, &asked);
     buf_putc(&asked, '}');
     json_t *question = json_loads(asked.data, 0, NULL);
-    if (is_older) {
-        json_object_del(question, "kinds");
-    }
     ledger_answer(&asker, question, &(struct access){.body = ""}, &told);
     json_t *answer = json_loads(told.data, 0, NULL);
     struct ledger_page page = ledger_page_take(json_object_get(answer, "page"), &stage->arena);
@@ -130,7 +126,7 @@ static int count_of(struct ledger_page page, enum outline_part_kind kind)
 /* -1: it is not on the map. */
 static int x_of(struct stage *stage, const char *id)
 {
-    struct ledger_page page = page_at(stage, &stage->li, MAP, false);
+    struct ledger_page page = page_at(stage, &stage->li, MAP);
     const struct outline_part *part = ledger_page_part(&page, id);
     return part != NULL ? part->x : -1;
 }
@@ -161,10 +157,10 @@ static void test_refusals(void)
         CHECK_INT(send(&stage, &stage.li, bad[i].members), bad[i].reason);
     }
     CHECK_INT(send(&stage, &greeter, ON("a.1") HERE), REASON_NO_RIGHT);
-    CHECK_STR(page_at(&stage, &greeter, MAP, false).path, "");
+    CHECK_STR(page_at(&stage, &greeter, MAP).path, "");
     CHECK_INT(world_int(stage.world.hub.store, "SELECT count(*) FROM map_pin"), 0);
-    CHECK_STR(page_at(&stage, &stage.li, MAP "/put/a.1/5-1001", false).path, MAP "/put/a.1");
-    CHECK_STR(page_at(&stage, &stage.li, MAP "/put/a.9", false).path, MAP);
+    CHECK_STR(page_at(&stage, &stage.li, MAP "/put/a.1/5-1001").path, MAP "/put/a.1");
+    CHECK_STR(page_at(&stage, &stage.li, MAP "/put/a.9").path, MAP);
     end(&stage);
 }
 
@@ -178,18 +174,17 @@ static void test_moved_and_taken_off(void)
     CHECK_INT(send(&stage, &stage.li, ON("b") ",'x':0,'y':0"), REASON_NONE);
     CHECK_INT(x_of(&stage, "pin.a.2"), 10);
     CHECK_INT(x_of(&stage, "pin.b"), 0);
-    struct ledger_page page = page_at(&stage, &stage.li, MAP, false);
+    struct ledger_page page = page_at(&stage, &stage.li, MAP);
     CHECK_STR(ledger_page_part(&page, "pin.b")->line, "400");
     CHECK_INT(ledger_page_part(&page, "pin.b")->mark, OUTLINE_RED);
     CHECK_INT(ledger_page_part(&page, "pin.a.2")->mark, OUTLINE_UNMARKED);
-    CHECK_STR(page_at(&stage, &stage.li, ledger_page_part(&page, "pin.b")->go, false).outline.title,
-              "g1");
+    CHECK_STR(page_at(&stage, &stage.li, ledger_page_part(&page, "pin.b")->go).outline.title, "g1");
     CHECK_INT(send(&stage, &stage.li, ON("a.2")), REASON_NONE);
     CHECK_INT(send(&stage, &stage.li, ON("b")), REASON_NONE);
     CHECK_INT(x_of(&stage, "pin.a.2"), 200);
     CHECK_INT(x_of(&stage, "pin.b"), -1);
     /* What the plan has is not offered. */
-    page = page_at(&stage, &stage.li, MAP "/put/a.1/5-5", false);
+    page = page_at(&stage, &stage.li, MAP "/put/a.1/5-5");
     CHECK_STR(((const struct ledger_deed *)ledger_page_part(&page, "map.here")->deed)->then,
               MAP "/put/a.3");
     end(&stage);
@@ -202,10 +197,10 @@ static void test_people_by_building_are_for_their_officer(void)
     begin(&stage);
     struct clerk other = stage.li;
     other.member.grids[0] = '\0';
-    struct ledger_page page = page_at(&stage, &other, "map/2026-11/need/m", false);
+    struct ledger_page page = page_at(&stage, &other, "map/2026-11/need/m");
     CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "·");
     CHECK(ledger_page_part(&page, "row.a.2") == NULL);
-    page = page_at(&stage, &stage.li, "map/2026-11/need/m", false);
+    page = page_at(&stage, &stage.li, "map/2026-11/need/m");
     CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "0");
     end(&stage);
 }
@@ -219,30 +214,10 @@ static void test_a_full_map(void)
     }
     CHECK_INT(send(&stage, &stage.li, ON("a.1") HERE), REASON_NOT_ALLOWED_NOW);
     CHECK_INT(send(&stage, &stage.li, ON("b.1") ",'x':7,'y':7"), REASON_NONE);
-    struct ledger_page page = page_at(&stage, &stage.li, MAP, false);
+    struct ledger_page page = page_at(&stage, &stage.li, MAP);
     CHECK_INT(count_of(page, OUTLINE_PIN), MAP_PINS_MAX + 1);
     CHECK(ledger_page_part(&page, "map.pins") != NULL);
-    CHECK_INT(count_of(page_at(&stage, &stage.li, MAP "/put/a.1", false), OUTLINE_MAIN), 0);
-    end(&stage);
-}
-
-static void test_older_terminals(void)
-{
-    struct stage stage;
-    begin(&stage);
-    CHECK(count_of(page_at(&stage, &stage.li, "figures/2026-11/in/o/t", false), OUTLINE_CELL) >= 4);
-    struct ledger_page page = page_at(&stage, &stage.li, "figures/2026-11/in/o/t", true);
-    CHECK_INT(count_of(page, OUTLINE_CELL), 0);
-    int found = 0;
-    for (size_t i = 0; i < page.outline.n; i++) {
-        const struct outline_part *part = &page.outline.parts[i];
-        found += part->kind == OUTLINE_ROW && str_equal(part->label, "blocks") &&
-                 strstr(part->line, "g1 406 Red") != NULL && part->go != NULL;
-    }
-    CHECK_INT(found, 1);
-    page = page_at(&stage, &stage.li, MAP, true);
-    CHECK_INT(count_of(page, OUTLINE_MAP) + count_of(page, OUTLINE_PIN), 0);
-    CHECK(ledger_page_part(&page, "row.a.2") != NULL);
+    CHECK_INT(count_of(page_at(&stage, &stage.li, MAP "/put/a.1"), OUTLINE_MAIN), 0);
     end(&stage);
 }
 
@@ -279,7 +254,6 @@ int main(void)
     test_moved_and_taken_off();
     test_people_by_building_are_for_their_officer();
     test_a_full_map();
-    test_older_terminals();
     test_a_failed_read_is_told();
     test_labels_keep_apart();
     return check_done();

@@ -193,11 +193,9 @@ struct kiosk {
     struct ledger_page page;
     struct access access;
     struct arena arena;
-    bool is_older;
 };
 
-/* The question and the answer travel as JSON. A kiosk of the first release says nothing of itself.
- */
+/* The question and the answer travel as JSON. */
 static void go(struct kiosk *kiosk, const char *path)
 {
     struct buf text = {0};
@@ -206,10 +204,6 @@ static void go(struct kiosk *kiosk, const char *path)
     ledger_place_put(&kiosk->place, &text);
     buf_putc(&text, '}');
     json_t *question = json_loads(text.data, 0, NULL);
-    if (kiosk->is_older) {
-        json_object_del(question, "kinds");
-        json_object_del(question, "typed_most");
-    }
     buf_clear(&text);
     ledger_answer(&kiosk->asker, question, &kiosk->access, &text);
     json_t *answer = json_loads(text.data, 0, NULL);
@@ -304,9 +298,9 @@ static void test_kiosk_room(struct kiosk *kiosk)
         const char *name = arena_printf(&kiosk->arena, "t%d", asked);
         type(kiosk, name, name);
     }
-    CHECK_INT(asked, kiosk->is_older ? LEDGER_TYPED_FIRST : 10);
+    CHECK_INT(asked, 10);
     CHECK_STR(find(kiosk, "field.t7")->line, "t7");
-    CHECK_INT(strstr(find(kiosk, "field.t9")->line, "到电脑上") != NULL, kiosk->is_older);
+    CHECK_STR(find(kiosk, "field.t9")->line, "t9");
     go(kiosk, "");
 }
 
@@ -362,12 +356,9 @@ int main(void)
     CHECK(member_find(home.world.hub.store, "wang", &member));
     kiosk.asker = (struct ledger_asker){home.world.hub.store, &home.world.hub.keys, &member,
                                         home.world.clock.wall, LANG_ZH};
-    for (int i = 0; i < 2; i++) {
-        kiosk.is_older = i == 1;
-        test_kiosk_list(&kiosk);
-        test_kiosk_form(&kiosk);
-        test_kiosk_room(&kiosk);
-    }
+    test_kiosk_list(&kiosk);
+    test_kiosk_form(&kiosk);
+    test_kiosk_room(&kiosk);
     sign_in(&head, badge, pin);
     sign_in(&li, home.badge, pin);
     test_errors_and_saving(&head);

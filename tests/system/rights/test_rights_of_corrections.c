@@ -1,5 +1,4 @@
-/* Who may make the newer moves on a request, or replace them, at a kiosk of 0.6. The hub draws the
- * staff's forms, so that kiosk can send a correction and a reply with ops that it already had. */
+/* Who may correct a request, reply to it and note its rating at a kiosk. */
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "support/check.h"
@@ -54,7 +53,6 @@ static void check_the_resident_replaces_a_noted_rating(struct world *world, cons
     struct ticket slip = {.kind = TICKET_REQUEST, .issued_at = TEST_NOW};
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket);
     str_copy(slip.number, sizeof slip.number, ticket);
-    CHECK_INT(world_int(world->kiosks[0].store, "SELECT count(rating) FROM request"), 0);
     struct kiosk_keys others;
     kiosk_keys_make(&world->hub.env, &others);
     ticket_sign(&slip, &others, intent.move.token);
@@ -71,7 +69,6 @@ int main(void)
     struct clerk greeter, officer, head;
     char ticket[TICKET_SIZE];
     world_start(&world, 1);
-    world.kiosks[0].is_0_6 = true;
     hire(&world, "li", MEMBER_GREETER, "demo", &greeter);
     hire(&world, "zhao", MEMBER_OFFICER, "demo", &officer);
     hire(&world, "wang", MEMBER_HEAD, "demo", &head);
