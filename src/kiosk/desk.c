@@ -88,7 +88,7 @@ void desk_answered(struct shell *shell, const struct intent_answer *answer)
     (void)str_copy(order->ref, sizeof order->ref, slip.ticket);
     if (answer->status != OK || !desk_slip_waits(shell->data.reader, &slip)) {
         orders_drop(&shell->desk.orders, order); /* nothing for the counter */
-    } else if (!order_slip_finish(&shell->app, &shell->data.keys, answer, order)) {
+    } else if (!order_slip_finish(&shell->app, answer, order)) {
         settle(shell, order, 0);
     } else if (shell->desk.orders.is_held) {
         /* Whoever has mended the printer need not wait for its next turn. */
@@ -105,7 +105,7 @@ static void add_left(struct shell *shell, const struct desk_slip *slip)
     order->event = (int)slip->event;
     (void)str_copy(order->ref, sizeof order->ref, slip->ticket);
     order->tries = slip->is_sent;
-    if (!order_slip_finish(&shell->app, &shell->data.keys, NULL, order)) {
+    if (!order_slip_finish(&shell->app, NULL, order)) {
         settle(shell, order, 0);
     }
 }

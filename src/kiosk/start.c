@@ -129,6 +129,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
         .catalogue = catalogue,
         .store = shell->data.reader,
         .hub_keys = shell->data.is_alone ? &shell->data.hub_data.keys : NULL,
+        .kiosk_keys = &shell->data.keys,
         .search = shell->search,
         .measure = render_measure(shell->render),
         .width_px = shell->window.width_px,

@@ -298,11 +298,11 @@ static void look_up(const char *digits)
 
 static void test_short_numbers_cannot_be_tried_out_and_do_not_last(void)
 {
-    char digits[NUMBER_SHORT_SHOWN_SIZE];
+    char digits[NUMBER_SHORT_SIZE];
     to_contact();
     tap("#contact.none");
     tap("#submit");
-    number_show_short(world->app.visit.submission.answer.ticket, digits);
+    memcpy(digits, world->app.visit.submission.answer.code, sizeof digits);
     for (int i = 0; i <= LOOKUPS_MAX; i++) {
         look_up(digits);
         CHECK_STR(screen(), "ticket");

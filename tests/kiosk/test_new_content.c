@@ -352,7 +352,7 @@ static void test_confidential_meanwhile(void)
     CHECK(world_tap(world, "#submit"));
     (void)str_copy(order.ref, sizeof order.ref, app->visit.submission.answer.ticket);
     world_publish_changed(world, small, "request", "fire-risk", "{\"confidential\":true}");
-    CHECK(order_slip_finish(app, world->maker.keys, &app->visit.submission.answer, &order));
+    CHECK(order_slip_finish(app, &app->visit.submission.answer, &order));
     CHECK(order.is_bare && order.slip.number.text != NULL && order.slip.when.text != NULL);
     CHECK(order.slip.who.text == NULL && order.slip.phone.text == NULL);
     CHECK(order.slip.asked[0].text == NULL && order.slip.qr == NULL);

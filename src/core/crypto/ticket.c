@@ -38,13 +38,18 @@ static void signed_bytes(const unsigned char head[TOKEN_HEAD], const char number
     memcpy(out + label_len + TOKEN_HEAD, number, NUMBER_LEN);
 }
 
+instant ticket_clamp_time(instant at)
+{
+    return at < token_epoch                ? token_epoch
+           : at > token_epoch + UINT32_MAX ? token_epoch + UINT32_MAX
+                                           : at;
+}
+
 void ticket_sign(const struct ticket *ticket, const struct kiosk_keys *keys,
                  char token[TOKEN_TEXT_SIZE])
 {
     assert(strlen(ticket->number) == NUMBER_LEN);
-    /* A clock at 1970 is no bug here: the time is clamped, and the verdict says provisional. */
-    instant since = ticket->issued_at - token_epoch;
-    uint32_t stamp = since < 0 ? 0 : since > UINT32_MAX ? UINT32_MAX : (uint32_t)since;
+    uint32_t stamp = (uint32_t)(ticket_clamp_time(ticket->issued_at) - token_epoch);
     unsigned char bytes[TOKEN_BYTES] = {
         TOKEN_VERSION,
         (unsigned char)ticket->kind,

@@ -36,6 +36,8 @@ struct ticket {
     enum verdict_code verdict; /* as printed */
 };
 
+/* The nearest time that a token can bear. A clock at 1970 is no bug here. */
+instant ticket_clamp_time(instant at);
 /* The token's text for this ticket. */
 void ticket_sign(const struct ticket *ticket, const struct kiosk_keys *keys,
                  char token[TOKEN_TEXT_SIZE]);

@@ -90,7 +90,7 @@ uint32_t number_enrolment(const char ticket[TICKET_SIZE])
 
 enum { SHORT_NUMBERS = 100000000, RANDOM_BITS = 30 };
 
-void number_show_short(const char ticket[TICKET_SIZE], char out[NUMBER_SHORT_SHOWN_SIZE])
+uint32_t number_short(const char ticket[TICKET_SIZE])
 {
     uint32_t random30 = 0;
     for (int i = 3; i < DATA_LEN; i++) {
@@ -98,11 +98,7 @@ void number_show_short(const char ticket[TICKET_SIZE], char out[NUMBER_SHORT_SHO
         assert(value >= 0);
         random30 = random30 * 32 + (uint32_t)value;
     }
-    out[NUMBER_SHORT_DIGITS / 2] = ' ';
-    out[NUMBER_SHORT_DIGITS + 1] = '\0';
-    for (int i = NUMBER_SHORT_DIGITS; i-- > 0; random30 /= 10) {
-        out[i + (i >= NUMBER_SHORT_DIGITS / 2)] = (char)('0' + random30 % 10);
-    }
+    return random30 % SHORT_NUMBERS;
 }
 
 bool number_parse_short(const char *text, uint32_t *out)

@@ -17,7 +17,7 @@ enum { NUMBER_SHOWN_SIZE = 13, NUMBER_ENROLMENTS = 32768, NUMBER_OF_HUB = 0 };
 
 /* What the token beside a number proves (core/crypto/ticket.h). */
 enum token_proof {
-    PROOF_NONE, /* no token: holding the number itself (30 random bits) has to do */
+    PROOF_NONE, /* no token (core/staff/bare_number.h) */
     PROOF_GENUINE,
     PROOF_KEY_UNKNOWN, /* this node cannot judge: only the hub's answer is final */
     PROOF_FORGED,
@@ -31,15 +31,13 @@ bool number_parse(const char *text, char out[TICKET_SIZE]);
 void number_show(const char ticket[TICKET_SIZE], char out[NUMBER_SHOWN_SIZE]);
 uint32_t number_enrolment(const char ticket[TICKET_SIZE]);
 
-/* The short number, for a keypad and for the ear: the last eight decimal digits of the random part,
- * shown 9999 9999. Every ticket has one, also those of before; it is not the only one to have it,
- * and is looked for among the tickets of one station that are still of use. */
-enum { NUMBER_SHORT_DIGITS = 8, NUMBER_SHORT_SHOWN_SIZE = 10 };
-void number_show_short(const char ticket[TICKET_SIZE], char out[NUMBER_SHORT_SHOWN_SIZE]);
+/* The last eight decimal digits of the random part, from which a slip's short code is made
+ * (core/staff/slip_code.h). Up to eleven numbers of an enrolment share them. */
+enum { NUMBER_SHORT_DIGITS = 8, NUMBER_SHORT_SIZE = 9, NUMBER_SHORT_MATCHES = 11 };
+uint32_t number_short(const char ticket[TICKET_SIZE]);
 /* Exactly so many digits and nothing else. */
 bool number_parse_short(const char *text, uint32_t *out);
-/* The i-th number of this enrolment that has this short one; false past the last, the eleventh at
- * most. */
+/* The i-th number of this enrolment that has this short one; false past the last. */
 bool number_of_short(uint32_t enrolment, uint32_t short_number, uint32_t i, char out[TICKET_SIZE]);
 
 #endif

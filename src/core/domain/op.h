@@ -15,6 +15,8 @@
  *   lapse     ticket                (made by time: … has not answered)
  *   file      ticket request grid urgency fields{open and staff class only}
  *             [spot what](where what was seen: features/riders/sighting.h)
+ *   book file [coded](1: core/staff/slip_code.h)
+ *   any move  [of](the date that the token is for) [proof issued_at](core/staff/bare_number.h)
  *   join      ticket [spot]         (somebody has seen the same)
  *   withdraw confirm reopen rate    ticket token [rating 1…5] [note]
  *   take work done refuse transfer  ticket by note [to]
@@ -276,7 +278,8 @@
     X(CARD_ADD, "card_add")                                                                        \
     X(CARD_STOP, "card_stop")                                                                      \
     X(ADD_WORDS, "add_words")                                                                      \
-    X(RENAME, "rename")
+    X(RENAME, "rename")                                                                            \
+    X(VOID_SLIP, "void_slip")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -17,6 +17,7 @@ enum rules_version {
     RULES_NOTED_CALLS,    /* A satisfied follow-up call confirms and rates the request. */
     RULES_KEPT_PROMISES,  /* A merge keeps a contact, and a stricter kind needs a new arrival. */
     RULES_NAMED_ARRIVALS, /* Work on a request gives its alarm to the member who has come. */
+    RULES_SECRET_CODES,   /* A hub's slip has no old code, and a member's rating is hers. */
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

@@ -601,7 +601,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_52_additions},
     {format_53_whereabouts},
     {format_54_editing},
-    {format_55_sensor_gaps},
+    {format_55_sensor_gaps, format_55_slips},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

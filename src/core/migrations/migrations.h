@@ -110,6 +110,7 @@ extern const char format_51_calls[];
 extern const char format_52_additions[];
 extern const char format_53_whereabouts[];
 extern const char format_54_editing[];
+extern const char format_55_slips[];
 /* The parts of format 55. */
 extern const char format_55_sensor_gaps[];
 

@@ -14,6 +14,7 @@
 #include "features/booking/guest.h"
 #include "features/booking/slip_dates.h"
 #include "features/corrections/correction.h"
+#include "features/corrections/void_slip.h"
 #include "features/lending/content.h"
 
 enum { UNDONE_BY = ENTRY_N + 1, UNDONE_AT };
@@ -262,6 +263,9 @@ static bool show(struct ledger_call *call)
 {
     const struct entry_kind *kind = kinds;
     int64_t today = day_of_instant(call->now), day = today;
+    if (str_equal(call->args[0], "slip")) {
+        return void_slip_show(call, call->args[1]);
+    }
     while (call->args[0][0] != '\0' && !str_equal(call->args[0], op_kind_word(kind->kind))) {
         if (++kind == kinds + KINDS) {
             return false;

@@ -373,7 +373,8 @@ static struct record_results run(const struct record_search *search, const char 
     }
     find_by_item(&finder, typed);
     if (!finder.results.is_by_number) {
-        record_search_each_number(search->store, typed, search->arena, add_ticket, &finder);
+        record_search_each_number(search->store, search->keys, typed, search->arena, add_ticket,
+                                  &finder);
     }
     if (!finder.results.is_by_number && finder.terms.n > 0) {
         buf_reserve(&finder.joined, JOINED_ROOM);

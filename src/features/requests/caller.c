@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/domain/rules_version.h"
+#include "core/staff/bare_number.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 
@@ -59,7 +60,7 @@ static void rate_job(struct application *a, int64_t rating)
 void caller_write(struct application *a, int64_t op, const struct request_status *before)
 {
     bool is_satisfied = caller_is_satisfied(a);
-    int64_t is_noted = is_satisfied || is_from_call(a);
+    int64_t is_noted = is_satisfied || is_from_call(a) || bare_number_is_members_move(a);
     int64_t rating = a->kind == OP_FOLLOW_UP ? 0 : a->body.rating;
     if (a->kind == OP_CONFIRM || is_satisfied) {
         db_run(a->store->db, "UPDATE request SET is_confirmation_noted = ?2 WHERE op = ?1", "ii",

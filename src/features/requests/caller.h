@@ -1,7 +1,7 @@
 /* Staff note what a resident says on the phone: that the work is done or is not, how she rates it,
  * or that she withdraws. The ops are her own `confirm`, `reopen`, `rate` and `withdraw`, with
  * "via": "call" and the clerk as `helper`. A `follow_up` that found her satisfied counts as such a
- * confirmation.
+ * confirmation, and so does a move that a member makes at a kiosk without the slip.
  *
  * Her own confirmation, rating or reopening replaces what staff have noted. Staff may correct a
  * rating that they have noted, but never hers. */

@@ -20,7 +20,7 @@ static void go(struct app *app, enum screen_id screen, const char *ref)
 static void check_in_by_card(struct app *app, size_t index, struct effects *effects)
 {
     const struct rider *rider = &app->visit.rider;
-    struct intent intent = {.kind = OP_CHECK_IN};
+    struct intent intent = {.kind = OP_CHECK_IN, .move.claim.proof = NUMBER_WITH_CARD};
     if (index < rider->bookings_n && rider->bookings[index].check_in[0] != '\0' &&
         app->visit.submission.state != SUBMISSION_SENT && !app->link.is_refused) {
         (void)str_copy(intent.move.ticket, TICKET_SIZE, rider->bookings[index].check_in);

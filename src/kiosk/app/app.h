@@ -572,10 +572,11 @@ struct app_setup {
     const struct screens *screens; /* what is drawn (screen.h) */
     const char *station;
     enum lang lang;
-    const struct catalogue *catalogue; /* NULL until there is one */
-    struct store *store;               /* the main thread's, for reading; may be NULL */
-    const struct hub_keys *hub_keys;   /* only where it is its own hub; else NULL */
-    struct search *search;             /* the main thread's; NULL: nothing can be looked for */
+    const struct catalogue *catalogue;   /* NULL until there is one */
+    struct store *store;                 /* the main thread's, for reading; may be NULL */
+    const struct hub_keys *hub_keys;     /* only where it is its own hub; else NULL */
+    const struct kiosk_keys *kiosk_keys; /* for the short codes of its own slips; may be NULL */
+    struct search *search;               /* the main thread's; NULL: nothing can be looked for */
     const struct text_measure *measure;
     int width_px, height_px;
     bool is_alone;         /* hub and kiosk in one */

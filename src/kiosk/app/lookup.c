@@ -261,9 +261,13 @@ static void ask_hub(struct app *app, struct effects *effects)
         note_seen_reply(app, effects);
         return;
     }
-    (void)snprintf(lookup->question, sizeof lookup->question,
-                   "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"%s\"}",
-                   lookup->ticket.number, lookup->ticket.token, lookup_staff(app));
+    struct buf question = {0};
+    struct number_claim claim = lookup_find_claim(app);
+    buf_printf(&question, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"%s\"",
+               lookup->ticket.number, lookup->ticket.token, lookup_staff(app));
+    bare_number_put_claim(&claim, &question);
+    (void)snprintf(lookup->question, sizeof lookup->question, "%s}", question.data);
+    buf_wipe(&question);
     send_question(app, LOOKUP_BY_TICKET, effects);
 }
 
@@ -304,7 +308,13 @@ static void open_ticket(struct app *app, const char *number, const char *token,
     ask_hub(app, effects);
 }
 
-void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects)
+static struct slip_keys find_keys(const struct app *app)
+{
+    return (struct slip_keys){app->setup.hub_keys, app->setup.kiosk_keys};
+}
+
+static void open_slip(struct app *app, const char *number, const char *token,
+                      instant code_issued_at, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
     str_copy(lookup->slip, sizeof lookup->slip, number);
@@ -312,8 +322,19 @@ void lookup_number(struct app *app, const char *number, const char *token, struc
     lookup->record_at_ms = lookup->dates_n = 0;
     lookup->shown = SHOWN_NOT_NOW;
     lookup->is_recorded = false;
+    lookup->code_issued_at = code_issued_at;
+    lookup->slip_code[0] = '\0';
     lookup_guess_home(app);
     open_ticket(app, lookup->slip, lookup->slip_token, effects);
+    if (lookup->state == LOOKUP_FOUND && lookup_has_code(app)) {
+        slip_code_write_for_token(app->setup.store, find_keys(app), lookup->slip,
+                                  lookup->slip_token, lookup->slip_code);
+    }
+}
+
+void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects)
+{
+    open_slip(app, number, token, 0, effects);
 }
 
 /* The token proves the slip, and the slip has told the numbers of its other dates. */
@@ -483,6 +504,7 @@ static void print_now(struct app *app, struct effects *effects)
     struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     if (str_equal(clerk->slip.ticket, ticket->number)) {
         str_copy(ticket->token, sizeof ticket->token, clerk->slip.token);
+        str_copy(app->visit.lookup.slip_code, NUMBER_SHORT_SIZE, clerk->slip.code);
         read_shown(app, ticket);
         submission_renew_slip(app, effects);
     }
@@ -530,14 +552,17 @@ void lookup_follow_staff(struct app *app, struct effects *effects)
 
 /* ---- by short number ---- */
 
-static void finish_short(struct app *app, const char *found, struct effects *effects)
+/* `hit` is NULL if the code led nowhere. */
+static void finish_short(struct app *app, const struct short_code_hit *hit, struct effects *effects)
 {
-    char number[TICKET_SIZE];
+    char number[TICKET_SIZE], code[NUMBER_SHORT_SIZE];
     struct lookup *lookup = &app->visit.lookup;
+    str_copy(code, sizeof code, lookup->number);
     wipe_memory(lookup->number, sizeof lookup->number);
-    lookup->is_short_unknown = found == NULL || !number_parse(found, number);
+    lookup->is_short_unknown = hit == NULL || !number_parse(hit->number, number);
     if (!lookup->is_short_unknown) {
-        lookup_number(app, number, "", effects);
+        open_slip(app, number, hit->token, hit->token[0] == '\0' ? hit->issued_at : 0, effects);
+        str_copy(lookup->slip_code, sizeof lookup->slip_code, code);
         lookup->shown = SHOWN_SLIP;
         app_go(app, SCREEN_TICKET, number);
     } else if (lookup_wait_ms(app, TRIES_SHORT) <= 0) {
@@ -545,14 +570,22 @@ static void finish_short(struct app *app, const char *found, struct effects *eff
     }
 }
 
+static void take_short(struct app *app, const json_t *answer, struct effects *effects)
+{
+    struct short_code_hit hit = {.issued_at = row_int(answer, "issued_at")};
+    str_copy(hit.number, sizeof hit.number, row_text(answer, "number"));
+    str_copy(hit.token, sizeof hit.token, row_text(answer, "token"));
+    finish_short(app, &hit, effects);
+}
+
 void lookup_short(struct app *app, uint32_t short_number, struct effects *effects)
 {
-    char number[TICKET_SIZE];
+    struct short_code_hit hit;
     struct lookup *lookup = &app->visit.lookup;
     bool may_try = app->setup.store != NULL && lookup_wait_ms(app, TRIES_SHORT) <= 0;
-    if (may_try && short_code_find(app->setup.store, app->setup.station, short_number,
-                                   app->setup.now, number)) {
-        finish_short(app, number, effects);
+    if (may_try && short_code_find(app->setup.store, find_keys(app), app->setup.station,
+                                   short_number, app->setup.now, &hit)) {
+        finish_short(app, &hit, effects);
     } else if (may_try && app->link.state == LINK_ONLINE) {
         (void)snprintf(lookup->question, sizeof lookup->question,
                        "{\"ask\":\"ticket\",\"short\":\"%08u\"}", (unsigned)short_number);
@@ -576,6 +609,9 @@ static void ticket_answered(struct lookup *lookup, instant now, const json_t *an
             lookup->state = LOOKUP_FOUND;
             lookup->ticket.is_latest = true;
             lookup_take_title(json_object_get(answer, "title"), &lookup->ticket.title);
+        }
+        if (row_text(answer, "code")[0] != '\0') {
+            str_copy(lookup->slip_code, sizeof lookup->slip_code, row_text(answer, "code"));
         }
         xfree_wiped(json, json ? strlen(json) : 0);
         json = json_dumps(json_object_get(answer, "shown"), JSON_COMPACT);
@@ -610,7 +646,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
     json_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
     if (lookup->by == LOOKUP_BY_SHORT) {
         if (app_location(app)->screen == SCREEN_TICKET_NUMBER) {
-            finish_short(app, json_string_value(json_object_get(answer, "number")), effects);
+            take_short(app, answer, effects);
         }
     } else if (lookup->by == LOOKUP_BY_TURNS) {
         lookup->turns.is_known = taken_turns_parse(answer, &lookup->turns.taken);

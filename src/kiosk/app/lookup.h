@@ -70,7 +70,7 @@ struct lookup_ticket {
     bool is_unreached;            /* the hub has it, but no staff can learn of it in time */
     bool is_latest;               /* the hub said so just now, or that it knows no more either */
     bool is_state_only;           /* it was found by a number that shows no details */
-    bool needs_code;              /* … and that allows no move (core/staff/bare_number.h) */
+    bool needs_code;              /* … or one that allows no move (core/staff/bare_number.h) */
     char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
     struct lookup_event events[LOOKUP_EVENTS_MAX];
     int events_n;
@@ -152,7 +152,7 @@ struct lookup {
         LOOKUP_BY_SHORT,
         LOOKUP_BY_TURNS
     } by;
-    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 80];
+    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 120];
     char number[TICKET_SIZE]; /* as typed so far */
     bool is_short_unknown;    /* the short one that was typed last led nowhere */
     char phone[PHONE_SIZE];   /* as typed so far */
@@ -160,6 +160,8 @@ struct lookup {
     struct lookup_home home;
     /* What was scanned or typed; `ticket` is that, or another of its dates. */
     char slip[TICKET_SIZE], slip_token[TOKEN_TEXT_SIZE];
+    char slip_code[NUMBER_SHORT_SIZE]; /* its short code, for a reprint; "": not known */
+    instant code_issued_at;            /* It was found by a plain code of this date; else 0. */
     struct slip_date dates[BOOKING_DATES_MAX];
     int dates_n;
     /* It was shown a moment ago, and what that means is still to be done
@@ -201,6 +203,10 @@ void lookup_take_home(struct app *app, const struct json_t *station);
 bool lookup_has_code(const struct app *app);
 /* The id of the member who is signed in, or "". */
 const char *lookup_staff(const struct app *app);
+/* What the visitor has shown of that ticket's slip, if it was not its token. */
+struct number_claim lookup_find_claim(const struct app *app);
+/* Adds that, or the slip's token, to a move that has no proof yet. */
+void lookup_prove(const struct app *app, struct intent *intent);
 /* Takes from the ticket that is looked at what its bare number does not show. `answer` is the
  * hub's, or NULL if the ticket was read here. */
 void lookup_restrict(struct app *app, const struct json_t *answer);

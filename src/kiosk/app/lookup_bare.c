@@ -17,19 +17,49 @@ const char *lookup_staff(const struct app *app)
     return clerk_is_in(clerk) ? clerk->member.id : "";
 }
 
-static struct number_rights find_rights(const struct app *app, const json_t *answer)
+struct number_claim lookup_find_claim(const struct app *app)
 {
-    struct number_rights rights = {.shows_details =
-                                       json_is_true(json_object_get(answer, "details")),
-                                   .may_move = json_is_true(json_object_get(answer, "may_move"))};
-    if (answer != NULL) {
-        return rights;
+    const struct lookup *lookup = &app->visit.lookup;
+    if (lookup->code_issued_at != 0) {
+        return (struct number_claim){NUMBER_WITH_CODE, lookup->code_issued_at};
+    }
+    for (int i = 0; i < lookup->own.dates_n; i++) {
+        if (str_equal(lookup->own.dates[i].lead, lookup->slip)) {
+            return (struct number_claim){.proof = NUMBER_WITH_PHONE};
+        }
+    }
+    return (struct number_claim){.proof = NUMBER_ALONE};
+}
+
+void lookup_prove(const struct app *app, struct intent *intent)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    if (!bare_number_is_holders_move(intent->kind) || intent->is_signed || intent->is_whole ||
+        intent->move.token[0] != '\0' || intent->move.claim.proof != NUMBER_UNSTATED) {
+        return;
     }
     if (lookup_has_code(app)) {
-        return (struct number_rights){.shows_details = true, .may_move = true};
+        (void)str_copy(intent->move.token, sizeof intent->move.token, lookup->slip_token);
+        (void)str_copy(intent->move.of, sizeof intent->move.of, lookup->slip);
+    } else {
+        intent->move.claim = lookup_find_claim(app);
     }
-    (void)bare_number_find_rights(app->setup.store, app->visit.lookup.ticket.number,
-                                  lookup_staff(app), &rights);
+}
+
+static struct number_rights find_rights(const struct app *app, const json_t *answer)
+{
+    struct number_claim claim = lookup_find_claim(app);
+    struct number_rights rights = {.shows_details = lookup_has_code(app)};
+    if (answer != NULL) {
+        /* The hub allows a date of a scanned slip for a while, even to the next visitor. */
+        rights.shows_details = json_is_true(json_object_get(answer, "details"));
+        rights.may_move = json_is_true(json_object_get(answer, "may_move")) &&
+                          (claim.proof != NUMBER_ALONE || lookup_staff(app)[0] != '\0');
+    } else if (!lookup_has_code(app)) {
+        (void)bare_number_find_rights(app->setup.store, app->visit.lookup.ticket.number,
+                                      lookup_staff(app), claim, &rights);
+    }
+    rights.may_move |= lookup_has_code(app);
     return rights;
 }
 

@@ -384,6 +384,14 @@ static void follow_deed(struct app *app, struct effects *effects)
         staff_follow(app, effects);
         return;
     }
+    if (staff->move.kind == OP_VOID_SLIP && staff->status == OK &&
+        staff->verdict.code == VERDICT_ACCEPTED) {
+        app_back(app);
+        app->visit.submission.wants_token = true; /* The new slip is printed. */
+        lookup_by_staff(app, app->visit.lookup.ticket.number, "", effects);
+        staff->has_moved = true;
+        return;
+    }
     if (staff->status == OK && staff->verdict.code != VERDICT_REFUSED &&
         staff->verdict.code != VERDICT_PARKED) {
         ledger_place_follow(&ledger->place, ledger->then, &staff->op);

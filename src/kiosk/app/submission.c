@@ -81,6 +81,7 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
         card_drop(app); /* The form then asks for the details. */
         return;
     }
+    lookup_prove(app, &submission->intent);
     submission->intent.id = app_number(app);
     submission->intent.is_on_paper =
         app->desk.is_in_reach && !knows_only_state(app, intent_ticket(intent));
@@ -246,6 +247,7 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     submission->is_unreached = ticket->is_unreached;
     str_copy(submission->answer.ticket, TICKET_SIZE, number);
     str_copy(submission->answer.token, TOKEN_TEXT_SIZE, token);
+    str_copy(submission->answer.code, sizeof submission->answer.code, app->visit.lookup.slip_code);
     /* Who has typed the number gets no code. Staff without a token get a code of the number. */
     if (token[0] != '\0' || clerk_is_in(&app->visit.staff.clerk)) {
         intent_qr_text(app->setup.store, number, token, submission->answer.qr);

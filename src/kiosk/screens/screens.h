@@ -19,8 +19,7 @@ bool order_slip_is_possible(const struct app *app);
  * forgotten; and when its answer is there, what became of it (answer NULL: the words are lost).
  * order->event and ref are set before the second; false: it need not come out. */
 void order_slip_begin(const struct app *app, const struct intent *intent, struct order *order);
-bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
-                       const struct intent_answer *answer, struct order *order);
+bool order_slip_finish(struct app *app, const struct intent_answer *answer, struct order *order);
 
 /* The slip of an order that was made elsewhere, at the kiosk `from`: without names. order->event
  * says what became of the ticket; grid may be "". */

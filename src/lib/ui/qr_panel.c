@@ -38,6 +38,7 @@ static int panel_words(const struct ui *ui, struct box box, enum align align,
     struct text_block texts[] = {
         {.utf8 = panel->caption, .type = TYPE_BODY, .ink = st->ink2, .back = st->bg},
         panel_number(ui, panel),
+        {.utf8 = panel->other, .type = TYPE_BODY, .face = FACE_BOLD, .back = st->bg},
         {.utf8 = panel->line, .type = TYPE_BODY, .back = st->bg},
     };
     /* The number is copied by hand: it stays on one line, smaller if need be. */
@@ -47,7 +48,7 @@ static int panel_words(const struct ui *ui, struct box box, enum align align,
     int y = box.y;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         texts[i].align = align;
-        if (i == 2 && part_has(panel->line)) {
+        if (i == 3 && part_has(panel->line)) {
             y += part_px(ui, LINE_GAP);
         }
         y += widget_text(ui, (struct box){box.x, y, box.w, 0}, &texts[i]);

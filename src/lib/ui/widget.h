@@ -190,6 +190,7 @@ void widget_card_end(const struct ui *ui, size_t mark, int bottom_y);
  * telephone. */
 struct qr_panel {
     const char *payload, *caption, *number, *line;
+    const char *other;    /* a second number with its name, in bold below the first */
     enum secrecy secrecy; /* of the number */
     int most_px;          /* 0: no limit */
 };

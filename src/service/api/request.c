@@ -77,6 +77,7 @@ static bool is_internal(const char *step)
 {
     return str_equal(step, op_kind_word(OP_REQUEST_NOTE)) ||
            str_equal(step, op_kind_word(OP_REPRINT)) ||
+           str_equal(step, op_kind_word(OP_VOID_SLIP)) ||
            str_equal(step, op_kind_word(OP_JOB_REMIND)) || str_equal(step, JOB_STEP_TOLD) ||
            str_equal(step, op_kind_word(OP_JOB_SHOW)) ||
            str_equal(step, op_kind_word(OP_JOB_LOOK)) ||

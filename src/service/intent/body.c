@@ -74,6 +74,8 @@ static void put_move(const struct intent *intent, struct buf *out)
     if (intent->move.token[0]) {
         body_add_text(out, "token", intent->move.token);
     }
+    body_add_if_there(out, "of", intent->move.of);
+    bare_number_put_claim(&intent->move.claim, out);
     if (intent->move.rating > 0) {
         body_add_int(out, "rating", intent->move.rating);
     }

@@ -15,6 +15,7 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/staff/envelope.h"
+#include "core/staff/slip_code.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/mechanism.h"
 #include "core/store/ops/submit.h"
@@ -250,22 +251,21 @@ static void make_body(struct op_maker *maker, const struct intent *intent,
     intent_put_body(intent, answer->ticket, pool, body);
     if (intent->kind == OP_AGREE) {
         put_door_word(maker, answer->door_word, body);
+    } else if ((intent->kind == OP_BOOK || intent->kind == OP_FILE) && !intent->is_whole) {
+        body->len--;
+        buf_puts(body, ",\"" SLIP_CODE_MARK "\":1}");
     }
 }
 
-static enum token_proof prove(struct op_maker *maker, const struct intent *intent)
+static enum token_proof prove(struct op_maker *maker, const struct intent *intent, const char *body)
 {
-    struct ticket said;
     const char *ticket = intent_ticket(intent);
     bool is_move =
         ticket[0] != '\0' && intent->kind != OP_JOIN && op_is_of_kiosks(maker->store, intent->kind);
     if (intent->is_signed) {
         return PROOF_GENUINE;
     }
-    if (!is_move || intent->move.token[0] == '\0') {
-        return PROOF_NONE;
-    }
-    return token_check(maker->store, ticket, intent->move.token, &said);
+    return is_move ? token_check_body(maker->store, body) : PROOF_NONE;
 }
 
 /* ---- further dates ---- */
@@ -298,8 +298,8 @@ static enum status submit_other(struct op_maker *maker, const struct intent *one
         str_copy(answer->ticket, sizeof answer->ticket, one->move.ticket);
     }
     if (status == OK) {
-        context.proof = PROOF_NONE;
         make_body(maker, one, answer, &body);
+        context.proof = prove(maker, one, body.data);
         status = store_submit(maker->store, one->kind, body.data, envelope, &context, &answer->op,
                               &answer->verdict);
     }
@@ -333,7 +333,9 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
             intent_aim_at_date(intent, i, answer->ticket, one);
         } else {
             str_copy(one->move.ticket, sizeof one->move.ticket, intent->move.others[i]);
-            one->move.token[0] = '\0';
+            if (intent->move.token[0] != '\0' && intent->move.of[0] == '\0') {
+                str_copy(one->move.of, sizeof one->move.of, intent->move.ticket);
+            }
         }
         made = (struct intent_answer){.status = OK};
         status = submit_other(maker, one, envelope, *context, &made);
@@ -402,7 +404,7 @@ static enum status submit_as_it_is(struct op_maker *maker, const struct intent *
     }
     if (status == OK) {
         struct apply_context context = {.arrived_at = now_of(maker),
-                                        .proof = prove(maker, intent),
+                                        .proof = prove(maker, intent, body.data),
                                         .by_staff = intent->is_signed ||
                                                     !op_is_of_kiosks(maker->store, intent->kind),
                                         .revision = intent->revision};
@@ -501,6 +503,8 @@ bool intent_check(struct op_maker *maker, struct intent_answer *answer)
         };
         str_copy(said.number, sizeof said.number, answer->ticket);
         intent_sign(maker->store, maker->keys, &said, answer->token, answer->qr);
+        slip_code_write(maker->store, (struct slip_keys){maker->hub_keys, maker->keys},
+                        answer->ticket, COPY_OWN, answer->code);
     }
     return true;
 }

@@ -27,6 +27,7 @@
 #include "core/domain/phone.h"
 #include "core/domain/request.h"
 #include "core/domain/verdict.h"
+#include "core/staff/bare_number.h"
 #include "core/store/body.h"
 #include "core/store/store.h"
 #include "features/consent/answers.h"
@@ -109,7 +110,9 @@ struct intent {
         struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE, ENTRUST,
                     RENAME: who holds the slip */
             char ticket[TICKET_SIZE];
-            char token[TOKEN_TEXT_SIZE];   /* "": only the number is known */
+            char token[TOKEN_TEXT_SIZE]; /* "": `claim` has to do */
+            char of[TICKET_SIZE]; /* the date of the slip that the token is for, if it is another */
+            struct number_claim claim;
             int32_t rating;                /* 0: none */
             char session[CONTENT_ID_SIZE]; /* REBOOK: the date they want, maybe the same … */
             int32_t seats;                 /* … and for how many */
@@ -187,6 +190,7 @@ struct intent_answer {
     instant at;
     char ticket[TICKET_SIZE];
     char token[TOKEN_TEXT_SIZE];    /* of a new ticket */
+    char code[NUMBER_SHORT_SIZE];   /* its short code, or "" */
     char qr[QR_TEXT_MAX + 1];       /* "" when the verdict gives no ticket. CARD: the card's code,
                                        which is nowhere else */
     char door_word[DOOR_WORD_SIZE]; /* AGREE: the op has it only in its envelope. */

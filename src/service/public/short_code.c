@@ -2,62 +2,86 @@
 
 #include <string.h>
 
-#include "core/domain/number.h"
+#include "base/str.h"
+#include "core/domain/booking_status.h"
 #include "core/i18n/text.h"
+#include "core/store/records/query.h"
+#include "service/staff_api/token.h"
 
 /* A ticket is still found for this long after it has ended. The fewer there are, the less a guess
- * is worth: one of 1,000 is hit once in 100,000 tries, and a kiosk allows 30 an hour. */
+ * is worth: with three codes each, one of 1,000 is hit once in 33,000 tries, and a kiosk allows 30
+ * an hour. */
 enum { HOLDS_S = 30 * DAY_S };
 
-static bool is_current(struct store *store, const char *number, instant now)
+static bool is_current(struct store *store, const char *number, instant now,
+                       enum verdict_code *verdict)
 {
     struct arena arena = {0};
     struct buf json = {0};
-    struct ticket_view view;
+    struct ticket_view view = {.is_request = false};
     struct slip_date dates[BOOKING_DATES_MAX];
     bool is_known = query_ticket_json(store, number, &json, NULL) &&
                     ticket_view_parse(json.data, &arena, &view) == OK;
     buf_fini(&json);
     arena_fini(&arena);
-    if (!is_known) {
-        return false;
-    }
     instant over_at = view.is_request ? view.closed_at : view.ends_at;
-    size_t n = query_dates(store, number, dates);
+    size_t n = query_dates(store, number, dates); /* The first date may have been refused. */
+    *verdict = booking_slip_verdict(booking_status_of(view.state));
     if (n > 0 && dates[n - 1].ends_at > over_at) {
         over_at = dates[n - 1].ends_at;
     }
-    return over_at == 0 || over_at + HOLDS_S > now;
+    return (is_known || n > 0) && (over_at == 0 || over_at + HOLDS_S > now);
 }
 
-bool short_code_find(struct store *store, const char *station, uint32_t code, instant now,
-                     char out[TICKET_SIZE])
+struct search {
+    struct store *store;
+    instant now;
+    int found;
+    struct slip_match match;
+    enum verdict_code verdict;
+};
+
+static void consider(void *ctx, const struct slip_match *match)
 {
-    char number[TICKET_SIZE];
-    int found = 0;
-    int64_t enrolment = NUMBER_OF_HUB;
-    do {
-        for (uint32_t i = 0; number_of_short((uint32_t)enrolment, code, i, number); i++) {
-            if (is_current(store, number, now)) {
-                memcpy(out, number, sizeof number);
-                found++;
-            }
-        }
-        enrolment = query_kiosk_after(store, station, enrolment);
-    } while (enrolment != 0 && enrolment < NUMBER_ENROLMENTS);
-    return found == 1;
+    struct search *search = ctx;
+    enum verdict_code verdict = VERDICT_ACCEPTED;
+    if (is_current(search->store, match->issue.number, search->now, &verdict)) {
+        search->match = *match;
+        search->verdict = verdict;
+        search->found++;
+    }
+}
+
+bool short_code_find(struct store *store, struct slip_keys keys, const char *station, uint32_t code,
+                     instant now, struct short_code_hit *out)
+{
+    struct search search = {.store = store, .now = now};
+    slip_code_each(store, keys, station, code, consider, &search);
+    if (search.found != 1) {
+        return false;
+    }
+    const struct slip_issue *issue = &search.match.issue;
+    const struct desk signer = {.store = store, .keys = keys.hub, .own_keys = keys.own};
+    struct ticket said = {.kind = issue->is_request ? TICKET_REQUEST : TICKET_BOOKING,
+                          .issued_at = slip_issue_date(issue, search.match.copy),
+                          .verdict = search.verdict};
+    *out = (struct short_code_hit){.issued_at = said.issued_at};
+    (void)str_copy(said.number, sizeof said.number, issue->number);
+    (void)str_copy(out->number, sizeof out->number, issue->number);
+    return !search.match.opens_all || token_make(&signer, &said, out->token);
 }
 
 /* Two groups of four digits would read as a telephone number. */
-const char *short_code_show(struct arena *arena, const char *ticket)
+const char *short_code_show(struct arena *arena, const char *digits)
 {
-    char digits[NUMBER_SHORT_SHOWN_SIZE];
-    number_show_short(ticket, digits);
-    const char *second = strchr(digits, ' ') + 1;
-    return arena_printf(arena, "%.2s %.2s %.2s %.2s", digits, digits + 2, second, second + 2);
+    return strlen(digits) != NUMBER_SHORT_DIGITS
+               ? NULL
+               : arena_printf(arena, "%.2s %.2s %.2s %.2s", digits, digits + 2, digits + 4,
+                              digits + 6);
 }
 
-const char *short_code_say(struct arena *arena, enum lang lang, const char *ticket)
+const char *short_code_say(struct arena *arena, enum lang lang, const char *digits)
 {
-    return text_fmt(arena, lang, MSG_SLIP_SHORT, short_code_show(arena, ticket));
+    const char *shown = short_code_show(arena, digits);
+    return shown != NULL ? text_fmt(arena, lang, MSG_SLIP_SHORT, shown) : NULL;
 }

@@ -1,17 +1,25 @@
-/* The look-up code on a slip, which is its ticket's short number (core/domain/number.h). */
+/* The short code on a slip (core/staff/slip_code.h), as visitors read and type it. */
 #ifndef SERVICE_PUBLIC_SHORT_CODE_H
 #define SERVICE_PUBLIC_SHORT_CODE_H
 
+#include "base/arena.h"
 #include "base/lang.h"
-#include "core/store/records/query.h"
+#include "core/crypto/ticket.h"
+#include "core/staff/slip_code.h"
 
-/* Finds the one current ticket with this code among those that the hub or the station's kiosks have
+struct short_code_hit {
+    char number[TICKET_SIZE];
+    char token[TOKEN_TEXT_SIZE]; /* "" if the code is worth less than a scan */
+    instant issued_at;           /* of the copy that has the code */
+};
+
+/* Finds the one current slip with this code among those that the hub or the station's kiosks have
  * issued. A kiosk's store has only its own tickets. */
-bool short_code_find(struct store *store, const char *station, uint32_t code, instant now,
-                     char out[TICKET_SIZE]);
-/* Returns the line for a slip. */
-const char *short_code_say(struct arena *arena, enum lang lang, const char *ticket);
-/* Returns only the digits, in pairs. */
-const char *short_code_show(struct arena *arena, const char *ticket);
+bool short_code_find(struct store *store, struct slip_keys keys, const char *station, uint32_t code,
+                     instant now, struct short_code_hit *out);
+/* Returns the digits in pairs, or NULL for "". */
+const char *short_code_show(struct arena *arena, const char *digits);
+/* Returns the line for a slip, or NULL for "". */
+const char *short_code_say(struct arena *arena, enum lang lang, const char *digits);
 
 #endif

@@ -114,7 +114,8 @@
     X(strike)                                                                                      \
     X(data_rights)                                                                                 \
     X(rota)                                                                                        \
-    X(closures) X(contact) X(correction) X(ticket) X(erasure) X(shared) X(tidy) X(feed_renewal)
+    X(closures)                                                                                    \
+    X(contact) X(correction) X(void_slip) X(ticket) X(erasure) X(shared) X(tidy) X(feed_renewal)
 
 #define DECLARE(name) extern const struct mechanism mechanism_##name;
 MECHANISM_LIST(DECLARE)

@@ -357,6 +357,7 @@ static void take_slip(struct clerk *clerk, const json_t *slip)
 {
     TAKE(clerk->slip.ticket, row_text(slip, "ticket"));
     TAKE(clerk->slip.token, row_text(slip, "token"));
+    TAKE(clerk->slip.code, row_text(slip, "code"));
 }
 
 static void take_concerned(struct clerk *clerk, const json_t *answer)

@@ -201,7 +201,7 @@ struct clerk {
     struct clerk_named named[NAMED_MAX];
     int named_n;
     struct {
-        char ticket[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
+        char ticket[TICKET_SIZE], token[TOKEN_TEXT_SIZE], code[NUMBER_SHORT_SIZE];
     } slip; /* to be printed again */
     struct clerk_concerned concerned[CLERK_CONCERNED_MAX];
     int concerned_n;

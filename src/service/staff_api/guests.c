@@ -14,6 +14,7 @@
 #include "core/i18n/titled_name.h"
 #include "core/parse/person_name.h"
 #include "core/staff/member.h"
+#include "core/staff/slip_code.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/records/query.h"
@@ -354,7 +355,7 @@ static bool put_by_slip(const struct desk *desk, const char *text, struct access
                         struct buf *out)
 {
     struct slip_search search = {.desk = desk};
-    record_search_each_number(desk->store, text, &search.arena, consider_slip, &search);
+    record_search_each_number(desk->store, desk->keys, text, &search.arena, consider_slip, &search);
     if (search.found == 1) {
         bool is_today = day_of_instant(search.row.starts_at) == day_of_instant(desk->now);
         buf_printf(out, "{\"more\":0,\"others_more\":0,\"%s\":[],\"%s\":",
@@ -432,7 +433,8 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
 {
     struct arena arena = {0};
     struct guest_row row;
-    char token[TOKEN_TEXT_SIZE] = "";
+    struct slip_issue issue;
+    char token[TOKEN_TEXT_SIZE] = "", code[NUMBER_SHORT_SIZE] = "";
     struct ticket said = {.issued_at = desk->now};
     enum reason reason = REASON_UNKNOWN_TICKET;
     if (guest_find(desk->store, ticket, &arena, &row)) {
@@ -442,10 +444,15 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
         bool is_void =
             str_equal(row.state, "withdrawn") || booking_is_cancelled(booking_status_of(row.state));
         bool has_token = !is_void && may_have_token(desk, &row);
+        if (slip_issue_find(desk->store, row.ticket, &issue)) {
+            said.issued_at = slip_issue_date(&issue, COPY_STAFF);
+        }
         reason = !guests_may_give_slip(desk, &row)              ? REASON_NO_RIGHT
                  : has_token && !token_make(desk, &said, token) ? REASON_AWAITING_HUB
                                                                 : REASON_NONE;
         if (reason == REASON_NONE && !is_void) {
+            slip_code_write(desk->store, (struct slip_keys){desk->keys, desk->own_keys}, row.ticket,
+                            has_token ? COPY_STAFF : COPY_PLAIN, code);
             access_describe_reprint(desk->member.id, row.ticket, access);
         } else if (reason == REASON_NO_RIGHT && desk->keys != NULL) {
             access_describe_refusal(&desk->member, arena_printf(&arena, "slip/%s", row.ticket),
@@ -460,6 +467,7 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
     buf_puts(out, "{\"slip\":{\"ticket\":");
     buf_put_json(out, said.number);
     put_text(out, "token", token);
+    put_text(out, "code", code);
     buf_puts(out, "}}");
 }
 

@@ -6,8 +6,10 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/staff/slip_code.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
+#include "lib/db/db.h"
 
 static bool hub_key(struct store *store, unsigned char out[KEY_SIZE])
 {
@@ -24,7 +26,9 @@ enum token_proof token_check(struct store *store, const char number[TICKET_SIZE]
         ticket_verify(number, token, query_ticket_key(store, number, &maker), out);
     bool is_the_hubs = proof != PROOF_GENUINE && hub_key(store, hub) &&
                        ticket_verify(number, token, hub, out) == PROOF_GENUINE;
-    return is_the_hubs ? PROOF_GENUINE : proof;
+    proof = is_the_hubs ? PROOF_GENUINE : proof;
+    return proof == PROOF_GENUINE && slip_is_void(store, number, out->issued_at) ? PROOF_FORGED
+                                                                                 : proof;
 }
 
 static bool is_own(struct store *store, const char *number)
@@ -62,6 +66,16 @@ void token_qr_text(struct store *store, const char ticket[TICKET_SIZE], const ch
     ticket_qr_text(url, ticket, token, qr, QR_TEXT_MAX + 1);
 }
 
+/* A date that this node does not have yet cannot be told from any other. */
+static bool are_of_two_slips(struct store *store, const char *one, const char *other)
+{
+    return !str_equal(one, other) &&
+           db_int(store_db(store), 0,
+                  "SELECT 1 FROM ticket a CROSS JOIN ticket b ON b.number = ?2"
+                  " WHERE a.number = ?1 AND a.lead <> b.lead LIMIT 1",
+                  "ss", one, other) != 0;
+}
+
 enum token_proof token_check_body(struct store *store, const char *body)
 {
     char number[TICKET_SIZE];
@@ -73,7 +87,9 @@ enum token_proof token_check_body(struct store *store, const char *body)
     const char *token = row_text(json, "token");
     if (token[0] != '\0') {
         struct ticket ticket;
-        proof = number_parse(row_text(json, "ticket"), number)
+        const char *about = row_text(json, "ticket"), *of = row_text(json, "of");
+        proof = number_parse(of[0] != '\0' ? of : about, number) &&
+                        !are_of_two_slips(store, number, about)
                     ? token_check(store, number, token, &ticket)
                     : PROOF_FORGED;
     }

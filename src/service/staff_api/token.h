@@ -7,10 +7,11 @@
 #include "core/crypto/ticket.h"
 #include "service/staff_api/desk.h"
 
-/* ticket_verify with the keys that this node knows. */
+/* ticket_verify with the keys that this node knows. A token that staff have voided is forged. */
 enum token_proof token_check(struct store *store, const char number[TICKET_SIZE], const char *token,
                              struct ticket *out);
-/* The same for the token in an op's body, if it has one. */
+/* The same for the token in an op's body, if it has one. With "of", the token is for that other
+ * date of the same slip. */
 enum token_proof token_check_body(struct store *store, const char *body);
 
 /* A new token for a ticket; false: it was made elsewhere, and this is not the hub. */

@@ -1,5 +1,5 @@
 /* The question `ticket`. The answer has only what the slip's code or the bare number allows
- * (core/staff/bare_number.h), because an older kiosk shows all that it gets. */
+ * (core/staff/bare_number.h). */
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -18,7 +18,7 @@
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
 
-enum { SCAN_HOLDS_S = 15 * MINUTE_S, HELP_HOLDS_S = 5 * MINUTE_S };
+enum { SCAN_HOLDS_S = 15 * MINUTE_S };
 
 static instant now_of(const struct handling *h)
 {
@@ -39,30 +39,6 @@ static bool is_date_of_scanned_slip(struct handling *h, const char *number)
         }
     }
     return false;
-}
-
-/* A kiosk of an earlier release does not say whether staff are signed in. */
-static bool is_older(const struct handling *h)
-{
-    return json_object_get(h->body, "staff") == NULL;
-}
-
-/* For such a kiosk, a member who has just signed a question there counts as signed in. */
-static const char *find_staff(const struct handling *h)
-{
-    instant age = now_of(h) - h->session->helped_at;
-    return !is_older(h)                     ? wire_text(h->body, "staff")
-           : age >= 0 && age < HELP_HOLDS_S ? h->session->helper
-                                            : "";
-}
-
-/* Such a kiosk shows the title and times of its own tickets anyway, and would reprint a slip with
- * whatever the answer put in their place. */
-static bool is_held_by_older(const struct handling *h, const char *number)
-{
-    return is_older(h) && db_int(store_db(h->server->store), 0,
-                                 "SELECT 1 FROM ticket WHERE number = ?1 AND kiosk = ?2", "ss",
-                                 number, h->session->kiosk) != 0;
 }
 
 /* A kiosk tells by `ends_at` whether a booking is over, so it gets a time on the same side of now.
@@ -86,14 +62,11 @@ static void put_state(struct handling *h, const struct ticket_view *view, struct
     buf_putc(out, '}');
 }
 
-static void put_without_password(const struct handling *h, const char *ticket, struct buf *out)
+static void put_without_password(const char *ticket, struct buf *out)
 {
     json_t *object = json_loads(ticket, 0, NULL);
     json_object_del(object, "door_word");
     json_object_del(object, "is_word_sealed");
-    if (is_older(h)) {
-        (void)server_older_withhold_replies(object);
-    }
     char *text = json_dumps(object, JSON_COMPACT);
     buf_puts(out, text != NULL ? text : "null");
     free(text);
@@ -176,7 +149,7 @@ static void put_ticket(struct handling *h, const char *number, bool has_code,
         if (has_code) {
             buf_puts(out, json.data);
         } else {
-            put_without_password(h, json.data, out);
+            put_without_password(json.data, out);
         }
         buf_puts(out, ",\"title\":");
         query_title_json(store, view.programme, view.is_request, out);
@@ -213,13 +186,32 @@ static void put_party(struct handling *h, const char *number, bool has_code, str
 
 static void put_number(struct handling *h, uint32_t code, struct buf *out)
 {
-    char number[TICKET_SIZE];
+    struct short_code_hit hit;
     struct public_ticket ticket = {.station = NULL};
-    if (short_code_find(h->server->store, h->session->station, code, now_of(h), number)) {
-        public_ticket_find(h->server->store, h->arena, number, "", now_of(h), &ticket);
+    struct slip_date dates[BOOKING_DATES_MAX];
+    struct store *store = h->server->store;
+    if (short_code_find(store, (struct slip_keys){.hub = h->server->keys}, h->session->station,
+                        code, now_of(h), &hit)) {
+        const char *date = query_dates(store, hit.number, dates) > 0 ? dates[0].ticket : hit.number;
+        public_ticket_find(store, h->arena, date, "", now_of(h), &ticket);
     }
-    bool is_here = ticket.station != NULL && str_equal(ticket.station->id, h->session->station);
-    buf_printf(out, "{\"number\":\"%s\"}", is_here ? number : "");
+    if (ticket.station == NULL || !str_equal(ticket.station->id, h->session->station)) {
+        buf_puts(out, "{\"number\":\"\"}");
+        return;
+    }
+    buf_printf(out, "{\"number\":\"%s\"", hit.number);
+    put_text(out, "token", hit.token);
+    put_int(out, "issued_at", hit.issued_at);
+    buf_putc(out, '}');
+}
+
+/* The short code for a reprint. `token` is genuine, or "" for a confirmed phone number. */
+static void put_code(struct handling *h, const char *number, const char *token, struct buf *out)
+{
+    char code[NUMBER_SHORT_SIZE];
+    slip_code_write_for_token(h->server->store, (struct slip_keys){.hub = h->server->keys}, number,
+                              token, code);
+    put_text(out, "code", code);
 }
 
 void server_ask_ticket(struct handling *h, struct buf *out)
@@ -242,20 +234,21 @@ void server_ask_ticket(struct handling *h, struct buf *out)
         return;
     }
     bool has_code = proof == PROOF_GENUINE;
+    const char *staff = wire_text(h->body, "staff");
+    const struct number_claim claim = bare_number_read_claim(h->body);
     struct number_rights rights = {.shows_details = true, .may_move = true};
     if (has_code) {
         (void)str_copy(h->session->scanned, sizeof h->session->scanned, number);
         h->session->scanned_at = now_of(h);
     } else if (!is_date_of_scanned_slip(h, number) &&
-               !bare_number_find_rights(h->server->store, number, find_staff(h), &rights)) {
+               !bare_number_find_rights(h->server->store, number, staff, claim, &rights)) {
         /* The first date of a slip was refused, so the next one decides. */
         struct slip_date dates[BOOKING_DATES_MAX];
         rights.shows_details =
             query_dates(h->server->store, number, dates) > 0 &&
-            bare_number_find_rights(h->server->store, dates[0].ticket, find_staff(h), &rights) &&
+            bare_number_find_rights(h->server->store, dates[0].ticket, staff, claim, &rights) &&
             rights.shows_details;
     }
-    rights.shows_details = rights.shows_details || is_held_by_older(h, number);
     buf_puts(out, "{\"ticket\":");
     put_ticket(h, number, has_code, rights, out);
     buf_puts(out, ",\"dates\":");
@@ -266,6 +259,9 @@ void server_ask_ticket(struct handling *h, struct buf *out)
     }
     if (rights.shows_details) {
         put_party(h, number, has_code, out);
+    }
+    if (has_code || (claim.proof == NUMBER_WITH_PHONE && rights.may_move)) {
+        put_code(h, number, token, out);
     }
     buf_puts(out, ",\"forged\":false}");
 }

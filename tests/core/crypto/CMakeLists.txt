@@ -1,4 +1,4 @@
-foreach(subject alarm_link badge keys member session ticket personal enrolment env_real)
+foreach(subject alarm_link badge code_cipher keys member session ticket personal enrolment env_real)
   yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS core PkgConfig::QRENCODE)
 endforeach()
 

@@ -122,11 +122,10 @@ static void test_errors_are_noticed(void)
 
 static void test_short_numbers(void)
 {
-    char number[TICKET_SIZE], other[TICKET_SIZE], shown[NUMBER_SHORT_SHOWN_SIZE];
+    char number[TICKET_SIZE], other[TICKET_SIZE];
     uint32_t value = 0;
     number_make(7, 1000300042, number);
-    number_show_short(number, shown);
-    CHECK_STR(shown, "0030 0042");
+    CHECK_INT(number_short(number), 300042);
     CHECK(number_parse_short("00300042", &value));
     CHECK(number_of_short(7, value, 10, other));
     CHECK_STR(other, number);

@@ -8,6 +8,7 @@
 #include "core/domain/number.h"
 #include "core/staff/access.h"
 #include "core/staff/envelope.h"
+#include "core/staff/slip_code.h"
 #include "core/store/envelopes/search_block.h"
 #include "features/record_search/find.h"
 #include "features/record_search/terms.h"
@@ -312,12 +313,13 @@ static void test_words(void)
 static void test_numbers(void)
 {
     static struct stage stage;
-    char shown[NUMBER_SHOWN_SIZE], short_number[NUMBER_SHORT_SHOWN_SIZE];
+    char shown[NUMBER_SHOWN_SIZE], short_number[NUMBER_SHORT_SIZE];
     begin(&stage);
     number_show(stage.booking, shown);
-    number_show_short(stage.loan, short_number);
+    slip_code_write(stage.world.hub.store, (struct slip_keys){.hub = &stage.world.hub.keys},
+                    stage.booking, COPY_STAFF, short_number);
     CHECK_STR(count(&stage, &greeter, shown), "0010");
-    CHECK_STR(count(&stage, &greeter, short_number), "0001");
+    CHECK_STR(count(&stage, &greeter, short_number), "0010");
     CHECK_STR(count(&stage, &greeter, stage.law), "0100");
     CHECK_STR(count(&stage, &stranger, stage.leak), "0000");
     CHECK_STR(count(&stage, &stranger, shown), "0000");

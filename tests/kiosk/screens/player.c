@@ -176,6 +176,7 @@ static void remember(struct player *player)
         return;
     }
     memcpy(player->number, submission->answer.ticket, sizeof player->number);
+    memcpy(player->code, submission->answer.code, sizeof player->code);
     memcpy(player->qr, submission->answer.qr, sizeof player->qr);
     /* A digit in the middle of the signature is another one. */
     memcpy(player->forged, player->qr, sizeof player->forged);

@@ -15,7 +15,7 @@
  * Act, Pad0 … Pad9, Plus, Minus, Point, Star, Slash, Help, Repeat, Pause, Slower, Faster, Quieter,
  * Louder; Tab*3: three times to ID           Tab until the thing with this id has the focus pick ID
  * a keypad's + until it has, and Enter switch ID …     one switch steps to each, and takes it
- *   digits DIGITS   on a keypad; $short: the short number of the last result
+ *   digits DIGITS   on a keypad; $short: the short code of the last result
  *   presses N       it took no more than N keys or switches since this was asked last
  *   listen          from now on the voice says all to its end, and it is written down
  *   heard TEXT      it was said after what was asked for last; $number, $short: of the last result
@@ -106,7 +106,7 @@ struct player {
     bool listens;
     size_t heard_to; /* in the world's all_heard */
     int64_t noted;   /* id of what was written down last */
-    char number[TICKET_SIZE], qr[QR_TEXT_MAX + 1], forged[QR_TEXT_MAX + 1];
+    char number[TICKET_SIZE], code[NUMBER_SHORT_SIZE], qr[QR_TEXT_MAX + 1], forged[QR_TEXT_MAX + 1];
     char foreign[QR_TEXT_MAX + 1];
 };
 

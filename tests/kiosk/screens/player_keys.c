@@ -44,7 +44,7 @@ static const char *find_heard(const struct player *player, const char *text)
     char shown[NUMBER_SHOWN_SIZE];
     const struct buf *all = &player->world->all_heard;
     if (str_equal(text, "$short")) {
-        number_show_short(player->number, shown);
+        (void)snprintf(shown, sizeof shown, "%.4s %.4s", player->code, player->code + 4);
     } else if (str_equal(text, "$number")) {
         number_show(player->number, shown);
     }
@@ -207,11 +207,7 @@ void player_press(struct player *player, const char *words)
 
 void player_digits(struct player *player, const char *digits)
 {
-    char shown[NUMBER_SHORT_SHOWN_SIZE];
-    if (str_equal(digits, "$short")) {
-        number_show_short(player->number, shown);
-        digits = shown;
-    }
+    digits = str_equal(digits, "$short") ? player->code : digits;
     for (; *digits; digits++) {
         if (*digits != ' ') {
             press(player, (char[]){'P', 'a', 'd', *digits, '\0'});

@@ -210,6 +210,7 @@ void world_open_at(struct world *world, const char *station, const char *content
         .width_px = width_px,
         .height_px = height_px,
         .hub_keys = &world->hub_keys,
+        .kiosk_keys = &world->kiosk_keys,
         .is_alone = true,
         .can_speak = true,
         .at_ms = world->mono_ms,
@@ -310,7 +311,7 @@ static void order(struct world *world, const struct intent_answer *answer, struc
     struct desk_slip slip = desk_slip_of(answer->kind, answer->ticket, &answer->op);
     str_copy(order->ref, sizeof order->ref, slip.ticket);
     if (!desk_slip_waits(world->maker.store, &slip) ||
-        !order_slip_finish(&world->app, world->maker.keys, answer, order)) {
+        !order_slip_finish(&world->app, answer, order)) {
         orders_drop(&world->orders, order);
         return;
     }

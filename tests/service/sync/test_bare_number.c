@@ -147,10 +147,39 @@ static void test_replies_need_the_code(struct stage *s)
         CHECK(has(scanned, details[i]) && !has(typed, details[i]));
     }
     CHECK(has(typed, "\"state\":\"taken\"") && has(typed, "\"events\":[]"));
-    CHECK(has(typed, "\"may_move\":true"));
+    CHECK(has(typed, "\"may_move\":false"));
     CHECK(has(by_staff, "Repair") && !has(by_staff, "door_word"));
     CHECK_STR(ask(s, ticket, "", "nobody"), typed);
-    CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", ""), "withdrawn");
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "proof", "none"), "taken");
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "proof", "phone"), "taken");
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "proof", "card"), "taken");
+}
+
+/* Its ops have neither a token nor "proof". */
+static void test_a_kiosk_of_release_0_8_only_takes_back(struct stage *s)
+{
+    const char *ticket = file(s, "repair");
+    operator_does(s, OP_TAKE, ticket, "");
+    operator_does(s, OP_DONE, ticket, ",\"note\":\"mended\"");
+    CHECK_STR(move(s, OP_CONFIRM, ticket, "token", ""), "done");
+    CHECK_STR(move(s, OP_REOPEN, ticket, "token", ""), "done");
+    move(s, OP_RATE, ticket, "token", "");
+    CHECK(has(ask(s, ticket, "", ""), "\"rating\":0"));
+    CHECK_STR(move(s, OP_WITHDRAW, file(s, "repair"), "token", ""), "withdrawn");
+}
+
+/* The kiosk may have been offline, and not have heard of it. */
+static void test_the_hub_refuses_a_void_slip(struct stage *s)
+{
+    const char *ticket = file(s, "repair"), *token = make_token(s, ticket, TICKET_REQUEST);
+    operator_does(s, OP_VOID_SLIP, ticket, "");
+    CHECK(has(ask(s, ticket, token, ""), "\"forged\":true"));
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", token), "filed");
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "proof", "code"), "filed");
+    char difference[256];
+    bool is_same = false;
+    CHECK_INT(store_rebuild(s->world.hub.store, &is_same, difference, sizeof difference), OK);
+    CHECK(is_same);
 }
 
 static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s, const char *kind)
@@ -198,20 +227,21 @@ static void test_a_scan_opens_the_other_dates_of_its_slip(struct stage *s)
 static const char *ask_by_code(struct stage *s, const char *ticket)
 {
     struct test_kiosk *kiosk = &s->world.kiosks[1];
-    char code[NUMBER_SHORT_SHOWN_SIZE];
-    number_show_short(ticket, code);
-    CHECK(sync_client_ask(
-        kiosk->client,
-        arena_printf(&s->arena, "{\"ask\":\"ticket\",\"short\":\"%.4s%s\"}", code, code + 5)));
+    CHECK(sync_client_ask(kiosk->client,
+                          arena_printf(&s->arena, "{\"ask\":\"ticket\",\"short\":\"%08u\"}",
+                                       (unsigned)number_short(ticket))));
     CHECK(link_exchange(kiosk, &s->world.hub, false));
     return arena_strdup(&s->arena, sync_client_ask_answer(kiosk->client));
 }
 
+/* These tickets are made as by release 0.8. */
 static void test_a_second_kiosk_finds_a_code(struct stage *s)
 {
     const char *ticket = file(s, "repair");
-    CHECK(has(ask_by_code(s, ticket), ticket));
-    CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", ""), "withdrawn");
+    const char *found = ask_by_code(s, ticket);
+    CHECK(has(found, ticket) && has(found, "\"token\":\"\""));
+    CHECK_STR(move(s, OP_WITHDRAW, file(s, "harm"), "proof", "code"), "filed");
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "proof", "code"), "withdrawn");
     s->world.clock.wall += 31 * (instant)DAY_S;
     world_settle(&s->world);
     CHECK_STR(ask_by_code(s, ticket), "{\"number\":\"\"}");
@@ -226,6 +256,8 @@ int main(void)
     test_replies_need_the_code(&stage);
     test_a_discreet_request_is_moved_only_with_the_code(&stage, "harm");
     test_a_discreet_request_is_moved_only_with_the_code(&stage, "meet");
+    test_a_kiosk_of_release_0_8_only_takes_back(&stage);
+    test_the_hub_refuses_a_void_slip(&stage);
     test_a_confidential_booking(&stage);
     test_a_scan_opens_the_other_dates_of_its_slip(&stage);
     test_a_second_kiosk_finds_a_code(&stage);

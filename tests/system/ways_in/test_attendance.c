@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/staff/slip_code.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "features/stats/indicators/measure.h"
@@ -108,9 +109,10 @@ static void expect_and_undo(const struct held_slip *slip, int day, const char *w
 static void check_in_at_desk(const struct held_slip *slip, int day)
 {
     static const char *const forms[] = {"id=\"guest\"", "/counter/search"};
-    char number[NUMBER_SHOWN_SIZE], code[NUMBER_SHORT_SHOWN_SIZE];
+    char number[NUMBER_SHOWN_SIZE], code[NUMBER_SHORT_SIZE];
     number_show(slip->number, number);
-    number_show_short(slip->number, code);
+    slip_code_write(world.store, (struct slip_keys){.hub = &world.hub_keys}, slip->number, COPY_OWN,
+                    code);
     const char *ways[] = {slip->qr, number, code, slip->phone, slip->phone + 7};
     bool is_confidential = str_equal(slip->programme, "advice");
     for (enum member_role role = MEMBER_GREETER; role <= MEMBER_HEAD; role++) {

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/domain/rules_version.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/early_move.h"
 #include "core/store/envelopes/erasure.h"
@@ -292,6 +293,10 @@ static void judge_anew(struct application *a)
         op_row_of(a->store, a->kind)->judge(a);
     }
     vet(a);
+    /* The hub's own slips get secret codes, also if their first date is refused. */
+    if (op_makes_ticket(a->kind) && str_equal(a->op->kiosk, "hub")) {
+        a->verdict.rules = RULES_LATEST;
+    }
 }
 
 static void judge(struct application *a)

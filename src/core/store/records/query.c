@@ -455,14 +455,6 @@ bool query_kiosk_by_number(struct store *store, int64_t number, struct kiosk_row
                       out);
 }
 
-int64_t query_kiosk_after(struct store *store, const char *station, int64_t number)
-{
-    return db_int(
-        store->db, 0,
-        "SELECT number FROM kiosk WHERE station = ?1 AND number > ?2 ORDER BY number LIMIT 1", "si",
-        station, number);
-}
-
 const unsigned char *query_ticket_key(struct store *store, const char number[TICKET_SIZE],
                                       struct kiosk_row *kiosk)
 {

@@ -166,8 +166,6 @@ bool query_kiosk_by_number(struct store *store, int64_t number, struct kiosk_row
 /* The key in *kiosk of who issued the ticket with this number; NULL when no such kiosk is known. */
 const unsigned char *query_ticket_key(struct store *store, const char number[TICKET_SIZE],
                                       struct kiosk_row *kiosk);
-/* The next higher enrolment number of this station's kiosks, retired ones too; 0: there is none. */
-int64_t query_kiosk_after(struct store *store, const char *station, int64_t number);
 bool query_kiosk(struct store *store, const char *id, struct kiosk_row *out);
 
 /* What a programme is called in public, {"zh":…,"en":…}: terminals of other stations do not have

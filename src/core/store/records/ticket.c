@@ -139,11 +139,15 @@ bool query_ticket_opened_json(struct store *store, const struct hub_keys *keys, 
     size_t start = out->len;
     bool is_there = false;
     struct query *query = db_query(
-        store->db, "SELECT kind, kiosk FROM ticket WHERE number = ?1 ORDER BY op", "s", number);
+        store->db, "SELECT kind, kiosk, voided_at FROM ticket WHERE number = ?1 ORDER BY op", "s",
+        number);
     while (!is_there && query_next(query)) {
         const struct mechanism *mechanism = mechanism_of_ticket(store, query_text(query, 0));
         buf_printf(out, "{\"kind\":\"%s\"", query_text(query, 0));
         put_text(out, "ticket", number);
+        if (query_int(query, 2) != 0) {
+            put_int(out, "voided_at", query_int(query, 2));
+        }
         is_there = mechanism != NULL && mechanism->ticket->put(store, keys, number, out);
         if (!is_there) { /* refused at once: nothing came of it */
             out->len = start;
@@ -202,6 +206,9 @@ static void merge_ticket(struct store *store, const char *number, const char *te
         mechanism->ticket->merge(store, number, body);
     }
     merge_events(store, number, body);
+    db_run(store->db,
+           "UPDATE ticket SET voided_at = ?2 WHERE voided_at <> ?2 AND op IN " SLIP_OPS_SQL, "si",
+           number, row_int(body, "voided_at"));
 }
 
 /* Own tickets of which the hub has nothing to tell stand as their verdicts left them: a restored
@@ -259,7 +266,7 @@ static const struct replica_row rows[] = {
     {0},
 };
 static const struct derived_row derived[] = {
-    {"ticket", "op, number, kind, kiosk, lead"},
+    {"ticket", "op, number, kind, kiosk, lead, voided_at"},
     {"ticket_event", "ticket, turn, at, kind, note"},
     {0},
 };

@@ -9,6 +9,7 @@
 #include "core/content/catalogue/on_offer.h"
 #include "core/content/catalogue/presence_words.h"
 #include "core/fleet/safekeeping.h"
+#include "core/staff/slip_code.h"
 #include "hub/public/files.h"
 #include "service/public/station_pages.h"
 #include "service/staff_api/token.h"
@@ -81,6 +82,10 @@ const char *public_ticket_path(const struct public_visit *visit, const char *num
     const struct desk desk = {.store = visit->html.store, .keys = visit->call->host->keys};
     struct ticket said = {.kind = kind, .issued_at = visit->html.now, .verdict = verdict};
     char token[TOKEN_TEXT_SIZE] = "";
+    struct slip_issue issue;
+    if (slip_issue_find(desk.store, number, &issue)) {
+        said.issued_at = slip_issue_date(&issue, COPY_OWN);
+    }
     str_copy(said.number, sizeof said.number, number);
     (void)token_make(&desk, &said, token); /* It cannot fail with the hub's keys. */
     return arena_printf(visit->html.arena, "/T/%s.%s", number, token);

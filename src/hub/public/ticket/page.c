@@ -15,6 +15,7 @@
 #include "hub/public/ticket/calendar.h"
 #include "hub/public/ticket/parts.h"
 #include "service/public/calendar_file.h"
+#include "service/public/short_code.h"
 #include "service/staff_api/token.h"
 
 const char *ticket_moment(const struct html *html, instant at)
@@ -126,9 +127,12 @@ static void put_news(struct ticket_work *work)
 static struct markup make_code(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    char qr[QR_TEXT_MAX + 1];
+    char qr[QR_TEXT_MAX + 1], code[NUMBER_SHORT_SIZE];
     token_qr_text(html->store, work->ticket.number, work->ticket.token, qr);
-    return markup_code(html, qr, html_say(html, MSG_PHONES_CODE));
+    slip_code_write_for_token(html->store, (struct slip_keys){.hub = work->visit.call->host->keys},
+                              work->ticket.number, work->ticket.token, code);
+    return html_format(html, "%s%s", markup_code(html, qr, html_say(html, MSG_PHONES_CODE)),
+                       html_some(html, "<b>%s</b>", short_code_say(html->arena, html->lang, code)));
 }
 
 static bool is_held(const char *state)

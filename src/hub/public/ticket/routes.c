@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/url.h"
 #include "core/i18n/phrase.h"
+#include "core/staff/slip_code.h"
 #include "core/staff/stead.h"
 #include "features/requests/photos.h"
 #include "features/requests/seen_reply.h"
@@ -117,7 +118,10 @@ static bool add_op(struct ticket_work *work, struct intent *intent, const char *
 {
     const struct outside_source source = public_source(&work->visit, "");
     struct outside_op *op = &work->ops[work->ops_n++];
+    instant issued_at = slip_read_token_date(work->ticket.number, work->ticket.token);
     op->proof = PROOF_GENUINE;
+    intent->move.claim.issued_at =
+        slip_is_from_staff(source.store, ticket, issued_at) ? issued_at : 0;
     str_copy(intent->move.ticket, sizeof intent->move.ticket, ticket);
     return outside_make(&source, intent, op) == OK;
 }

@@ -15,6 +15,7 @@
 #include "core/store/body.h"
 #include "core/store/records/query.h"
 #include "features/booking/slip_dates.h"
+#include "features/corrections/void_slip.h"
 #include "hub/form/told.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -155,9 +156,10 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *slip)
                   : MSG_BY_PHONE_FOOTER;
     }
     use = found.view.status.is_unrated ? MSG_WORDING_FOOTER : use;
-    html_write(html, "</dl>\n%s<p>%s</p><dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
+    const char *code = short_code_say(html->arena, html->lang, row_text(slip, "code"));
+    html_write(html, "</dl>\n%s%s<dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
                markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)),
-               short_code_say(html->arena, html->lang, number), facts, html_say(html, use));
+               html_some(html, "<p>%s</p>", code), facts, html_say(html, use));
 }
 
 /* ---- what else can be done for them ---- */
@@ -340,6 +342,12 @@ void page_slip(struct html *html, const struct session *session, const struct me
     html_write(html, "<div class=\"stack\">%s\n", markup_button(html, print));
     if (row_text(slip, "token")[0] == '\0') {
         html_notice(html, "", html_say(html, MSG_COUNTER_SLIP_NO_WORD));
+    } else if (void_slip_is_allowed(html->store, member, ticket)) {
+        html_button(html, (struct web_button){html_say(html, MSG_VOID_SLIP_LINK),
+                                              .href = html_address(html->arena,
+                                                                   COUNTER_ROOT COUNTER_LEDGER
+                                                                   "/" VOID_SLIP_PATH "%s",
+                                                                   ticket)});
     }
     put_side(html, member, guest, answers->held);
     put_dates(html, guest, true);

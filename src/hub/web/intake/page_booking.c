@@ -9,6 +9,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
 #include "hub/web/intake/intake.h"
+#include "lib/db/db.h"
 #include "service/public/short_code.h"
 #include "service/staff_api/session_offers.h"
 
@@ -137,6 +138,18 @@ static bool put_dates(struct html *html, const struct ticket_view *view)
     return true;
 }
 
+/* Other members get the code only with a reprint, which is recorded. */
+static void put_code(struct turn *turn, struct html *html, const char *ticket)
+{
+    char code[NUMBER_SHORT_SIZE];
+    if (db_int(store_db(turn->store), 0, "SELECT 1 FROM booking WHERE ticket = ?1 AND helper = ?2",
+               "ss", ticket, turn->member.id) != 0) {
+        slip_code_write(turn->store, (struct slip_keys){.hub = turn->counter->keys}, ticket,
+                        COPY_STAFF, code);
+        html_fact(html, html_say(html, MSG_READ_OUT_CODE), short_code_show(html->arena, code));
+    }
+}
+
 enum counter_next intake_show_booked(struct turn *turn)
 {
     struct intake intake;
@@ -173,7 +186,7 @@ enum counter_next intake_show_booked(struct turn *turn)
                   text_number(turn->arena, view.guests > 0 ? view.guests : view.seats));
     }
     (void)told_put_facts(html, &view);
-    html_fact(html, html_say(html, MSG_READ_OUT_CODE), short_code_show(html->arena, view.ticket));
+    put_code(turn, html, view.ticket);
     html_write(html, "</dl><p class=\"small\">%s</p></div><footer>",
                html_say(html, view.rank > 0 ? MSG_INTAKE_READ_OUT_WAITING : MSG_INTAKE_READ_OUT));
     html_button(html,

@@ -343,8 +343,12 @@ static void put_read_out(const struct request_view *view)
 {
     struct html *html = view->html;
     size_t mark = html_mark(html);
+    char code[NUMBER_SHORT_SIZE];
+    /* The member who has noted the request down may not be the one to read its door password. */
+    slip_code_write(html->store, (struct slip_keys){.hub = view->turn->counter->keys},
+                    view->summary.ticket, COPY_PLAIN, code);
     html_write(html, "<p>%s</p><dl class=\"facts across\">", html_say(html, MSG_READ_OUT_TITLE));
-    put_line(html, MSG_READ_OUT_CODE, short_code_show(html->arena, view->summary.ticket));
+    put_line(html, MSG_READ_OUT_CODE, short_code_show(html->arena, code));
     put_line(html, MSG_STAFF_PROMISED,
              row_text(view->details, html->lang == LANG_EN ? "promise_en" : "promise"));
     put_line(html, MSG_REQUESTS_WHAT, view->summary.what);

@@ -41,11 +41,9 @@ static bool has_state(const struct lookup_ticket *ticket, enum booking_status st
     return booking_status_of(ticket->state) == status;
 }
 
-/* A number that allows no move still checks in, since that tells nothing and takes nothing away. */
 static bool is_in_time(const struct app *app)
 {
     struct ticket_reading reading = holder_read(app);
-    reading.may_move = true;
     return !app->setup.has_lost_time && ticket_offers(&reading, HOLDER_ARRIVE);
 }
 

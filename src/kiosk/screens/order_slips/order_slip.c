@@ -265,23 +265,11 @@ static void put_call(const struct canvas *canvas, const char *kiosk, instant at,
     }
 }
 
-/* What the slip's code says, as far as this terminal can prove the ticket. */
-static const char *read_code(const struct app *app, const struct kiosk_keys *keys,
-                             const struct lookup_ticket *ticket, struct arena *arena)
+/* The code has only the number. With a token, whoever has this paper could act as the resident. */
+static const char *make_code(const struct app *app, const char *number, struct arena *arena)
 {
-    char kiosk[META_VALUE_MAX], token[TOKEN_TEXT_SIZE];
     char *qr = arena_alloc(arena, QR_TEXT_MAX + 1);
-    struct store *store = app->setup.store;
-    struct kiosk_row maker;
-    struct ticket said = {
-        .kind = ticket->kind, .issued_at = ticket->view.created_at, .verdict = VERDICT_ACCEPTED};
-    if (ticket->token[0] != '\0') {
-        intent_qr_text(store, ticket->number, ticket->token, qr);
-    } else if (query_ticket_key(store, ticket->number, &maker) &&
-               store_meta_get(store, "kiosk", kiosk, sizeof kiosk) && str_equal(maker.id, kiosk)) {
-        (void)str_copy(said.number, sizeof said.number, ticket->number);
-        intent_sign(store, keys, &said, token, qr);
-    }
+    intent_qr_text(app->setup.store, number, "", qr);
     return qr;
 }
 
@@ -315,16 +303,12 @@ static void put_remark(const struct canvas *canvas, const struct intent_answer *
 static void put_how(const struct canvas *canvas, struct order *order)
 {
     struct slip_data *out = &order->slip;
-    bool has_code = out->qr != NULL && out->qr[0] != '\0';
     if (order->event == OP_FILE || order->event == OP_REOPEN) {
-        out->uses_title = T(canvas, order->is_bare ? MSG_ORDER_HOW_CONFIDENTIAL
-                                    : has_code     ? MSG_ORDER_HOW
-                                                   : MSG_ORDER_HOW_LIST);
+        out->uses_title = T(canvas, order->is_bare ? MSG_ORDER_HOW_CONFIDENTIAL : MSG_ORDER_HOW);
     }
 }
 
-bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
-                       const struct intent_answer *answer, struct order *order)
+bool order_slip_finish(struct app *app, const struct intent_answer *answer, struct order *order)
 {
     struct canvas canvas = canvas_for(app, order);
     struct slip_data *out = &order->slip;
@@ -351,9 +335,7 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
         ticket.view.due_at =
             answer && ticket.view.due_at == 0 ? answer->verdict.due_at : ticket.view.due_at;
         put_ticket(&canvas, &ticket, order);
-        out->qr = order->is_bare                    ? NULL
-                  : answer && answer->qr[0] != '\0' ? answer->qr
-                                                    : read_code(app, keys, &ticket, canvas.arena);
+        out->qr = order->is_bare ? NULL : make_code(app, order->ref, canvas.arena);
     }
     out->station = heading((enum op_kind)order->event);
     put_remark(&canvas, answer, order);

@@ -11,6 +11,7 @@
 #include "features/booking/slip_dates.h"
 #include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
+#include "features/corrections/void_slip.h"
 #include "kiosk/layout/who_came.h"
 
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest)
@@ -122,6 +123,9 @@ const char *work_say_children(const struct canvas *canvas, const struct clerk_gu
     return words != NULL ? arena_printf(canvas->arena, "%s · %s", words, former) : former;
 }
 
+/* The `arg` of an ACT_LEDGER. */
+enum { TO_UNDO, TO_VOID };
+
 static struct row print_row(const struct canvas *canvas)
 {
     bool is_busy = canvas->app->visit.staff.clerk.asked == CLERK_ASKED_SLIP;
@@ -213,7 +217,7 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     const struct lookup *lookup = &canvas->app->visit.lookup;
     struct clerk_guest guest = guest_shown(canvas->app);
-    struct row *rows = arena_array(canvas->arena, 4, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, 5, sizeof *rows);
     size_t n = 0;
     if (!clerk_is_in(clerk)) {
         return;
@@ -244,10 +248,14 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     }
     if (has_slip) {
         rows[n++] = print_row(canvas);
+        rows[n++] = (struct row){.tap = {.id = "guest.void", .action = {ACT_LEDGER, TO_VOID, NULL}},
+                                 .icon = "close",
+                                 .title = T(canvas, MSG_VOID_SLIP_LINK),
+                                 .end = ROW_CHEVRON};
     }
     if (booking_status_of(guest.state) == BOOKING_STATUS_CHECKED_IN && !may_collect(canvas->app) &&
         !lookup_has_event(&lookup->ticket, OP_COLLECT)) {
-        rows[n++] = (struct row){.tap = {.id = "guest.undo", .action = {.kind = ACT_LEDGER}},
+        rows[n++] = (struct row){.tap = {.id = "guest.undo", .action = {ACT_LEDGER, TO_UNDO, NULL}},
                                  .icon = "undo",
                                  .title = T(canvas, MSG_CORRECTION_LINK),
                                  .end = ROW_CHEVRON};
@@ -306,7 +314,8 @@ bool work_ticket_act(struct app *app, const struct action *action, struct effect
         return true;
     case ACT_LEDGER: {
         char path[sizeof CORRECTION_CHECK_IN_PATH + TICKET_SIZE];
-        (void)snprintf(path, sizeof path, CORRECTION_CHECK_IN_PATH "%s",
+        (void)snprintf(path, sizeof path, "%s%s",
+                       action->arg == TO_VOID ? VOID_SLIP_PATH : CORRECTION_CHECK_IN_PATH,
                        app->visit.lookup.ticket.number);
         staff_turn_to(app, path, effects);
         return true;

@@ -297,8 +297,8 @@ static void view_list(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.own", T(canvas, MSG_MINE_TITLE), body_list);
 }
 
-/* The number of an ordinary booking is all that its page needs. Unlike a slip that is shown, it
- * checks nobody in. */
+/* The texted code proves the booking (lookup_find_claim). Unlike a slip that is shown, it checks
+ * nobody in. */
 static bool act_list(struct app *app, const struct action *action, struct effects *effects)
 {
     struct own_lookup *own = &app->visit.lookup.own;

@@ -5,7 +5,6 @@
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
-#include "core/staff/bare_number.h"
 #include "kiosk/app/call.h"
 #include "kiosk/app/slip_state.h"
 #include "kiosk/app/visit.h"
@@ -20,6 +19,7 @@
 #include "kiosk/screens/tickets/result_keys.h"
 #include "kiosk/screens/tickets/result_words.h"
 #include "kiosk/screens/tickets/slip_news.h"
+#include "service/public/short_code.h"
 #include "service/public/switch.h"
 
 /* What became of an intent: what was promised, by when, the number and QR, and what the printer did
@@ -218,12 +218,7 @@ static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
     const struct intent_answer *answer = &canvas->app->visit.submission.answer;
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
     number_show(answer->ticket, number);
-    struct number_rights rights;
-    bool needs_slip =
-        bare_number_find_rights(canvas->app->setup.store, answer->ticket, "", &rights) &&
-        !rights.may_move;
-    enum msg at_kiosk = needs_slip ? MSG_SLIP_CODE_RESULT : MSG_RESULT_SCAN_HERE;
-    enum msg use = !ticket_qr_has_page(answer->qr)                           ? at_kiosk
+    enum msg use = !ticket_qr_has_page(answer->qr)                           ? MSG_RESULT_SCAN_HERE
                    : public_switch_reaches_tickets(canvas->app->setup.store) ? MSG_BY_PHONE_RESULT
                                                                              : MSG_RESULT_SCAN;
     if (use == MSG_RESULT_SCAN && canvas->app->visit.submission.intent.kind == OP_BOOK) {
@@ -233,12 +228,20 @@ static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
     }
     use = result_find_wording(canvas->app)->is_unrated ? MSG_WORDING_SCAN : use;
     /* Code and number come first; what they are good for also stands on the slip. */
-    return (struct qr_panel){
-        .payload = answer->qr,
-        .caption = T(canvas, MSG_RESULT_NUMBER),
-        .number = number,
-        .line = is_tight ? NULL : T(canvas, use),
-    };
+    struct qr_panel panel = {.payload = answer->qr,
+                             .caption = T(canvas, MSG_RESULT_NUMBER),
+                             .number = number,
+                             .line = is_tight ? NULL : T(canvas, use)};
+    /* Without a slip, the short code is the one to write down. */
+    const char *code = short_code_show(canvas->arena, answer->code);
+    if (code != NULL && slip_is_missing(canvas->app)) {
+        panel.caption = T(canvas, MSG_RESULT_SHORT);
+        panel.number = code;
+        panel.other = TF(canvas, MSG_TICKET_NUMBER, number);
+    } else if (!result_has_keys(canvas->app)) {
+        panel.other = short_code_say(canvas->arena, canvas->lang, answer->code);
+    }
+    return panel;
 }
 
 /* A low window has no room for code and number below what else is to be said: they

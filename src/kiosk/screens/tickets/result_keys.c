@@ -1,6 +1,5 @@
 #include "kiosk/screens/tickets/result_keys.h"
 
-#include "core/domain/number.h"
 #include "kiosk/app/speak.h"
 
 static int put_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n)
@@ -12,16 +11,20 @@ static int put_buttons(const struct ui *ui, struct box box, const struct button 
     return box.h;
 }
 
+bool result_has_keys(const struct app *app)
+{
+    return (app->visit.has_keys || speak_is_on(app)) &&
+           app->visit.submission.answer.code[0] != '\0' && !clerk_is_in(&app->visit.staff.clerk);
+}
+
 void result_put_keys(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct intent_answer *answer = &app->visit.submission.answer;
-    if ((!app->visit.has_keys && !speak_is_on(app)) || answer->ticket[0] == '\0' ||
-        clerk_is_in(&app->visit.staff.clerk)) {
+    if (!result_has_keys(app)) {
         return;
     }
-    char *digits = arena_alloc(canvas->arena, NUMBER_SHORT_SHOWN_SIZE);
-    number_show_short(answer->ticket, digits);
+    const char *digits = arena_printf(canvas->arena, "%.4s %s", answer->code, answer->code + 4);
     column_facts(column, FACTS_BESIDE,
                  &(struct fact){.label = T(canvas, MSG_RESULT_SHORT), .value = digits}, 1);
     bool has_icons = app->style.type_scale == SCALE_NORMAL;

@@ -5,6 +5,8 @@
 
 #include "kiosk/layout/chrome.h"
 
+/* Whether the result has these. */
+bool result_has_keys(const struct app *app);
 /* Nothing for others. */
 void result_put_keys(const struct canvas *canvas, struct column *column);
 /* False: not its action. */

@@ -271,9 +271,7 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     number_show(submission->answer.ticket, number);
     out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
     out->qr = submission->answer.qr;
-    /* One that is printed again may be another station's. */
-    out->uses[0] =
-        submission->is_recalled ? NULL : short_code_say(arena, lang, submission->answer.ticket);
+    out->uses[0] = short_code_say(arena, lang, submission->answer.code);
     if (submission->answer.verdict.code == VERDICT_WAITING &&
         (submission->answer.dates_n == 0 || out->uses[1] == NULL)) {
         out->uses[1] = say_how_told(app, lang);

@@ -287,7 +287,7 @@ static void put_top(const struct canvas *canvas, struct column *column,
     }
     put_changed(canvas, column);
     ticket_put_home(canvas, column);
-    if (ticket->is_state_only) {
+    if (ticket->is_state_only || (ticket->needs_code && told->is_open)) {
         ticket_put_state_only(canvas, column, told->state);
     }
     ticket_slip_put_news(canvas, column);

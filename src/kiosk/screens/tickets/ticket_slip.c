@@ -32,7 +32,7 @@ static bool is_of_use(const struct app *app)
 static bool is_possible(const struct app *app)
 {
     return app->visit.lookup.state == LOOKUP_FOUND && !ticket_of(app)->is_state_only &&
-           is_of_use(app) && app->printer != PRINTER_NONE;
+           !ticket_of(app)->needs_code && is_of_use(app) && app->printer != PRINTER_NONE;
 }
 
 bool ticket_slip_is_by_staff(const struct app *app)

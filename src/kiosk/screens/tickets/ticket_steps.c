@@ -83,10 +83,14 @@ void ticket_put_state_only(const struct canvas *canvas, struct column *column, c
         T(canvas, ticket_of(canvas)->needs_code ? MSG_SLIP_CODE_TO_ACT : MSG_SLIP_CODE_TO_READ),
         T(canvas, clerk_is_in(&canvas->app->visit.staff.clerk) ? MSG_SLIP_CODE_NOT_YOURS
                                                                : MSG_TICKETS_LOST)};
-    column_figure(column, &(struct readout){.icon = "ticket",
-                                            .label = T(canvas, MSG_REQUESTS_STATE),
-                                            .value = state,
-                                            .type = TYPE_TITLE});
+    if (ticket_of(canvas)->is_state_only) {
+        column_figure(column, &(struct readout){.icon = "ticket",
+                                                .label = T(canvas, MSG_REQUESTS_STATE),
+                                                .value = state,
+                                                .type = TYPE_TITLE});
+    } else {
+        how.title = T(canvas, MSG_SLIP_CODE_TO_CHANGE);
+    }
     column_banner(column, &how);
 }
 

@@ -8,6 +8,7 @@
 #include "core/fleet/name.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
+#include "core/staff/slip_code.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/typed.h"
 #include "features/requests/notes.h"
@@ -68,7 +69,7 @@ static const char *find_kind(const struct reading *reading, struct query *row, c
     if (op == OP_CALL_BACK && str_equal(row_text(body, "result"), CALL_BACK_UNREACHABLE)) {
         return "call_back_unreachable";
     }
-    if (op >= 0 && (event[0] == '\0' || op == OP_REDO || op == OP_RELEASE)) {
+    if (op >= 0 && (event[0] == '\0' || op == OP_REDO || op == OP_RELEASE || op == OP_VOID_SLIP)) {
         return op_kind_word((enum op_kind)op);
     }
     return arena_strdup(reading->reader->arena, event);
@@ -159,6 +160,10 @@ static struct request_step read_step(const struct reading *reading, struct query
         const char *id = arena_strdup(reader->arena, query_text(row, AT_KIOSK));
         step.kiosk = kiosk_name(reader->store, reader->arena, reader->lang, id);
     }
+    instant issued_at = slip_read_token_date(row_text(body, "ticket"), row_text(body, "token"));
+    step.is_by_reprint =
+        slip_is_from_staff(reader->store, row_text(body, "ticket"),
+                           issued_at != 0 ? issued_at : row_int(body, "issued_at"));
     step.is_referral = row_int(body, "referred") == 1;
     if (reading->has_jobs &&
         (str_equal(step.kind, op_kind_word(OP_DONE)) ||
@@ -167,7 +172,7 @@ static struct request_step read_step(const struct reading *reading, struct query
     }
     /* These two events keep a colleague's name where the others keep words. */
     bool is_name = str_equal(step.kind, op_kind_word(OP_HAND_OVER)) ||
-                   str_equal(step.kind, op_kind_word(OP_REPRINT));
+                   str_equal(query_text(row, AT_EVENT), op_kind_word(OP_REPRINT));
     if (!is_name && (reading->may_open || !reading->is_confidential)) {
         step.words = read_words(reading, row);
         step.corrected = arena_strdup(reader->arena, row_text(body, "history"));

@@ -9,8 +9,8 @@
 struct request_step {
     instant at;
     /* The kind of the ticket's event, or "file", "jot", "redo", "release", "request_note",
-     * "call_back", "call_back_unreachable", "visitor_photo" or "posting_lapse". A step of a job has
-     * the kind of its op. */
+     * "call_back", "call_back_unreachable", "visitor_photo", "void_slip" or "posting_lapse". A step
+     * of a job has the kind of its op. */
     const char *kind;
     const char *staff;          /* the name of the staff member who did it */
     const char *helper;         /* the name of the staff member who did it for the resident */
@@ -24,9 +24,10 @@ struct request_step {
     instant until;        /* by when the party will have come, or 0 */
     instant confirmed_at; /* of a `done` that confirms a job; `at` is when that was finished */
     bool is_referral;
-    bool is_to_typed; /* `to` is an office that staff have typed, so it is personal. */
-    bool is_implied;  /* It only repeats that the job was finished. */
-    int rating;       /* 0: none was given with this step */
+    bool is_by_reprint; /* It was made with a slip or short code that came from staff. */
+    bool is_to_typed;   /* `to` is an office that staff have typed, so it is personal. */
+    bool is_implied;    /* It only repeats that the job was finished. */
+    int rating;         /* 0: none was given with this step */
 };
 
 /* The latest step comes first. The words of a confidential request, typed words and internal notes

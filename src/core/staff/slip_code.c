@@ -1,0 +1,194 @@
+#include "core/staff/slip_code.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/crypto/code_cipher.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/number.h"
+#include "core/domain/rules_version.h"
+#include "core/store/internal.h"
+#include "core/store/records/query.h"
+
+/* A phone's token of release 0.8 may be dated a few seconds after its ticket. */
+enum { STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1 };
+
+bool slip_issue_find(struct store *store, const char *ticket, struct slip_issue *out)
+{
+    struct query *row =
+        db_query(store->db,
+                 "SELECT l.number, l.kind, l.voided_at, o.wall, o.kiosk, o.data,"
+                 " instr(o.body, '\"" SLIP_CODE_MARK
+                 "\":1') FROM ticket t JOIN ticket l ON l.number = t.lead"
+                 " JOIN op o ON o.n = l.op WHERE t.number = ?1 ORDER BY t.op, l.op LIMIT 1",
+                 "s", ticket);
+    if (!query_next(row)) {
+        return false;
+    }
+    struct verdict verdict;
+    bool is_new =
+        query_int(row, 6) != 0 || (str_equal(query_text(row, 4), "hub") &&
+                                   verdict_from_json(query_text(row, 5), &verdict) == OK &&
+                                   verdict.rules >= RULES_SECRET_CODES);
+    *out = (struct slip_issue){.is_request = str_equal(query_text(row, 1), "request"),
+                               .has_old_code = !is_new,
+                               .made_at = ticket_clamp_time(query_int(row, 3)),
+                               .voided_at = query_int(row, 2)};
+    (void)str_copy(out->number, sizeof out->number, query_text(row, 0));
+    query_end(row);
+    return true;
+}
+
+instant slip_issue_date(const struct slip_issue *issue, enum slip_copy copy)
+{
+    return issue->voided_at != 0 ? issue->voided_at
+                                 : issue->made_at + (copy != COPY_OWN ? STAFF_COPY_AFTER_S : 0);
+}
+
+instant slip_read_token_date(const char *ticket, const char *token)
+{
+    struct ticket said;
+    return ticket_verify(ticket, token, NULL, &said) != PROOF_FORGED ? said.issued_at : 0;
+}
+
+bool slip_is_from_staff(struct store *store, const char *ticket, instant issued_at)
+{
+    struct slip_issue issue;
+    return issued_at != 0 && slip_issue_find(store, ticket, &issue) &&
+           issued_at >= issue.made_at + STAFF_COPY_AFTER_S;
+}
+
+bool slip_is_void(struct store *store, const char *ticket, instant issued_at)
+{
+    return issued_at < db_int(store->db, 0,
+                              "SELECT voided_at FROM ticket WHERE number = ?1 ORDER BY op LIMIT 1",
+                              "s", ticket);
+}
+
+/* ---- short codes ---- */
+
+static bool make_cipher(struct store *store, struct slip_keys keys, uint32_t enrolment,
+                        struct code_cipher *out)
+{
+    struct kiosk_row kiosk;
+    char hex[META_VALUE_MAX];
+    unsigned char hub[KEY_SIZE];
+    if (enrolment == NUMBER_OF_HUB) {
+        return keys.hub != NULL &&
+               code_cipher_make(keys.hub->sign_secret, keys.hub->sign_public, out);
+    }
+    if (!query_kiosk_by_number(store, enrolment, &kiosk)) {
+        return false;
+    }
+    if (keys.hub != NULL) {
+        return code_cipher_make(keys.hub->sign_secret, kiosk.key, out);
+    }
+    return keys.own != NULL && memcmp(keys.own->sign_public, kiosk.key, KEY_SIZE) == 0 &&
+           store_meta_get(store, "hub_key", hex, sizeof hex) && hex_decode(hex, hub, sizeof hub) &&
+           code_cipher_make(keys.own->sign_secret, hub, out);
+}
+
+static bool make_code(struct store *store, struct slip_keys keys, const struct slip_issue *issue,
+                      enum slip_copy copy, uint32_t *out)
+{
+    struct code_cipher cipher;
+    uint32_t plain = number_short(issue->number);
+    copy = copy == COPY_OWN && issue->voided_at != 0 ? COPY_STAFF : copy;
+    if (copy == COPY_OWN && issue->has_old_code) {
+        *out = plain;
+        return true;
+    }
+    if (!make_cipher(store, keys, number_enrolment(issue->number), &cipher)) {
+        return false;
+    }
+    *out = code_cipher_encrypt(&cipher, issue->voided_at * COPIES + copy, plain);
+    keys_wipe(&cipher, sizeof cipher);
+    return true;
+}
+
+void slip_code_write(struct store *store, struct slip_keys keys, const char *ticket,
+                     enum slip_copy copy, char out[NUMBER_SHORT_SIZE])
+{
+    struct slip_issue issue;
+    uint32_t code = 0;
+    char digits[16] = "";
+    if (slip_issue_find(store, ticket, &issue) && make_code(store, keys, &issue, copy, &code)) {
+        (void)snprintf(digits, sizeof digits, "%08u", (unsigned)code);
+    }
+    (void)str_copy(out, NUMBER_SHORT_SIZE, digits);
+}
+
+void slip_code_write_for_token(struct store *store, struct slip_keys keys, const char *ticket,
+                               const char *token, char out[NUMBER_SHORT_SIZE])
+{
+    bool is_staffs = slip_is_from_staff(store, ticket, slip_read_token_date(ticket, token));
+    slip_code_write(store, keys, ticket, is_staffs ? COPY_STAFF : COPY_OWN, out);
+}
+
+struct search {
+    struct store *store;
+    struct slip_keys keys;
+    uint32_t code;
+    void (*consider)(void *ctx, const struct slip_match *match);
+    void *ctx;
+};
+
+static void try_slip(const struct search *search, const char *number, enum slip_copy copy)
+{
+    struct slip_match match = {.copy = copy};
+    uint32_t code = 0;
+    if (slip_issue_find(search->store, number, &match.issue) &&
+        str_equal(match.issue.number, number) &&
+        (copy == COPY_STAFF ||
+         (copy == COPY_OWN ? match.issue.voided_at == 0 : match.issue.is_request)) &&
+        make_code(search->store, search->keys, &match.issue, copy, &code) && code == search->code) {
+        match.opens_all = copy == COPY_STAFF || (copy == COPY_OWN && !match.issue.has_old_code);
+        search->consider(search->ctx, &match);
+    }
+}
+
+/* Tries the tickets of this enrolment whose numbers end in `plain`. */
+static void try_numbers(const struct search *search, uint32_t enrolment, uint32_t plain,
+                        enum slip_copy copy)
+{
+    char all[NUMBER_SHORT_MATCHES][TICKET_SIZE] = {""};
+    for (uint32_t i = 0; i < NUMBER_SHORT_MATCHES; i++) {
+        (void)number_of_short(enrolment, plain, i, all[i]);
+    }
+    struct query *rows = db_query(search->store->db,
+                                  "SELECT DISTINCT number FROM ticket WHERE number"
+                                  " IN (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)",
+                                  "sssssssssss", all[0], all[1], all[2], all[3], all[4], all[5],
+                                  all[6], all[7], all[8], all[9], all[10]);
+    while (query_next(rows)) {
+        try_slip(search, query_text(rows, 0), copy);
+    }
+}
+
+void slip_code_each(struct store *store, struct slip_keys keys, const char *station, uint32_t code,
+                    void (*consider)(void *ctx, const struct slip_match *match), void *ctx)
+{
+    const struct search search = {store, keys, code, consider, ctx};
+    struct code_cipher cipher;
+    struct query *rows = db_query(store->db,
+                                  "SELECT number FROM kiosk WHERE ?1 IN ('', station)"
+                                  " UNION SELECT CAST(?2 AS INTEGER)",
+                                  "si", station, (int64_t)NUMBER_OF_HUB);
+    while (query_next(rows)) {
+        uint32_t enrolment = (uint32_t)query_int(rows, 0);
+        try_numbers(&search, enrolment, code, COPY_OWN); /* It may be an old code. */
+        bool has_cipher = make_cipher(store, keys, enrolment, &cipher);
+        for (enum slip_copy copy = COPY_OWN; has_cipher && copy <= COPY_PLAIN; copy++) {
+            try_numbers(&search, enrolment, code_cipher_decrypt(&cipher, copy, code), copy);
+        }
+    }
+    keys_wipe(&cipher, sizeof cipher);
+    /* Each voided slip has a shuffle of its own. */
+    rows =
+        db_query(store->db, "SELECT number FROM ticket WHERE voided_at <> 0 AND lead = number", "");
+    while (query_next(rows)) {
+        try_slip(&search, query_text(rows, 0), COPY_STAFF);
+        try_slip(&search, query_text(rows, 0), COPY_PLAIN);
+    }
+}

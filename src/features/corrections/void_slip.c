@@ -1,0 +1,124 @@
+#include "features/corrections/void_slip.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/code_cipher.h"
+#include "core/domain/request.h"
+#include "core/i18n/door.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/staff/slip_code.h"
+#include "core/store/internal.h"
+
+bool void_slip_is_allowed(struct store *store, const struct member *member, const char *ticket)
+{
+    struct right_matter matter;
+    if (!member_matter(store, member, ticket, &matter)) {
+        return false;
+    }
+    enum right to_open = matter.is_booking ? RIGHT_OPEN_BOOKING : RIGHT_OPEN_REQUEST;
+    return member_may(member->role, matter.is_booking ? RIGHT_LIST : RIGHT_SETTLE, &matter) &&
+           (!matter.is_confidential || member_may(member->role, to_open, &matter));
+}
+
+/* ---- the op ---- */
+
+static void decide(struct application *a)
+{
+    struct member signer;
+    struct slip_issue issue;
+    char word[DOOR_WORD_SIZE];
+    if (!take_text(a->body.json, "word", word, sizeof word)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    } else if (!is_hub(a->store)) {
+        verdict_set_by_hub(a, REASON_NONE);
+    } else if (!slip_issue_find(a->store, a->body.ticket, &issue)) {
+        verdict_set_by_hub(a, REASON_UNKNOWN_TICKET);
+    } else if (a->context->member != NULL &&
+               !(right_signer(a, &signer) &&
+                 void_slip_is_allowed(a->store, &signer, a->body.ticket))) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+    } else {
+        /* Release 0.8 dates a reprint by the clock. */
+        instant latest = slip_issue_date(&issue, COPY_STAFF);
+        verdict_set_by_hub(a, REASON_NONE);
+        a->verdict.until = (latest > a->judged_at ? latest : a->judged_at) + 1;
+    }
+}
+
+static void apply(struct application *a)
+{
+    struct db *db = a->store->db;
+    if (!is_hub(a->store)) {
+        return;
+    }
+    db_run(db, "UPDATE ticket SET voided_at = ?2 WHERE voided_at < ?2 AND op IN " SLIP_OPS_SQL,
+           "si", a->body.ticket, a->verdict.until);
+    struct query *dates =
+        db_query(db, "SELECT number FROM ticket WHERE op IN " SLIP_OPS_SQL, "s", a->body.ticket);
+    while (query_next(dates)) {
+        feed_mark_ticket(a->store, query_text(dates, 0));
+    }
+    /* Only staff see this event, and a booking has none (core/staff/access.c). */
+    if (db_int(db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket) != 0) {
+        db_run(db, "UPDATE request SET door_word = ?2 WHERE ticket = ?1 AND door_word <> ''", "ss",
+               a->body.ticket, row_text(a->body.json, "word"));
+        ticket_event_add(a, a->body.ticket, op_kind_word(OP_REPRINT), "");
+    }
+}
+
+static const struct op_row ops[] = {{OP_VOID_SLIP, BY_STAFF, "ticket by", decide, apply}, {0}};
+const struct mechanism mechanism_void_slip = {.ops = ops};
+
+/* ---- the page ---- */
+
+/* A page must be the same each time that it is made, so the hub's key stands in for chance. */
+static bool add_door_word(const struct ledger_call *call, const struct slip_issue *issue,
+                          json_t *body)
+{
+    struct code_cipher cipher;
+    char word[DOOR_WORD_SIZE];
+    if (!code_cipher_make(call->keys->sign_secret, call->keys->sign_public, &cipher)) {
+        return false;
+    }
+    int64_t tweak = -slip_issue_date(issue, COPY_STAFF); /* No short code has a negative one. */
+    door_word_make(code_cipher_encrypt(&cipher, tweak, number_short(issue->number)), word,
+                   sizeof word);
+    keys_wipe(&cipher, sizeof cipher);
+    return json_object_set_new(body, "word", json_string(word)) == 0;
+}
+
+bool void_slip_show(struct ledger_call *call, const char *typed)
+{
+    char ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
+    struct slip_issue issue;
+    if (!number_parse(typed, ticket)) {
+        return false;
+    }
+    call->page.up = call->is_browser ? LP(call, LEDGER_TO_WEB "/slip/%s", ticket) : "";
+    if (call->keys == NULL) {
+        ledger_title(call, LT(call, MSG_VOID_SLIP_TITLE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_VOID_SLIP_OFFLINE), NULL);
+        return true;
+    }
+    json_t *body = json_pack("{ss}", "ticket", ticket);
+    if (!slip_issue_find(call->store, ticket, &issue) ||
+        !void_slip_is_allowed(call->store, call->member, ticket) ||
+        (issue.is_request && !add_door_word(call, &issue, body))) {
+        json_decref(body);
+        return false;
+    }
+    number_show(issue.number, shown);
+    ledger_title(call, LT(call, MSG_VOID_SLIP_TITLE), LF(call, MSG_STAFF_SLIP_NUMBER, shown));
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOID_SLIP_EFFECT),
+                issue.is_request ? LT(call, MSG_VOID_SLIP_WORD) : NULL);
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_MAIN,
+                         .id = "slip.void",
+                         .icon = "print",
+                         .label = LT(call, MSG_VOID_SLIP_DO),
+                         .deed = ledger_deed(call, OP_VOID_SLIP, body, NULL, call->page.up,
+                                             LT(call, MSG_STAFF_SAID_VOID_SLIP))});
+    return true;
+}
