@@ -251,7 +251,8 @@ bool member_matter(struct store *store, const struct member *member, const char 
     struct query *query =
         db_query(store->db,
                  "SELECT 0, r.kind, r.owner, r.grid, k.station, r.state, (SELECT count(*)"
-                 "  FROM alarm a WHERE a.ticket = r.ticket AND a.ticket <> '' AND a.closed_at = 0"
+                 "  FROM alarm a WHERE a.ticket = r.ticket AND a.ticket <> ''"
+                 "  AND (a.closed_at = 0 OR a.is_discreet <> 0)" /* Taking a cry closes it. */
                  "  AND a.taken_by = ?2 AND a.is_by_link = 0) FROM request r"
                  " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
                  " UNION ALL SELECT 1, b.programme, '', '', '', '', 0 FROM booking b"

@@ -175,8 +175,12 @@ static bool news_of_raising(struct application *a, struct alarm *out)
         instant span = out->due_at - out->raised_at;
         out->raised_at = alarm_time_of(a, out->raised_at);
         out->due_at = out->raised_at + span;
-        return query_kiosk(a->store, out->kiosk, &kiosk) &&
-               str_copy(out->station, sizeof out->station, kiosk.station);
+        /* A text from a phone or from another station's kiosk does not give the station. */
+        const char *station = row_text(a->body.json, "station");
+        if (station[0] == '\0' && query_kiosk(a->store, out->kiosk, &kiosk)) {
+            station = kiosk.station;
+        }
+        return station[0] != '\0' && str_copy(out->station, sizeof out->station, station);
     }
     int64_t minutes = a->kind == OP_SOS ? ALARM_SOS_MINUTES : row_int(a->body.json, "minutes");
     bool is_timed = minutes > 0 && minutes <= ALARM_MINUTES_MAX;
@@ -385,6 +389,9 @@ void alarm_raise_ahead(struct store *store, const struct alarm *alarm, instant n
 {
     struct buf body = {0};
     put_raised(alarm, &body);
+    if (alarm->station[0] != '\0') {
+        put_text(&body, "station", alarm->station);
+    }
     buf_putc(&body, '}');
     due_submit(store, OP_ALARM_AHEAD, alarm->id, 0, body.data, now);
     buf_fini(&body);

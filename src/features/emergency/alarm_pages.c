@@ -18,6 +18,7 @@
 #include "core/pages/table.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
+#include "features/emergency/cry.h"
 #include "features/emergency/pages.h"
 #include "lib/db/db.h"
 
@@ -394,6 +395,10 @@ static bool show_one(struct ledger_call *call)
     struct alarm *alarm = arena_alloc(call->arena, sizeof *alarm);
     if (!find_concerning(call, call->args[1], alarm)) {
         return false;
+    }
+    if (cry_is(alarm)) {
+        cry_show(call, alarm);
+        return true;
     }
     alarm->arrived_at = alarm_find_arrival(call->store, alarm);
     /* The brief page has only the buttons, for a member whom the details have failed. */

@@ -14,6 +14,7 @@
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 #include "features/emergency/alarm_row.h"
+#include "features/emergency/cry.h"
 #include "features/emergency/life_words.h"
 
 #define DUE_UPGRADE "life_upgrade" /* Format 36 sets it. */
@@ -40,7 +41,7 @@ size_t life_list(struct store *store, const char *ticket, struct arena *arena, s
     return read_all(
         db_query(store->db,
                  "SELECT " ALARM_COLUMNS " FROM alarm WHERE ticket <> '' AND ticket IN"
-                 " (" REQUEST_GROUP_TICKETS ")"
+                 " (" REQUEST_GROUP_TICKETS ") AND kind <> '" CRY_KIND "'"
                  " ORDER BY CASE WHEN closed_at = 0 THEN 0 ELSE 1 END, raised_at DESC, id",
                  "s", ticket),
         arena, out);
@@ -216,7 +217,8 @@ static bool find_unalarmed(struct store *store, const char *ticket, struct arena
                                            " AND r.ticket > ?2 AND " REQUEST_IS_AWAITED
                                            " AND NOT EXISTS"
                                            " (SELECT 1 FROM alarm a WHERE a.ticket = r.ticket"
-                                           " AND a.ticket <> '') ORDER BY r.ticket LIMIT 1",
+                                           " AND a.ticket <> '' AND a.kind <> '" CRY_KIND
+                                           "') ORDER BY r.ticket LIMIT 1",
                                 "ss", ticket, after),
                        arena, out)) {
         if (is_own_danger(store, out, arena)) {

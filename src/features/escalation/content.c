@@ -83,6 +83,12 @@ instant escalation_after_quiet(const struct escalation *escalation, instant at)
     return passed < length ? at + (length - passed) : at;
 }
 
+instant escalation_after_night(const struct escalation *escalation, instant at)
+{
+    bool has_quiet = escalation->quiet_from_s != escalation->quiet_until_s;
+    return escalation_after_quiet(has_quiet ? escalation : catalogue_find_escalation(NULL, ""), at);
+}
+
 bool escalation_is_morning_late(const struct escalation *escalation, instant at, instant due_at)
 {
     instant morning = escalation_after_quiet(escalation, at);

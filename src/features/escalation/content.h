@@ -47,6 +47,8 @@ const struct escalation *catalogue_find_escalation(const struct catalogue *catal
                                                    const char *station);
 /* Returns `at`, or the end of the quiet hours if it lies within them. */
 instant escalation_after_quiet(const struct escalation *escalation, instant at);
+/* The same, but with the default quiet hours at a station that has none. */
+instant escalation_after_night(const struct escalation *escalation, instant at);
 /* False if the station has no opening hours. */
 bool escalation_is_open(const struct escalation *escalation, instant at);
 /* Whether `at` is in the quiet hours, and staff who are told after them would have too little time

@@ -19,6 +19,7 @@
 #include "core/store/records/retired.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/cry.h"
 #include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/escalation/job_standing.h"
@@ -349,6 +350,19 @@ static void add_request(struct store *store, struct arena *arena, struct inciden
     }
 }
 
+/* Whatever the ticket is, the group must not learn whose text it was. */
+static void add_cry(struct store *store, struct arena *arena, struct incident *out)
+{
+    struct incident request = make_empty(REACH_REQUEST, out->alarm->ticket);
+    out->needs_manager = !read_request(store, arena, &request) || request.is_confidential;
+    out->state = out->alarm->taken_at != 0 ? INCIDENT_TAKEN : out->state;
+    out->ticket = out->alarm->ticket;
+    out->owner = request.owner;
+    out->is_confidential = true;
+    out->kind = out->number = out->staff = out->result = out->request_result = "";
+    out->raised_at = out->due_at = 0;
+}
+
 /* ---- care alerts ---- */
 
 static void read_care(struct store *store, struct arena *arena, struct incident *out)
@@ -397,7 +411,7 @@ bool incident_read(struct store *store, const char *topic, const char *ref, stru
     }
     bool is_found = read_alarm(store, arena, out);
     if (is_found && out->alarm->ticket[0] != '\0') {
-        add_request(store, arena, out);
+        (cry_is(out->alarm) ? add_cry : add_request)(store, arena, out);
     }
     return is_found;
 }

@@ -43,6 +43,7 @@ struct incident {
     /* ---- for deciding who is told; never part of a message ---- */
     const char *owner, *grid;
     bool is_job_back;          /* It has an owner, and is waiting because of its job. */
+    bool needs_manager;        /* The member on duty may lack the right to read it. */
     instant moved_at;          /* when it was raised, or last changed hands; 0 for care alerts */
     const struct alarm *alarm; /* NULL unless it is one */
 

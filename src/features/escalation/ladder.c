@@ -9,6 +9,7 @@
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/content.h"
+#include "features/emergency/cry.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/follow_message.h"
 #include "features/escalation/follow_phones.h"
@@ -117,7 +118,8 @@ static void send_round(const struct message_context *context, const struct incid
     if (str_equal(incident->topic, INCIDENT_CARE)) {
         call_stewards(&to);
     }
-    recipients_call_station(&to, round >= ROUND_MANAGER, round >= ROUND_NEIGHBOURS);
+    recipients_call_station(&to, round >= ROUND_MANAGER || incident->needs_manager,
+                            round >= ROUND_NEIGHBOURS);
     if (n > 0 && !ladder->at.has_neighbours &&
         (!recipients_are_reached(&to, true) || recipients_are_unrung(&to))) {
         ladder->at.has_neighbours = true;
@@ -441,6 +443,18 @@ static void stand_by(const struct message_context *context, const struct inciden
     ladder_write(context->store, incident, ladder, context->now);
 }
 
+/* A station has one call for all its cries for help. */
+static bool joins_open_call(struct store *store, const struct incident *incident,
+                            const struct ladder *ladder)
+{
+    return cry_is(incident->alarm) && ladder->state != INCIDENT_WAITING &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM alarm a JOIN ladder l ON l.topic = ?1 AND l.ref = a.id"
+                  " WHERE a.closed_at = 0 AND a.kind = ?2 AND a.station = ?3 AND l.state = ?4"
+                  " LIMIT 1",
+                  "sssi", REACH_ALARM, CRY_KIND, incident->station, (int64_t)INCIDENT_WAITING) != 0;
+}
+
 static instant look(struct store *store, const char *topic, const char *ref, struct arena *arena,
                     instant now)
 {
@@ -465,6 +479,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
         !incident.is_job_back &&
         care_alert_covers_report(store, ref, is_known && now >= ladder.next_at, now)) {
         notification_withdraw(store, topic, ref); /* A change of the case wakes it again. */
+    } else if (incident.state == INCIDENT_WAITING && joins_open_call(store, &incident, &ladder)) {
+        next_at = now + ladder_wait_after(context.settings, 0);
     } else if (incident.state == INCIDENT_WAITING) {
         next_at = climb(&context, &incident, &ladder);
     } else if (incident.state == INCIDENT_UNCONFIRMED && ladder.at.has_lapsed &&
@@ -472,7 +488,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
         /* Anybody may hold the link, so it pauses the ladder only once. */
         send_end(&context, &incident, &ladder);
         next_at = climb(&context, &incident, &ladder);
-    } else if (incident.state == INCIDENT_TAKEN && incident.alarm != NULL) {
+    } else if (incident.state == INCIDENT_TAKEN && incident.alarm != NULL &&
+               !cry_is(incident.alarm)) {
         next_at = follow(&context, &incident, &ladder);
     } else if (is_known && (ladder.state != incident.state || ladder.next_at != 0)) {
         stop(&context, &incident, &ladder);

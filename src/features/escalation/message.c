@@ -9,6 +9,7 @@
 #include "core/store/internal.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/cry.h"
 #include "features/emergency/pages.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
@@ -196,6 +197,9 @@ static enum msg find_advice(const struct message_context *context, const struct 
     char url[META_VALUE_MAX];
     if (str_equal(incident->topic, INCIDENT_CARE)) {
         return MSG_ESCALATION_DO_CARE;
+    }
+    if (cry_is(incident->alarm)) {
+        return MSG_CRY_ADVICE;
     }
     if (incident->is_job_back && !incident->is_confidential) {
         return MSG_PARTY_DO_FOLLOW;

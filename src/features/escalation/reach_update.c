@@ -1,4 +1,5 @@
 #include "features/escalation/reach_update.h"
+#include "features/emergency/cry.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -128,7 +129,8 @@ void reach_update(struct store *store, const char *topic, const char *ref, insta
     struct arena arena = {0};
     struct incident incident;
     if ((str_equal(topic, REACH_ALARM) || str_equal(topic, REACH_REQUEST)) &&
-        incident_read(store, topic, ref, &arena, &incident) && !incident.has_alarm) {
+        incident_read(store, topic, ref, &arena, &incident) && !incident.has_alarm &&
+        !cry_is(incident.alarm)) {
         struct notification_entry *entries = NULL;
         size_t n = list_of_last_ladder(store, topic, ref, &arena, &entries);
         struct reach reach = {.state = sum_up(entries, n), .at = now};

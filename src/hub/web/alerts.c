@@ -11,6 +11,7 @@
 #include "core/store/records/promised.h"
 #include "core/store/records/retired.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/cry.h"
 #include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/help_calls/call.h"
@@ -224,9 +225,13 @@ static void put_discreet(const struct watcher *watcher)
     size_t n = life_list_discreet(html->store, watcher->member, html->arena, &alarms);
     for (size_t i = 0; i < n; i++) {
         if (alarms[i].taken_at == 0) {
-            bundle_add(
-                &bundle, html->arena, alarms[i].id,
-                arena_printf(html->arena, COUNTER_ROOT "/matter/%s#matter", alarms[i].ticket));
+            const char *link =
+                cry_is(&alarms[i])
+                    ? arena_printf(html->arena,
+                                   COUNTER_ROOT COUNTER_LEDGER "/alarm/one/%s?station=%s",
+                                   alarms[i].id, alarms[i].station)
+                    : arena_printf(html->arena, COUNTER_ROOT "/matter/%s#matter", alarms[i].ticket);
+            bundle_add(&bundle, html->arena, alarms[i].id, link);
         }
     }
     put_bundle(watcher, ALERT_ALARM, &bundle);

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "core/content/catalogue/discreet.h"
 #include "service/intent/alike.h"
+#include "service/intent/own_question.h"
 #include "service/search/crisis_form.h"
 #include "service/search/transcript.h"
 
@@ -26,22 +27,27 @@ void form_help_follow(struct app *app)
     if (has_added || (is_result && stays_on_result(app))) {
         return;
     }
-    bool has_words = visit->draft.kind == DRAFT_REQUEST || visit->draft.kind == DRAFT_ADDITION;
+    bool has_words = visit->draft.kind == DRAFT_REQUEST || visit->draft.kind == DRAFT_ADDITION ||
+                     !text_is_empty(own_question_find(&visit->draft, app->setup.catalogue));
     size_t n = has_words && !is_result ? DRAFT_ANSWERS_MAX : 0;
     uint64_t hash = n > 0 ? hash_text(HASH_BEGIN, visit->draft.addition.text) : 0;
     bool has_note = n > 0 && (draft_has_note(&visit->draft) || visit->note.state != NOTE_NONE);
     const char *heard = has_note ? visit->note.words : "";
     hash = heard[0] != '\0' ? hash_text(hash, heard) : hash;
     for (size_t i = 0; i < n; i++) {
-        hash = hash_text(hash_text(hash, visit->draft.answers[i].text),
-                         visit->draft.answers[i].place.words);
+        const struct draft_answer *answer = &visit->draft.answers[i];
+        hash = hash_text(hash_text(hash ^ answer->chosen, answer->text), answer->place.words);
     }
     if (hash == visit->draft_checked) {
         return;
     }
-    enum crisis crisis = n > 0 ? draft_find_crisis(&visit->draft) : CRISIS_NONE;
-    if (crisis == CRISIS_NONE && heard[0] != '\0') {
-        crisis = crisis_find_heard(heard);
+    const struct request_kind *kind =
+        visit->draft.kind == DRAFT_REQUEST
+            ? catalogue_find_request(app->setup.catalogue, visit->draft.ref)
+            : NULL;
+    enum crisis crisis = n > 0 ? draft_find_crisis(&visit->draft, kind) : CRISIS_NONE;
+    if (heard[0] != '\0') {
+        crisis = crisis_pick(crisis, crisis_find_heard(heard));
     }
     app->is_stale = app->is_stale || crisis != visit->draft_crisis;
     visit->draft_crisis = crisis;
@@ -62,12 +68,15 @@ static const char *say_numbers(const struct canvas *canvas, const char *between)
 static const char *say_reading(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
-    bool is_known = app->link.state != LINK_OFFLINE && !app->setup.has_lost_time &&
+    bool is_known = !app->setup.has_lost_time &&
                     !(app_is_on_trail(app, SCREEN_TICKET) && app->visit.lookup.home.is_elsewhere);
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct intent *sent = &app->visit.submission.intent;
     bool is_sent = app_location(app)->screen == SCREEN_RESULT && sent->kind == OP_FILE;
     struct crisis_form form = {
+        .crisis = app->visit.draft_crisis,
+        .is_offline = app->link.state == LINK_OFFLINE,
+        .can_reach = app->model.can_reach_staff,
         .station = is_known ? catalogue_find_station(catalogue, app->setup.station) : NULL,
         .kind =
             catalogue_find_request(catalogue, is_sent ? sent->file.request : app->visit.draft.ref)};

@@ -19,6 +19,7 @@
 #include "features/riders/card_fill.h"
 #include "features/stats/snapshots/census.h"
 #include "lib/db/db.h"
+#include "service/cries/cries.h"
 #include "service/engine/going_forward.h"
 #include "service/sync/identity.h"
 #include "service/sync/server.h"
@@ -307,6 +308,9 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
             card_fill_catch_up(hub->store, hub->keys, hub->cost);
             contact_catch_up(hub->store, hub->keys);
             /* What these requests made due, places to promote to for one, is done with them. */
+            status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
+        }
+        if (status == OK && cries_catch_up(hub->store, hub->keys, hub->env->wall(hub->env->ctx))) {
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }
         if (status == OK && !hub->is_disk_full &&

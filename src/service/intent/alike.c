@@ -42,12 +42,14 @@ bool sighting_asks_of_danger(const struct request_kind *kind, size_t field)
     return false;
 }
 
-enum crisis draft_find_crisis(const struct draft *draft)
+enum crisis draft_find_crisis(const struct draft *draft, const struct request_kind *kind)
 {
     enum crisis crisis = crisis_form_find(draft->addition.text);
-    for (size_t i = 0; i < DRAFT_ANSWERS_MAX && crisis == CRISIS_NONE; i++) {
+    for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct draft_answer *answer = &draft->answers[i];
-        crisis = crisis_form_find(answer->text[0] != '\0' ? answer->text : answer->place.words);
+        const char *text = answer->text[0] != '\0' ? answer->text : answer->place.words;
+        crisis =
+            draft_applies(draft, kind, i) ? crisis_pick(crisis, crisis_form_find(text)) : crisis;
     }
     return crisis;
 }
@@ -57,7 +59,7 @@ bool sighting_tells_of_danger(const struct draft *draft, const struct request_ki
 {
     struct draft_sighting seen;
     struct draft_warning warning;
-    if (draft_find_crisis(draft) != CRISIS_NONE) {
+    if (draft_find_crisis(draft, kind) != CRISIS_NONE) {
         return true;
     }
     if (!draft_sighting(draft, kind, &seen)) {

@@ -20,7 +20,8 @@ bool sighting_is_alike(const struct catalogue *catalogue, const struct request_k
  */
 bool sighting_asks_of_danger(const struct request_kind *kind, size_t field);
 /* Checks what the visitor has typed so far. */
-enum crisis draft_find_crisis(const struct draft *draft);
+/* Checks only the words that would be sent. `kind` is NULL unless the draft is a request. */
+enum crisis draft_find_crisis(const struct draft *draft, const struct request_kind *kind);
 /* Whether typed words tell of a crisis, or an answer to such a question has a warning, or is more
  * urgent than what was seen. The report must then be sent as a request of its own. */
 bool sighting_tells_of_danger(const struct draft *draft, const struct request_kind *kind);

@@ -10,6 +10,7 @@
 #include "features/lending/content.h"
 #include "features/riders/rules.h"
 #include "service/intent/field_limits.h"
+#include "service/search/crisis_form.h"
 
 void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref)
 {
@@ -183,7 +184,9 @@ bool draft_is_sealed(const struct draft *draft, const struct request_kind *kind,
 {
     return kind->fields[field].class == FIELD_CLASS_PERSONAL ||
            draft->asked[field].class == FIELD_CLASS_PERSONAL ||
-           draft->answers[field].place.is_in_words;
+           draft->answers[field].place.is_in_words ||
+           (kind->fields[field].kind == FIELD_TEXT &&
+            crisis_form_find(draft->answers[field].text) != CRISIS_NONE);
 }
 
 bool draft_is_personal(const struct draft *draft, const struct catalogue *catalogue)

@@ -29,8 +29,8 @@ struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys
         return found;
     }
     struct query *query = db_query(store->db,
-                                   "SELECT o.n, o.body FROM request r JOIN op o ON o.n = r.op"
-                                   " WHERE r.ticket = ?1 AND r.filed_at > ?2",
+                                   "SELECT o.n, o.body FROM ticket t JOIN op o ON o.n = t.op"
+                                   " WHERE t.number = ?1 AND o.judged_at > ?2",
                                    "si", ticket, now - FRESH_S);
     if (!query_next(query)) {
         return found;
@@ -45,9 +45,8 @@ struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys
     if (str_equal(row_text(body, "via"), OUTSIDE_VIA_PHONE) &&
         (found.urgency == NULL || !found.urgency->is_danger)) {
         json_t *person = envelope_open(store, keys, op, NULL);
-        found.crisis = crisis_form_find_in_answers(person);
         found.crisis =
-            found.crisis != CRISIS_NONE ? found.crisis : crisis_form_find_in_answers(body);
+            crisis_pick(crisis_form_find_in_answers(person), crisis_form_find_in_answers(body));
         json_decref(person);
     }
     json_decref(body);

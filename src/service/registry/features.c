@@ -59,6 +59,8 @@
     X(boards)                                                                                      \
     X(alarm)                                                                                       \
     X(life)                                                                                        \
+    X(cry_alarm)                                                                                   \
+    X(cries)                                                                                       \
     X(response)                                                                                    \
     X(escalation)                                                                                  \
     X(absent_staff)                                                                                \

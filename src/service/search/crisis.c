@@ -192,8 +192,11 @@ static enum crisis find_crisis(const char *text, bool is_heard)
     }
     reading.after_things =
         skip_fillers(&reading, follow_set(&reading, SET_THING, UINT64_MAX, false));
-    for (size_t i = 0; i < crisis_rules_len && crisis == CRISIS_NONE; i++) {
-        crisis = rule_holds(&reading, &crisis_rules[i]) ? crisis_rules[i].crisis : CRISIS_NONE;
+    /* A fraud's story often has an accident in it, so only a wish to die overrules a fraud. */
+    for (size_t i = 0; i < crisis_rules_len && !crisis_is_danger(crisis); i++) {
+        const struct crisis_rule *rule = &crisis_rules[i];
+        bool counts = crisis == CRISIS_NONE || rule->crisis == CRISIS_SELF_HARM;
+        crisis = counts && rule_holds(&reading, rule) ? rule->crisis : crisis;
     }
     arena_wipe(&arena);
     arena_fini(&arena);
@@ -211,9 +214,9 @@ enum crisis crisis_find_heard(const char *transcript)
 {
     enum { PARTS_MAX = 33 };
     enum crisis crisis = CRISIS_NONE;
-    for (int i = 0; i < PARTS_MAX && transcript != NULL && crisis == CRISIS_NONE; i++) {
-        crisis = find_crisis(transcript, false);
-        crisis = crisis != CRISIS_NONE ? crisis : find_crisis(transcript, true);
+    for (int i = 0; i < PARTS_MAX && transcript != NULL && !crisis_is_danger(crisis); i++) {
+        enum crisis part = find_crisis(transcript, false);
+        crisis = crisis_pick(crisis, part != CRISIS_NONE ? part : find_crisis(transcript, true));
         transcript = typed_find_next_part(transcript);
     }
     return crisis;

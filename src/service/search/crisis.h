@@ -24,6 +24,18 @@ enum crisis {
     CRISIS_COUNT
 };
 
+/* Every crisis but a fraud may be a danger to somebody's life. */
+static inline bool crisis_is_danger(enum crisis crisis)
+{
+    return crisis != CRISIS_NONE && crisis != CRISIS_FRAUD;
+}
+
+/* Returns the first of two crises, unless only the second is a danger. */
+static inline enum crisis crisis_pick(enum crisis first, enum crisis second)
+{
+    return crisis_is_danger(first) || second == CRISIS_NONE ? first : second;
+}
+
 /* The text may be any bytes. Only as much is read as a search can have; crisis_form.h reads more.
  */
 enum crisis crisis_find(const char *typed);

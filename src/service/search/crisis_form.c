@@ -4,6 +4,8 @@
 
 #include "core/content/catalogue/presence.h"
 #include "core/store/body.h"
+#include "core/store/envelopes/typed.h"
+#include "features/booking/own_answer.h"
 #include "features/escalation/content.h"
 #include "features/requests/additions.h"
 #include "service/search/transcript.h"
@@ -15,8 +17,9 @@ enum { PARTS_MAX = 16 };
 enum crisis crisis_form_find(const char *text)
 {
     enum crisis crisis = CRISIS_NONE;
-    for (int i = 0; i < PARTS_MAX && crisis == CRISIS_NONE && text != NULL && *text != '\0'; i++) {
-        crisis = crisis_find(text);
+    for (int i = 0; i < PARTS_MAX && !crisis_is_danger(crisis) && text != NULL && *text != '\0';
+         i++) {
+        crisis = crisis_pick(crisis, crisis_find(text));
         text = typed_find_next_part(text);
     }
     return crisis;
@@ -47,28 +50,27 @@ enum crisis crisis_form_find_in_answers(const json_t *person)
 {
     const char *id;
     json_t *value;
+    enum crisis crisis =
+        crisis_pick(crisis_form_find(row_text(json_object_get(person, TYPED_IN_ENVELOPE), "note")),
+                    crisis_form_find(row_text(person, OWN_QUESTION_ANSWER)));
     json_object_foreach(json_object_get(person, "fields"), id, value)
     {
         /* A chosen option is a string too, but its name follows the question in `shown`. */
         bool is_typed = json_is_string(value) &&
                         json_array_size(json_object_get(json_object_get(person, "shown"), id)) < 2;
-        enum crisis crisis =
-            crisis_form_find(is_typed ? json_string_value(value) : row_text(value, "words"));
-        if (crisis != CRISIS_NONE) {
-            return crisis;
-        }
+        const char *text = is_typed ? json_string_value(value) : row_text(value, "words");
+        crisis = crisis_pick(crisis, crisis_form_find(text));
     }
-    return crisis_form_find_in_draft(person);
+    return crisis_pick(crisis, crisis_form_find_in_draft(person));
 }
 
-static const char *say_usual_reading(const struct catalogue *catalogue,
-                                     const struct station *station, instant now, enum lang lang,
-                                     struct arena *arena)
+static const char *say_usual_reading(const struct catalogue *catalogue, struct crisis_form form,
+                                     instant now, enum lang lang, struct arena *arena)
 {
-    if (presence_find(catalogue, station, now).is_working) {
-        return text_get(lang, MSG_CRISIS_READ_SOON);
+    if (presence_find(catalogue, form.station, now).is_working) {
+        return text_get(lang, form.is_offline ? MSG_CRISIS_READ_UNKNOWN : MSG_CRISIS_READ_SOON);
     }
-    instant at = presence_find_change(catalogue, station, PRESENCE_WORKING, now);
+    instant at = presence_find_change(catalogue, form.station, PRESENCE_WORKING, now);
     return at != 0 ? text_fmt(arena, lang, MSG_CRISIS_READ_AT, text_moment(arena, lang, at, now))
                    : text_get(lang, MSG_CRISIS_READ_UNKNOWN);
 }
@@ -80,6 +82,14 @@ const char *crisis_form_say_reading(const struct catalogue *catalogue, struct cr
         return text_get(lang, MSG_CRISIS_READ_UNKNOWN);
     }
     const struct escalation *settings = catalogue_find_escalation(catalogue, form.station->id);
+    const char *usual = say_usual_reading(catalogue, form, now, lang, arena);
+    if (crisis_is_danger(form.crisis) && (form.is_offline || !form.can_reach)) {
+        return text_fmt(arena, lang, MSG_CRY_UNTOLD, usual);
+    }
+    if (crisis_is_danger(form.crisis)) {
+        bool is_night = escalation_after_night(settings, now) > now;
+        return text_get(lang, is_night ? MSG_CRY_TOLD_AT_NIGHT : MSG_CRY_TOLD);
+    }
     size_t urgent = 0, n = form.urgency != NULL ? 1
                            : form.kind != NULL  ? form.kind->urgencies_len
                                                 : 0;
@@ -90,8 +100,7 @@ const char *crisis_form_say_reading(const struct catalogue *catalogue, struct cr
         urgent += escalation_is_urgent(settings, one) ||
                   escalation_is_due_early(settings, one, now, due_at);
     }
-    const char *usual = say_usual_reading(catalogue, form.station, now, lang, arena);
-    return urgent == 0   ? usual
-           : urgent == n ? text_get(lang, MSG_CRISIS_READ_URGENT)
+    return urgent == 0 || form.is_offline ? usual
+           : urgent == n                  ? text_get(lang, MSG_CRISIS_READ_URGENT)
                          : text_fmt(arena, lang, MSG_CRISIS_READ_UNLESS_URGENT, usual);
 }

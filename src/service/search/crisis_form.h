@@ -1,5 +1,5 @@
-/* The search's check for a crisis, applied to the free text of forms. The result is only shown. It
- * must reach no op, slip, message, API or export. */
+/* The search's check for a crisis, applied to the free text of forms. A danger to a life has staff
+ * called (service/cries). Which crisis it is must reach no op, slip, message, API or export. */
 #ifndef SERVICE_SEARCH_CRISIS_FORM_H
 #define SERVICE_SEARCH_CRISIS_FORM_H
 
@@ -20,14 +20,17 @@ enum crisis crisis_form_find_in_addition(const struct addition *addition);
 /* Checks the additions of the list that staff have not read. */
 enum crisis crisis_form_find_in_unread(const struct addition *list);
 
-/* Each member is NULL if it is not known. */
+/* Each pointer is NULL if that is not known. */
 struct crisis_form {
+    enum crisis crisis;
+    bool is_offline;
+    bool can_reach; /* The hub can tell staff who are not looking at a screen. */
     const struct station *station;
     const struct request_kind *kind;
     const struct urgency *urgency;
 };
 
-/* Says when staff will read what is sent now. */
+/* Says whether staff are told at once of what is sent now, or else when they will read it. */
 const char *crisis_form_say_reading(const struct catalogue *catalogue, struct crisis_form form,
                                     instant now, enum lang lang, struct arena *arena);
 

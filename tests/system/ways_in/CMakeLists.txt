@@ -28,3 +28,7 @@ yizhan_test(test_phone_forms
   LINKS screens_world store_fixture public_phone)
 target_compile_definitions(test_phone_forms PRIVATE SHIPPED_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config")
 yizhan_long_tests(test_phone_forms)
+
+yizhan_test(test_cries SOURCES test_cries.c web.c ../../hub/web/browser.c
+  LINKS screens_world store_fixture public_phone)
+yizhan_long_tests(test_cries)

@@ -1,7 +1,9 @@
 #include "hub/public/form/crisis.h"
 
 #include "core/content/catalogue/presence.h"
+#include "features/escalation/reach.h"
 #include "hub/public/frame/page.h"
+#include "service/intent/draft.h"
 #include "service/public/fresh_crisis.h"
 #include "service/public/station_pages.h"
 #include "service/search/crisis_form.h"
@@ -67,10 +69,15 @@ static void put_with_reading(struct public_visit *visit, enum crisis crisis,
     struct html *html = &visit->html;
     if (crisis != CRISIS_NONE) {
         public_crisis_put(visit, crisis);
+        struct crisis_form form = {
+            .crisis = crisis,
+            .can_reach = reach_is_possible(html->store, visit->station->id, html->now),
+            .station = visit->station,
+            .kind = kind,
+            .urgency = urgency};
         html_notice(html, "warn",
-                    crisis_form_say_reading(store_catalogue(html->store),
-                                            (struct crisis_form){visit->station, kind, urgency},
-                                            html->now, html->lang, html->arena));
+                    crisis_form_say_reading(store_catalogue(html->store), form, html->now,
+                                            html->lang, html->arena));
     }
 }
 
@@ -84,13 +91,22 @@ static const char *name_typed(const struct phone_form *form, const struct field 
 
 static enum crisis find_posted(const struct phone_form *form)
 {
-    enum crisis crisis = crisis_form_find(phone_form_value(form, PHONE_IN_ADDITION));
-    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len && crisis == CRISIS_NONE;
-         i++) {
+    enum crisis crisis = crisis_form_find(
+        phone_form_value(form, form->kind != NULL ? PHONE_IN_ADDITION : PHONE_IN_ANSWER));
+    for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
         const char *name = name_typed(form, &form->kind->fields[i]);
-        crisis = name != NULL ? crisis_form_find(phone_form_value(form, name)) : CRISIS_NONE;
+        crisis = name != NULL ? crisis_pick(crisis, crisis_form_find(phone_form_value(form, name)))
+                              : crisis;
     }
     return crisis;
+}
+
+bool public_crisis_is_cry(const struct intent *intent)
+{
+    json_t *person = json_loads(intent->person.json, 0, NULL);
+    bool is_cry = crisis_is_danger(crisis_form_find_in_answers(person));
+    json_decref(person);
+    return is_cry;
 }
 
 static void begin_help(struct public_visit *visit, const char *station, const char *kind,
@@ -115,15 +131,18 @@ void public_crisis_put_for_field(struct public_visit *visit, const char *name)
 void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form)
 {
     struct html *html = &visit->html;
-    const char *names = phone_form_takes_words(form) ? " " PHONE_IN_ADDITION : "";
+    bool has_question = form->kind == NULL && !text_is_empty(form->series->question);
+    const char *names = has_question                   ? " " PHONE_IN_ANSWER
+                        : phone_form_takes_words(form) ? " " PHONE_IN_ADDITION
+                                                       : "";
     for (size_t i = 0; form->kind != NULL && i < form->kind->fields_len; i++) {
         const char *name = name_typed(form, &form->kind->fields[i]);
         names = name != NULL ? arena_printf(html->arena, "%s %s", names, name) : names;
     }
-    if (form->kind == NULL || names[0] == '\0') {
+    if (names[0] == '\0') {
         return;
     }
-    begin_help(visit, form->station, form->kind->id, names + 1);
+    begin_help(visit, form->station, has_question ? "" : form->kind->id, names + 1);
     put_with_reading(visit, find_posted(form), form->kind, NULL);
     html_write(html, "</div>\n");
 }
@@ -132,8 +151,15 @@ enum route_next public_crisis_answer_check(struct public_visit *visit)
 {
     struct html *html = &visit->html;
     size_t mark = html_mark(html);
+    enum crisis crisis = CRISIS_NONE;
+    /* Each answer is checked alone, as it will be when the form is sent. */
+    for (int64_t i = 0; i <= DRAFT_ANSWERS_MAX; i++) {
+        const char *name = arena_printf(html->arena, "text%s", text_number(html->arena, i));
+        crisis = crisis_pick(crisis,
+                             crisis_form_find(public_posted_text(&visit->form, name, html->arena)));
+    }
     put_with_reading(
-        visit, crisis_form_find(public_posted_text(&visit->form, "text", html->arena)),
+        visit, crisis,
         catalogue_find_request(store_catalogue(html->store), route_query(visit->call, "kind")),
         NULL);
     (void)route_answer(visit->call, 200, "text/plain; charset=utf-8", html_cut(html, mark).html);

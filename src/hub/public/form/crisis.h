@@ -9,6 +9,9 @@
 
 void public_crisis_put(struct public_visit *visit, enum crisis crisis);
 
+/* Whether these answers will have staff called. */
+bool public_crisis_is_cry(const struct intent *intent);
+
 /* Writes the place for the help, which crisis.js fills while the visitor types. */
 void public_crisis_put_in_form(struct public_visit *visit, const struct phone_form *form);
 /* The same for one field of a ticket's page, which must not name the kind of request. */

@@ -15,7 +15,8 @@ for (const help of document.querySelectorAll(".form-help")) {
     if (text === asked) return;
     asked = text;
     try {
-      const answer = await fetch(help.dataset.check, {method: "POST", body: new URLSearchParams({nonce: form.elements.nonce.value, text})});
+      const body = new URLSearchParams([["nonce", form.elements.nonce.value], ...values.map((one, i) => ["text" + i, one])]);
+      const answer = await fetch(help.dataset.check, {method: "POST", body});
       const markup = await answer.text();
       if (!answer.ok || text !== asked) return;
       if (markup !== shown) {

@@ -162,12 +162,13 @@ static bool tells_of_danger(const struct report *report, const struct intent *in
 }
 
 /* Ordinary reports cannot use up the limits of dangers, and none holds back the first danger. */
-static bool allow_entry(struct report *report, const struct intent *intent, bool is_danger)
+static bool allow_entry(struct report *report, const struct intent *intent, bool is_pressing)
 {
     struct public_visit *visit = &report->visit;
     const char *station = report->origin.station;
-    if (is_danger) {
-        return !life_is_open(visit->html.store, station, intent->file.request, visit->html.now) ||
+    if (is_pressing) {
+        return (tells_of_danger(report, intent) &&
+                !life_is_open(visit->html.store, station, intent->file.request, visit->html.now)) ||
                (public_allow(visit, LIMIT_ADDRESS_DANGERS, public_address(visit)) &&
                 public_allow(visit, LIMIT_DANGERS, station));
     }
@@ -201,7 +202,7 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     if (attempt == ATTEMPT_TOO_MANY) {
         return public_notice(visit, NOTICE_USED_UP);
     }
-    bool is_danger = tells_of_danger(report, intent);
+    bool is_danger = tells_of_danger(report, intent) || public_crisis_is_cry(intent);
     visit->call->raises_alarm = is_danger;
     /* A form that is sent twice must neither be offered its own request nor be counted again. */
     if (attempt == ATTEMPT_NEW) {

@@ -1,0 +1,102 @@
+#include "features/emergency/cry.h"
+
+#include <jansson.h>
+
+#include "core/domain/passed.h"
+#include "core/pages/ledger.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/emergency/alarm_row.h"
+
+void cry_raise(struct store *store, struct alarm *alarm, instant now)
+{
+    (void)str_copy(alarm->kind, sizeof alarm->kind, CRY_KIND);
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        (void)str_copy(alarm->what[lang], ALARM_WORDS_SIZE, text_get(lang, MSG_CRY_TITLE));
+    }
+    alarm->due_at = alarm->raised_at + ALARM_SOS_MINUTES * (instant)MINUTE_S;
+    alarm->is_discreet = true;
+    alarm_raise_ahead(store, alarm, now);
+}
+
+bool cry_was_raised(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM alarm WHERE ticket = ?1 AND ticket <> '' AND kind = ?2 LIMIT 1",
+                  "ss", ticket, CRY_KIND) != 0;
+}
+
+/* The answer to an event's own question is on the list of its participants. */
+static const char *find_words_page(struct ledger_call *call, const char *ticket)
+{
+    struct query *row = db_query(store_db(call->store),
+                                 "SELECT session FROM booking WHERE ticket = ?1", "s", ticket);
+    const char *path = query_next(row)
+                           ? LP(call, LEDGER_TO_WEB "/participants/%s", query_text(row, 0))
+                           : LP(call, LEDGER_TO_MATTER "%s", ticket);
+    query_end(row);
+    return path;
+}
+
+void cry_show(struct ledger_call *call, const struct alarm *alarm)
+{
+    struct member taker;
+    const char *words = find_words_page(call, alarm->ticket);
+    bool is_open = alarm->closed_at == 0;
+    call->page.up = "alarm";
+    ledger_title(call, LT(call, MSG_CRY_TITLE),
+                 is_open ? LT(call, MSG_ALARM_NOBODY)
+                 : member_find_any(call->store, alarm->closed_by, &taker)
+                     ? LF(call, MSG_ESCALATION_TAKEN_BY, taker.name)
+                     : NULL);
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CRISIS_MARK_HINT), NULL);
+    ledger_fact(call, LT(call, MSG_ALARM_RAISED),
+                text_moment(call->arena, call->lang, alarm->raised_at, call->now));
+    if (!is_open) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "alarm.request",
+                                               .icon = "doc",
+                                               .label = LT(call, MSG_DANGER_SEE_REQUEST),
+                                               .go = words});
+        return;
+    }
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_MAIN,
+                                     .id = "alarm.take",
+                                     .icon = "check",
+                                     .label = LT(call, MSG_CRY_TAKE),
+                                     .deed = ledger_deed(call, OP_ALARM_TAKE,
+                                                         json_pack("{s:s}", "op", alarm->id), NULL,
+                                                         words, LT(call, MSG_ALARM_YOURS))});
+}
+
+/* A kiosk without a network may have taken the request before she wrote. */
+static void end_by_taking(struct application *a)
+{
+    struct alarm news = {.raised_at = 0};
+    bool is_of_request = a->kind == OP_TAKE && passed_measure_system(a->body.by) == 0;
+    if (!is_of_request && a->kind != OP_ALARM_TAKE) {
+        return;
+    }
+    news.taken_at = news.closed_at = alarm_time_of(a, a->judged_at);
+    hex_encode(a->body.op.bytes, sizeof a->body.op.bytes, news.id);
+    struct query *row =
+        is_of_request
+            ? db_query(a->store->db,
+                       "SELECT id FROM alarm WHERE ticket = ?1 AND ticket <> '' AND kind = ?2"
+                       " AND closed_at = 0 AND raised_at <= ?3",
+                       "ssi", a->body.ticket, CRY_KIND,
+                       str_equal(a->op->kiosk, "hub") ? INT64_MAX : news.taken_at)
+            : db_query(a->store->db, "SELECT id FROM alarm WHERE id = ?1 AND kind = ?2", "ss",
+                       news.id, CRY_KIND);
+    bool is_found = query_next(row) && str_copy(news.id, sizeof news.id, query_text(row, 0));
+    query_end(row);
+    if (is_found) {
+        (void)str_copy(news.taken_by, sizeof news.taken_by, a->body.by);
+        (void)str_copy(news.closed_by, sizeof news.closed_by, a->body.by);
+        (void)str_copy(news.result, sizeof news.result, ALARM_SETTLED);
+        alarm_row_add(a->store, &news);
+    }
+}
+
+const struct mechanism mechanism_cry_alarm = {.attend = end_by_taking};

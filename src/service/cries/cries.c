@@ -1,0 +1,242 @@
+#include "service/cries/cries.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/domain/public_words.h"
+#include "core/store/envelopes/open_envelope.h"
+#include "core/store/envelopes/typed.h"
+#include "core/store/internal.h"
+#include "features/booking/own_answer.h"
+#include "features/emergency/cry.h"
+#include "features/escalation/content.h"
+#include "features/escalation/ladder.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/watch.h"
+#include "service/intent/outside.h"
+#include "service/search/crisis_form.h"
+
+/* The key of both is the op's row. The first marks a text that has yet to be checked. */
+#define DUE_UNCHECKED "cry_unchecked"
+#define DUE_MORNING "cry_morning"
+/* With a station's id: the end of the last night in which a text without a number has rung. */
+#define META_NIGHT "cry_night/"
+
+static void set_mark(struct store *store, const char *kind, int64_t op, instant at)
+{
+    char key[CONTENT_ID_SIZE];
+    (void)snprintf(key, sizeof key, "%" PRId64, op);
+    due_set(store, kind, key, at);
+}
+
+static void drop_mark(struct store *store, const char *kind, const char *key)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", kind, key);
+}
+
+/* ---- noting the ops that may have a resident's text ---- */
+
+/* A member who takes a call or logs a request knows what she has written. */
+static bool is_written_by_staff(const struct application *a)
+{
+    const char *via = row_text(a->body.json, "via");
+    if (str_equal(a->op->kiosk, "hub")) {
+        return !str_equal(via, OUTSIDE_VIA_PHONE) && !str_equal(via, OUTSIDE_VIA_API);
+    }
+    const struct request_kind *kind =
+        a->kind == OP_FILE
+            ? catalogue_find_request(store_catalogue_locked(a->store), a->body.request)
+            : NULL;
+    return kind != NULL && kind->visitors == 0;
+}
+
+static bool may_have_text(const struct application *a)
+{
+    if (a->kind == OP_BOOK) {
+        char id[CONTENT_ID_SIZE];
+        (void)snprintf(id, sizeof id, "%.*s", (int)strcspn(a->body.session, "."), a->body.session);
+        const struct series *series = catalogue_find_series(store_catalogue_locked(a->store), id);
+        return series != NULL && !text_is_empty(series->question) &&
+               row_text(a->body.json, "lead")[0] == '\0';
+    }
+    bool may_have_note = a->kind == OP_ADD_WORDS || a->kind == OP_REOPEN || a->kind == OP_RATE ||
+                         a->kind == OP_CONFIRM || a->kind == OP_WITHDRAW;
+    return a->kind == OP_FILE || (may_have_note && a->body.note[0] != '\0');
+}
+
+static void wake_ended(struct application *a)
+{
+    struct query *row = db_query(a->store->db,
+                                 "SELECT id FROM alarm WHERE ticket = ?1 AND ticket <> ''"
+                                 " AND kind = ?2 ORDER BY id",
+                                 "ss", a->body.ticket, CRY_KIND);
+    while (query_next(row)) {
+        ladder_wake_known(a->store, REACH_ALARM, query_text(row, 0));
+    }
+}
+
+static void hear(struct application *a)
+{
+    if (a->kind == OP_WARDEN_REPORT || (may_have_text(a) && !is_written_by_staff(a))) {
+        set_mark(a->store, DUE_UNCHECKED, a->n, a->context->arrived_at + DAY_S);
+    } else if (a->kind == OP_TAKE && watch_has_channels(a->store)) {
+        wake_ended(a);
+    }
+}
+
+/* A timer has no keys, so it only leaves the mark for cries_catch_up. */
+static void mark_again(struct store *store, const struct due_row *due, instant now)
+{
+    drop_mark(store, due->kind, due->key);
+    due_set(store, DUE_UNCHECKED, due->key, now + DAY_S);
+}
+
+/* ---- checking one text ---- */
+
+/* A warden's report names no ticket, and a booking from a phone has no kiosk. */
+static bool describe(struct store *store, int64_t op, struct alarm *out)
+{
+    struct query *row =
+        db_query(store->db,
+                 "SELECT lower(hex(o.id)), coalesce(r.ticket, o.ticket), o.kiosk, o.judged_at,"
+                 " coalesce(k.station, o.body ->> 'station', '') FROM op o"
+                 " LEFT JOIN request f ON f.op = o.n"
+                 " LEFT JOIN request r ON r.ticket = coalesce(f.ticket, o.ticket)"
+                 " LEFT JOIN kiosk k ON k.id = coalesce(r.kiosk, o.kiosk) WHERE o.n = ?1",
+                 "i", op);
+    bool is_found = query_next(row) && str_copy(out->id, sizeof out->id, query_text(row, 0)) &&
+                    str_copy(out->ticket, sizeof out->ticket, query_text(row, 1)) &&
+                    str_copy(out->kiosk, sizeof out->kiosk, query_text(row, 2)) &&
+                    str_copy(out->station, sizeof out->station, query_text(row, 4));
+    out->raised_at = is_found ? query_int(row, 3) : 0;
+    query_end(row);
+    return is_found;
+}
+
+/* The text may have waited at a kiosk or for the morning, while staff dealt with it. */
+static bool is_known_to_staff(struct store *store, int64_t op, const struct alarm *cry)
+{
+    struct alarm own;
+    return alarm_find(store, cry->id, &own) ||
+           db_int(store->db, 0,
+                  "SELECT 1 FROM request_addition WHERE ticket = ?2 AND op = ?1 AND is_read <> 0"
+                  " UNION ALL SELECT 1 FROM op WHERE ticket = ?2 AND n > ?1 AND kind = 'take'"
+                  " AND code = 'accepted' AND judged_at >= ?3",
+                  "isi", op, cry->ticket, cry->raised_at) != 0;
+}
+
+static bool has_number(struct store *store, const char *ticket, const json_t *person)
+{
+    const char *id;
+    json_t *value;
+    bool is_written =
+        public_words_have_phone(row_text(json_object_get(person, TYPED_IN_ENVELOPE), "note")) ||
+        public_words_have_phone(row_text(person, OWN_QUESTION_ANSWER));
+    json_object_foreach(json_object_get(person, "fields"), id, value)
+    {
+        is_written = is_written ||
+                     (json_is_string(value) && public_words_have_phone(json_string_value(value)));
+    }
+    return is_written || row_text(person, "phone")[0] != '\0' ||
+           db_int(store->db, 0,
+                  "SELECT 1 FROM ticket t JOIN envelope e ON e.op = t.op"
+                  " WHERE t.number = ?1 AND e.contact IS NOT NULL",
+                  "s", ticket) != 0;
+}
+
+/* For a text without a number. Returns the morning if one has rung tonight already, and else 0. */
+static instant use_up_night(struct store *store, const char *station, instant now)
+{
+    char key[sizeof META_NIGHT + KIOSK_ID_SIZE];
+    instant morning = escalation_after_night(
+        catalogue_find_escalation(store_catalogue_locked(store), station), now);
+    (void)snprintf(key, sizeof key, META_NIGHT "%s", station);
+    if (morning == now) {
+        return 0;
+    }
+    if (store_meta_int(store, key, 0) == morning) {
+        return morning;
+    }
+    store_meta_int_set(store, key, morning);
+    return 0;
+}
+
+/* A call that is past its first rounds begins again for the new text. */
+static void call_staff(struct store *store, struct alarm *cry, instant now)
+{
+    bool has_joined = false;
+    struct query *row = db_query(store->db,
+                                 "SELECT id, ticket FROM alarm WHERE closed_at = 0 AND taken_at = 0"
+                                 " AND station = ?1 AND (kind = ?2 OR ticket = ?3) ORDER BY id",
+                                 "sss", cry->station, CRY_KIND, cry->ticket);
+    while (query_next(row)) {
+        has_joined = has_joined || str_equal(query_text(row, 1), cry->ticket);
+        if (watch_has_channels(store)) {
+            ladder_renew(store, REACH_ALARM, query_text(row, 0));
+        }
+    }
+    if (!has_joined) {
+        cry_raise(store, cry, now);
+    }
+}
+
+static bool tells_of_danger(struct store *store, int64_t op, const json_t *person)
+{
+    struct query *row = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
+    json_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    query_end(row);
+    bool is_so = crisis_is_danger(crisis_form_find_in_answers(person)) ||
+                 crisis_is_danger(crisis_form_find_in_answers(body));
+    json_decref(body);
+    return is_so;
+}
+
+/* Returns whether it has called staff. */
+static bool check(struct store *store, const struct hub_keys *keys, const char *key, instant now)
+{
+    int64_t op = strtoll(key, NULL, 10);
+    enum sealed_state state;
+    struct alarm cry = {.raised_at = 0};
+    json_t *person = envelope_open(store, keys, op, &state);
+    if (state == SEALED_INCOMPLETE) {
+        return false;
+    }
+    drop_mark(store, DUE_UNCHECKED, key);
+    bool is_cry = tells_of_danger(store, op, person) && describe(store, op, &cry) &&
+                  !is_known_to_staff(store, op, &cry);
+    instant morning = is_cry && !has_number(store, cry.ticket, person)
+                          ? use_up_night(store, cry.station, now)
+                          : 0;
+    json_decref(person);
+    if (morning != 0) {
+        set_mark(store, DUE_MORNING, op, morning);
+    } else if (is_cry) {
+        cry.raised_at = cry.raised_at > 0 ? cry.raised_at : now;
+        call_staff(store, &cry, now);
+    }
+    return is_cry;
+}
+
+bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant now)
+{
+    struct buf marks = {0};
+    bool has_called = false;
+    struct query *row =
+        db_query(store->db, "SELECT key FROM due WHERE kind = ?1 ORDER BY length(key), key", "s",
+                 DUE_UNCHECKED);
+    while (query_next(row)) {
+        buf_puts(&marks, query_text(row, 0));
+        buf_putc(&marks, '\0');
+    }
+    for (size_t at = 0; at < marks.len; at += strlen(marks.data + at) + 1) {
+        has_called = check(store, keys, marks.data + at, now) || has_called;
+    }
+    buf_fini(&marks);
+    return has_called;
+}
+
+static const struct due_kind due[] = {
+    {DUE_UNCHECKED, mark_again, due_run_by}, {DUE_MORNING, mark_again, due_run_by}, {0}};
+const struct mechanism mechanism_cries = {.due = due, .heard = hear};

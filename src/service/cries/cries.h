@@ -1,0 +1,16 @@
+/* Has staff called when a resident has sent a text about danger to a life. The hub checks every
+ * such text when it arrives, so it makes no difference where it was written, or by which release.
+ *
+ * The text raises a discreet alarm (features/emergency/cry.h), unless an alarm of its ticket is
+ * still waiting. A station's ladder runs for one of these alarms at a time. Of the texts whose
+ * writer left no number, only a night's first raises one at once; the rest wait for the morning. */
+#ifndef SERVICE_CRIES_CRIES_H
+#define SERVICE_CRIES_CRIES_H
+
+#include "core/crypto/keys.h"
+#include "core/store/store.h"
+
+/* In a batch. Checks the texts that have arrived, and returns whether a ladder has work to do. */
+bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant now);
+
+#endif
