@@ -63,7 +63,8 @@ class EditorBench(MemberTest):
         client.exchange = exchange_timed
 
     def add_manager(self, hub):
-        said = hub.ctl("staff", "add", "--id", "qin", "--name", "秦", "--role", "head")
+        said = hub.ctl("staff", "add", "--id", "qin", "--name", "秦", "--role", "head",
+                       "--all-stations")
         return self.badge_of(said)
 
     def test_all_updates(self):

@@ -116,7 +116,7 @@ class Technician(stage.StageTest):
         self.reads("备用地址 +没有", "address", "https://127.0.0.1:8443")
         self.reads("提醒：当前内容里没有驿站“nowhere”", "enroll", "--station", "nowhere")
         self.reads(r"周站长用工牌和密码登录\n.*\n +YZB-", "staff", "add", "--id", "zhou", "--name", "周站长",
-                   "--role", "head")
+                   "--role", "head", "--all-stations")
         self.reads("渠道 ops 已保存", "channel", "add", "ops", "--kind", "webhook", "--url",
                    f"http://127.0.0.1:{stage.free_port()}/")
         self.reads("通过 ops 的测试消息没有发出", "channel", "test", "ops")
@@ -145,7 +145,8 @@ class Technician(stage.StageTest):
         self.assertRegex(piped(CTL, "enroll", "--station", "demo", *self.db).stdout,
                          r"\A[ -~]+\n\Z")
         self.assertRegex(piped(CTL, "staff", "add", "--id", "zhou", "--name", "Zhou", "--role",
-                               "head", *self.db).stdout, r"\AZhou signs in .*\n.*\n    YZB-")
+                               "head", *self.db,
+                               "--all-stations").stdout, r"\AZhou signs in .*\n.*\n    YZB-")
         self.hub.stop()
         for words in (("status", "--json"), ("address",), ("staff", "list"), ("channel", "list"),
                       ("api", "list"), ("sensors", "list"), ("offsite",), ("offsite", "--folder"),

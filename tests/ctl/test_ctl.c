@@ -217,7 +217,8 @@ static void test_staff(void)
     begin();
     RUN(&ran, CTL, "enroll", "--db", db, "--station", "demo");
     EXPECT(0, "demo.", NULL);
-    RUN(&ran, CTL, "staff", "add", "--db", db, "--id", "li", "--name", "Li", "--role", "officer");
+    RUN(&ran, CTL, "staff", "add", "--db", db, "--id", "li", "--name", "Li", "--role", "officer",
+        "--all-stations");
     EXPECT(0, "Li signs in with badge and PIN", NULL);
     RUN(&ran, CTL, "staff", "renew", "--db", db, "--id", "li");
     EXPECT(0, "Li signs in with badge and PIN", NULL);
@@ -225,10 +226,11 @@ static void test_staff(void)
     EXPECT(0, "Li can no longer sign in", NULL);
     RUN(&ran, CTL, "staff", "renew", "--db", db, "--id", "li");
     EXPECT(1, NULL, "the account of Li is closed; to give Li a new account");
-    EXPECT(1, NULL, "--id li --name NAME --role officer");
+    EXPECT(1, NULL, "--id li --name NAME --role officer --all-stations");
     RUN(&ran, CTL, "staff", "list", "--db", db);
     EXPECT(0, "li Li, officer of every station, ended", NULL);
-    RUN(&ran, CTL, "staff", "add", "--db", db, "--id", "li", "--name", "Li", "--role", "officer");
+    RUN(&ran, CTL, "staff", "add", "--db", db, "--id", "li", "--name", "Li", "--role", "officer",
+        "--all-stations");
     EXPECT(0, "Li signs in with badge and PIN", NULL);
     end();
 }

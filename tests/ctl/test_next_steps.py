@@ -31,6 +31,26 @@ class NextSteps(StageTest):
         self.badge, self.pin = re.search(r"(?s)(YZB\S+).*?\b(\d{6})\b", said).groups()
         return sign_in(self.hub, self.badge, self.pin)
 
+    def test_a_new_account_works_only_where_it_is_told(self):
+        def add(member, *where):
+            return self.hub.ctl("staff", "add", "--id", member, "--name", member, "--role",
+                                "officer", *where, check=False)
+
+        own = stations.start(self.stage, stations.POINT)
+        self.hub = own.hub
+        self.assertEqual(add("first").returncode, 0)
+        self.assertEqual(add("street", "--all-stations").returncode, 0)
+        stations.answer_wizard(own.client, stations.REST_STOP)
+        for where in (), ("--station", ""), ("--station", own.id, "--all-stations"):
+            self.assertEqual(add("refused", *where).returncode, 2, where)
+        self.assertIn("--all-stations", add("refused").stderr)
+        listed = self.hub.ctl("staff", "list")
+        self.assertIn(f"first, officer of {own.id}\n", listed)
+        self.assertIn("street, officer of every station\n", listed)
+        self.assertNotIn("refused", listed)
+        self.hub.ctl("staff", "change", "--id", "first", "--all-stations")
+        self.assertIn("first, officer of every station\n", self.hub.ctl("staff", "list"))
+
     def ask_doctor(self):
         return self.hub.ctl("doctor", "--lang", "en", check=False).stdout
 

@@ -123,7 +123,8 @@ class Offsite(OffsiteScene):
                          "PROBLEM The off-site backup failed.*did not pass")
         manager = plain_client.Client(self.hub.port)
         page = manager.sign_in(
-            self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role", "head"))
+            self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role", "head",
+                         "--all-stations"))
         self.assertRegex(page.body.decode(), "异地备份在 .* 没有成功")
         self.back_up(place="")
         self.assertNotIn("异地备份在", manager.get("/counter").body.decode())

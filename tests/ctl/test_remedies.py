@@ -41,7 +41,8 @@ class Remedies(stage.StageTest):
         self.code = ""
         self.ctl("setup", "--name", "周站长", "--address", self.hub.url, "--counter", self.hub.counter)
         self.hub.start()
-        self.ctl("staff", "add", "--id", "has-staff", "--name", "李姐", "--role", "head")
+        self.ctl("staff", "add", "--id", "has-staff", "--name", "李姐", "--role", "head",
+                 "--all-stations")
         self.ctl("channel", "add", "--id", "group", "--kind", "wecom", "--url", robot.url)
         self.back_up()
 

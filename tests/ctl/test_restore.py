@@ -333,7 +333,8 @@ class Sqlite(Scene):
 
         # Restoring what was set aside takes the mistake back, and keeps what was done since.
         self.hub.start().stop()
-        self.hub.ctl("staff", "add", "--id", "since", "--name", "小张", "--role", "head")
+        self.hub.ctl("staff", "add", "--id", "since", "--name", "小张", "--role", "head",
+                     "--all-stations")
         aside = sorted(self.folder.glob("*.replaced-*[0-9]"))[1]
         self.assertNotRegex(self.hub.ctl("restore", str(aside)), "LOST|earlier restore|missing")
         self.assertEqual((self.booked(), self.loss()), (2, [0] * 7))

@@ -19,7 +19,7 @@ STAFF = {"crawl-greeter": "--role greeter --station demo",
          "crawl-colleague": "--role officer --station demo --grids g2",
          "crawl-head": "--role head --station demo",
          "crawl-neighbour": "--role head --station riverside",
-         "crawl-chief": "--role head"}
+         "crawl-chief": "--role head --all-stations"}
 # Each officer has three elders in building 3 of this estate.
 ESTATES = {"crawl-officer": ("fangji", "纺机新村"), "crawl-colleague": ("wutong-2", "梧桐里二区")}
 ELDERS = ("臧佩瑶", "郗蕙芷", "訾韫珂", "逄淑珩", "乜婉琮", "亓素璇")

@@ -16,7 +16,7 @@
 #include "features/notifications/staff_phone.h"
 #include "features/roster/mentions.h"
 
-enum { DB, ID, NAME, ROLE, STATION, GRIDS, EDITS, PHONE, LEN };
+enum { DB, ID, NAME, ROLE, STATION, ALL_STATIONS, GRIDS, EDITS, PHONE, LEN };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -25,8 +25,10 @@ static const struct program_option options[LEN] = {
               OPTION_OPTIONAL},
     [ROLE] = {"--role", "ROLE", "greeter, officer, head or warden", OPTION_OPTIONAL},
     [STATION] = {"--station", "ID",
-                 "the station where the staff member works (default: all stations)",
+                 "the station where the staff member works (default: the only station)",
                  OPTION_OPTIONAL},
+    [ALL_STATIONS] = {"--all-stations", NULL,
+                      "the staff member works at all stations, also future ones", OPTION_OPTIONAL},
     [GRIDS] = {"--grids", "IDS",
                "the grids whose requests the staff member handles, separated by spaces",
                OPTION_OPTIONAL},
@@ -104,7 +106,15 @@ static int take_words(const char *const *values, struct member *out)
         }
         out->role = (enum member_role)role;
     }
-    if (values[STATION] != NULL && !str_copy(out->station, sizeof out->station, values[STATION])) {
+    if (values[ALL_STATIONS] != NULL && values[STATION] != NULL) {
+        return options_complain(&program, "give either --station or --all-stations");
+    }
+    if (values[ALL_STATIONS] != NULL) {
+        out->station[0] = '\0';
+    }
+    if (values[STATION] != NULL &&
+        (values[STATION][0] == '\0' ||
+         !str_copy(out->station, sizeof out->station, values[STATION]))) {
         return options_complain(&program, "“%s” is not a valid station id", values[STATION]);
     }
     if (values[GRIDS] != NULL &&
@@ -184,6 +194,15 @@ static int add(struct ctl *ctl, const char *const *values)
     if (values[NAME] == NULL || values[ROLE] == NULL) {
         return options_complain(&program, "add needs --name TEXT and --role ROLE");
     }
+    if (values[STATION] == NULL && values[ALL_STATIONS] == NULL) {
+        const struct catalogue *catalogue = store_catalogue(ctl->store);
+        if (catalogue == NULL || catalogue->stations_len != 1) {
+            return options_complain(
+                &program,
+                "add needs --station ID or --all-stations, unless there is exactly one station");
+        }
+        (void)str_copy(member.station, sizeof member.station, catalogue->stations[0].id);
+    }
     (void)str_copy(member.id, sizeof member.id, values[ID]);
     int exit_status = take_words(values, &member);
     return exit_status == EXIT_SUCCESS ? issue_badge(ctl, ACCOUNT_ADD, &member) : exit_status;
@@ -218,11 +237,12 @@ static int change_or_renew(struct ctl *ctl, const char *const *values, enum acco
     }
     before = member;
     if (!member.is_active) {
-        return ctl_fail(&program,
-                        "the account of %s is closed; to give %s a new account: yizhanctl staff "
-                        "add --db %s --id %s --name NAME --role %s",
-                        member.name, member.name, values[DB], values[ID],
-                        member_role_word(member.role));
+        return ctl_fail(
+            &program,
+            "the account of %s is closed; to give %s a new account: yizhanctl staff "
+            "add --db %s --id %s --name NAME --role %s %s%s",
+            member.name, member.name, values[DB], values[ID], member_role_word(member.role),
+            member.station[0] != '\0' ? "--station " : "--all-stations", member.station);
     }
     int exit_status = take_words(values, &member);
     if (exit_status == EXIT_SUCCESS) {

@@ -60,7 +60,7 @@ class Moving(Station):
                                 ("new", "head", "--station", "riverside"),
                                 ("near", "officer", "--station", "riverside", "--grids", "rs1"),
                                 ("greeter", "greeter", "--station", "riverside"),
-                                ("chief", "head"))}
+                                ("chief", "head", "--all-stations"))}
         self.log_in()
         for person in self.wang, self.li, self.sun, self.zhao:
             self.press(self.old, "care/new/" + person, "care.open")

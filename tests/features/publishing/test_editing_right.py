@@ -97,7 +97,7 @@ class EditingRight(MemberTest):
 
     def test_yizhanctl_sets_the_tick(self):
         chen = self.hub.ctl("staff", "add", "--id", "chen", "--name", "陈晓", "--role", "officer",
-                            "--edits", "no")
+                            "--edits", "no", "--all-stations")
         self.assertFalse(self.may_edit(chen))
         self.assertIn("may not change screens", self.hub.ctl("staff", "list"))
         self.hub.ctl("staff", "change", "--id", "chen", "--edits", "yes")

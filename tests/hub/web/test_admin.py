@@ -158,7 +158,8 @@ class Administration(PageTest):
         self.browser.follow("main form .primary")
         self.check("own-badge")
         # A manager of all stations.
-        said = self.hub.ctl("staff", "add", "--id", "zhou", "--name", "周主任", "--role", "head")
+        said = self.hub.ctl("staff", "add", "--id", "zhou", "--name", "周主任", "--role", "head",
+                            "--all-stations")
         self.hub.ctl("staff", "end", "--id", "li")
         self.switch_to(types.SimpleNamespace(badge=re.search(r"YZB-\S+", said)[0],
                                              pin=re.search(r"^ +(\d{6})$", said, re.MULTILINE)[1]))

@@ -108,7 +108,7 @@ class CareFollowTest(PageTest):
         self.stage.clocks.pass_s(9 * DAY_S + 2 * 3600)
         self.hub.start()
         self.an_officer_of_another_grid_is_asked_to_go()
-        boss = self.hire("boss", "--role", "head")
+        boss = self.hire("boss", "--role", "head", "--all-stations")
         client = self.log_in(boss)
         Page(client, LEDGER + "care?station=riverside")
         today = Page(client, "/counter")

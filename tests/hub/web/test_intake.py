@@ -232,7 +232,8 @@ class Intake(Station):
 
     def staff_of_all_stations_choose_one(self):
         client = Client(self.hub.port)
-        client.sign_in(self.hub.ctl("staff", "add", "--id", "wu", "--name", "吴", "--role", "head"))
+        client.sign_in(self.hub.ctl("staff", "add", "--id", "wu", "--name", "吴", "--role", "head",
+                                    "--all-stations"))
         values = {"what": "路灯", "f.a.how-urgent": "soon"}
         without_kiosk = client.get("/counter/new?station=riverside")
         with_kiosk = client.get("/counter/new?station=demo")

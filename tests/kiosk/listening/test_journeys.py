@@ -38,7 +38,8 @@ class Journey(NoteStage):
 
     def sign_in(self):
         client = plain_client.Client(self.hub.port)
-        client.sign_in(self.hub.ctl("staff", "add", "--id", "qin", "--name", "秦", "--role", "head"))
+        client.sign_in(self.hub.ctl("staff", "add", "--id", "qin", "--name", "秦", "--role", "head",
+                                    "--all-stations"))
         return client
 
     def wait_for_doctor(self, words, is_told=True):

@@ -12,7 +12,9 @@ def start_manager(stage, content):
     """Starts a hub with the one station of this folder, and signs a manager in."""
     station, = (path.parent.name for path in content.glob("*/station.yaml"))
     hub = stage.start_hub(content=str(content), counter=True)
-    said = hub.ctl("staff", "add", "--id", "qin", "--name", "秦主任", "--role", "head")
+    # Release 0.8, whose stations are recorded with this, lacks the option and means the same.
+    everywhere = ["--all-stations"] if "--all-stations" in hub.ctl("staff", "--help") else []
+    said = hub.ctl("staff", "add", "--id", "qin", "--name", "秦主任", "--role", "head", *everywhere)
     return Manager(hub, MemberTest.badge_of(said), station)
 
 

@@ -193,7 +193,7 @@ class Clerk:
     def __init__(self, hub, name, role, station="demo"):
         """A clerk without a station works at all of them."""
         said = hub.ctl("staff", "add", "--id", name, "--name", name, "--role", role,
-                       *(("--station", station) if station else ()))
+                       *(("--station", station) if station else ("--all-stations",)))
         self.badge = re.search(r"YZB-\S+", said)[0]
         self.pin = re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1]
 

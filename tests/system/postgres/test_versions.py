@@ -22,7 +22,8 @@ class VersionsTest(TableTest):
         self.server = Server(programs=programs)
         self.addCleanup(self.server.close)
         self.hub = self.stage.start_hub()
-        self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role", "head")
+        self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role", "head",
+                     "--all-stations")
         self.hub.stop()
         self.url = create_database(self.server.url)
         done = self.hub.ctl("migrate", "--to", self.url, check=False)

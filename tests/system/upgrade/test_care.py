@@ -27,7 +27,8 @@ SNAPSHOTS = "SELECT station, day, figure, grid, n FROM census ORDER BY station, 
 
 class CareTest(KeptTest):
     def sign_in_reader(self, hub):
-        said = hub.ctl("staff", "add", "--id", "reader", "--name", "读者", "--role", "head")
+        said = hub.ctl("staff", "add", "--id", "reader", "--name", "读者", "--role", "head",
+                       "--all-stations")
         return sign_in(hub, re.search(r"YZB-\S+", said)[0],
                        re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1])
 

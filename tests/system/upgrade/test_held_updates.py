@@ -21,7 +21,7 @@ class HeldUpdatesTest(KeptTest):
     def test_a_plan_and_a_system(self):
         self.hub = self.bring_hub(counter=True).start()
         badge = self.badge_of(self.hub.ctl("staff", "add", "--id", "qin", "--name", "秦主任",
-                                           "--role", "head"))
+                                           "--role", "head", "--all-stations"))
         manager = Manager(self.hub, badge, "demo")
         self.file_by_api()
         client = manager.client

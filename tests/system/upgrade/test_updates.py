@@ -45,7 +45,7 @@ class UpdatesTest(KeptTest):
     def test_all_updates_are_taken_and_taken_back(self):
         self.hub = self.bring_hub(counter=True).start()
         badge = self.badge_of(self.hub.ctl("staff", "add", "--id", "qin", "--name", "秦主任",
-                                           "--role", "head"))
+                                           "--role", "head", "--all-stations"))
         manager = Manager(self.hub, badge, "demo")
         manager.edit_form("home-repair", {"f.cost": OWN_COST})
         before, records = read_content(self.hub), self.read_records()
