@@ -44,7 +44,7 @@ set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YI
 yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
-foreach(name attendance card desk_day essentials event_list events january nearby notices one_form phones
+foreach(name attendance card cries desk_day essentials event_list events january nearby notices one_form phones
     own_details true_words two_stations)
   add_test(NAME stations_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
@@ -70,3 +70,5 @@ add_test(NAME stations_fact_table
 set_tests_properties(stations_fact_table PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_long_tests(stations_fact_table)
+yizhan_sample(stations_cries at_ten_at_night the_answer_to_an_events_question)
+yizhan_test_seconds(40 stations_cries)

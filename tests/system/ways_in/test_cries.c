@@ -118,7 +118,7 @@ static const char *read_screen(struct scene *s)
 
 static const char *make_number(struct scene *s, bool has_number)
 {
-    return has_number ? TEXT("139%08d", ++s->numbers) : "";
+    return has_number ? TEXT("137%08d", ++s->numbers) : "";
 }
 
 static void reach_review(struct scene *s, const char *number)
@@ -256,15 +256,16 @@ static void answer_all(struct scene *s)
         const char *link = strstr(web_get("/"), "/ledger/alarm/one/");
         EXPECT(link != NULL);
         const char *page = web_get(TEXT("%.*s", link != NULL ? (int)strcspn(link, "?") : 0, link));
-        EXPECT(strstr(page, "tel:139") == NULL && strstr(page, MARKER) == NULL);
+        EXPECT(strstr(page, "tel:137") == NULL && strstr(page, MARKER) == NULL);
         page = web_send("value=\"alarm.take\"", "");
         run_hub(s);
         page = web_get(TEXT("%.18s", strstr(page, "/matter/")));
         if (strstr(page, "/counter/open\"") != NULL) {
             page = web_send("/counter/open\"", "");
         }
-        const char *words = strstr(page, MARKER), *call = strstr(page, "tel:139");
+        const char *words = strstr(page, MARKER), *call = strstr(page, "tel:137");
         EXPECT(words != NULL && (call == NULL || words < call));
+        EXPECT(strstr(page, "身边可能有人") != NULL);
     }
     EXPECT(count_waiting(s) == 0);
 }
@@ -325,7 +326,7 @@ static void test_nobody_is_left_behind(struct scene *s)
     (void)send_cry(s, FORM, "我不想活了。" MARKER, true);
     const char *first = find_last_ticket(s);
     (void)add_at_kiosk(s, TEXT("%s", s->world.app.visit.submission.answer.qr), "我不想活了", false);
-    (void)send_cry(s, PHONE_FORM, "老公打我。" MARKER, true);
+    (void)send_cry(s, ADDED, "老公打我。" MARKER, true);
     EXPECT(count_waiting(s) == 2);
     s->rounds = 0;
     CHECK(world_move_request(&s->world, OP_TAKE, first, ""));
@@ -403,8 +404,13 @@ int main(int argc, char **argv)
             enum way way = (enum way)(i / 4);
             /* The words take turns, shifted so that every way, hour and number meets several. */
             const struct words *words = &all_words[(i + i / WORDS + 3 * channel) % WORDS];
-            /* Only the example has the form of the remark. */
-            if (n % step == 0 && (way != REMARK || !is_sample)) {
+            /* Only the example has the form of the remark. Old content keeps messages off phones.
+             */
+            bool is_offered =
+                way == PHONE_FORM
+                    ? catalogue_find_request(s->world.app.setup.catalogue, "message")->is_by_phone
+                    : way != REMARK || !is_sample;
+            if (n % step == 0 && is_offered) {
                 try_case(s, way, i % 2 == 0 ? NIGHT_HOUR : DAY_HOUR, i / 2 % 2 == 0, words);
             }
         }

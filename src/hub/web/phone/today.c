@@ -6,6 +6,7 @@
 #include "core/staff/member.h"
 #include "features/care/content.h"
 #include "features/emergency/content.h"
+#include "features/emergency/cry.h"
 #include "features/escalation/on_duty.h"
 #include "features/requests/agreed.h"
 #include "features/requests/phone_visit.h"
@@ -133,7 +134,10 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
                name[0] != '\0' ? " · " : "", format_due(html, summary));
     html_notice(html, "warn if-waiting", html_say(html, MSG_PHONE_SETTLED_WAITING));
     html_write(html, "<div class=\"line even if-open\">");
-    phone_put_call(html, row_text(view.person, "phone"), html_say(html, MSG_PHONE_CALL), false);
+    /* This card lacks her words, which staff must read before they ring her. */
+    if (!cry_was_raised(html->store, summary->ticket)) {
+        phone_put_call(html, row_text(view.person, "phone"), html_say(html, MSG_PHONE_CALL), false);
+    }
     struct web_button done = choose_button(page, summary);
     done.classes = is_first ? "primary" : NULL;
     html_write(html, "%s</div></div></article>\n", markup_button(html, done));
