@@ -398,6 +398,7 @@ static bool show_one(struct ledger_call *call)
     }
     if (cry_is(alarm)) {
         cry_show(call, alarm);
+        put_other_features(call, alarm);
         return true;
     }
     alarm->arrived_at = alarm_find_arrival(call->store, alarm);
