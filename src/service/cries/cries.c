@@ -18,22 +18,18 @@
 #include "service/intent/outside.h"
 #include "service/search/crisis_form.h"
 
-/* The key of both is the op's row. The first marks a text that has yet to be checked. */
+/* It marks a text that is to be checked at that time. The key is the op's row. */
 #define DUE_UNCHECKED "cry_unchecked"
-#define DUE_MORNING "cry_morning"
 /* With a station's id: the end of the last night in which a text without a number has rung. */
 #define META_NIGHT "cry_night/"
 
-static void set_mark(struct store *store, const char *kind, int64_t op, instant at)
+enum { AT_ONCE_S = 1, ARRIVING_S = 5 };
+
+static void set_mark(struct store *store, int64_t op, instant at)
 {
     char key[CONTENT_ID_SIZE];
     (void)snprintf(key, sizeof key, "%" PRId64, op);
-    due_set(store, kind, key, at);
-}
-
-static void drop_mark(struct store *store, const char *kind, const char *key)
-{
-    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", kind, key);
+    due_set(store, DUE_UNCHECKED, key, at);
 }
 
 /* ---- noting the ops that may have a resident's text ---- */
@@ -80,7 +76,7 @@ static void wake_ended(struct application *a)
 static void hear(struct application *a)
 {
     if (a->kind == OP_WARDEN_REPORT || (may_have_text(a) && !is_written_by_staff(a))) {
-        set_mark(a->store, DUE_UNCHECKED, a->n, a->context->arrived_at + DAY_S);
+        set_mark(a->store, a->n, a->store->env->wall(a->store->env->ctx) + AT_ONCE_S);
     } else if (a->kind == OP_TAKE && watch_has_channels(a->store)) {
         wake_ended(a);
     }
@@ -89,8 +85,7 @@ static void hear(struct application *a)
 /* A timer has no keys, so it only leaves the mark for cries_catch_up. */
 static void mark_again(struct store *store, const struct due_row *due, instant now)
 {
-    drop_mark(store, due->kind, due->key);
-    due_set(store, DUE_UNCHECKED, due->key, now + DAY_S);
+    due_set(store, due->kind, due->key, now + AT_ONCE_S);
 }
 
 /* ---- checking one text ---- */
@@ -201,9 +196,10 @@ static bool check(struct store *store, const struct hub_keys *keys, const char *
     struct alarm cry = {.raised_at = 0};
     json_t *person = envelope_open(store, keys, op, &state);
     if (state == SEALED_INCOMPLETE) {
+        set_mark(store, op, now + ARRIVING_S);
         return false;
     }
-    drop_mark(store, DUE_UNCHECKED, key);
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_UNCHECKED, key);
     bool is_cry = tells_of_danger(store, op, person) && describe(store, op, &cry) &&
                   !is_known_to_staff(store, op, &cry);
     instant morning = is_cry && !has_number(store, cry.ticket, person)
@@ -211,7 +207,7 @@ static bool check(struct store *store, const struct hub_keys *keys, const char *
                           : 0;
     json_decref(person);
     if (morning != 0) {
-        set_mark(store, DUE_MORNING, op, morning);
+        set_mark(store, op, morning);
     } else if (is_cry) {
         cry.raised_at = cry.raised_at > 0 ? cry.raised_at : now;
         call_staff(store, &cry, now);
@@ -219,13 +215,16 @@ static bool check(struct store *store, const struct hub_keys *keys, const char *
     return is_cry;
 }
 
-bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant now)
+bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant next_due, instant now)
 {
+    if (next_due == 0 || next_due > now + AT_ONCE_S) {
+        return false;
+    }
     struct buf marks = {0};
     bool has_called = false;
-    struct query *row =
-        db_query(store->db, "SELECT key FROM due WHERE kind = ?1 ORDER BY length(key), key", "s",
-                 DUE_UNCHECKED);
+    struct query *row = db_query(
+        store->db, "SELECT key FROM due WHERE kind = ?1 AND at <= ?2 ORDER BY length(key), key",
+        "si", DUE_UNCHECKED, now + AT_ONCE_S);
     while (query_next(row)) {
         buf_puts(&marks, query_text(row, 0));
         buf_putc(&marks, '\0');
@@ -237,6 +236,5 @@ bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant no
     return has_called;
 }
 
-static const struct due_kind due[] = {
-    {DUE_UNCHECKED, mark_again, due_run_by}, {DUE_MORNING, mark_again, due_run_by}, {0}};
+static const struct due_kind due[] = {{DUE_UNCHECKED, mark_again, due_run_by}, {0}};
 const struct mechanism mechanism_cries = {.due = due, .heard = hear};

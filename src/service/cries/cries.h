@@ -10,7 +10,9 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 
-/* In a batch. Checks the texts that have arrived, and returns whether a ladder has work to do. */
-bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant now);
+/* In a batch. Checks the texts that have arrived, and returns whether a ladder has work to do.
+ * `next_due` is what store_run_due has just given, and spares most steps a query. */
+bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant next_due,
+                    instant now);
 
 #endif

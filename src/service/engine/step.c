@@ -310,7 +310,8 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
             /* What these requests made due, places to promote to for one, is done with them. */
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }
-        if (status == OK && cries_catch_up(hub->store, hub->keys, hub->env->wall(hub->env->ctx))) {
+        if (status == OK &&
+            cries_catch_up(hub->store, hub->keys, due, hub->env->wall(hub->env->ctx))) {
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }
         if (status == OK && !hub->is_disk_full &&

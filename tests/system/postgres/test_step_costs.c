@@ -9,7 +9,7 @@
 #include "support/check.h"
 #include "support/world.h"
 
-enum { POLL_MAX = 2, OP_MAX = 24, POLL_AFTER_OP_MAX = 4 };
+enum { POLL_MAX = 2, OP_MAX = 24, POLL_AFTER_OP_MAX = 5 };
 
 /* Only a hub with the lease has the result cache. */
 static struct lease *lead(struct world *world)
