@@ -269,6 +269,9 @@ bool edits_tell_of(const json_t *edits, const struct edit *edit)
     if (str_equal(edit->thing.key, "width") || str_equal(edit->thing.key, "height")) {
         return false; /* they follow from a photo's picture */
     }
+    if (thing_kind(&edit->thing) == CONTENT_NOTICE && str_equal(edit->thing.key, "outage")) {
+        return false; /* The notice's texts say the same. */
+    }
     for (size_t i = 0; str_equal(edit->thing.key, "size") && i < json_array_size(edits); i++) {
         struct edit other = edit_at(edits, i);
         if (str_equal(other.thing.kind, edit->thing.kind) &&

@@ -447,6 +447,17 @@ static const struct rule closure_rules[] = {
 };
 SHAPE(closure, "a closure", NULL);
 
+/* The web editor writes a notice's texts from these (hub/web/editor/outage.c). */
+static const struct rule outage_rules[] = {
+    {.key = "supply", .type = VALUE_ID, .presence = REQUIRED},
+    DATE("date", REQUIRED),
+    CLOCK("starts", REQUIRED),
+    CLOCK("ends", REQUIRED),
+    {.key = "place", .type = VALUE_STRING, .presence = REQUIRED, .max = BODY},
+    {.key = "checksum", .type = VALUE_STRING, .presence = REQUIRED, .max = 20},
+};
+SHAPE(outage, "an outage", NULL);
+
 static const struct rule session_item = {.type = VALUE_NAME};
 static const struct rule notice_rules[] = {
     ID,
@@ -460,6 +471,7 @@ static const struct rule notice_rules[] = {
     REF("photo", OPTIONAL, KIND(PHOTO)),
     REF("series", OPTIONAL, KIND(SERIES)),
     OBJECT("closure", OPTIONAL, &closure_shape),
+    OBJECT("outage", OPTIONAL, &outage_shape),
 };
 DAILY_SHAPE(notice, "a notice", check_notice, "title body from until kind warning");
 

@@ -1,7 +1,8 @@
 /* The notice of a cut in water, power, heating or gas is written in both languages from a day,
- * hours and a place. It is stored as an ordinary notice, which kiosks of every release can show. */
+ * hours and a place. The notice keeps these facts in its key `outage`, for the next correction. */
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/notices.h"
@@ -124,39 +125,37 @@ static json_t *make_texts(const struct sheet *sheet, const struct outage *outage
 
 /* ---- the fields ---- */
 
+static const char *write_time(const struct sheet *sheet, int32_t second)
+{
+    return arena_printf(sheet->arena, "%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
+}
+
+/* Staff can also change the texts at a kiosk or in a file. The facts then no longer count, because
+ * a correction would overwrite those words. */
+static const char *sum_texts(const struct sheet *sheet, const json_t *notice)
+{
+    uint64_t sum = HASH_BEGIN;
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        sum = hash_part(sum, json_text(json_object_get(notice, "title"), lang));
+        sum = hash_part(sum, json_text(json_object_get(notice, "body"), lang));
+    }
+    return arena_printf(sheet->arena, "h%016" PRIx64, sum);
+}
+
 void sheet_fill_outage(struct sheet *sheet)
 {
-    const char *title = values_get(sheet->values, "title");
-    const char *body = values_get(sheet->values, "body"), *dash = strstr(title, DASH);
-    const char *where = text_fmt(sheet->arena, LANG_ZH, MSG_OUTAGE_TEXT_WHERE, "");
-    if (dash == NULL || !str_starts(body, where)) {
+    const json_t *facts = json_object_get(sheet->seen, SHEET_OUTAGE);
+    day_number day = json_day(json_object_get(facts, "date"));
+    if (day < sheet->today || day != json_day(json_object_get(sheet->seen, "until")) ||
+        !str_equal(json_word(sheet->seen, "kind"), "change") ||
+        !str_equal(json_word(facts, "checksum"), sum_texts(sheet, sheet->seen))) {
         return;
     }
-    const char *starts = dash, *ends = dash + strlen(DASH), *place = body + strlen(where);
-    while (starts > title && starts[-1] != ' ') {
-        starts--;
-    }
-    starts = arena_strndup(sheet->arena, starts, (size_t)(dash - starts));
-    ends = arena_strndup(sheet->arena, ends, strcspn(ends, " "));
-    struct outage outage = {.place = arena_strndup(sheet->arena, place, strcspn(place, "\n")),
-                            .day = json_day(json_object_get(sheet->seen, "until"))};
-    bool has_hours = moment_read_time(starts, LANG_ZH, sheet->arena, &outage.starts_s) == NULL &&
-                     moment_read_time(ends, LANG_ZH, sheet->arena, &outage.ends_s) == NULL;
-    for (size_t i = 0; has_hours && i < sizeof supplies / sizeof supplies[0]; i++) {
-        outage.supply = supplies[i];
-        json_t *texts = make_texts(sheet, &outage);
-        if (str_equal(values_get(texts, "title"), title) &&
-            str_equal(values_get(texts, "body"), body) &&
-            str_equal(values_get(texts, "body.en"), values_get(sheet->values, "body.en")) &&
-            str_equal(values_get(sheet->values, "kind"), "change") && outage.day >= sheet->today) {
-            values_set(sheet->values, SHEET_OUTAGE, outage.supply);
-            values_set(sheet->values, DAY, moment_write_day(outage.day, sheet->arena));
-            values_set(sheet->values, STARTS, starts);
-            values_set(sheet->values, ENDS, ends);
-            values_set(sheet->values, PLACE, outage.place);
-        }
-        json_decref(texts);
-    }
+    values_set(sheet->values, SHEET_OUTAGE, json_word(facts, "supply"));
+    values_set(sheet->values, DAY, moment_write_day(day, sheet->arena));
+    values_set(sheet->values, STARTS, json_word(facts, "starts"));
+    values_set(sheet->values, ENDS, json_word(facts, "ends"));
+    values_set(sheet->values, PLACE, json_word(facts, "place"));
 }
 
 /* Returns the problem of this field, or NULL. The start must be read before the end. */
@@ -187,23 +186,30 @@ static const char *read_field(const struct sheet *sheet, const char *path, struc
     return NULL;
 }
 
-void sheet_settle_outage(struct sheet *sheet, bool adds_problems)
+/* Returns false unless an outage is chosen and all its fields are right. */
+static bool read_outage(struct sheet *sheet, bool adds_problems, struct outage *out)
 {
     static const char *const paths[] = {DAY, STARTS, ENDS, PLACE};
-    struct outage outage = {values_get(sheet->values, SHEET_OUTAGE), .place = ""};
-    if (text_word(LANG_ZH, "outage", outage.supply) == NULL) {
+    *out = (struct outage){values_get(sheet->values, SHEET_OUTAGE), .place = ""};
+    if (text_word(LANG_ZH, "outage", out->supply) == NULL) {
         values_set(sheet->values, SHEET_OUTAGE, "");
-        return;
+        return false;
     }
     bool is_whole = true;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
-        const char *problem = read_field(sheet, paths[i], &outage);
+        const char *problem = read_field(sheet, paths[i], out);
         is_whole = is_whole && problem == NULL;
         if (problem != NULL && adds_problems) {
             sheet_add_problem(sheet, paths[i], problem);
         }
     }
-    if (!is_whole) {
+    return is_whole;
+}
+
+void sheet_settle_outage(struct sheet *sheet, bool adds_problems)
+{
+    struct outage outage;
+    if (!read_outage(sheet, adds_problems, &outage)) {
         return;
     }
     json_object_update_new(sheet->values, make_texts(sheet, &outage));
@@ -213,6 +219,19 @@ void sheet_settle_outage(struct sheet *sheet, bool adds_problems)
     values_set(
         sheet->values, "from",
         moment_write_day(from != 0 && from <= outage.day ? from : sheet->today, sheet->arena));
+}
+
+void sheet_store_outage(struct sheet *sheet, json_t *notice)
+{
+    struct outage outage;
+    if (read_outage(sheet, false, &outage)) {
+        json_object_set_new(notice, SHEET_OUTAGE,
+                            json_pack("{ss so ss ss ss ss}", "supply", outage.supply, "date",
+                                      json_make_day(outage.day), "starts",
+                                      write_time(sheet, outage.starts_s), "ends",
+                                      write_time(sheet, outage.ends_s), "place", outage.place,
+                                      "checksum", sum_texts(sheet, notice)));
+    }
 }
 
 void sheet_keep_outage_english(struct sheet *sheet, json_t *content, const char *id)

@@ -141,6 +141,9 @@ static struct object_change read_change(const struct editor_place *place, struct
         sheet_settle_outage(sheet, true);
     }
     *object = sheet_read(sheet);
+    if (sheet->kind == CONTENT_NOTICE) {
+        sheet_store_outage(sheet, *object);
+    }
     struct object_change change = {.kind = place->kind,
                                    .id = sheet->is_new ? NULL : place->id,
                                    .object = *object,

@@ -155,10 +155,12 @@ void sheet_settle_notice(struct sheet *sheet);
 size_t sheet_measure_word(const char *text, enum lang lang, enum msg words);
 /* The field that says which supply is cut. It is empty for any other notice. */
 #define SHEET_OUTAGE "outage"
-/* Fills an outage's fields, if they would write exactly the notice that the form began with. */
+/* Fills an outage's fields, if the notice has its facts and nobody has changed its texts since. */
 void sheet_fill_outage(struct sheet *sheet);
 /* Writes the keys from those fields. With `adds_problems`, it says which of them are wrong. */
 void sheet_settle_outage(struct sheet *sheet, bool adds_problems);
+/* Adds the facts to the notice that sheet_read has returned. */
+void sheet_store_outage(struct sheet *sheet, json_t *notice);
 /* English that stays while its Chinese changes is dropped as outdated, but an outage's is right. */
 void sheet_keep_outage_english(struct sheet *sheet, json_t *content, const char *id);
 void sheet_put_outage(struct sheet *sheet, struct html *html);

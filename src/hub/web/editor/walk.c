@@ -127,6 +127,9 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
     if (sheet->kind == CONTENT_STATION && key_list_has("week declines", rule->key)) {
         return false; /* They have pages of their own. */
     }
+    if (sheet->kind == CONTENT_NOTICE && str_equal(rule->key, SHEET_OUTAGE)) {
+        return false; /* outage.c has its fields. */
+    }
     /* A recording is kept as it was loaded. */
     return is_top ? objects_may_edit_key(sheet->studio, sheet->kind, rule->key)
                   : !(sheet->kind == CONTENT_SOUNDS && str_equal(rule->key, "file"));
