@@ -95,8 +95,8 @@ static bool works(struct stage *s, const char *card)
 
 static const char *save(struct stage *s)
 {
-    go(s, shows(s, "#card.save") ? "" : "card.offer");
-    go(s, "card.save");
+    go(s, str_equal(screen(s), "card_offer") ? "" : "card.offer");
+    go(s, shows(s, "#card.door.mine") ? "card.door.mine card.save" : "card.save");
     CHECK_STR(screen(s), "card_made");
     CHECK(shows(s, "#card.done") && !shows(s, "YZC"));
     return arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
@@ -117,7 +117,7 @@ static const char *make_full_card(struct stage *s, const char *phone)
 {
     const char *card = make_card(s, phone);
     come(s, card);
-    go(s, RICE " " DOOR " submit card.offer card.save");
+    go(s, RICE " " DOOR " submit card.offer card.door.mine card.save");
     go(s, arena_printf(&s->arena, "%s submit", phone));
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARD_ADDED)));
     return card;
@@ -296,7 +296,7 @@ static void test_staff_correct_its_door(struct stage *s, const char *card)
     come(s, world_badge);
     go(s, world_pin);
     scan(s, slip);
-    go(s, "person.0 matter.contact write.done estate.xuefu 5 key.done 1 write.done 602 key.done"
+    go(s, "person.0 matter.contact wrong.door estate.xuefu 5 key.done 1 write.done 602 key.done"
           " field.card");
     CHECK(shows(s, "0041"));
     go(s, "card.yes contact.save");
@@ -305,7 +305,7 @@ static void test_staff_correct_its_door(struct stage *s, const char *card)
     come(s, world_badge);
     go(s, world_pin);
     scan(s, slip);
-    go(s, "person.0 matter.contact 13800000042 write.done contact.save");
+    go(s, "person.0 matter.contact wrong.contact.phone 13800000042 write.done contact.save");
     CHECK(last_ticket_has(s, "13800000042"));
     come(s, card);
     go(s, RICE " submit");
@@ -334,10 +334,10 @@ static void test_a_correction_reaches_its_open_errands(struct stage *s)
         go(s, RICE " submit");
         slips[i] = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     }
-    correct_with_card(s, slips[0], "write.done estate.xuefu 5 key.done 1 write.done 602 key.done");
+    correct_with_card(s, slips[0], "wrong.door estate.xuefu 5 key.done 1 write.done 602 key.done");
     CHECK(last_ticket_has(s, "5 号楼 1 单元 602 室") && !last_ticket_has(s, "301"));
     CHECK_INT(count(s, "SELECT grid = 'g4' FROM request ORDER BY op DESC LIMIT 1"), 1);
-    correct_with_card(s, slips[0], "13800000044 write.done");
+    correct_with_card(s, slips[0], "wrong.contact.phone 13800000044 write.done");
     CHECK(last_ticket_has(s, "13800000044"));
     come(s, card);
     go(s, haircut);
@@ -786,7 +786,8 @@ static void test_she_sees_what_is_saved(struct stage *s)
 {
     come(s, NULL);
     go(s, RICE " " DOOR " " NAME " 13800000031 contact.agree submit card.offer");
-    CHECK(shows(s, "这是您自己家吗") && shows(s, "是我家，同意") && shows(s, "#card.save"));
+    CHECK(shows(s, "这是您自己家吗") && shows(s, "301") && !shows(s, "#card.save"));
+    go(s, "card.door.mine");
     CHECK(shows(s, "301") && shows(s, "王女士") && shows(s, "0031"));
     go(s, "card.door.other");
     CHECK(!shows(s, "301") && shows(s, "王女士"));
@@ -796,7 +797,7 @@ static void test_she_sees_what_is_saved(struct stage *s)
     go(s, RICE " place.fangji place.3 place.2 place.402 submit card.offer card.door.other");
     CHECK(shows(s, "#result.done") && !shows(s, "#card.offer"));
     come(s, card);
-    go(s, RICE " place.fangji place.3 place.2 place.302 submit card.offer");
+    go(s, RICE " place.fangji place.3 place.2 place.302 submit card.offer card.door.mine");
     CHECK(shows(s, "302") && !shows(s, "王") && !shows(s, "0031"));
     go(s, "card.save 13700000000 submit");
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_OTHER_NUMBER)));
@@ -921,6 +922,7 @@ static void test_a_new_card_lists_the_visit(struct stage *s)
             go(s, i == 1 ? "13900000072" : "13800000072");
             go(s, i < 2 ? "contact.agree submit nav.home" : "contact.agree submit card.offer");
         }
+        go(s, "card.door.mine");
         CHECK(shows(s, "1 件事也记到卡上"));
         go(s, agrees ? "" : "card.earlier.no");
         CHECK_INT(count_listed(s, save(s)), 1 + agrees);

@@ -36,7 +36,7 @@ const struct field *contact_choose_door(struct ledger_call *call, const struct r
 {
     struct ledger_option *options = arena_array(call->arena, form->fields_len + 1, sizeof *options);
     size_t n = 0;
-    if (call->is_browser) {
+    if (call->is_browser || row_text(person, "phone")[0] != '\0') {
         options[n++] = (struct ledger_option){.id = PHONE, .label = LT(call, MSG_DETAILS_PHONE)};
     }
     for (size_t i = 0; i < form->fields_len; i++) {

@@ -104,10 +104,7 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
-    bool leads_to_door = is_optional && holder->is_request && !call->is_browser;
-    enum msg hint = holder->suggested != NULL ? MSG_ADDITION_CHECK_PHONE
-                    : leads_to_door           ? MSG_CARDS_PHONE_OR_DOOR
-                                              : MSG_DETAILS_STORED;
+    enum msg hint = holder->suggested != NULL ? MSG_ADDITION_CHECK_PHONE : MSG_DETAILS_STORED;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
     const char *typed =
         ask(call, holder,
@@ -118,8 +115,7 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
                 .hint = len > PHONE_END ? LF(call, hint, stored + len - PHONE_END) : NULL,
                 .stored = holder->suggested,
                 .is_default = holder->suggested != NULL,
-                .is_optional = is_optional,
-                .is_prompted = leads_to_door});
+                .is_optional = is_optional});
     if (typed[0] == '\0') {
         return;
     }
@@ -208,17 +204,6 @@ struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *tick
     return deed;
 }
 
-/* A kiosk begins with the phone number, and asks for the door if that is left empty. */
-static const struct field *ask_phone_or_door(struct ledger_call *call, struct slip_holder *holder,
-                                             const struct request_kind *form)
-{
-    if (!call->is_browser && row_text(holder->person, "phone")[0] != '\0') {
-        ask_phone(call, holder, true);
-    }
-    return json_object_size(holder->changes) == 0 ? contact_choose_door(call, form, holder->person)
-                                                  : NULL;
-}
-
 static void add_exit(struct ledger_call *call, enum outline_part_kind kind, enum msg label)
 {
     ledger_add(call, (struct outline_part){.kind = kind,
@@ -255,17 +240,15 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
         holder->hint = LT(call, MSG_DETAILS_GO_BACK);
     }
     const struct request_kind *form = contact_find_form(call, holder->ticket, holder->person);
-    const struct field *door = form != NULL ? ask_phone_or_door(call, holder, form) : NULL;
+    const struct field *door =
+        form != NULL ? contact_choose_door(call, form, holder->person) : NULL;
     const char *then =
         call->is_browser ? call->page.up : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
     if (door != NULL) {
         show_door(call, holder, door, then);
         return;
     }
-    if (form != NULL && !call->is_browser) {
-        /* A kiosk has asked for the phone number already. */
-    } else if (series != NULL && series->contact.name != NAME_NONE &&
-               (is_new || holder->person != NULL)) {
+    if (series != NULL && series->contact.name != NAME_NONE && (is_new || holder->person != NULL)) {
         ask_booker(call, holder);
     } else if (is_new ? series->contact.phone != PHONE_NONE
                       : call->keys == NULL || row_text(holder->person, "phone")[0] != '\0') {

@@ -93,7 +93,8 @@ void card_save_offer(struct app *app, struct effects *effects)
             (void)snprintf(intent.person.json + len - 1, sizeof intent.person.json - len + 1,
                            ",\"ticket\":\"%s\"}", visit->submission.answer.ticket);
         }
-        app_go_final(app, SCREEN_CARD_OFFER); /* The result shows the last submission. */
+        app_go_final(app, SCREEN_CARD_OFFER);       /* The result shows the last submission. */
+        app_location_mutable(app)->arg = CARD_DOOR; /* She has said whose door it is. */
     }
     if (intent.kind == OP_CARD) {
         card_link_earlier(app, &intent.person);

@@ -30,6 +30,8 @@ class CardTest(AfternoonTest):
     def save(self):
         if not self.kiosk.settled().has("card.save"):
             self.touch("card.offer")
+        if self.kiosk.settled().has("card.door.mine"):
+            self.touch("card.door.mine")
         tree = self.touch("card.save")
         if tree.screen == "card":
             tree = self.touch(*keys(PHONE), "submit")

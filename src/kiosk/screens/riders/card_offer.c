@@ -1,4 +1,5 @@
-/* The offer to save what was just typed on a new card, or on the one in use. */
+/* The offer to save what was just typed on a new card, or on the one in use. The
+ * location's arg is CARD_DOOR once the visitor has said whether the door is her own. */
 #include "base/wipe.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
@@ -33,7 +34,7 @@ static struct button save_button(const struct canvas *canvas)
     return (struct button){.tap = {.id = "card.save",
                                    .action = {.kind = ACT_CARD_SAVE},
                                    .state = is_busy ? TAP_BUSY : TAP_NORMAL},
-                           .label = T(canvas, has_door(canvas->app) ? MSG_CARD_DOOR_MINE : label),
+                           .label = T(canvas, label),
                            .icon = is_new(canvas->app) ? "print" : "plus"};
 }
 
@@ -88,15 +89,32 @@ static void put_details(const struct canvas *canvas, struct column *column)
     column_facts(column, FACTS_STACKED, facts, n);
 }
 
+/* She may have asked for help on a neighbour's behalf, so this comes before her consent. */
+static void body_door(const struct canvas *canvas, struct column *column)
+{
+    const struct fact door = {
+        .icon = "pin",
+        .label = TF(canvas, MSG_CARD_DETAIL, card_part_words(canvas, CARD_DOOR)),
+        .value = card_details_say(&canvas->app->visit.offer, CARD_DOOR, canvas->arena),
+        .secrecy = SECRECY_VALUE};
+    const struct choice answers[] = {
+        {.tap = {.id = "card.door.mine", .action = {.kind = ACT_CHOOSE}},
+         .kind = CHOICE_RADIO,
+         .label = T(canvas, MSG_CARD_DOOR_MINE)},
+        {.tap = {.id = "card.door.other", .action = {ACT_EDIT, EDIT_DOOR, NULL}},
+         .kind = CHOICE_RADIO,
+         .label = T(canvas, MSG_CARD_DOOR_OTHER)}};
+    column_title(column, T(canvas, MSG_CARD_DOOR_ASK), T(canvas, MSG_CARD_DOOR_WHY));
+    column_facts(column, FACTS_STACKED, &door, 1);
+    column_space(column);
+    column_choices(column, answers, sizeof answers / sizeof answers[0], 1);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const char *terms[TERMS];
     word_terms(canvas, terms);
     put_details(canvas, column);
-    if (has_door(canvas->app)) { /* She may have asked for help on a neighbour's behalf. */
-        column_banner(column, &(struct banner){TONE_YELLOW, "pin", T(canvas, MSG_CARD_DOOR_ASK),
-                                               T(canvas, MSG_CARD_DOOR_WHY)});
-    }
     column_points(column, &(struct points){.lines = terms, .n = TERMS});
     column_note_matter(column);
 }
@@ -109,7 +127,11 @@ static void view(const struct app *app, struct canvas *canvas)
         .title = T(canvas, MSG_CARD_OFFER), .line = word_line(canvas), .icon = "scan"};
     save.kind = BUTTON_FILLED;
     save.tap.is_submit = true;
-    (void)app;
+    if (has_door(app) && app_location(app)->arg != CARD_DOOR) {
+        chrome_bottom(canvas, &rest, NULL, 0);
+        chrome_column(canvas, rest, "list.card", T(canvas, MSG_CARD_DOOR_ASK), body_door);
+        return;
+    }
     chrome_hero(canvas, &rest, &hero);
     chrome_column_submit(canvas, rest, "list.card", hero.title, body, &save, 1);
 }
@@ -117,15 +139,17 @@ static void view(const struct app *app, struct canvas *canvas)
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     (void)effects;
-    if (action->kind != ACT_EDIT || app->visit.submission.state == SUBMISSION_SENT) {
+    if ((action->kind != ACT_EDIT && action->kind != ACT_CHOOSE) ||
+        app->visit.submission.state == SUBMISSION_SENT) {
         return false;
     }
-    if (action->arg == EDIT_EARLIER) {
+    if (action->kind == ACT_EDIT && action->arg == EDIT_EARLIER) {
         wipe_memory(app->visit.memo.errands, sizeof app->visit.memo.errands);
         app->visit.memo.errands_n = 0;
-    } else {
+    } else if (action->kind == ACT_EDIT) {
         card_details_drop_door(&app->visit.offer);
     }
+    app_location_mutable(app)->arg = CARD_DOOR;
     app_location_mutable(app)->page = 0;
     return true;
 }
