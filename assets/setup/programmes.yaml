@@ -326,8 +326,8 @@ content:
       fields.when: {id: when, kind: halfdays, min: 1, max: 10, working: true, required: true, label: {zh: 什么时候送, en: "When shall we deliver?"}}
       fields.goods.hint: {zh: 哪种、多少，买之前先问您, en: We ask about kinds and amounts before we buy}
       urgencies: [{id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true}]
-      fields.goods.options.rice.details: ""
-      fields.goods.options.flour.details: ""
+      fields.goods.options.rice.details: [{id: small, name: {zh: 5 斤, en: 2.5 kg}}, {id: plain, name: {zh: 10 斤, en: 5 kg}}, {id: large, name: {zh: 20 斤, en: 10 kg}}]
+      fields.goods.options.flour.details: [{id: small, name: {zh: 2 斤, en: 1 kg}}, {id: plain, name: {zh: 5 斤, en: 2.5 kg}}, {id: large, name: {zh: 10 斤, en: 5 kg}}]
       fields.goods.options.noodles.details: ""
       fields.goods.options.oil.details: ""
       fields.goods.options.salt.details: ""

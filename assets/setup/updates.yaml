@@ -36,6 +36,7 @@ together: [vocabulary, categories, texts, figures, overviews, hardships, helps, 
 # A station reads the last reason whose edition it lacks. Editions are counted as in record_editions.py.
 reasons:
   - {edition: 9, of: [requests/praise], why: {zh: 表扬和建议谁都可以接，所以不再写“谁来办”。投诉工作人员的，不更新也只有负责人能看。, en: "Any member may take a compliment or a suggestion, so the form no longer says who handles it. Only managers read a complaint about staff, with or without this update."}}
+  - {edition: 9, of: [requests/errand-shop], why: {zh: 居民买米买面，可以直接选几斤了。, en: Residents can choose how much rice or flour they want.}}
   - {edition: 8, of: [requests], why: {zh: 平常的事，居民在自己的手机上也能办了。服务器开通了手机页面、本站有海报，才会对外开放。, en: Residents can now send ordinary forms from their own phones. They open only if the hub has phone pages and the station has a poster.}}
   - {edition: 8, of: [requests/steward-call], why: {zh: 居民可以选哪个半天方便接电话，也能在自己的手机上填这张表。, en: "Residents can choose a half-day for the call, and send this form from their own phones."}}
   - {edition: 8, of: [requests/property], why: {zh: 居民可以报暖气不热了，名字里也写上了暖气。还能在自己的手机上填这张表。, en: "Residents can report cold radiators, as the new name says, and send this form from their own phones."}}

@@ -88,11 +88,11 @@ class Card(StationTest):
         self.start("services.half-past-four", {**school, "f.homes.resident": "1"})
         repair = "menu.services item.*home-repair item.go field.what.tap form.next"
         self.make_card(f"{repair} place.*estate-1 place.3 place.2 201 form.next {PHONE}"
-                       " contact.agree submit card.offer card.save")
+                       " contact.agree submit card.offer card.door.mine card.save")
         self.count("a haircut", 4, "menu.*haircut* session.*haircut* session.book")
         self.count("a repair", 6, repair)
-        self.count("groceries", 8, "menu.services item.*errand-shop item.go field.goods.rice"
-                                   " form.next field.when.* form.next")
+        self.count("groceries", 9, "menu.services item.*errand-shop item.go field.goods.rice"
+                                   " detail.plain form.next field.when.* form.next")
         self.count("groceries again", 3, "again.*errand-shop field.when.*")
         self.save_children("menu.*half-past-four* item.go course.3 party.2")
         self.count("two children", 5, "menu.*half-past-four* item.go course.4 party.2")

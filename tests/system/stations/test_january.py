@@ -28,9 +28,9 @@ class January(test_programmes.StationTest):
         tree = self.choose(".evening", "form.next", "contact.none", "contact.agree")
         self.assertIn("下午 5 点后在家", tree.text())
         self.kiosk.end_visit()
-        # These are the steps of 0.7, so no page may come between them.
-        self.choose("menu.services", "errand-shop", "item.go", "goods.rice")
-        self.assertIn("1月20日", self.kiosk.tap("form.next").text())
+        tree = self.choose("menu.services", "errand-shop", "item.go", "goods.rice")
+        self.assertIn("10 斤", tree.text())
+        self.assertIn("1月20日", self.choose(".plain", "form.next").text())
 
     def test_a_call_back_offers_its_half_days_on_the_review(self):
         self.begin(stations.CENTRE)
