@@ -9,7 +9,8 @@ from pathlib import Path
 
 from tree import CHECKS, Tree
 
-import booking_terms  # noqa: F401  the modules enter their checks into CHECKS
+import absent  # noqa: F401  the modules enter their checks into CHECKS
+import booking_terms  # noqa: F401
 import circles  # noqa: F401
 import form  # noqa: F401
 import layers  # noqa: F401

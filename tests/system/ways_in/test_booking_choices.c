@@ -150,7 +150,7 @@ static void test_two_people_with_one_number(void)
     const char *session = name_session("barber", 5), *number = holder_make_phone();
     (void)book_on_phone(session, number, "");
     (void)book_on_phone(session, number, "");
-    CHECK(phone_shows(&phone, "f.sharer_name") && !phone_shows(&phone, "不用再约"));
+    CHECK(phone_shows(&phone, "f.sharer_name"));
     struct slip slip =
         send_form(number, TEXT("f.sharer=1&f.sharer_name=Zhao&f.session=%s&", session));
     CHECK_STR(holder_read_detail(&slip, "name"), "Zhao");

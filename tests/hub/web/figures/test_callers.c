@@ -529,7 +529,9 @@ static void test_every_list_agrees_with_the_page(struct stage *s)
         CHECK(says(&s->head, ">order：面粉<") && says(&s->head, "3 小时"));
         CHECK(i == 1 || says(&s->head, "value=\"take\""));
         look(&s->head, i < 2 ? paths[i] : FORMAT("/matter/%s", kept));
-        CHECK(says(&s->head, "已按时到场") && strstr(s->head.html, "最晚办好") == NULL);
+        CHECK(
+            says(&s->head, "已按时到场") &&
+            (i == 1 || strstr(s->head.html, "最晚时间") == NULL)); /* The list has such a column. */
     }
     struct workbook book = download(s, &s->head, "/requests.xlsx?view=all");
     CHECK_INT(filter(book.sheets, "order：面粉", "晚了 3 小时"), 1);
