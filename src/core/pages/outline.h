@@ -68,6 +68,9 @@ struct outline_part {
     /* MAIN: nobody is expected to go on with it. HEADING: a browser shows it, and all up to the
      * next heading, in the right column. BUTTON: it is a quiet link. */
     bool is_aside;
+    /* BUTTON: it is kept away from the place of its row's usual button, so that a second touch does
+     * not undo the first. */
+    bool undoes;
     bool is_personal; /* it tells of somebody: shown, and never said aloud */
     int column;       /* DAY, CELL; TOOL beside tiles: 0 those that change with the choice */
     const struct menu_item *tile; /* TILE */

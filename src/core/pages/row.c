@@ -1,7 +1,5 @@
 #include "core/pages/row.h"
 
-#include "base/str.h"
-
 void row_add_heads(struct ledger_call *call, const enum msg *heads, size_t n)
 {
     for (size_t i = 0; call->is_browser && i < n; i++) {
@@ -37,11 +35,6 @@ void row_add_opener(struct ledger_call *call, const struct outline_part *row, co
     }
 }
 
-bool row_button_undoes(const struct outline_part *part)
-{
-    return part->kind == OUTLINE_BUTTON && part->icon != NULL && str_equal(part->icon, "undo");
-}
-
 void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg label,
                    const char *const *values, size_t n)
 {
@@ -49,6 +42,7 @@ void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg l
                                   .id = row.id,
                                   .label = LT(call, label),
                                   .icon = label == MSG_ROSTER_UNDO ? "undo" : NULL,
+                                  .undoes = label == MSG_ROSTER_UNDO,
                                   .deed = row.deed};
     bool has_button = call->is_browser && row.deed != NULL;
     if (has_button) {

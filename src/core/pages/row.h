@@ -24,8 +24,4 @@ void row_add_opener(struct ledger_call *call, const struct outline_part *row, co
 void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg label,
                    const char *const *values, size_t n);
 
-/* A button with the icon "undo" is kept away from the place of the row's usual button, so that a
- * second touch does not undo the first. */
-bool row_button_undoes(const struct outline_part *part);
-
 #endif

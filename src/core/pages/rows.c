@@ -76,7 +76,7 @@ static size_t add_row(struct ledger_call *call, const struct outline_part *parts
         if (is_hidden || part.is_for_browser || part.kind == OUTLINE_VALUE) {
             continue;
         }
-        bool undoes = row_button_undoes(&part);
+        bool undoes = part.kind == OUTLINE_BUTTON && part.undoes;
         bool is_extra = part.kind == OUTLINE_BUTTON && (has_button || undoes);
         has_button = has_button || part.kind == OUTLINE_BUTTON;
         if (is_extra || part.kind == OUTLINE_REMARK) {

@@ -52,57 +52,64 @@ static enum typed_result read_time(struct arena *arena, const char *text, size_t
                        out);
 }
 
-static const char *add_span(struct arena *arena, const char *text, enum lang lang,
-                            struct opening_day *day)
+/* Returns the problem, or MSG_COUNT. */
+static enum msg add_span(struct arena *arena, const char *text, struct opening_day *day)
 {
     struct opening_span span = {0};
     const char *dash = strchr(text, '-');
     if (dash == NULL) {
-        return text_get(lang, MSG_HOURS_UNREAD);
+        return MSG_HOURS_UNREAD;
     }
     enum typed_result from = read_time(arena, text, (size_t)(dash - text), &span.from_s);
     enum typed_result until = read_time(arena, dash + 1, strlen(dash + 1), &span.until_s);
     if ((from != TYPED_READ && from != TYPED_AMBIGUOUS) ||
         (until != TYPED_READ && until != TYPED_AMBIGUOUS)) {
-        return text_get(lang, MSG_HOURS_UNREAD);
+        return MSG_HOURS_UNREAD;
     }
     span.until_s = span.until_s == 0 && span.from_s > 0 ? DAY_S : span.until_s;
     if (span.until_s <= span.from_s) {
-        return text_get(lang, MSG_HOURS_BACKWARDS);
+        return MSG_HOURS_BACKWARDS;
     }
     if (from == TYPED_AMBIGUOUS && span.until_s <= MORNING_S) {
-        return text_get(lang, MSG_HOURS_AMBIGUOUS);
+        return MSG_HOURS_AMBIGUOUS;
     }
     struct opening_span *last = day->n > 0 ? &day->spans[day->n - 1] : NULL;
     if (last != NULL && span.from_s < last->until_s) {
-        return text_get(lang, MSG_HOURS_OVERLAP);
+        return MSG_HOURS_OVERLAP;
     }
     if (last != NULL && span.from_s == last->until_s) {
         last->until_s = span.until_s;
     } else if (day->n == OPENING_SPANS_MAX) {
-        return text_get(lang, MSG_HOURS_TOO_MANY);
+        return MSG_HOURS_TOO_MANY;
     } else {
         day->spans[day->n++] = span;
     }
-    return NULL;
+    return MSG_COUNT;
 }
 
-const char *spans_read(const char *text, enum lang lang, struct opening_day *out)
+enum msg spans_find_problem(const char *text, struct opening_day *out)
 {
     struct arena arena = {0};
-    const char *word = typed_word(&arena, text), *problem = NULL;
+    const char *word = typed_word(&arena, text);
+    enum msg problem = MSG_COUNT;
     const char *at = word[match_word(word, MSG_HOURS_TYPED_NONE)] == '\0' ? ""
                      : word[match_word(word, MSG_HOURS_TYPED_ALL_DAY)] == '\0'
                          ? "0:00-24:00"
                          : normalise(&arena, word);
     *out = (struct opening_day){0};
-    for (size_t len = 0; problem == NULL && *at != '\0'; at += len + (at[len] == ' ')) {
+    for (size_t len = 0; problem == MSG_COUNT && *at != '\0'; at += len + (at[len] == ' ')) {
         len = strcspn(at, " ");
-        problem = add_span(&arena, arena_strndup(&arena, at, len), lang, out);
+        problem = add_span(&arena, arena_strndup(&arena, at, len), out);
     }
-    out->n = problem == NULL ? out->n : 0;
+    out->n = problem == MSG_COUNT ? out->n : 0;
     arena_fini(&arena);
     return problem;
+}
+
+const char *spans_read(const char *text, enum lang lang, struct opening_day *out)
+{
+    enum msg problem = spans_find_problem(text, out);
+    return problem != MSG_COUNT ? text_get(lang, problem) : NULL;
 }
 
 static const char *write_time(struct arena *arena, int32_t second)

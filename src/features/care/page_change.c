@@ -228,6 +228,7 @@ static void put_kind(struct ledger_call *call, const struct care_case *one, size
     struct outline_part button = {.kind = OUTLINE_BUTTON,
                                   .id = LP(call, "%s.%zu", is_on ? "stop" : "begin", index + 1),
                                   .icon = is_on ? "undo" : NULL,
+                                  .undoes = is_on,
                                   .label = LT(call, !is_on                ? MSG_CARE_BEGIN
                                                     : kind->needs_consent ? MSG_CARE_WITHDRAW
                                                                           : MSG_CARE_STOP)};

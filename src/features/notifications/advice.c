@@ -68,21 +68,29 @@ static const struct {
 #undef CAUSE
 };
 
+enum { CAUSES = sizeof causes / sizeof causes[0] };
+
+/* Returns CAUSES for an unknown code. */
+static size_t find_cause(const char *code)
+{
+    size_t i = 0;
+    while (i < CAUSES && !messaging_code_is_in(causes[i].codes, code)) {
+        i++;
+    }
+    return i;
+}
+
 struct advice advice_for(enum lang lang, const char *code)
 {
-    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
-        if (messaging_code_is_in(causes[i].codes, code)) {
-            return (struct advice){text_get(lang, causes[i].problem),
-                                   text_get(lang, causes[i].remedy)};
-        }
-    }
-    return (struct advice){text_get(lang, MSG_CHANNEL_PROBLEM_OTHER),
-                           text_get(lang, MSG_CHANNEL_REMEDY_OTHER)};
+    size_t i = find_cause(code);
+    return (struct advice){
+        text_get(lang, i < CAUSES ? causes[i].problem : MSG_CHANNEL_PROBLEM_OTHER),
+        text_get(lang, i < CAUSES ? causes[i].remedy : MSG_CHANNEL_REMEDY_OTHER)};
 }
 
 bool advice_is_known(const char *code)
 {
-    return advice_for(LANG_EN, code).problem != text_get(LANG_EN, MSG_CHANNEL_PROBLEM_OTHER);
+    return find_cause(code) < CAUSES;
 }
 
 struct advice advice_for_queries(enum lang lang, enum messaging_kind kind, enum messaging_way way,

@@ -120,6 +120,7 @@ static void put_routine(const struct roster_view *view, const struct roster_term
                          .id = LP(call, "%s.%s", turn.is_done ? "undo" : "done", routine->id),
                          .label = LT(call, turn.is_done ? MSG_ROSTER_UNDO : MSG_ROSTER_DONE),
                          .icon = turn.is_done ? "undo" : NULL,
+                         .undoes = turn.is_done,
                          .deed = roster_deed(view, OP_ROSTER_DONE, body, NULL,
                                              turn.is_done ? MSG_ROSTER_UNDONE : MSG_ROSTER_NOTED)});
 }

@@ -140,6 +140,7 @@ static void add_once(const char **parts, size_t *n, size_t most, const char *wor
     }
 }
 
+/* Returns NULL if the edit concerns all visitors. */
 static const char *whom_of(struct maker *maker, const struct edit *edit, bool affects_bookings)
 {
     const struct studio *studio = maker->studio;
@@ -154,14 +155,13 @@ static const char *whom_of(struct maker *maker, const struct edit *edit, bool af
         return seats == NULL ? T(maker, MSG_STUDIO_WHOM_BOOKED)
                : json_integer_value(seats) > 0
                    ? TF(maker, MSG_STUDIO_WHOM_SEATS, TN(maker, json_integer_value(seats)))
-                   : T(maker, MSG_STUDIO_WHOM_ALL);
+                   : NULL;
     case CONTENT_CALENDAR:
         return T(maker, MSG_STUDIO_WHOM_EVERYWHERE);
     case CONTENT_GIFT:
         return T(maker, MSG_VISITOR_RIDER);
     default:
-        return T(maker, edit_may_cancel(edit) && affects_bookings ? MSG_STUDIO_WHOM_BOOKED
-                                                                  : MSG_STUDIO_WHOM_ALL);
+        return edit_may_cancel(edit) && affects_bookings ? T(maker, MSG_STUDIO_WHOM_BOOKED) : NULL;
     }
 }
 
@@ -177,14 +177,14 @@ static struct outline_part make_whom(struct maker *maker)
     size_t n = 0;
     for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
         struct edit edit = edit_at(maker->studio->edits, i);
-        is_for_all =
-            is_for_all || whom_of(maker, &edit, affects_bookings) == T(maker, MSG_STUDIO_WHOM_ALL);
+        is_for_all = is_for_all || whom_of(maker, &edit, affects_bookings) == NULL;
     }
     for (size_t i = 0; i < json_array_size(maker->studio->edits); i++) {
         struct edit edit = edit_at(maker->studio->edits, i);
+        const char *whom = whom_of(maker, &edit, affects_bookings);
         add_once(parts, &n, MOST,
-                 is_for_all && edit_is_face(&edit) ? T(maker, MSG_STUDIO_WHOM_ALL)
-                                                   : whom_of(maker, &edit, affects_bookings));
+                 whom == NULL || (is_for_all && edit_is_face(&edit)) ? T(maker, MSG_STUDIO_WHOM_ALL)
+                                                                     : whom);
     }
     return (struct outline_part){.kind = OUTLINE_ROW,
                                  .icon = "users",

@@ -361,9 +361,9 @@ static void add_form_errors(struct form_values *values, struct intent *intent)
         complain(values, "answers", text_get(LANG_EN, MSG_INTAKE_TOO_MUCH));
     }
     for (const struct phone_in_error *error = form->errors; error != NULL; error = error->next) {
-        bool is_unknown = str_equal(error->text, text_get(LANG_EN, MSG_INTAKE_GONE));
         complain(values, find_field(values, error->name),
-                 is_unknown ? "The station does not offer this value now." : error->text);
+                 error->msg == MSG_INTAKE_GONE ? "The station does not offer this value now."
+                                               : error->text);
     }
 }
 

@@ -222,14 +222,12 @@ static const char *read_span(struct slot slot, const char *typed, struct opening
     }
     *end = '\0';
     struct opening_day day = {0};
-    const char *problem = spans_read(joined, slot.lang, &day);
+    enum msg problem = spans_find_problem(joined, &day);
     *out = day.spans[0];
-    if (problem == text_get(slot.lang, MSG_HOURS_BACKWARDS)) {
-        return text_get(slot.lang, MSG_QUESTIONS_BACKWARDS);
-    }
-    return day.n == 1 || problem == text_get(slot.lang, MSG_HOURS_AMBIGUOUS)
-               ? problem
-               : text_get(slot.lang, MSG_QUESTIONS_HOURS);
+    return day.n == 1 ? NULL
+                      : text_get(slot.lang, problem == MSG_HOURS_BACKWARDS ? MSG_QUESTIONS_BACKWARDS
+                                            : problem == MSG_HOURS_AMBIGUOUS ? problem
+                                                                             : MSG_QUESTIONS_HOURS);
 }
 
 static json_t *make_clock(int32_t second)

@@ -20,7 +20,7 @@ static void raise_urgency(struct phone_in *call, const struct draft *draft, stru
     }
     if (urgency == NULL ||
         !phone_in_offers_urgency(call, (size_t)(urgency - call->kind->urgencies))) {
-        phone_in_complain(call, PHONE_IN_URGENCY, text_get(call->lang, MSG_INTAKE_GONE));
+        phone_in_refuse(call, PHONE_IN_URGENCY, MSG_INTAKE_GONE);
     } else if (urgency < draft_urgency(draft, call->kind)) {
         (void)str_copy(intent->file.urgency, sizeof intent->file.urgency, urgency->id);
     }
@@ -45,7 +45,7 @@ static const struct amenity *read_amenity(struct phone_in *call)
     const char *id = call->get(call, PHONE_IN_AMENITY);
     const struct amenity *amenity = catalogue_find_amenity(store_catalogue(call->store), id);
     if (id[0] != '\0' && (amenity == NULL || !phone_in_offers_amenity(call, amenity))) {
-        phone_in_complain(call, PHONE_IN_AMENITY, text_get(call->lang, MSG_INTAKE_GONE));
+        phone_in_refuse(call, PHONE_IN_AMENITY, MSG_INTAKE_GONE);
         return NULL;
     }
     return amenity;
@@ -65,7 +65,7 @@ static void compose(struct phone_in *call, struct draft *draft, struct intent *i
     if (!intent_compose(draft, as.catalogue, day_of_instant(call->now), NULL, intent) ||
         (call->kind != NULL && !answer_text_attach(&as, draft, call->kind, intent)) ||
         (broken != NULL && !intent_name_amenity(intent, broken))) {
-        phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_TOO_MUCH));
+        phone_in_refuse(call, PHONE_IN_WHOLE, MSG_INTAKE_TOO_MUCH);
     } else if (call->kind != NULL && call->member != NULL) {
         raise_urgency(call, draft, intent);
     } else if (call->kind == NULL && call->series->is_collected) {
@@ -94,7 +94,7 @@ static enum status make_op(struct phone_in *call, const struct outside_source *s
     struct outside_op op = {.jot = *out};
     char kiosk[KIOSK_ID_SIZE];
     if (call->kind != NULL && !jot_find_kiosk(call->store, call->station, kiosk)) {
-        phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_NO_KIOSK));
+        phone_in_refuse(call, PHONE_IN_WHOLE, MSG_INTAKE_NO_KIOSK);
         return ERR_PARSE;
     }
     enum status status = outside_make(source, intent, &op);

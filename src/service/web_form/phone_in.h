@@ -42,6 +42,7 @@ struct answered_posting;
 
 struct phone_in_error {
     const char *name, *text;
+    enum msg msg; /* of the text; MSG_COUNT if the caller has composed it */
     struct phone_in_error *next;
 };
 
@@ -93,6 +94,8 @@ bool phone_in_offers_urgency(const struct phone_in *call, size_t index);
 
 /* Notes an error, unless that name has one already. */
 void phone_in_complain(struct phone_in *call, const char *name, const char *text);
+/* The same with a message that has no placeholder. */
+void phone_in_refuse(struct phone_in *call, const char *name, enum msg msg);
 /* NULL: that value has no error. */
 const char *phone_in_find_error(const struct phone_in *call, const char *name);
 

@@ -14,11 +14,6 @@
 
 /* ---- single values ---- */
 
-static void complain(struct phone_in *call, const char *name, enum msg msg)
-{
-    phone_in_complain(call, name, text_get(call->lang, msg));
-}
-
 /* Digits and codes are often typed in their wide forms. */
 static const char *get_tidy(const struct phone_in *call, const char *name)
 {
@@ -141,7 +136,8 @@ static void read_typed_door(struct phone_in *call, const char *unit, const char 
         (void)str_copy(place->room, sizeof place->room,
                        arena_printf(call->arena, "%d", (int)number));
     } else if (is_given(call, room) || !place->is_in_words) {
-        complain(call, room, is_given(call, room) ? MSG_NEARBY_DOOR_DIGITS : MSG_INTAKE_MISSING);
+        phone_in_refuse(call, room,
+                        is_given(call, room) ? MSG_NEARBY_DOOR_DIGITS : MSG_INTAKE_MISSING);
     }
 }
 
@@ -167,7 +163,7 @@ static void read_door(struct phone_in *call, const struct field *field,
         number % 100 >= 1 && number % 100 <= run->rooms) {
         (void)str_copy(place->room, sizeof place->room, text_number(call->arena, number));
     } else {
-        complain(call, room, is_given(call, room) ? MSG_INTAKE_NO_ROOM : MSG_INTAKE_MISSING);
+        phone_in_refuse(call, room, is_given(call, room) ? MSG_INTAKE_NO_ROOM : MSG_INTAKE_MISSING);
     }
 }
 
@@ -184,7 +180,7 @@ static void read_house(struct phone_in *call, const struct field *field, struct 
                            place->words};
     if (!str_copy(place->words, sizeof place->words,
                   text_join(call->arena, call->lang, parts, place->is_in_words ? 2 : 1))) {
-        complain(call, phone_in_name(call, field, "words"), MSG_INTAKE_TOO_MUCH);
+        phone_in_refuse(call, phone_in_name(call, field, "words"), MSG_INTAKE_TOO_MUCH);
     }
     place->is_in_words = true;
 }
@@ -207,7 +203,8 @@ static void read_home(struct phone_in *call, const struct field *field, const st
         return;
     }
     if (run == NULL) {
-        complain(call, name, is_given(call, name) ? MSG_INTAKE_NO_BUILDING : MSG_INTAKE_MISSING);
+        phone_in_refuse(call, name,
+                        is_given(call, name) ? MSG_INTAKE_NO_BUILDING : MSG_INTAKE_MISSING);
         return;
     }
     place->building = building;
@@ -262,14 +259,14 @@ static void read_place(struct phone_in *call, const struct field *field, struct 
         read_home(call, field, estate, place);
     } else if (at[0] != '\0') {
         if (field->place != PLACE_SPOT || !read_spot(call, field, at, place)) {
-            complain(call, name, MSG_INTAKE_GONE);
+            phone_in_refuse(call, name, MSG_INTAKE_GONE);
         }
     } else if (is_given(call, phone_in_name(call, field, "building")) ||
                is_given(call, phone_in_name(call, field, "room")) ||
                (field->is_required && !place->is_in_words)) {
         bool has_lists = place_has_lists(store_catalogue(call->store), call->station, field->place);
-        complain(call, has_lists ? name : words,
-                 has_lists ? MSG_FORM_REQUIRED_PLACE : MSG_FORM_REQUIRED_TEXT);
+        phone_in_refuse(call, has_lists ? name : words,
+                        has_lists ? MSG_FORM_REQUIRED_PLACE : MSG_FORM_REQUIRED_TEXT);
     }
 }
 
@@ -287,7 +284,7 @@ static void choose(struct phone_in *call, const struct field *field, size_t inde
         }
     }
     if (option->details_len > 0 && answer->details[index] == 0) {
-        complain(call, name, MSG_FORM_REQUIRED);
+        phone_in_refuse(call, name, MSG_FORM_REQUIRED);
     }
 }
 
@@ -307,7 +304,7 @@ static void read_options(struct phone_in *call, const struct field *field,
         }
     }
     if (field->kind == FIELD_CHOICE && n == 0 && is_given(call, name)) {
-        complain(call, name, MSG_INTAKE_GONE);
+        phone_in_refuse(call, name, MSG_INTAKE_GONE);
     } else if (field->kind == FIELD_CHOICES && n > 0 && (n < least || n > most)) {
         phone_in_complain(call, name,
                           text_fmt(call->arena, call->lang, MSG_INTAKE_HOW_MANY,
@@ -328,7 +325,7 @@ static void read_day(struct phone_in *call, const struct field *field, struct dr
         }
     }
     if (answer->day == 0 && is_given(call, name)) {
-        complain(call, name, MSG_INTAKE_GONE);
+        phone_in_refuse(call, name, MSG_INTAKE_GONE);
     }
 }
 
@@ -346,7 +343,7 @@ static void read_halfdays(struct phone_in *call, const struct field *field,
             continue;
         }
         if (half < 0 || (offered >> half & 1) == 0) {
-            complain(call, phone_in_name(call, field, ""), MSG_INTAKE_GONE);
+            phone_in_refuse(call, phone_in_name(call, field, ""), MSG_INTAKE_GONE);
         } else {
             answer->chosen |= UINT64_C(1) << half;
         }
@@ -403,10 +400,10 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
         read_answer(call, field, &draft->answers[i]);
         if (!is_whole && field->kind != FIELD_PLACE && phone_in_requires(call, field) &&
             !draft_is_answered(draft, kind, i)) {
-            complain(call, phone_in_name(call, field, ""),
-                     field->kind == FIELD_TEXT     ? MSG_FORM_REQUIRED_TEXT
-                     : field->kind == FIELD_NUMBER ? MSG_INTAKE_MISSING
-                                                   : MSG_FORM_REQUIRED);
+            phone_in_refuse(call, phone_in_name(call, field, ""),
+                            field->kind == FIELD_TEXT     ? MSG_FORM_REQUIRED_TEXT
+                            : field->kind == FIELD_NUMBER ? MSG_INTAKE_MISSING
+                                                          : MSG_FORM_REQUIRED);
         }
     }
 }
@@ -477,7 +474,7 @@ static void read_room(struct phone_in *call, struct booking_extras *extras)
     }
     if (room->purposes_len > 0 && (text_is_empty(series_purpose(room, purpose)) ||
                                    !str_copy(extras->purpose, sizeof extras->purpose, purpose))) {
-        complain(call, PHONE_IN_PURPOSE, MSG_FORM_REQUIRED);
+        phone_in_refuse(call, PHONE_IN_PURPOSE, MSG_FORM_REQUIRED);
     }
 }
 
@@ -487,9 +484,9 @@ static void read_children(struct phone_in *call, struct draft *draft)
         const char *name = phone_in_name_child(call, i);
         read_name(call, name, draft->children[i], DRAFT_NAME_SIZE);
         if (!is_given(call, name)) {
-            complain(call, name, MSG_INTAKE_MISSING);
+            phone_in_refuse(call, name, MSG_INTAKE_MISSING);
         } else if (draft_child_is_repeated(draft, i)) {
-            complain(call, name, MSG_CHILDREN_REPEATED);
+            phone_in_refuse(call, name, MSG_CHILDREN_REPEATED);
         }
     }
 }
@@ -511,7 +508,7 @@ static const char *read_dates(struct phone_in *call, const char *first,
         }
         if (!catalogue_find_session(store_catalogue(call->store), id, &plan) ||
             !course_suits(plan.series) || extras->dates_n == BOOKING_DATES_MAX - 1) {
-            complain(call, PHONE_IN_DATES, MSG_INTAKE_GONE);
+            phone_in_refuse(call, PHONE_IN_DATES, MSG_INTAKE_GONE);
         } else if (first[0] == '\0') {
             first = arena_strdup(call->arena, id);
         } else {
@@ -526,7 +523,7 @@ static void read_turn(struct phone_in *call, const struct session_plan *plan, in
 {
     if (is_given(call, PHONE_IN_TURN) &&
         !str_to_int(get_tidy(call, PHONE_IN_TURN), plan->starts_at, plan->ends_at - 1, out)) {
-        complain(call, PHONE_IN_TURN, MSG_INTAKE_GONE);
+        phone_in_refuse(call, PHONE_IN_TURN, MSG_INTAKE_GONE);
     }
 }
 
@@ -534,7 +531,7 @@ void phone_in_read_collector(struct phone_in *call, struct intent_person *person
 {
     read_name(call, PHONE_IN_COLLECTOR, person->collector, sizeof person->collector);
     if (person->collector[0] != '\0' && person->phone[0] == '\0') {
-        complain(call, PHONE_IN_PHONE, MSG_INTAKE_NEEDS_PHONE);
+        phone_in_refuse(call, PHONE_IN_PHONE, MSG_INTAKE_NEEDS_PHONE);
     }
 }
 
@@ -547,7 +544,7 @@ static void read_own_answer(struct phone_in *call, struct draft *draft)
         read_text(call, PHONE_IN_ANSWER, OWN_QUESTION_POINTS_MAX, draft->addition.text,
                   sizeof draft->addition.text);
     } else {
-        complain(call, PHONE_IN_ANSWER_CONSENT, MSG_OWN_QUESTION_NEEDS_CONSENT);
+        phone_in_refuse(call, PHONE_IN_ANSWER_CONSENT, MSG_OWN_QUESTION_NEEDS_CONSENT);
     }
 }
 
@@ -565,7 +562,8 @@ void phone_in_read_booking(struct phone_in *call, struct draft *draft)
     if (is_known) {
         read_turn(call, &plan, &draft->extras.turn_at);
     } else {
-        complain(call, PHONE_IN_SESSION, session[0] != '\0' ? MSG_INTAKE_GONE : MSG_FORM_REQUIRED);
+        phone_in_refuse(call, PHONE_IN_SESSION,
+                        session[0] != '\0' ? MSG_INTAKE_GONE : MSG_FORM_REQUIRED);
     }
     read_seats(call, &draft->seats);
     if (is_known && series->is_room) {
@@ -591,7 +589,7 @@ static void read_phone(struct phone_in *call, enum phone_need need, struct draft
     }
     if (need == PHONE_OPTIONAL && typed[0] == '\0') {
         if (notify[0] != '\0') {
-            complain(call, PHONE_IN_PHONE, MSG_INTAKE_NOTIFY_NEEDS_PHONE);
+            phone_in_refuse(call, PHONE_IN_PHONE, MSG_INTAKE_NOTIFY_NEEDS_PHONE);
         }
         return;
     }
@@ -600,10 +598,10 @@ static void read_phone(struct phone_in *call, enum phone_need need, struct draft
                    : str_equal(notify, "text") ? NOTIFY_TEXT
                                                : NOTIFY_OWN;
     if (!phone_dial(typed, contact->phone)) {
-        complain(call, PHONE_IN_PHONE,
-                 typed[0] != '\0' ? MSG_INTAKE_BAD_PHONE : MSG_INTAKE_NEEDS_PHONE);
+        phone_in_refuse(call, PHONE_IN_PHONE,
+                        typed[0] != '\0' ? MSG_INTAKE_BAD_PHONE : MSG_INTAKE_NEEDS_PHONE);
     } else if (draft_cannot_be_texted(contact)) {
-        complain(call, PHONE_IN_PHONE, MSG_NOTIFY_TEXT_MOBILE);
+        phone_in_refuse(call, PHONE_IN_PHONE, MSG_NOTIFY_TEXT_MOBILE);
     }
 }
 
@@ -630,6 +628,6 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
         }
     }
     if (!draft_name_is_complete(contact, policy)) {
-        complain(call, PHONE_IN_NAME, MSG_INTAKE_MISSING);
+        phone_in_refuse(call, PHONE_IN_NAME, MSG_INTAKE_MISSING);
     }
 }

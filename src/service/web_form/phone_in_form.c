@@ -109,11 +109,21 @@ const char *phone_in_find_error(const struct phone_in *call, const char *name)
     return NULL;
 }
 
-void phone_in_complain(struct phone_in *call, const char *name, const char *text)
+static void add_error(struct phone_in *call, const char *name, const char *text, enum msg msg)
 {
     if (phone_in_find_error(call, name) == NULL) {
         struct phone_in_error *error = arena_alloc(call->arena, sizeof *error);
-        *error = (struct phone_in_error){name, text, call->errors};
+        *error = (struct phone_in_error){name, text, msg, call->errors};
         call->errors = error;
     }
+}
+
+void phone_in_complain(struct phone_in *call, const char *name, const char *text)
+{
+    add_error(call, name, text, MSG_COUNT);
+}
+
+void phone_in_refuse(struct phone_in *call, const char *name, enum msg msg)
+{
+    add_error(call, name, text_get(call->lang, msg), msg);
 }

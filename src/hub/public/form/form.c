@@ -121,7 +121,7 @@ static void reword_errors(struct phone_in *call)
                                         {MSG_INTAKE_TOO_MUCH, MSG_PHONE_FORM_TOO_MUCH}};
     for (struct phone_in_error *error = call->errors; error != NULL; error = error->next) {
         for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
-            if (str_equal(error->text, text_get(call->lang, pairs[i][0]))) {
+            if (error->msg == pairs[i][0]) {
                 error->text = text_get(call->lang, pairs[i][1]);
             }
         }
@@ -144,7 +144,7 @@ static void check_readers(struct phone_form *form)
     for (size_t i = 0; i < readers.n; i++) {
         const char *name = phone_in_name_reader(call, &readers.all[i]);
         if (consent_answer_parse(phone_form_value(form, name)) == CONSENT_NOT_ASKED) {
-            phone_in_complain(call, name, text_get(call->lang, MSG_SHARING_CHOOSE));
+            phone_in_refuse(call, name, MSG_SHARING_CHOOSE);
         }
     }
 }
@@ -156,7 +156,7 @@ bool phone_form_compose(struct phone_form *form, struct intent *out)
                        phone_form_value(form, PHONE_IN_PHONE)[0] != '\0' ||
                        phone_form_value(form, PHONE_IN_NAME)[0] != '\0';
     if (is_personal && phone_form_value(form, PHONE_FORM_CONSENT)[0] == '\0') {
-        phone_in_complain(call, PHONE_FORM_CONSENT, text_get(call->lang, MSG_PHONE_FORM_AGREE));
+        phone_in_refuse(call, PHONE_FORM_CONSENT, MSG_PHONE_FORM_AGREE);
     }
     if (is_personal) {
         check_readers(form);

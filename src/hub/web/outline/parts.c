@@ -239,9 +239,9 @@ void parts_put_buttons(struct html *html, const struct studio_view *view,
     for (size_t i = 0; i < n && parts[i].kind != OUTLINE_REMARK; i++) {
         if (parts[i].kind == OUTLINE_BUTTON) {
             part_put(html, view, &parts[i],
-                     row_button_undoes(&parts[i]) ? "btn little plain undoes"
-                     : parts[i].is_aside          ? "btn little plain"
-                                                  : "btn little");
+                     parts[i].undoes     ? "btn little plain undoes"
+                     : parts[i].is_aside ? "btn little plain"
+                                         : "btn little");
         }
     }
 }

@@ -147,6 +147,17 @@ json_t *request_view_pick_answers(const struct request_view *view, bool wants_pl
                         shown != NULL ? pick_fields(shown, fields, wants_places) : NULL));
 }
 
+json_t *request_view_read_filing(const struct request_view *view)
+{
+    struct query *row =
+        db_query(store_db(view->reader.store),
+                 "SELECT " REQUEST_BODY " FROM request r JOIN op o ON o.n = r.op WHERE r.op = ?1",
+                 "i", view->summary.op);
+    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    query_end(row);
+    return filing;
+}
+
 json_t *request_view_list_open_answers(const struct request_view *view)
 {
     const struct request_reader *reader = &view->reader;
@@ -154,12 +165,7 @@ json_t *request_view_list_open_answers(const struct request_view *view)
     if (!view->summary.is_place_typed) {
         return json_incref(json_object_get(view->details, "answers"));
     }
-    struct query *row =
-        db_query(store_db(reader->store),
-                 "SELECT " REQUEST_BODY " FROM request r JOIN op o ON o.n = r.op WHERE r.op = ?1",
-                 "i", view->summary.op);
-    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
-    query_end(row);
+    json_t *filing = request_view_read_filing(view);
     struct answer_reader words = {store_catalogue(reader->store), reader->lang, reader->arena};
     const char *where = view->person != NULL ? answers_say_place(&words, place, filing,
                                                                  view->person, PLACE_SHOWS_ALL)

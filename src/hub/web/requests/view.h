@@ -51,5 +51,7 @@ struct json_t *request_view_pick_answers(const struct request_view *view, bool w
 
 /* Likewise the answers that are not personal. A place with typed words is among them, and whole. */
 struct json_t *request_view_list_open_answers(const struct request_view *view);
+/* Returns the open part of the request as it was filed or corrected, which the caller releases. */
+struct json_t *request_view_read_filing(const struct request_view *view);
 
 #endif
