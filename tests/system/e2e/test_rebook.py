@@ -94,7 +94,7 @@ class RebookTest(MemberTest):
         self.assertNotEqual(qr, lost)
         other.end_visit()
         tree = other.scan_until(qr, lambda tree: tree.has("ticket.cancel"))
-        self.assertNotIn("这张码不是本站开出的", tree.text())
+        self.assertNotIn("这张码用不了", tree.text())
         self.assert_sealed()
 
 

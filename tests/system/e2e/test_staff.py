@@ -117,7 +117,7 @@ class StaffTest(MemberTest):
         for where in (kiosk, other):
             where.end_visit()
             tree = where.scan_until(qr, lambda tree: tree.has("ticket.withdraw"))
-            self.assertNotIn("这张码不是本站开出的", tree.text())
+            self.assertNotIn("这张码用不了", tree.text())
         status, page = self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[:2]
         self.assertEqual(status, 200, page)
         self.assert_sealed()
