@@ -3,17 +3,21 @@ import re
 
 from tree import check
 
-# These compare what is being typed or has just been worded, and never a stored record.
-EXEMPT = (r"src/(core/content/load/rules_surprise|ctl/content/publishing|hub/public/form/form"
-          r"|hub/web/editor/read|kiosk/layout/timeline|service/api/form_values)\.c")
-COMPARISON = (r"\b(?:str_equal|str_starts|strn?cmp)\((?:(?:[^(),;]|\([^();]*\))*,)?\s*"
-              r"(?:text_get|text_word|text_fmt|html_say|L?T)\(")
+# These compare what is being typed or has just been worded, and never a stored record. The
+# last one reads a service's hours from its `when`, and offers that text for editing if it cannot.
+EXEMPT = (r"src/(core/content/load/rules_surprise|ctl/content/publishing|hub/web/editor/read"
+          r"|kiosk/layout/timeline|service/setup/rhythm_codes)\.c")
+WORDING = r"(?:text_get|text_word|text_fmt|\w+_say|L?T)\("
+COMPARISON = (r"\b(?:str_equal|str_starts|strn?cmp)\((?:(?:[^(),;]|\([^();]*\))*,)?\s*" + WORDING
+              + r"|[=!]=\s*" + WORDING)
 
 
 @check("phrases",
        bad=[{"src/core/a.c": "bool b = str_equal(note, text_get(LANG_ZH, MSG_A));\n"},
             {"src/core/a.c": 'bool b = str_starts(row_text(row, "a"),\n LT(call, MSG_A));\n'},
-            {"src/core/a.c": "int n = strcmp(text_get(lang, MSG_A), note);\n"}],
+            {"src/core/a.c": "int n = strcmp(text_get(lang, MSG_A), note);\n"},
+            {"src/core/a.c": "bool b = problem == text_get(lang, MSG_A);\n"},
+            {"src/core/a.c": "bool b = str_equal(state, request_say(lang, status, to));\n"}],
        good=[{"src/core/a.c": "bool b = phrase_is(note, MSG_A);\n"},
              {"src/core/a.c": "int n = f(str_equal(a, b), text_get(lang, MSG_A));\n"}])
 def phrases(tree):

@@ -91,6 +91,7 @@ struct ticket_description {
     const char *next;   /* What happens next, or NULL. */
     bool is_open;       /* Staff or the holder still have something to do. */
     bool is_answered;   /* The state only says that staff have replied. */
+    bool is_reworded;   /* The state is named in the form's own words. */
     bool is_timed;      /* The holder was promised a time that still counts. */
     struct ticket_line lines[TICKET_LINES_MAX];
     size_t lines_n;

@@ -291,6 +291,7 @@ void ticket_build_request(struct ticket_builder *b)
     b->answered_at = find_answer(b);
     b->replied_at = find_early_reply(b);
     b->out->is_answered = is_answered(b);
+    b->out->is_reworded = own != NULL;
     b->out->state = b->out->is_answered ? SAY(b, MSG_TICKET_REPLIED)
                     : own != NULL       ? text_in(own->name, b->lang)
                                         : request_say(b->lang, status, TOLD_RESIDENT);

@@ -2,15 +2,12 @@
  * those that are written meanwhile. */
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 #include "base/file.h"
 #include "base/str.h"
 #include "core/i18n/door.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
-#include "core/i18n/table.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm_names.h"
@@ -18,35 +15,9 @@
 #include "features/wall/street.h"
 #include "service/registry/features.h"
 #include "support/check.h"
-
-#define MARK "~"
+#include "system/upgrade/reworded.h"
 
 static struct arena arena;
-static const char *usual[LANG_COUNT][MSG_COUNT], *reworded[LANG_COUNT][MSG_COUNT];
-
-static void make_wordings(void)
-{
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        for (enum msg msg = 0; msg < MSG_COUNT; msg++) {
-            usual[lang][msg] = text_get(lang, msg);
-            reworded[lang][msg] = arena_printf(&arena, MARK "%s" MARK, usual[lang][msg]);
-        }
-    }
-}
-
-/* Overwrites the program's own table, wherever the linker has put it. */
-static void set_reworded(bool is_reworded)
-{
-    volatile union {
-        const void *fixed;
-        char *bytes;
-    } table = {lang_table};
-    size_t into_page = (uintptr_t)table.bytes % (uintptr_t)sysconf(_SC_PAGESIZE);
-    CHECK_INT(mprotect(table.bytes - into_page, into_page + sizeof usual, PROT_READ | PROT_WRITE),
-              0);
-    memcpy(table.bytes, is_reworded ? reworded : usual, sizeof usual);
-    CHECK_INT(str_starts(text_get(LANG_ZH, MSG_ALARM_HERE), MARK), is_reworded);
-}
 
 /* ---- the records of the releases ---- */
 
@@ -169,7 +140,7 @@ int main(void)
     static const char *const releases[] = {"6ec1134",  "9652cf89", "78d5200c", "110ee341",
                                            "8f451ba1", "980583e1", "bcb53ca8", "e2723c1e"};
     int with_phrases = 0;
-    make_wordings();
+    make_wordings(&arena);
     for (size_t i = 0; i < sizeof releases / sizeof releases[0]; i++) {
         with_phrases += test_release(releases[i]);
     }

@@ -317,7 +317,7 @@ static const char *choose_heading(const struct ticket_work *work,
     const struct ticket_view *view = &work->ticket.view;
     bool is_plain = view->is_request && view->status.state == REQUEST_FILED &&
                     !view->status.is_assigned && view->status.passed == PASSED_NO &&
-                    str_equal(told->state, request_say(html->lang, &view->status, TOLD_RESIDENT));
+                    !told->is_answered && !told->is_reworded;
     instant sent_at = view->created_at;
     for (size_t i = 0; i < view->events_len; i++) {
         sent_at = op_kind_parse(view->events[i].kind) == OP_REOPEN ? view->events[i].at : sent_at;

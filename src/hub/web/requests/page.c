@@ -281,20 +281,17 @@ static void put_answers(const struct request_view *view)
 /* Whether the answers already say how urgent it is, as those of a staff note do. */
 static bool has_urgency_answer(const struct request_view *view)
 {
-    const json_t *answers = json_object_get(view->details, "answers");
     const struct request_kind *note =
         catalogue_find_jot(store_catalogue(view->html->store), view->summary.station);
-    for (size_t i = 0; note != NULL && i < note->fields_len; i++) {
-        const struct field *field = &note->fields[i];
-        for (size_t k = 0; field_is_only_urgency(note, field) && k < json_array_size(answers);
-             k++) {
-            const char *question = json_string_value(json_array_get(json_array_get(answers, k), 0));
-            if (str_equal(question, text_in(field->label, view->html->lang))) {
-                return true;
-            }
-        }
+    json_t *filing = note != NULL ? request_view_read_filing(view) : NULL;
+    const json_t *answers = json_object_get(filing, "fields");
+    bool has = false;
+    for (size_t i = 0; answers != NULL && i < note->fields_len; i++) {
+        has = has || (field_is_only_urgency(note, &note->fields[i]) &&
+                      json_object_get(answers, note->fields[i].id) != NULL);
     }
-    return false;
+    json_decref(filing);
+    return has;
 }
 
 static void put_facts(const struct request_view *view)
