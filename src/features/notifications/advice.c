@@ -38,11 +38,13 @@ static const struct {
     CAUSE(CALLER, "isv.DISPLAY_NUMBER_ILLEGAL FailedOperation.PhonenumberUnappliedOrExpired"),
     CAUSE(CONTENT, "40058 430101 430102 430103 430104 460101 9499 http_413 too_long isv.PARAM_* "
                    "isv.BLACK_KEY_CONTROL_LIMIT FailedOperation.ContainSensitiveWord "
+                   "isv.SMS_CONTENT_ILLEGAL isv.INVALID_JSON_PARAM InvalidParameter.DirtyWordFound "
                    "InvalidParameterValue.ContentLengthLimit InvalidParameterValue.ProhibitedUse* "
                    "InvalidParameterValue.TemplateParameterLengthLimit"),
     CAUSE(NO_VARIABLES, "InvalidParameterValue.UnsupportedTemplateVariable"),
     CAUSE(TEMPLATE, "no_template isv.TEMPLATE_* isv.SMS_* isv.TTS_* FailedOperation.Template* "
-                    "FailedOperation.Signature* InvalidParameterValue.Template*"),
+                    "FailedOperation.Signature* InvalidParameterValue.Template* "
+                    "FailedOperation.MarketingSendTimeConstraint"),
     CAUSE(QUOTA, "LimitExceeded.AppDailyLimit LimitExceeded.DailyLimit"),
     CAUSE(PHONE_LIMIT, ROWS_PHONE_LIMIT_CODES),
     CAUSE(RESERVED, NOTIFICATION_RESERVED),
@@ -57,6 +59,8 @@ static const struct {
     CAUSE(SERVICE, "-1 http_5* http_408 isp.SYSTEM_ERROR InternalError* ServiceUnavailable"),
     CAUSE(BLACKLIST, "FailedOperation.PhoneNumberInBlacklist"),
     CAUSE(NUMBER, "no_number not_mobile not_dialable bad_phone isv.MOBILE_NUMBER_ILLEGAL "
+                  "isv.PHONE_NUMBER_ILLEGAL isv.NOT_SUPPORTED_COUNTRY "
+                  "FailedOperation.PhoneNumberParseFail "
                   "InvalidParameterValue.IncorrectPhoneNumber InvalidParameterValue.CalledNumber*"),
     CAUSE(STORAGE, "not_recorded"),
     CAUSE(CAP, "daily_cap"),

@@ -39,10 +39,11 @@ static const struct known_code {
     {MESSAGING_ALIYUN, "ServiceUnavailable", MESSAGING_RETRY, 0},
     {MESSAGING_ALIYUN, "InternalError", MESSAGING_UNKNOWN, 0},
     {MESSAGING_ALIYUN, "Throttling*", MESSAGING_THROTTLED, 5},
-    {MESSAGING_ALIYUN, "isv.MOBILE_NUMBER_ILLEGAL", MESSAGING_REJECTED, 0},
-    {MESSAGING_ALIYUN, "isv.PARAM_LENGTH_LIMIT", MESSAGING_REJECTED, 0},
-    {MESSAGING_ALIYUN, "isv.PARAM_NOT_SUPPORT_URL", MESSAGING_REJECTED, 0},
-    {MESSAGING_ALIYUN, "isv.BLACK_KEY_CONTROL_LIMIT", MESSAGING_REJECTED, 0},
+    {MESSAGING_ALIYUN,
+     "isv.MOBILE_NUMBER_ILLEGAL isv.PHONE_NUMBER_ILLEGAL isv.NOT_SUPPORTED_COUNTRY "
+     "isv.PARAM_LENGTH_LIMIT isv.PARAM_NOT_SUPPORT_URL isv.BLACK_KEY_CONTROL_LIMIT "
+     "isv.TEMPLATE_PARAMS_ILLEGAL isv.SMS_CONTENT_ILLEGAL isv.INVALID_JSON_PARAM",
+     MESSAGING_REJECTED, 0},
     {MESSAGING_ALIYUN,
      "isv.AMOUNT_NOT_ENOUGH isv.OUT_OF_SERVICE isv.ACCOUNT_* isv.PRODUCT_* isv.SMS_TEMPLATE_* "
      "isv.SMS_SIGNATURE_* isv.TEMPLATE_MISSING_PARAMETERS SignatureDoesNotMatch "
@@ -57,14 +58,13 @@ static const struct known_code {
     {MESSAGING_TENCENT, "ServiceUnavailable", MESSAGING_RETRY, 0},
     {MESSAGING_TENCENT, "InternalError.RequestTimeException", MESSAGING_BROKEN, 0}, /* the clock */
     {MESSAGING_TENCENT, "InternalError*", MESSAGING_UNKNOWN, 0},
-    {MESSAGING_TENCENT, "InvalidParameterValue.ContentLengthLimit", MESSAGING_REJECTED, 0},
-    {MESSAGING_TENCENT, "FailedOperation.ContainSensitiveWord", MESSAGING_REJECTED, 0},
-    {MESSAGING_TENCENT, "FailedOperation.PhoneNumberInBlacklist", MESSAGING_REJECTED, 0},
-    {MESSAGING_TENCENT, "InvalidParameterValue.IncorrectPhoneNumber", MESSAGING_REJECTED, 0},
-    {MESSAGING_TENCENT, "InvalidParameterValue.CalledNumberVerifyFail", MESSAGING_REJECTED, 0},
-    {MESSAGING_TENCENT, "InvalidParameterValue.TemplateParameterLengthLimit", MESSAGING_REJECTED,
-     0},
-    {MESSAGING_TENCENT, "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter",
+    {MESSAGING_TENCENT,
+     "FailedOperation.PhoneNumberInBlacklist FailedOperation.PhoneNumberParseFail "
+     "InvalidParameterValue.IncorrectPhoneNumber InvalidParameterValue.CalledNumberVerifyFail "
+     "FailedOperation.ContainSensitiveWord FailedOperation.MarketingSendTimeConstraint "
+     "InvalidParameter.DirtyWordFound InvalidParameterValue.ContentLengthLimit "
+     "InvalidParameterValue.TemplateParameter* "
+     "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter",
      MESSAGING_REJECTED, 0},
     {MESSAGING_TENCENT,
      "AuthFailure* Unauthorized* FailedOperation.InsufficientBalance* FailedOperation.Signature* "

@@ -116,6 +116,7 @@ static void test_remedies(struct office *office)
         CASE(ALIYUN, "isv.BUSINESS_LIMIT_CONTROL", RETRY, PHONE_LIMIT),
         CASE(ALIYUN, "isv.PARAM_LENGTH_LIMIT", REJECTED, CONTENT),
         CASE(ALIYUN, "isv.BLACK_KEY_CONTROL_LIMIT", REJECTED, CONTENT),
+        CASE(ALIYUN, "isv.SMS_CONTENT_ILLEGAL", REJECTED, CONTENT),
         CASE(ALIYUN, "isp.NEW", REFUSED, OTHER),
         CASE(TENCENT, "FailedOperation.PhonenumberUnappliedOrExpired", BROKEN, CALLER),
         CASE(TENCENT, "FailedOperation.PhoneNumberInBlacklist", REJECTED, BLACKLIST),
@@ -147,6 +148,41 @@ static void test_remedies(struct office *office)
     }
 }
 
+/* Each code is about the words or the number of one message, however often it comes. */
+static void test_one_refused_text_leaves_the_channel_working(struct office *office)
+{
+    static const struct {
+        enum messaging_kind kind;
+        const char *codes[12];
+    } providers[] = {
+        {MESSAGING_ALIYUN,
+         {"isv.TEMPLATE_PARAMS_ILLEGAL", "isv.SMS_CONTENT_ILLEGAL", "isv.INVALID_JSON_PARAM",
+          "isv.PARAM_LENGTH_LIMIT", "isv.PARAM_NOT_SUPPORT_URL", "isv.BLACK_KEY_CONTROL_LIMIT",
+          "isv.MOBILE_NUMBER_ILLEGAL", "isv.PHONE_NUMBER_ILLEGAL", "isv.NOT_SUPPORTED_COUNTRY"}},
+        {MESSAGING_TENCENT,
+         {"InvalidParameterValue.TemplateParameterFormatError", "InvalidParameter.DirtyWordFound",
+          "FailedOperation.ContainSensitiveWord", "FailedOperation.PhoneNumberParseFail",
+          "FailedOperation.PhoneNumberInBlacklist", "InvalidParameterValue.IncorrectPhoneNumber",
+          "FailedOperation.MarketingSendTimeConstraint"}},
+    };
+    for (size_t i = 0; i < sizeof providers / sizeof providers[0]; i++) {
+        for (const char *const *code = providers[i].codes; *code != NULL; code++) {
+            const char *body = arena_printf(
+                &office->arena,
+                "{\"Code\":\"%s\",\"Response\":{\"SendStatusSet\":[{\"Code\":\"%s\"}]}}", *code,
+                *code);
+            struct messaging_answer given = {.status = 200, .body = body, .body_len = strlen(body)};
+            struct messaging_result result =
+                messaging_answer_read(providers[i].kind, MESSAGING_TEXT, &given);
+            CHECK_STR(result.outcome == MESSAGING_REJECTED && advice_is_known(*code) ? "" : *code,
+                      "");
+            try_once(office, *code, MESSAGING_TEXT, result.outcome);
+            CHECK_STR(office_states(office, *code), "failed:no");
+            CHECK_STR(working(office), "both");
+        }
+    }
+}
+
 static void test_feishus_burst_is_tried_again(struct office *office)
 {
     static const char body[] = "{\"code\":9499,\"msg\":\"too many request\"}";
@@ -171,6 +207,7 @@ int main(void)
         test_an_unknown_refusal_that_lasts_needs_a_person,
         test_broken_calls_of_an_earlier_release,
         test_remedies,
+        test_one_refused_text_leaves_the_channel_working,
         test_feishus_burst_is_tried_again,
     };
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
