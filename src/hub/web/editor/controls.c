@@ -135,10 +135,10 @@ static const char *say_empty(const struct box *box)
     enum lang lang = box->html->lang;
     const char *usual = key_words(lang, "editor_usual", box->level.shape->word, box->rule->key);
     bool has_default = box->rule->type == VALUE_WORD && box->rule->presence == OPTIONAL;
-    return usual != NULL ? usual
-                         : text_get(lang, box->is_required ? MSG_EDITOR_CHOOSE
-                                          : has_default    ? MSG_EDITOR_AS_USUAL
-                                                           : MSG_EDITOR_NONE);
+    return usual != NULL && !box->is_required ? usual
+                                              : text_get(lang, box->is_required ? MSG_EDITOR_CHOOSE
+                                                               : has_default ? MSG_EDITOR_AS_USUAL
+                                                                             : MSG_EDITOR_NONE);
 }
 
 static void put_options(const struct box *box, struct choices choices, const char *value)
@@ -374,7 +374,11 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         put_picture(&box);
         return;
     }
-    if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
+    /* A file may lack this key, but a new question must have it (read.c). */
+    if (str_equal(rule->key, "class") && level.seen == NULL) {
+        box.is_required = true;
+        box.hint = text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE);
+    } else if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
         box.hint = sheet_fit_words(sheet, level, content_key_hint(&key, sheet->lang));
     }
     const char *fresh = key_words(sheet->lang, "editor_fresh", level.shape->word, rule->key);

@@ -233,6 +233,17 @@ static bool was_hidden(const struct sheet *sheet, struct level level, const stru
                                                                 json_object_get(level.seen, on)));
 }
 
+/* Nothing may be stored unencrypted for good only because the editor has overlooked a question. */
+static void demand_class(struct sheet *sheet, struct level level, const json_t *object)
+{
+    const struct rule *rule = rule_find(level.shape, "class");
+    if (rule != NULL && level.seen == NULL && sheet_applies(sheet, level, rule) &&
+        json_object_get(object, rule->key) == NULL) {
+        sheet_add_problem(sheet, sheet_path(sheet, level, rule->key),
+                          text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE));
+    }
+}
+
 /* A question that was personal by its kind stays personal when it gets another kind. */
 static void keep_class(const struct sheet *sheet, struct level level, json_t *object)
 {
@@ -263,6 +274,7 @@ static json_t *read_level(struct sheet *sheet, struct level level)
         }
     }
     keep_class(sheet, level, object);
+    demand_class(sheet, level, object);
     sheet_read_implied_flag(level, object);
     return object;
 }

@@ -288,6 +288,31 @@ static void test_questions_and_options(void)
     CHECK_INT(officer.status, FORBIDDEN);
 }
 
+/* A question from a file may lack its class, but one from the editor may not. */
+static void test_a_new_question_says_whether_it_is_personal(void)
+{
+    static const char *const kinds[] = {"choice", "choices", "number", "date", "halfdays", "place"};
+    go(&head, "/content/request/copy/road");
+    send_form(&head, "do=add:fields");
+    int n = 0;
+    while (strstr(head.html, arena_printf(&arena, "f.fields.%d.label", n + 1)) != NULL) {
+        n++;
+    }
+    CHECK_STR(field(&head, arena_printf(&arena, "f.fields.%d.class", n)), "");
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        send_form(&head,
+                  arena_printf(&arena,
+                               "do=save|f.fields.%d.label=得了什么病？|f.fields.%d.kind=%s"
+                               "|f.fields.%d.options.0.name=甲|f.fields.%d.options.1.name=乙",
+                               n, n, kinds[i], n, n));
+        CHECK(says(&head, arena_printf(&arena, "id=\"error-fields.%d.class\"", n)));
+        CHECK(says(&head, text_get(LANG_ZH, MSG_ANSWER_CLASS_CHOOSE)));
+        CHECK(strstr(head.html, "id=\"error-fields.1.class\"") == NULL);
+    }
+    send_form(&head, arena_printf(&arena, "do=save|f.name=|f.fields.%d.class=personal", n));
+    CHECK(strstr(head.html, arena_printf(&arena, "id=\"error-fields.%d.class\"", n)) == NULL);
+}
+
 static void test_a_copy_stays_private(void)
 {
     const char *locked = "<input type=\"hidden\" name=\"f.confidential\" value=\"1\">";
@@ -669,6 +694,7 @@ int main(void)
     test_copying_and_retiring();
     test_questions_and_options();
     test_a_copy_stays_private();
+    test_a_new_question_says_whether_it_is_personal();
     test_a_tile_gets_its_place();
     test_a_warning_stops_the_saving_once();
     test_only_outdated_english_goes();

@@ -137,6 +137,8 @@ class EditorTest(PageTest):
         for path, text in (("name", "借轮椅"), ("line", "送到家门口"), ("fields.0.label", "用多久？"),
                            ("fields.0.options.0.name", "一天"), ("fields.0.options.1.name", "一周")):
             self.fill(path, text)
+        self.assertEqual(browser.value("editor['f.fields.0.class'].value"), "")
+        browser.run("editor['f.fields.0.class'].value = 'open'")
         browser.follow("[value='add:fields']")
         self.fill("fields.1.label", "还有什么要说的？")
         browser.run("editor['f.fields.1.kind'].value = 'text';"
