@@ -67,6 +67,15 @@ enum status personal_open(const struct hub_keys *keys, struct arena *arena,
     return OK;
 }
 
+struct hub_keys personal_make_common_keys(void)
+{
+    static const unsigned char seed[crypto_box_SEEDBYTES] = "yizhan public words";
+    struct hub_keys keys = {0};
+    int failed = crypto_box_seed_keypair(keys.box_public, keys.box_secret, seed);
+    assert(failed == 0);
+    return keys;
+}
+
 enum status contact_key(const char *phone, const unsigned char salt[SALT_SIZE],
                         const struct contact_cost *cost, unsigned char out[HASH_SIZE])
 {

@@ -23,6 +23,9 @@ enum status personal_open(const struct hub_keys *keys, struct arena *arena,
                           const unsigned char *box, size_t len, char **data,
                           size_t *data_len) MUST_CHECK;
 
+/* A pair that everybody knows, for an envelope that is no secret but must be erasable. */
+struct hub_keys personal_make_common_keys(void);
+
 /* What argon2id may cost: the real one is 16 MiB, t = 2; tests pass the library's minimum. */
 struct contact_cost {
     size_t memory_bytes;

@@ -36,6 +36,10 @@ enum status envelope_seal(struct store *store, const struct env *env,
     if (!hub_box_key(store, key)) {
         return ERR_NOT_FOUND;
     }
+    if (typed_is_public(personal)) {
+        const struct hub_keys common = personal_make_common_keys();
+        memcpy(key, common.box_public, sizeof key);
+    }
     *box = xalloc(personal->len + SEAL_OVERHEAD);
     key_id(key, out->key_id);
     personal_seal(env, key, personal->data, personal->len, *box);

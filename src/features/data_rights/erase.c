@@ -7,9 +7,11 @@
 #include "base/str.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
+#include "features/moderation/strike.h"
 #include "features/notifications/notification.h"
 #include "features/residents/enter.h"
 #include "features/residents/people.h"
+#include "features/wall/pages.h"
 
 /* ---- erasing ---- */
 
@@ -107,6 +109,39 @@ static enum status erase_record(struct store *store, const json_t *record)
     return status == OK ? erase_envelope(store, row_int(record, "op")) : status;
 }
 
+/* A wish that staff have taken off its wall still has its words, which may be why they took it off.
+ */
+static enum status strike_removed_posting(struct store *store, const char *by, const json_t *record)
+{
+    struct arena arena = {0};
+    struct posting posting;
+    struct verdict verdict;
+    enum status status = OK;
+    struct query *row =
+        db_query(store->db, "SELECT ticket FROM request WHERE op = ?1", "i", row_int(record, "op"));
+    bool is_removed = query_next(row) &&
+                      posting_find_latest(store, query_text(row, 0), &arena, &posting) &&
+                      !posting_is_public(&posting);
+    query_end(row);
+    for (size_t i = 0; is_removed && i < posting.steps_n + 2 && status == OK; i++) {
+        const char *part = i == 0 ? STRIKE_WHOLE
+                           : i == 1
+                               ? "fund"
+                               : arena_printf(&arena, WALL_OF_STEP "%s", posting.steps[i - 2].id);
+        struct strike_target target;
+        if (strike_find(store, STRIKE_POSTING, posting.station, posting.id, part, &arena,
+                        &target)) {
+            status = people_enter(
+                store, NULL, OP_STRIKE,
+                json_pack("{ss ss ss ss ss}", "by", by, "station", posting.station, "what",
+                          strike_what_word(STRIKE_POSTING), "ref", posting.id, "part", part),
+                NULL, NULL, &verdict);
+        }
+    }
+    arena_fini(&arena);
+    return status;
+}
+
 static json_t *make_body(const char *by, const char *station, const json_t *plan)
 {
     json_t *drafts = json_array();
@@ -141,7 +176,8 @@ enum status rights_erase(struct store *store, const char *by, const char *statio
         status = end_record(store, by, json_array_get(records, i), out);
     }
     for (size_t i = 0; i < n && status == OK; i++) {
-        status = erase_record(store, json_array_get(records, i));
+        status = strike_removed_posting(store, by, json_array_get(records, i));
+        status = status == OK ? erase_record(store, json_array_get(records, i)) : status;
     }
     if (status == OK) {
         status = people_enter(store, NULL, OP_PERSON_ERASE, make_body(by, station, records), NULL,

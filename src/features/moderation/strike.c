@@ -9,6 +9,7 @@
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
 #include "features/booking/session_off.h"
+#include "features/moderation/public_words.h"
 #include "features/riders/concern.h"
 #include "features/wall/pages.h"
 
@@ -164,4 +165,8 @@ static void apply(struct application *a)
 
 static const struct op_row ops[] = {
     {OP_STRIKE, BY_STAFF | RIGHT_ALWAYS, "by station what ref part", decide, apply}, {0}};
-const struct mechanism mechanism_strike = {.ops = ops, .ledger = &strike_ledger};
+const struct mechanism mechanism_strike = {.ops = ops,
+                                           .typed = public_words_rows,
+                                           .ledger = &strike_ledger,
+                                           .redirect = public_words_restore,
+                                           .heard = public_words_hear};

@@ -11,8 +11,8 @@
  *   recap    its event   words                      It has no sentence.
  *   session  its id      words                      It stays called off, for a neutral reason.
  *
- * The log keeps what was never encrypted. The pages are strike[/WHAT[/YEAR]], which lists the
- * public texts, strike/step/TICKET, and strike/WHAT/REF/PART, which asks once more. */
+ * The log keeps what no envelope held (public_words.h). The pages are strike[/WHAT[/YEAR]], which
+ * lists the public texts, strike/step/TICKET, and strike/WHAT/REF/PART, which asks once more. */
 #ifndef FEATURES_MODERATION_STRIKE_H
 #define FEATURES_MODERATION_STRIKE_H
 

@@ -155,7 +155,8 @@ static void list_steps(struct search *search)
         "   WHERE p.ticket = ?1 AND e.box IS NOT NULL"
         "  UNION SELECT w.n FROM ticket_event v JOIN op w ON w.n = v.turn / 1024"
         "   WHERE v.ticket = ?1 AND w.kind IN('post','posting_step') AND w.body ->> 'zh' <> ''"
-        "   AND instr(v.note, w.body ->> 'zh') > 0)"
+        "   AND (instr(v.note, w.body ->> 'zh') > 0 OR (w.body ->> 'zh' = '" TYPED_MARK "'"
+        "    AND v.note NOT IN('', '" TYPED_ERASED_MARK "'))))"
         " AND o.kind <> 'open' AND o.code = 'accepted' ORDER BY o.n DESC",
         "s", search->ref);
     while (query_next(query)) {

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/crypto/personal.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
@@ -32,13 +33,13 @@ static const char *read_words(struct ledger_call *call, int64_t op, int kind)
     char name[TYPED_STORED_SIZE];
     const char *words = "";
     const struct typed_row *row = typed_find_row(call->store, kind);
-    const char *members = kind == OP_POST || kind == OP_POSTING_STEP ? "zh"
-                          : row != NULL                              ? row->members
-                                                                     : "";
+    const char *members = row != NULL ? row->members : "";
+    const struct hub_keys common = personal_make_common_keys();
+    const struct hub_keys *keys = row != NULL && row->is_public ? &common : call->keys;
     while (typed_next_member(&members, name)) {
-        words = join(call, words,
-                     text_said(call->lang,
-                               typed_read_op(call->store, call->keys, op, name, call->arena).text));
+        words = join(
+            call, words,
+            text_said(call->lang, typed_read_op(call->store, keys, op, name, call->arena).text));
     }
     json_t *personal = ledger_open(call, op);
     if (kind != OP_ADD_WORDS) { /* Its "note" is a recording. */

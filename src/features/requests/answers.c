@@ -9,6 +9,8 @@
 #include "core/content/catalogue/filed_option.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
+#include "core/store/records/filing.h"
+#include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
@@ -303,7 +305,12 @@ json_t *answers_read(struct store *store, const char *ticket, const json_t *part
     const struct request_kind *form =
         query_next(row) ? retired_find_request(store, query_text(row, 0), &arena) : NULL;
     query_end(row);
-    json_t *list = answers_list(store_catalogue_locked(store), form, part, lang);
+    bool is_answer = json_object_get(json_object_get(part, "shown"), QUERY_SHOWN_POSTING) != NULL;
+    json_t *whole = is_answer ? json_deep_copy(part) : NULL;
+    filing_add_posting(store, whole);
+    json_t *list =
+        answers_list(store_catalogue_locked(store), form, is_answer ? whole : part, lang);
+    json_decref(whole);
     arena_fini(&arena);
     return list;
 }

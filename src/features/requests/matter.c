@@ -14,6 +14,7 @@
 #include "core/staff/twin.h"
 #include "core/store/internal.h"
 #include "core/store/records/event_kind.h"
+#include "core/store/records/filing.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
@@ -421,6 +422,7 @@ static void put_filing(const struct reading *r, struct query *request,
     put_text(out, "promise_en", promise_words_say(station, urgency, filed_at, LANG_EN, &arena));
     json_t *body = is_told ? json_loads(query_text(row, 0), 0, NULL) : NULL;
     of = is_told ? retired_find_request(r->store, query_text(row, 1), &arena) : NULL;
+    filing_add_posting(r->store, body);
     matter_put_json("answers", answers_list(catalogue, of, body, lang), out);
     json_decref(body);
     query_end(row);

@@ -13,7 +13,6 @@ struct answered_posting answered_make(const struct catalogue *catalogue, const s
     struct answered_posting made = {.id = ""};
     str_copy(made.id, sizeof made.id, posting->id);
     str_copy(made.wall, sizeof made.wall, page != NULL ? page->name.zh : wall->id);
-    str_copy(made.words, sizeof made.words, posting->words.zh);
     str_copy(made.shown, sizeof made.shown, text_in(posting->words, lang));
     return made;
 }
@@ -23,9 +22,7 @@ void answered_put_shown(const struct answered_posting *posting, struct buf *out)
     if (posting->id[0] != '\0') {
         buf_puts(out, "\"" QUERY_SHOWN_POSTING "\":[");
         buf_put_json(out, posting->wall);
-        buf_putc(out, ',');
-        buf_put_json(out, posting->words);
-        buf_putc(out, ']');
+        buf_puts(out, ",\"\"]"); /* core/store/records/filing.h adds the words. */
     }
 }
 

@@ -15,9 +15,9 @@ enum { ANSWERED_NAME_SIZE = 64, ANSWERED_TEXT_SIZE = 256 };
 
 /* The posting on a wall that a request answers (features/wall/posting.h); its words are public. */
 struct answered_posting {
-    char id[2 * OP_ID_SIZE + 1];                              /* "": none */
-    char wall[ANSWERED_NAME_SIZE], words[ANSWERED_TEXT_SIZE]; /* for staff, in Chinese */
-    char shown[ANSWERED_TEXT_SIZE];                           /* as the visitor read it */
+    char id[2 * OP_ID_SIZE + 1];    /* "": none */
+    char wall[ANSWERED_NAME_SIZE];  /* for staff, in Chinese */
+    char shown[ANSWERED_TEXT_SIZE]; /* as the visitor read it */
 };
 
 struct answered_posting answered_make(const struct catalogue *catalogue, const struct wall *wall,

@@ -2,9 +2,15 @@
  * pages at the first kiosk, and visitors read the second. world_stop compares a rebuild. */
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
+#include "core/crypto/personal.h"
 #include "core/pages/ledger.h"
+#include "core/store/body.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/records/query.h"
+#include "features/data_rights/erase.h"
 #include "features/riders/concern.h"
 #include "features/stats/manual_entry/supplement.h"
 #include "features/wall/posting.h"
@@ -144,11 +150,8 @@ static void check_found_later(struct stage *stage, const char *list, const char 
 }
 
 /* Finds these words in the list, and strikes them. */
-static void strike(struct stage *stage, const char *list, const char *words)
+static void strike_now(struct stage *stage, const char *list, const char *words)
 {
-    if (!str_starts(list, "strike/step/")) {
-        check_found_later(stage, list, words);
-    }
     CHECK(find_part(look(stage, &stage->officer, list, NULL), words) == NULL);
     const struct outline_part *row = find_part(look(stage, &stage->head, list, NULL), words);
     CHECK(row != NULL);
@@ -158,6 +161,14 @@ static void strike(struct stage *stage, const char *list, const char *words)
         press(stage, &stage->head, page, "text.strike");
         CHECK(find_part(look(stage, &stage->head, list, NULL), words) == NULL);
     }
+}
+
+static void strike(struct stage *stage, const char *list, const char *words)
+{
+    if (!str_starts(list, "strike/step/")) {
+        check_found_later(stage, list, words);
+    }
+    strike_now(stage, list, words);
 }
 
 /* In the log, if that is asked for, and otherwise in what the features keep and send. */
@@ -384,6 +395,92 @@ static void test_words_that_only_the_history_still_has(struct stage *stage)
     CHECK(!is_anywhere(stage));
 }
 
+static bool is_in_log(struct stage *stage)
+{
+    bool is_there = false;
+    struct store *const stores[] = {stage->world.hub.store, stage->world.kiosks[0].store};
+    const struct hub_keys common = personal_make_common_keys();
+    for (size_t i = 0; i < sizeof stores / sizeof stores[0]; i++) {
+        is_there = is_there || has_plain(stores[i], true);
+        for (int64_t op = world_int(stores[i], "SELECT max(n) FROM op"); op > 0; op--) {
+            json_t *opened = envelope_open(stores[i], &common, op, NULL);
+            is_there = is_there || strstr(row_text(json_object_get(opened, "texts"), "zh"), SECRET);
+            json_decref(opened);
+        }
+    }
+    return is_there;
+}
+
+/* Each way to put words on a board, with each way to take them off. */
+static void test_removed_words_leave_the_log(struct stage *stage)
+{
+    static const struct {
+        enum op_kind kind;
+        const char *members;
+    } ways[] = {{OP_POST, "'what':'words'"},
+                {OP_POSTING_CHANGE, "'what':'words'"},
+                {OP_POSTING_CHANGE, "'what':'fund'"},
+                {OP_POSTING_STEP, "'step':'b'"},
+                {OP_CONCERN_WORDS, NULL}};
+    for (size_t i = 0; i < 2 * sizeof ways / sizeof ways[0]; i++) {
+        enum op_kind kind = ways[i / 2].kind;
+        if (kind == OP_CONCERN_WORDS) {
+            close_concern(stage);
+        }
+        const char *about =
+            kind == OP_CONCERN_WORDS
+                ? P("'ticket':'%s'", stage->ticket)
+                : P("%s,%s", post(stage, kind == OP_POST ? SECRET : "台灯"), ways[i / 2].members);
+        if (kind != OP_POST) {
+            CHECK_INT(send(stage, &stage->officer, kind, P("%s,'zh':'" SECRET "'", about)),
+                      REASON_NONE);
+        }
+        world_hub_time(&stage->world);
+        CHECK(is_shown(stage) && is_in_log(stage));
+        if (i % 2 == 0) {
+            strike_now(stage, kind == OP_CONCERN_WORDS ? "strike/concern" : "strike/posting",
+                       SECRET);
+            world_hub_time(&stage->world);
+            world_settle(&stage->world);
+        } else {
+            CHECK_INT(send(stage, &stage->officer, kind == OP_POST ? OP_POSTING_CHANGE : kind,
+                           P("%s,'zh':'一位邻居'", about)),
+                      REASON_NONE);
+            pass_days(stage, 1);
+        }
+        CHECK_STR(is_anywhere(stage) || is_in_log(stage) ? P("case %zu", i) : "", "");
+    }
+    CHECK(world_int(stage->world.hub.store,
+                    "SELECT count(*) FROM posting WHERE instr(said, '台灯') > 0") == 4);
+}
+
+static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
+{
+    struct store *hub = stage->world.hub.store;
+    struct rights_found found;
+    struct rights_erased erased;
+    struct buf plan = {0};
+    const char *posting = post(stage, SECRET);
+    CHECK_INT(send(stage, &stage->officer, OP_POSTING_REMOVE, P("%s,'zh':'写了名字'", posting)),
+              REASON_NONE);
+    CHECK(is_anywhere(stage) && is_in_log(stage));
+    struct ledger_call call = {.store = hub,
+                               .keys = &stage->world.hub.keys,
+                               .member = &stage->head.member,
+                               .station = "demo",
+                               .catalogue = store_catalogue(hub),
+                               .now = stage->world.clock.wall,
+                               .arena = &stage->arena};
+    struct rights_subject subject = rights_subject_parse(stage->ticket, &stage->arena);
+    CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
+    rights_put_plan(&found, &plan);
+    CHECK_INT(rights_erase(hub, "wang", "demo", plan.data, &erased), OK);
+    buf_fini(&plan);
+    world_hub_time(&stage->world);
+    world_settle(&stage->world);
+    CHECK(!is_anywhere(stage) && !is_in_log(stage));
+}
+
 /* ---- encrypted texts ---- */
 
 static bool resident_reads(struct stage *stage, const char *words)
@@ -450,7 +547,7 @@ static void test_the_reason_for_a_removal_is_private(struct stage *stage)
           !has_plain(stage->world.kiosks[0].store, true));
     pass_days(stage, 120);
     CHECK(!resident_reads(stage, SECRET));
-    CHECK_INT(count_envelopes(stage->world.hub.store), 0);
+    CHECK_INT(count_envelopes(stage->world.hub.store), 1); /* It holds the posting's own words. */
 }
 
 /* A new entry is asked for its session, amount and source. A correction has them already. */
@@ -506,6 +603,8 @@ int main(void)
         test_a_reason_for_calling_off,
         test_a_wall,
         test_words_that_only_the_history_still_has,
+        test_removed_words_leave_the_log,
+        test_a_removed_wish_goes_with_its_resident,
         test_a_reply_and_a_note,
         test_the_reason_for_a_removal_is_private,
         test_the_source_of_a_manual_entry,

@@ -16,6 +16,7 @@
 /* A reference is [#ROW.CHECK.MEMBER]. The check is the start of the envelope's hash, which no page
  * shows, so nobody can type a reference to another record's text. */
 #define REFERENCE_START "[#"
+#define PUBLIC_MARK "public_words"
 
 enum { CHECK_BYTES = 4, CHECK_SIZE = 2 * CHECK_BYTES + 1 };
 
@@ -94,6 +95,9 @@ bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct
     if (has_texts) {
         json_t *sealed =
             is_new ? json_object() : json_loadb(personal->data, personal->len, 0, NULL);
+        if (is_new && row->is_public) {
+            json_object_set_new(sealed, PUBLIC_MARK, json_true());
+        }
         json_object_set(sealed, TYPED_IN_ENVELOPE, texts);
         replace(personal, sealed);
         replace(body, object);
@@ -102,6 +106,12 @@ bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct
     json_decref(texts);
     json_decref(object);
     return is_new;
+}
+
+bool typed_is_public(const struct buf *personal)
+{
+    static const char start[] = "{\"" PUBLIC_MARK "\":true,";
+    return personal->len >= strlen(start) && memcmp(personal->data, start, strlen(start)) == 0;
 }
 
 bool typed_is_all_of_envelope(const json_t *body)
@@ -247,7 +257,8 @@ bool typed_is_event_note(struct store *store, const char *event_kind, const char
 {
     const struct typed_row *row = typed_find_row(store, op_kind_parse(event_kind));
     return str_equal(stored, TYPED_MARK) || str_starts(stored, REFERENCE_START) ||
-           (row != NULL && row->members[0] != '\0' && typed_is_text(row, stored));
+           (row != NULL && !row->is_public && row->members[0] != '\0' &&
+            typed_is_text(row, stored));
 }
 
 const char *typed_say(enum lang lang, struct typed_text text)

@@ -37,6 +37,7 @@ struct typed_row {
      * none, but its envelope is still erased with its record, as a photo's is. */
     const char *members;
     const char *words; /* Fixed values that the rule reads, which stay plain. */
+    bool is_public;    /* The texts are for everybody (features/moderation/public_words.h). */
     /* The row of the op whose envelope is the record's, or 0. It is asked after the effect, and
      * also for refused ops and for old ones, so it may use only the store, `n`, the op's id and the
      * body. NULL: the op that made the body's ticket. */
@@ -56,6 +57,8 @@ struct typed_row {
  * a JSON object or empty. True: `personal` was empty and is not any more, so the op now needs an
  * envelope, with TYPED_KEPT_DAYS as its `erase_days`. The store may be read-only. */
 bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct buf *personal);
+/* Whether typed_move has made this personal part of nothing but public texts. */
+bool typed_is_public(const struct buf *personal);
 /* Whether the op has an envelope only for its typed texts. */
 bool typed_is_all_of_envelope(const struct json_t *body);
 

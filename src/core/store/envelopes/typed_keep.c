@@ -154,6 +154,9 @@ int64_t typed_find_due(struct store *store, instant now, instant *at)
 static bool has_text(const struct typed_row *row, const json_t *body)
 {
     char name[TYPED_STORED_SIZE];
+    if (row->is_public) {
+        return typed_is_all_of_envelope(body); /* Plain public words cannot be erased. */
+    }
     for (const char *members = row->members; typed_next_member(&members, name);) {
         if (typed_is_text(row, row_text(body, name))) {
             return true;

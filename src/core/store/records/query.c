@@ -14,6 +14,7 @@
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "core/store/records/event_kind.h"
+#include "core/store/records/filing.h"
 #include "core/store/records/former_time.h"
 #include "core/store/records/kiosk_row.h"
 #include "core/store/records/retired.h"
@@ -228,6 +229,7 @@ bool query_asked_json(struct store *store, const struct catalogue *catalogue, co
         kind != NULL ? catalogue_find_request(catalogue, query_text(query, 2)) : NULL;
     json_t *body = json_loads(query_text(query, 1), 0, NULL);
     query_end(query);
+    filing_add_posting(store, body);
     const json_t *shown = json_object_get(body, "shown");
     bool is_told = form != NULL && !request_is_discreet(catalogue, kind) &&
                    !request_is_discreet(catalogue, form) && json_is_object(shown);

@@ -1,0 +1,100 @@
+#include "features/moderation/public_words.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/personal.h"
+#include "core/i18n/phrase.h"
+#include "core/store/envelopes/open_envelope.h"
+#include "core/store/internal.h"
+#include "features/wall/posting.h"
+
+#define WORDS "zh"
+
+/* Returns NULL once they are erased. An op that has just arrived is not stored yet. */
+static const char *read_words(struct store *store, int64_t op, const struct envelope *arrived,
+                              struct arena *arena)
+{
+    const struct hub_keys keys = personal_make_common_keys();
+    json_t *opened = arrived != NULL && arrived->box != NULL
+                         ? envelope_open_box(&keys, arrived->box, arrived->box_len)
+                         : envelope_open(store, &keys, op, NULL);
+    const char *words =
+        opened != NULL
+            ? arena_strdup(arena, row_text(json_object_get(opened, TYPED_IN_ENVELOPE), WORDS))
+            : NULL;
+    json_decref(opened);
+    return words;
+}
+
+void public_words_restore(struct application *a)
+{
+    if (!str_equal(row_text(a->body.json, WORDS), TYPED_MARK)) {
+        return;
+    }
+    const struct typed_row *row = typed_find_row(a->store, (int)a->kind);
+    if (row != NULL && row->is_public) {
+        struct arena arena = {0};
+        const char *words = read_words(a->store, a->n, a->envelope, &arena);
+        json_object_set_new(
+            a->body.json, WORDS,
+            json_string(words != NULL ? words : phrase_get(LANG_ZH, MSG_STRIKE_STRUCK)));
+        arena_fini(&arena);
+    }
+}
+
+static bool is_on_wall(struct store *store, const char *id, const char *words, struct arena *arena)
+{
+    struct posting posting;
+    if (!posting_find(store, id, arena, &posting)) {
+        return false;
+    }
+    bool is_there = str_equal(posting.words.zh, words) || str_equal(posting.fund.zh, words);
+    for (size_t i = 0; i < posting.steps_n; i++) {
+        is_there = is_there || str_equal(posting.steps[i].words.zh, words);
+    }
+    return is_there;
+}
+
+static instant find_end(struct store *store, int64_t op, instant written_at)
+{
+    struct arena arena = {0};
+    const char *words = read_words(store, op, NULL, &arena);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT CASE o.kind WHEN 'post' THEN lower(hex(o.id))"
+                 " ELSE coalesce(o.body ->> 'posting', '') END, coalesce(c.words, ''),"
+                 " o.code FROM op o LEFT JOIN request r ON r.ticket = o.body ->> 'ticket'"
+                 " LEFT JOIN concern c ON c.op = r.op WHERE o.n = ?1",
+                 "i", op);
+    bool is_needed = query_next(row) && words != NULL &&
+                     (str_equal(query_text(row, 2), verdict_code_word(VERDICT_PARKED)) ||
+                      str_equal(query_text(row, 1), words) ||
+                      is_on_wall(store, query_text(row, 0), words, &arena));
+    query_end(row);
+    arena_fini(&arena);
+    return is_needed ? 0 : written_at;
+}
+
+/* The words belong to no request, whose erasure would take them off the board. */
+static int64_t find_own_row(struct application *a)
+{
+    return a->n;
+}
+
+const struct typed_row public_words_rows[] = {
+    {OP_POST, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
+    {OP_POSTING_CHANGE, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
+    {OP_POSTING_STEP, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
+    {OP_CONCERN_WORDS, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
+    {0}};
+
+/* The store looks at such texts daily, but a manager who erases something expects it to go now. */
+void public_words_hear(struct application *a)
+{
+    if (a->kind == OP_STRIKE || a->kind == OP_PERSON_ERASE) {
+        db_run(a->store->db,
+               "UPDATE typed_text SET look_at = ?1 WHERE look_at > ?1 AND record = op", "i",
+               a->judged_at);
+    }
+}
