@@ -10,8 +10,8 @@
     {#member, offsetof(struct facts, member), label, icon, surfaces},
 #define FACT_EVERYWHERE (FACT_ON_PAGE | FACT_ON_TICKET | FACT_ON_SLIP | FACT_ON_POSTER)
 
-/* The poster words `when` by itself, from the coming dates. ticket_find_guide leaves `who` off a
- * booking's slip, because it may change before the day. The kiosk's review and the calendar file
+/* The poster words `when` by itself, from the coming dates. No ticket names `who`, because any
+ * member may take it. The kiosk's review and the calendar file
  * have the facts of the slip. */
 #define FACT_ROWS                                                                                  \
     FACT_ROW(whom, MSG_FIELD_WHO, "users", FACT_ON_PAGE | FACT_ON_POSTER)                          \
@@ -20,7 +20,7 @@
              FACT_ON_PAGE | FACT_ON_POSTER | FACT_IS_DERIVED)                                      \
     FACT_ROW(where, MSG_FIELD_WHERE, "pin", FACT_EVERYWHERE | FACT_IS_MAIN)                        \
     FACT_ROW(cost, MSG_FIELD_COST, "info", FACT_EVERYWHERE | FACT_IS_MAIN)                         \
-    FACT_ROW(who, MSG_FIELD_BY, "hand", FACT_ON_PAGE | FACT_ON_TICKET | FACT_ON_SLIP)              \
+    FACT_ROW(who, MSG_FIELD_BY, "hand", FACT_ON_PAGE)                                              \
     FACT_ROW(bring, MSG_FIELD_BRING, "bag", FACT_EVERYWHERE)                                       \
     FACT_ROW(not_done, MSG_FIELD_NOT_DONE, "info", FACT_EVERYWHERE)
 

@@ -10,17 +10,15 @@ void slip_facts_fill(const struct canvas *canvas, const struct listed_facts *fac
                      struct slip_data *out)
 {
     size_t notes = 0;
-    out->where = out->who = out->bring = out->cost = (struct slip_field){0};
+    out->where = out->bring = out->cost = (struct slip_field){0};
     memset(out->notes, 0, sizeof out->notes);
     for (size_t i = 0; i < facts->n; i++) {
         const struct fact_row *row = facts->all[i].row;
         struct slip_field field = {T(canvas, row->label), canvas_text(canvas, facts->all[i].text)};
-        /* These four have inspection ids of their own. */
+        /* These three have inspection ids of their own. */
         if (str_equal(row->key, "where")) {
             field.text = slip_place_words(canvas->arena, canvas->lang, facts->all[i].text);
             out->where = field;
-        } else if (str_equal(row->key, "who")) {
-            out->who = field;
         } else if (str_equal(row->key, "bring")) {
             out->bring = field;
         } else if (str_equal(row->key, "cost")) {
