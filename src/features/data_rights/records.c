@@ -410,7 +410,7 @@ enum status rights_find(struct ledger_call *call, const struct contact_cost *cos
 {
     struct db *db = store_db(call->store);
     int64_t failures = db_failures(db);
-    *out = (struct rights_found){.name = subject->name, .phone = subject->phone};
+    *out = (struct rights_found){.name = subject->name, .phone = subject->phone, .elsewhere = ""};
     if (subject->ticket[0] != '\0' && complaint_bars(call->store, call->member, subject->ticket)) {
         return db_status(db); /* Its phone number would lead to her other records. */
     }

@@ -197,7 +197,7 @@ static bool may_find_request(struct finder *finder, const struct record *record,
         return true;
     }
     /* Finding a request that shares a confidential one's title would tell the two apart. */
-    if (!member_may(member->role, RIGHT_LIST, &matter) ||
+    if (!member_may(member->role, RIGHT_LIST, &matter) || matter.is_barred ||
         request_is_discreet(finder->catalogue, kind)) {
         return false;
     }

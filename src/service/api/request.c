@@ -36,6 +36,7 @@ bool api_find_request(struct api_call *call, struct api_request *out)
         out->is_discreet = retired_is_discreet(call->store, true, query_text(row, 1));
         struct member member = api_member(&call->key, out->station);
         is_found = member_matter(call->store, &member, call->ticket, &out->rights);
+        out->is_discreet = out->is_discreet || (is_found && out->rights.is_barred);
     }
     query_end(row);
     if (!is_found) {

@@ -6,6 +6,19 @@ yizhan_long_tests(privacy_markers)
 
 yizhan_test(test_privacy_at_0_6 SOURCES test_privacy_at_0_6.c LINKS store_fixture)
 
+add_test(NAME privacy_wizard_markers COMMAND ${Python3_EXECUTABLE} -B test_wizard_markers.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(privacy_wizard_markers PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(25 privacy_wizard_markers)
+yizhan_long_tests(privacy_wizard_markers)
+yizhan_sample(privacy_wizard_markers WizardMarkerTest.test_centre)
+
+add_test(NAME privacy_complained_of COMMAND ${Python3_EXECUTABLE} -B test_complained_of.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(privacy_complained_of PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(15 privacy_complained_of)
+yizhan_long_tests(privacy_complained_of)
+
 add_test(NAME privacy_next_user COMMAND ${Python3_EXECUTABLE} -B test_next_user.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(privacy_next_user PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")

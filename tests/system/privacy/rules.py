@@ -3,10 +3,10 @@
 # Texts that are meant for everybody, as the members of each kind of op that hold them.
 PUBLISHED = {
     "edit": "edits",
-    "post": "zh en",
-    "posting_change": "zh en",
-    "posting_step": "zh en",
-    "concern_words": "zh en",
+    "post": "texts zh en",
+    "posting_change": "texts zh en",
+    "posting_step": "texts zh en",
+    "concern_words": "texts zh en",
     "offer_enter": "what what_en employer place pay",
     "recap": "words",
     "session_off": "note en",
@@ -22,7 +22,7 @@ PUBLISHED_BOXES = {"field.zh", "field.en", "field.pause"}
 # Who else may read what, as patterns for "KIND FIELD". Nothing confidential is among it.
 AT_THE_DESK = ("book *", "entrust *", "lend *")
 TOLD = ("reply text", "reply note", "done note", "refuse note", "delay note", "transfer note",
-        "redo note", "take note", "work note", "posting_remove words", "job_finish note")
+        "redo note", "reopen note", "take note", "work note", "posting_remove words", "job_finish note")
 MAY_READ = {
     "a visitor": (),
     "the slip's holder": TOLD,

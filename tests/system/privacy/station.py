@@ -40,6 +40,9 @@ class Station:
         self.hub = stage.start_hub(content=self.content, public_url="https://hub.example",
                                    options=["--phones", "on"])
         self.hub.ctl("sensors", "add", "telecom", "--format", "aep", "--station", "demo")
+        self.read_content()
+
+    def read_content(self):
         self.log = OpLog(self.hub, self.markers)
         rows = self.hub.rows("SELECT kind, id, body FROM content")
         # A nested id of one word, such as "phone", may also be the name of a field.

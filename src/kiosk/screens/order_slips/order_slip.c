@@ -8,6 +8,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/fleet/name.h"
+#include "core/staff/complaint.h"
 #include "core/store/records/query.h"
 #include "features/riders/content.h"
 #include "features/tickets/description.h"
@@ -73,7 +74,10 @@ static void begin_request(const struct canvas *canvas, const char *id, struct or
     const struct request_kind *kind = catalogue_find_request(canvas->app->setup.catalogue, id);
     struct slip_data *out = &order->slip;
     size_t n = 0;
-    order->is_bare = !kind || request_is_discreet(canvas->app->setup.catalogue, kind);
+    /* Any member may pick the slip up. Praise is bare too, or a bare slip would mean a complaint.
+     */
+    order->is_bare = !kind || request_is_discreet(canvas->app->setup.catalogue, kind) ||
+                     complaint_is_offered(kind);
     if (order->is_bare) {
         return;
     }
@@ -212,7 +216,7 @@ static bool is_confidential(const struct catalogue *catalogue, const struct look
     const struct request_kind *kind = catalogue_find_request(catalogue, ticket->view.programme);
     const struct series *series = catalogue_find_bookable(catalogue, ticket->view.programme);
     if (ticket->kind == TICKET_REQUEST) {
-        return !kind || request_is_discreet(catalogue, kind);
+        return !kind || request_is_discreet(catalogue, kind) || complaint_is_offered(kind);
     }
     return !series || series->is_confidential;
 }

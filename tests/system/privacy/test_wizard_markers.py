@@ -1,0 +1,80 @@
+"""The walk of test_markers.py, at the stations that the wizard makes.
+
+Their forms, boards and ids differ from the example's. A resident fills in every form on her phone,
+and the manager every form at the desk. No marker may then be in a file, or be shown to another
+reader.
+"""
+
+import collections
+import os
+import sys
+
+import ending
+import rules
+import station
+import stations
+import test_markers
+import wizard_station
+from markers import Markers
+from reader import Reader
+from writer import Writer
+
+
+class WizardStation(station.Station):
+    def __init__(self, stage, answers):
+        self.own, self.kiosk = wizard_station.start(stage, answers)
+        self.stage, self.hub, self.markers, self.subjects = stage, self.own.hub, Markers(), {}
+        self.read_content()
+
+
+class WizardMarkerTest(test_markers.MarkerTest):
+    test_typed_texts_are_personal = None
+
+    def setUp(self):
+        self.findings = collections.defaultdict(set)
+
+    def walk(self, answers):
+        self.station = here = WizardStation(self.stage, answers)
+        self.hub, self.log, self.markers, own = here.hub, here.log, here.markers, here.own
+        self.manager = Reader(here, "manager", own.manager)
+        writer, resident = Writer(self.manager), Writer(Reader(here, "the slip's holder"))
+        self.public = ["/S/" + own.id, "/R/" + own.id]
+        resident.crawl(*self.public)
+        self.slips = [path.partition("?")[0] for path in resident.reader.visited if "new=1" in path]
+        for row in self.hub.rows("SELECT id FROM content WHERE kind = 'request'"):
+            writer.visit("/counter/new/request/" + row["id"])
+        for ticket in self.list_tickets(test_markers.OPEN):
+            writer.work_on(ticket)
+        here.kiosk.wait_handed_over()
+        self.log.catch_up()
+        self.search_files("plain")
+
+        self.read_as_manager(self.manager)
+        self.assertGreater(len(self.slips), 0)
+        self.assertGreater(len(self.manager.saw), 20, "the others' blindness would prove nothing")
+        readers = self.read_as_outsiders() + [
+            Reader(here, role, here.hire(word, own.id)).survey(*self.list_telling())
+            for role, word in (("a greeter", "greeter"), ("an officer of no grid", "officer"))]
+        for reader in readers:
+            for text, paths in reader.saw.items():
+                marker = self.markers[text]
+                if self.is_confidential(marker) or not test_markers.matches(
+                        marker.name, rules.MAY_READ[reader.role]):
+                    self.report("shown", marker, test_markers.name_page(reader, paths))
+        self.assertFalse(self.findings, "\n".join(self.describe_findings()))
+
+    def test_centre(self):
+        self.walk(stations.CENTRE)
+
+    def test_rest_stop(self):
+        self.walk(stations.REST_STOP)
+
+    def test_point(self):
+        self.walk(stations.POINT)
+
+
+if __name__ == "__main__":
+    if "YIZHAN_ISOLATED" not in os.environ:
+        command = [*test_markers.ISOLATED, sys.executable, "-B", *sys.argv]
+        os.execvp(command[0], command)
+    ending.main()
