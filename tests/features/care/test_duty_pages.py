@@ -161,7 +161,7 @@ class DutyTest(PageTest):
             press(gao if is_hers else boss, f"care/enter/{person}/call", "result.phoned")
 
     def begin_centre_with_saturdays(self):
-        """Returns the manager and the elder. 刘姐 looks after the elder, and 小高 after nobody."""
+        """Returns the manager and the elder, whom 刘姐 looks after. 小高 looks after nobody."""
         hours = {**stations.CENTRE.hours, "sat.open": "9:00-12:00", "sat.staffed": "9:00-12:00"}
         programmes = {**stations.CENTRE.programmes, "take.care.demo-care": "1"}
         own = stations.start(self.stage, dataclasses.replace(stations.CENTRE, hours=hours,
@@ -171,11 +171,12 @@ class DutyTest(PageTest):
         register.write_text("姓名,住址,手机号码\n王秀英,北苑小区3栋2单元301,13800000001\n", "utf-8")
         self.hub.ctl("import", str(register), "--station", own.id)
         person, = self.hub.rows("SELECT id FROM resident")
-        grid = re.search(r"id: ([\w-]+)", pathlib.Path(own.export(), own.id, "grids.yaml").read_text())[1]
+        grids = pathlib.Path(own.export(), own.id, "grids.yaml").read_text("utf-8")
+        grid = re.search(r"id: ([\w-]+)", grids)[1]
         self.hired = {"head": own.manager}
-        for who, name, *grids in ("liu", "刘姐", "--grids", grid), ("gao", "小高"):
+        for who, name, *more in ("liu", "刘姐", "--grids", grid), ("gao", "小高"):
             self.hired[who] = self.hub.ctl("staff", "add", "--station", own.id, "--id", who,
-                                           "--name", name, "--role", "officer", *grids)
+                                           "--name", name, "--role", "officer", *more)
         liu = self.sign_in_as("liu")
         press(liu, "care/new/" + person["id"], "care.open")
         press(liu, f"care/kinds/{person['id']}/daily-call", "consent.self")

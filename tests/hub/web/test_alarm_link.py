@@ -8,6 +8,7 @@ import shutil
 import urllib.request
 
 from pages import Form, PageTest
+from hub.web.test_drafts import Tab
 
 import ending
 from stage import PATIENCE_S, ROOT, wait_until
@@ -131,6 +132,22 @@ class AlarmLinkTest(PageTest):
         page = self.phone.ask(self.link)[1]
         self.assertIn("王师傅还没报到场", page)
         self.assertNotIn('<header class="taken', page)
+
+    def test_a_second_responders_page_keeps_updating(self):
+        path = "/counter/ledger/alarm/one/" + self.alarm()["id"]
+        first = Form(self.hub.url)
+        first.sign_in(self.head)
+        browser = self.open_browser()
+        self.sign_in(browser, self.li)
+        browser.stop_pulse()
+        browser.run("refresh = checkAlerts = takeAlerts = async () => {}")
+        Tab(first, path).submit('value="alarm.take"')
+        browser.follow("#alerts button")
+        self.assertRegex(browser.text(), "(?s)wang在路上.*刚才点的没有记下.*我先到了")
+        self.check_page(browser, "alarm-second")
+        Tab(first, path).submit('value="alarm.arrive"')
+        browser.wait("document.getElementById('siren').innerText.includes('wang已到场')")
+        self.assertNotRegex(browser.text(), "刚才点的|我先到了")
 
     def test_an_alarm_is_taken_by_link(self):
         self.opening_changes_nothing()

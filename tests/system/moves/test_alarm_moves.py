@@ -6,6 +6,7 @@ An order repeats no state. YIZHAN_ALARM_SOURCE names a source, such as whistle, 
 played. Without it, the SOS button gets each move in each state, and the other sources get a share.
 """
 
+import contextlib
 import dataclasses
 import html
 import json
@@ -13,6 +14,7 @@ import os
 import pathlib
 import re
 import shutil
+import sqlite3
 import typing
 import urllib.request
 from urllib.parse import urlencode
@@ -350,19 +352,23 @@ class AlarmMovesTest(StageTest):
             page = client.get(path)
         return page
 
-    def count_slips(self):
-        return len(self.printer.slips) if self.printer is not None else 0
+    def list_slips(self):
+        """Returns the events whose slips the desk's printer has confirmed to the kiosk."""
+        with contextlib.closing(sqlite3.connect(os.path.join(self.kiosk.data, "kiosk.db"))) as db:
+            return [event for event, in db.execute(
+                "SELECT event FROM desk_slip WHERE printed_at IS NOT NULL ORDER BY n")]
 
     def play(self, source, order):
         self.stage.clocks.pass_s(2)  # A sensor's report is new only after the last alarm's end.
         if self.kiosk.settled().screen == "attract":
             self.kiosk.display.hand.tap(384, 20)
-        slips = self.count_slips()
+        slips = self.list_slips()
         story, told = Story(self, source), [source.raise_alarm.__name__]
         self.assertEqual(story.check(State("waiting")), [], told)
         if source.is_sos and self.printer is not None:
-            slips += 2 if source.raise_alarm is call_then_press_sos else 1
-            wait_until(lambda: self.count_slips() >= slips, "the desk's slip")
+            slips += ["call", "sos"] if source.raise_alarm is call_then_press_sos else ["sos"]
+            wait_until(lambda: self.list_slips() == slips, "the desk's slip")
+            self.assertGreaterEqual(len(self.printer.slips), len(slips))
         for _, name, member, after in order:
             self.stage.clocks.pass_s(1)  # The hub keeps whole seconds.
             told.append(" ".join((member, name)))
@@ -371,7 +377,7 @@ class AlarmMovesTest(StageTest):
                 story.press_late()
             self.assertEqual(story.check(after), [], told)
         if source.is_sos and self.printer is not None:
-            self.assertEqual(self.count_slips(), slips, "one emergency has one slip")
+            self.assertEqual(self.list_slips(), slips, "one emergency has one slip")
         if source.is_request:
             self.hub.ctl("request", story.row["ticket"], "refuse", "--by", "head", "--note", "好了")
         if self.kiosk.settled().has("nav.end"):
