@@ -45,6 +45,11 @@ def list_moves(state, source):
     def to(next_phase, member=""):
         return State(next_phase, member, has_waited)
 
+    if source.is_cry:  # Nobody has to go anywhere, so the taking ends it.
+        yield "close", "wang", to("closed", "wang")
+        yield "take_request", "li", to("closed", "li")
+        yield "wait", "", State("waiting", "", True)
+        return
     if phase == "waiting":
         yield "take", "li", to("going", "li")
         yield "take_by_link", "li", to("linked", "li")
@@ -79,7 +84,7 @@ def list_orders(source, state=State("waiting"), seen=frozenset()):
         if after.phase == "closed":
             yield [step]
         elif after[:2] in seen | {state[:2]}:
-            yield [step, (after, "close", "wang", State("closed", "", after.has_waited))]
+            yield [step, (after, "close", "wang", State("closed", "wang", after.has_waited))]
         else:
             for rest in list_orders(source, after, seen | {state[:2]}):
                 yield [step, *rest]
@@ -116,8 +121,7 @@ class Story:
         self.row, = wait_until(lambda: [row for row in self.hub.rows("SELECT * FROM alarm")
                                         if row["id"] not in known], "the alarm")
         self.path = "/counter/ledger/alarm/one/" + self.row["id"]
-        self.link = self.hub.url + wait_until(
-            lambda: re.findall(r"(?i)/A/\w+\.\w+", " ".join(self.list_messages())), "its link")[0]
+        self.first_message = wait_until(self.list_messages, "its first message")[0]
         self.first_page = test.get("wang", "/counter")
 
     def press(self, member, path, part):
@@ -178,8 +182,9 @@ class Story:
         client.follow(page)
 
     def open_link(self, form=None):
+        link = self.hub.url + re.search(r"(?i)/A/\w+\.\w+", self.first_message)[0]
         try:
-            with urllib.request.urlopen(self.link, form, PATIENCE_S) as answer:
+            with urllib.request.urlopen(link, form, PATIENCE_S) as answer:
                 return answer.read().decode(), answer.headers
         except urllib.error.HTTPError as error:
             return error.read().decode(), error.headers
@@ -199,7 +204,8 @@ class Story:
             assert 'action="/counter/call"' not in body, "a call for staff stands beside the alarm"
             buttons = re.findall(r'value="(?:alarm\.)?take"', body)
             if state.phase != "closed":
-                assert len(buttons) <= 1 and (buttons or state.phase != "waiting"), buttons
+                needs_one = state.phase == "waiting" and not self.source.is_cry
+                assert needs_one <= len(buttons) <= 1, buttons
                 assert self.path in body, "it does not lead to the alarm"
             else:
                 assert self.path not in body, "it still shows the alarm"
@@ -222,7 +228,7 @@ class Story:
         text, name = tree.text(), NAMES.get(state.who)
         assert all(one not in text for one in NAMES.values() if one != name), text
         if not self.source.is_sos:
-            rings = state.phase == "waiting" and not self.source.is_silent
+            rings = state.phase == "waiting" and not self.source.is_cry
             assert ("有险情" in text) == rings, text
             return
         words = {"waiting": "还没有人回话|还不知道有没有人看到|正在发通知", "linked": f"{name}马上来",
@@ -266,6 +272,22 @@ class Story:
         return ["%s: %s" % (view.__name__, faults[view]) for view in views]
 
 
+class Cry(Story):
+    """A text about danger to a life has no link, and no kiosk shows it."""
+
+    def close(self, member):
+        self.press(member, self.path, "alarm.take")
+
+    def check_pages(self, state):
+        siren = read_text(find_region(self.test.get("li", self.path), r'id="siren".*?</div>'))
+        assert (NAMES[state.who] + "接了" if state.who else "还没人接") in siren, siren
+
+    def check_messages(self, state):
+        last = self.list_messages()[-1]
+        assert re.search("【有人接了】" if state.who else "【紧急】|【还没人接】", last), last
+        assert all(name not in last for member, name in NAMES.items() if member != state.who), last
+
+
 def press_sos(test):
     test.kiosk.tap("nav.sos")
     test.kiosk.tap("sos.call")
@@ -302,16 +324,23 @@ def report_danger(test):
                                        "f.a.place.at": test.estate, "f.a.place.building": "3"})
 
 
+def send_cry(test):
+    phone, path = Client(test.hub.port), "/R/%s/message" % test.station
+    form = next(one for one in phone.get(path).forms if "f.a.words" in one.fields)
+    phone.send("POST", path, urlencode({**form.shown, "f.a.words": "我不想活了", "f.consent": "1",
+                                        "phone": "1381234%04d" % len(test.hook.messages)}))
+
+
 class Source(typing.NamedTuple):
     raise_alarm: typing.Callable
     is_sos: bool = False
     is_request: bool = False
-    is_silent: bool = False
+    is_cry: bool = False
 
 
 SOURCES = [Source(press_sos, is_sos=True), Source(call_then_press_sos, is_sos=True),
            Source(press_sos_then_call, is_sos=True), Source(whistle), Source(press_home_button),
-           Source(report_danger, is_request=True)]
+           Source(report_danger, is_request=True), Source(send_cry, is_cry=True)]
 
 
 class AlarmMovesTest(StageTest):
@@ -319,9 +348,10 @@ class AlarmMovesTest(StageTest):
 
     def begin(self, printer):
         own = stations.start(self.stage, stations.CENTRE)
-        self.hub, self.printer = own.hub, printer
+        self.hub, self.station, self.printer = own.hub, own.id, printer
         self.hub.stop()
         self.hub.public_url = "https://hub.example"  # Without one, messages have no link.
+        self.hub.options = ["--phones", "on"]
         self.hub.start()
         folder = pathlib.Path(own.export(), own.id)
         shutil.copy(pathlib.Path(ROOT, "kiosk-config", "demo", "sensors.yaml"), folder)
@@ -363,7 +393,7 @@ class AlarmMovesTest(StageTest):
         if self.kiosk.settled().screen == "attract":
             self.kiosk.display.hand.tap(384, 20)
         slips = self.list_slips()
-        story, told = Story(self, source), [source.raise_alarm.__name__]
+        story, told = (Cry if source.is_cry else Story)(self, source), [source.raise_alarm.__name__]
         self.assertEqual(story.check(State("waiting")), [], told)
         if source.is_sos and self.printer is not None:
             slips += ["call", "sos"] if source.raise_alarm is call_then_press_sos else ["sos"]
@@ -378,7 +408,7 @@ class AlarmMovesTest(StageTest):
             self.assertEqual(story.check(after), [], told)
         if source.is_sos and self.printer is not None:
             self.assertEqual(self.list_slips(), slips, "one emergency has one slip")
-        if source.is_request:
+        if story.row["ticket"]:
             self.hub.ctl("request", story.row["ticket"], "refuse", "--by", "head", "--note", "好了")
         if self.kiosk.settled().has("nav.end"):
             self.kiosk.end_visit()
@@ -388,9 +418,9 @@ class AlarmMovesTest(StageTest):
         by_name = {source.raise_alarm.__name__: source for source in SOURCES}
         for number, source in enumerate([by_name[only]] if only else SOURCES):
             orders = list(list_orders(source))
-            if not only:
+            if not only and not source.is_cry:
                 orders = cover(orders)
-                stride = 2 if source.raise_alarm is press_sos else 2 * (len(SOURCES) - 1)
+                stride = 2 if source.raise_alarm is press_sos else 2 * (len(SOURCES) - 2)
                 orders = orders[(2 * number + share) % stride::stride]
             for order in orders:
                 self.play(source, order)
