@@ -154,10 +154,6 @@ enum status store_meta_set(struct store *store, const char *key, const char *val
 bool store_setting_get(struct store *store, const char *key, char *out, size_t size);
 enum status store_setting_set(struct store *store, const char *key, const char *value) MUST_CHECK;
 
-static inline bool store_hub_takes(struct store *store, const char *what)
-{
-    return store != NULL && what != NULL;
-}
 /* Hub: writes the settings `ops` and `more_ops`, which kiosks up to release 0.8 need. */
 enum status store_ops_tell(struct store *store) MUST_CHECK;
 

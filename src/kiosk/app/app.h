@@ -261,16 +261,16 @@ struct rider {
     char question[CARD_ID_SIZE + 48];
     bool is_checked_in;             /* at the rest stop, since the card was scanned */
     bool has_answer;                /* the hub has answered it */
-    bool is_confirmed, can_confirm; /* its phone number; an older hub says neither */
+    bool is_confirmed, can_confirm; /* its phone number */
     struct card_errand {
         enum ticket_kind kind;
         char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
         struct lookup_title title;
         struct lookup_words state, time, note;
-        int tone;        /* enum ticket_tone */
-        instant at;      /* of the filing, or of a booking's start; 0: an older hub did not say */
-        instant next_at; /* the coming date by which it is sorted, or 0 */
-        char session[CONTENT_ID_SIZE]; /* of a booking; an older hub does not say */
+        int tone;                      /* enum ticket_tone */
+        instant at;                    /* of the filing, or of a booking's start */
+        instant next_at;               /* the coming date by which it is sorted, or 0 */
+        char session[CONTENT_ID_SIZE]; /* of a booking */
         bool is_open;
         enum card_need needs;
         char check_in[TICKET_SIZE]; /* "": it cannot be checked in now. It is never shown. */
@@ -278,7 +278,7 @@ struct rider {
     size_t reports_n;
     int64_t reports_more;
     int64_t page;      /* of these lists, from 0 */
-    int64_t next;      /* the rows on later pages; an older hub has none */
+    int64_t next;      /* the rows on later pages */
     int64_t next_open; /* those of them that are open */
     int64_t accepted;  /* of what they reported on the way */
     int parts;         /* enum card_part */

@@ -64,9 +64,7 @@ static void take_view(const struct ticket_view *view, instant now, struct lookup
             : booking_status_word(booking_status_at(view->state, false, view->ends_at, now));
     ticket->kind = view->is_request ? TICKET_REQUEST : TICKET_BOOKING;
     str_copy(ticket->state, sizeof ticket->state, state);
-    bool was_joined = ticket->view.status.is_joined; /* An older hub says so only on its board. */
     ticket->view = *view;
-    ticket->view.status.is_joined |= was_joined;
     if (ticket->token[0] == '\0' || view->is_word_sealed) {
         wipe_memory(ticket->view.door_word, sizeof ticket->view.door_word);
     }
@@ -164,7 +162,6 @@ static bool read_here(struct app *app, const struct hub_keys *keys, struct looku
         ticket->is_latest = app->link.state == LINK_NONE;
     }
     if (app->setup.store) { /* what was done here with another terminal's ticket waits as well */
-        ticket->is_changeable = store_hub_takes(app->setup.store, op_kind_word(OP_REBOOK));
         /* What the hub said of a ticket from elsewhere holds until it answers again. */
         bool was_unreached = !is_here && ticket->is_unreached;
         read_waiting(app, ticket);
@@ -355,8 +352,7 @@ void lookup_limit(struct app *app, const char *session, const char *phone, struc
     lookup->advice.is_news = false;
     /* A hub limits these guesses for each number. A kiosk that is its own hub limits them all. */
     bool is_alone = app->link.state == LINK_NONE;
-    if (app->link.state != LINK_OFFLINE && app_can_book_more(app) &&
-        !(is_alone && lookup_wait_ms(app, TRIES_PHONE) > 0)) {
+    if (app->link.state != LINK_OFFLINE && !(is_alone && lookup_wait_ms(app, TRIES_PHONE) > 0)) {
         lookup_count_try(app, TRIES_PHONE);
         lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
         str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
@@ -368,7 +364,7 @@ void lookup_limit(struct app *app, const char *session, const char *phone, struc
 void lookup_elsewhere(struct app *app, const char *session, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
-    if (app->link.state == LINK_ONLINE && app_can_book_more(app)) {
+    if (app->link.state == LINK_ONLINE) {
         lookup->advice = (struct lookup_advice){.reason = REASON_NONE};
         str_copy(lookup->advice.session, sizeof lookup->advice.session, session);
         (void)snprintf(lookup->question, sizeof lookup->question,

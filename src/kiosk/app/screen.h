@@ -152,12 +152,11 @@ void submission_print(struct app *app, enum slip_mark mark, struct effects *effe
 void app_print_page(struct app *app, struct effects *effects);
 /* The page shows something else now: a slip that waits for paper is wanted no more. */
 void app_drop_page_slip(struct app *app, struct effects *effects);
-/* Whether the hub would understand it: what it would not is not offered. */
-bool app_can_send(const struct app *app, enum op_kind kind);
-/* … several dates or hours in one booking, and two people on one phone. */
-bool app_can_book_more(const struct app *app);
-/* Whether the hub can be asked now which turns are free, and takes a visitor's choice. */
-bool app_can_choose_turn(const struct app *app);
+/* Only the hub knows which turns are free, so none is chosen offline. */
+static inline bool app_can_choose_turn(const struct app *app)
+{
+    return app->link.state != LINK_OFFLINE;
+}
 
 /* ---- look-ups (lookup.c) ---- */
 void lookup_scan(struct app *app, const char *number, const char *token, struct effects *effects);

@@ -30,8 +30,6 @@ struct link_session {
     bool is_noted;             /* the kiosk's level is stored */
     char scanned[TICKET_SIZE]; /* the last slip whose code this kiosk has shown */
     instant scanned_at;
-    char helper[CONTENT_ID_SIZE];
-    instant helped_at;
 };
 
 struct sync_server {
@@ -109,7 +107,6 @@ bool server_must_defer_ops(struct handling *h);
 void server_enroll(struct handling *h);
 void server_hello(struct handling *h);
 
-bool server_older_withhold_replies(json_t *ticket);
 /* server_outdated.c */
 /* Turns a run's id into the one that an outdated kiosk sees, and back. The whole feed does not know
  * such a cursor, so the kiosk gets a snapshot once it is no longer outdated. */
