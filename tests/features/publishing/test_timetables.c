@@ -649,6 +649,24 @@ static void test_the_studio_closes_a_room_and_asks_for_a_date(void)
     end(&scene);
 }
 
+/* From next Wednesday the tea begins earlier, and booking still closes at 16:00 the day before. */
+static void test_a_deadline_keeps_its_time_of_day(void)
+{
+    struct scene scene;
+    struct session_plan plan;
+    begin(&scene);
+    publish(&scene, "[['series','rider-tea','closes_minutes',1350]]", NULL, NULL);
+    publish(
+        &scene,
+        "[['series','rider-tea','starts','14:00'],['series','rider-tea','closes_minutes',1320]]",
+        "2026-12-02", NULL);
+    CHECK(catalogue_find_session(store_catalogue(scene.hub), "rider-tea.2026-12-02", &plan));
+    CHECK_INT(plan.starts_at, moment("2026-12-02 14:00"));
+    CHECK_INT(session_closes_at(&plan.series->bookable, plan.starts_at),
+              moment("2026-12-01 16:00"));
+    end(&scene);
+}
+
 int main(void)
 {
     test_a_dated_change_concerns_only_its_dates();
@@ -668,5 +686,6 @@ int main(void)
     test_a_late_booking_keeps_what_was_read();
     test_an_edit_by_a_clock_that_was_ahead();
     test_the_studio_closes_a_room_and_asks_for_a_date();
+    test_a_deadline_keeps_its_time_of_day();
     return check_done();
 }
