@@ -16,6 +16,8 @@ RULES = [
      r"|str_equal\([^,;]*,\s*booking_stat(?:e|us)_word\(BOOKING_",
      "compare an enum booking_status, not its word"),
     (r"""["']booking_state["'.]|\bMSG_BOOKING_STATE_""", "booking_say words a booking's status"),
+    (r"""\bturn_at(?:"\))?\s*!= 0\s*\?\s*(?:[\w.>-]*turn_at|"turn_at")\s*:\s*[\w.>"-]*starts_at""",
+     "own_time_find knows when a booking without a turn has no time yet"),
 ]
 STORED = (r"\bbooking_state_parse\(", "booking_status_of also knows the later states")
 
@@ -28,7 +30,8 @@ STORED = (r"\bbooking_state_parse\(", "booking_status_of also knows the later st
             code("is_in = str_equal(state, booking_state_word(BOOKING_CHECKED_IN))"),
             code("state = booking_state_parse(word)"),
             code('text_word(lang, "booking_state", state)'),
-            code("text_get(lang, MSG_BOOKING_STATE_OVER)")],
+            code("text_get(lang, MSG_BOOKING_STATE_OVER)"),
+            code("at = view->turn_at != 0 ? view->turn_at : view->starts_at")],
        good=[code('run("SELECT 1 FROM booking b WHERE " BOOKING_IS_OPEN)'),
              code("run(\"SELECT b.state = 'checked_in', m.state IN('waiting', 'sent')\")"),
              code('is_off = str_equal(event->kind, "called_off")'),

@@ -230,7 +230,9 @@ bool world_holds(struct world *world)
             holds;
     holds = expect_none(db,
                         "SELECT p.session, p.owner || ' has ' || (granted - returned - drawn)"
-                        " FROM pool p WHERE granted - returned - drawn < 0 AND NOT EXISTS"
+                        " FROM pool p WHERE granted - returned - drawn + (SELECT coalesce(sum("
+                        "  seats - came), 0) FROM booking b WHERE b.session = p.session"
+                        "  AND b.state = 'checked_in' AND b.came > 0) < 0 AND NOT EXISTS"
                         " (SELECT 1 FROM staff_item i WHERE i.kind = 'excess' AND"
                         "  (i.detail = p.session OR i.ref = p.session))",
                         "more was promised than there is and staff do not know") &&

@@ -36,9 +36,9 @@ instant booking_check_in_opens(instant starts_at)
     return starts_at - CHECK_IN_BEFORE_S;
 }
 
-bool booking_may_leave(enum booking_state state, bool is_collected, instant starts_at, instant now)
+bool booking_may_leave(enum booking_state state, bool is_collected, instant comes_at, instant now)
 {
-    return !is_collected && state == BOOKING_CHECKED_IN && now < starts_at;
+    return !is_collected && state == BOOKING_CHECKED_IN && now < comes_at;
 }
 
 instant booking_find_deadline(const struct booking_facts *facts)
@@ -48,6 +48,24 @@ instant booking_find_deadline(const struct booking_facts *facts)
     }
     return facts->by_staff && facts->closes_at < facts->starts_at ? facts->starts_at
                                                                   : facts->closes_at;
+}
+
+struct verdict booking_judge_contact(const struct booking_facts *facts, instant judged_at)
+{
+    int32_t most = facts->is_sharer ? BOOKING_SHARERS_MAX : 1;
+    if (facts->has_contact && facts->contact_in_session >= most) {
+        return refuse_with_limit(REASON_ALREADY_BOOKED, most, judged_at);
+    }
+    if (!facts->by_staff && facts->has_contact && facts->contact_in_session == 0 &&
+        is_over(facts->contact_open, facts->limits.open_per_contact)) {
+        return refuse_with_limit(REASON_TOO_MANY_BOOKINGS, facts->limits.open_per_contact,
+                                 judged_at);
+    }
+    if (!facts->by_staff && !facts->has_contact &&
+        is_over(facts->kiosk_recent, facts->limits.per_kiosk_10_min)) {
+        return refuse_with_limit(REASON_TOO_MANY_HERE, facts->limits.per_kiosk_10_min, judged_at);
+    }
+    return answer(VERDICT_ACCEPTED, REASON_NONE, judged_at);
 }
 
 /* What does not depend on room; code ACCEPTED means that nothing speaks against it so far. */
@@ -80,20 +98,7 @@ static struct verdict judge_standing(const struct booking_facts *facts, int32_t 
     if (judged_at >= closes_at) {
         return refuse_until(REASON_CLOSED, closes_at, judged_at);
     }
-    int32_t most = facts->is_sharer ? BOOKING_SHARERS_MAX : 1;
-    if (facts->has_contact && facts->contact_in_session >= most) {
-        return refuse_with_limit(REASON_ALREADY_BOOKED, most, judged_at);
-    }
-    if (!facts->by_staff && facts->has_contact && facts->contact_in_session == 0 &&
-        is_over(facts->contact_open, facts->limits.open_per_contact)) {
-        return refuse_with_limit(REASON_TOO_MANY_BOOKINGS, facts->limits.open_per_contact,
-                                 judged_at);
-    }
-    if (!facts->by_staff && !facts->has_contact &&
-        is_over(facts->kiosk_recent, facts->limits.per_kiosk_10_min)) {
-        return refuse_with_limit(REASON_TOO_MANY_HERE, facts->limits.per_kiosk_10_min, judged_at);
-    }
-    return answer(VERDICT_ACCEPTED, REASON_NONE, judged_at);
+    return booking_judge_contact(facts, judged_at);
 }
 
 /* The places of the pool that this visitor may have. */
@@ -101,6 +106,18 @@ static int32_t places_left(const struct booking_facts *facts)
 {
     return facts->is_by_phone && facts->phone_left < facts->pool_left ? facts->phone_left
                                                                       : facts->pool_left;
+}
+
+int32_t booking_count_room(const struct booking_facts *facts)
+{
+    int32_t seats = places_left(facts);
+    seats = facts->has_turns && facts->turn_most < seats ? facts->turn_most : seats;
+    return seats > 0 ? seats : 0;
+}
+
+bool booking_fit(const struct booking_facts *facts, int32_t seats)
+{
+    return seats <= booking_count_room(facts);
 }
 
 static struct verdict promise(const struct booking_facts *facts, int32_t seats, instant judged_at)
@@ -113,9 +130,8 @@ static struct verdict promise(const struct booking_facts *facts, int32_t seats, 
 static struct verdict judge_hub_pool(const struct booking_facts *facts, int32_t seats,
                                      instant judged_at)
 {
-    bool is_queue_empty = facts->waiting_parties == 0;
-    bool may_wait = !facts->is_there && (!facts->is_by_phone || seats <= facts->phone_left);
-    if (is_queue_empty && seats <= places_left(facts)) {
+    bool may_wait = !facts->is_there && (!facts->is_by_phone || seats <= facts->phone_share);
+    if (booking_fit(facts, seats)) {
         return promise(facts, seats, judged_at);
     }
     if (may_wait && (int64_t)facts->waiting_seats + seats <= facts->waiting_max) {
@@ -123,9 +139,8 @@ static struct verdict judge_hub_pool(const struct booking_facts *facts, int32_t 
         verdict.rank = facts->waiting_parties + 1;
         return verdict;
     }
-    /* A smaller party may still fit, unless those who wait come first. */
     struct verdict verdict = answer(VERDICT_REFUSED, REASON_FULL, judged_at);
-    verdict.left = is_queue_empty && places_left(facts) > 0 ? places_left(facts) : 0;
+    verdict.left = booking_count_room(facts);
     return verdict;
 }
 
@@ -165,9 +180,9 @@ void booking_facts_of_phone(const struct bookable *bookable, int32_t phone_seats
 {
     facts->is_by_phone = true;
     facts->is_closed_to_phones = !bookable->is_by_phone;
-    facts->phone_left = bookable->kiosk_places > 0
-                            ? bookable->capacity - bookable->kiosk_places - phone_seats
-                            : INT32_MAX;
+    facts->phone_share =
+        bookable->kiosk_places > 0 ? bookable->capacity - bookable->kiosk_places : INT32_MAX;
+    facts->phone_left = facts->phone_share - phone_seats;
 }
 
 void booking_facts_add_slot(struct booking_facts *facts, const struct booking_facts *next)
@@ -177,7 +192,6 @@ void booking_facts_add_slot(struct booking_facts *facts, const struct booking_fa
     facts->is_withdrawn = facts->is_withdrawn || next->is_withdrawn;
     facts->ends_at = next->ends_at;
     facts->waiting_max = 0;
-    facts->waiting_parties += next->waiting_parties;
     facts->pool_left = next->pool_left < facts->pool_left ? next->pool_left : facts->pool_left;
 }
 
@@ -328,18 +342,4 @@ int32_t booking_allotment(int32_t capacity, int32_t kiosks)
         return 0;
     }
     return capacity / SHARE_LENT / kiosks;
-}
-
-int32_t booking_promote(const int32_t *seats, int32_t parties, int32_t left, int32_t *out,
-                        int32_t max)
-{
-    int32_t count = 0;
-    for (int32_t i = 0; i < parties && count < max; i++) {
-        assert(seats[i] > 0);
-        if (seats[i] <= left) {
-            out[count++] = i;
-            left -= seats[i];
-        }
-    }
-    return count;
 }

@@ -59,28 +59,40 @@ struct booking_facts {
     bool is_there;
     /* The visitor asks on their own phone; booking_facts_of_phone sets these. */
     bool is_by_phone, is_closed_to_phones;
-    int32_t phone_left; /* places that phones may still book or wait for */
+    int32_t phone_share, phone_left; /* places that phones may have in all, and may still have */
+    /* Only the hub knows the turns (turn.h), and the largest party that fits into those ahead. */
+    bool has_turns;
+    int32_t turn_most;
     struct booking_limits limits;
 };
+
+/* The one rule that gives out the hub's places, for booking, resizing, promotion and walk-ins: a
+ * free place goes to the first party in line that fits both the seats and the turns still ahead.
+ * The caller asks for those who wait in their order, and for a newcomer last. */
+bool booking_fit(const struct booking_facts *facts, int32_t seats);
+/* The largest party that fits. */
+int32_t booking_count_room(const struct booking_facts *facts);
 
 /* code, reason, rank, limit, left and until are set; `next` is for the caller to fill on FULL.
  * The first of these that applies answers: unknown or withdrawn session, party size (under one seat
  * is BAD_BODY), too many slots, no clock (provisional), not open, closed, already booked, too many
  * of this contact, too many here (neither for staff, the latter not with a contact), and then the
  * pool: not this node's      PROVISIONAL AWAITING_HUB this kiosk's         ACCEPTED while it lasts,
- * else PROVISIONAL NO_ALLOTMENT the hub's, as owner  ACCEPTED if the party fits and nobody waits,
+ * else PROVISIONAL NO_ALLOTMENT the hub's, as owner  ACCEPTED if the party fits (booking_fit),
  * else WAITING if the list has room, else FULL; `left` of FULL: what a smaller party could still
  * get. */
 struct verdict booking_judge(const struct booking_facts *facts, int32_t seats, instant judged_at);
+
+/* The part of it that limits one contact. ACCEPTED: nothing speaks against this one. */
+struct verdict booking_judge_contact(const struct booking_facts *facts, instant judged_at);
 
 /* Fills in what follows from content alone: that the session exists, its times and limits. */
 void booking_facts_of_session(const struct bookable *bookable, instant starts_at, instant ends_at,
                               struct booking_facts *facts);
 
-/* The visitor asks on their own phone, and phones have booked or wait for `phone_seats` places.
- * The rule then refuses with NO_RIGHT if content does not offer it, and with FULL if the party
- * would need a place that is reserved for the kiosk. Waiting places count too, so that nobody moves
- * up into a reserved one. */
+/* The visitor asks on their own phone, and phones hold `phone_seats` places. The rule then refuses
+ * with NO_RIGHT if content does not offer it. A party that would need a place that is reserved for
+ * the kiosk does not fit, and may wait for one of the phones' places. */
 void booking_facts_of_phone(const struct bookable *bookable, int32_t phone_seats,
                             struct booking_facts *facts);
 
@@ -140,21 +152,15 @@ instant booking_until(instant answer_by, instant starts_at);
  * them; that is no absence. */
 struct verdict booking_judge_accept(const struct booking_move_facts *facts, instant judged_at);
 struct verdict booking_judge_lapse(const struct booking_move_facts *facts, instant judged_at);
-/* A slip that is scanned in its time checks in, also that of who came to cancel: until it begins
- * they still may. */
+/* A slip that is scanned in its time checks in, also that of who came to cancel: until her own time
+ * `comes_at` she still may. */
 /* Children who are signed in are in staff's care, and only signed out. */
-bool booking_may_leave(enum booking_state state, bool is_collected, instant starts_at, instant now);
+bool booking_may_leave(enum booking_state state, bool is_collected, instant comes_at, instant now);
 /* From when on who has booked may check in. */
 instant booking_check_in_opens(instant starts_at);
 
 /* The share of a session lent to kiosks: a fifth, nothing of a capacity under ten; split evenly, so
  * each of `kiosks` gets this many. */
 int32_t booking_allotment(int32_t capacity, int32_t kiosks);
-
-/* Who moves up when `left` places came free: the first party in order whose whole party fits, then
- * the next; `seats` are the parties' sizes in list order, each at least 1. Writes indexes, returns
- * how many, at most max: when it returns max, promote again with what is left. */
-int32_t booking_promote(const int32_t *seats, int32_t parties, int32_t left, int32_t *out,
-                        int32_t max);
 
 #endif

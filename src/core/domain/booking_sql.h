@@ -12,7 +12,11 @@
 /* It is on the list by which staff check visitors in. */
 #define BOOKING_IS_LISTED "b.state NOT IN('cancelled', 'refused')"
 
-/* When the holder is to come: at her turn, or else at the session's start. */
+/* The people of its party, or those of them who have come if staff have counted them. */
+#define BOOKING_PEOPLE                                                                             \
+    "CASE WHEN b.state = 'checked_in' AND b.came > 0 THEN b.came ELSE b.seats END"
+
+/* The moment by which lists order and date it. own_time.h has the time that its holder is told. */
 #define BOOKING_OWN_TIME "b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END"
 
 /* The last event of a cancelled booking says why it was cancelled. */

@@ -51,6 +51,6 @@ struct verdict rebook_judge(const struct rebook_facts *facts, int32_t seats, ins
         return answer(VERDICT_ACCEPTED, REASON_NONE, judged_at);
     }
     verdict = answer(VERDICT_REFUSED, REASON_FULL, judged_at);
-    verdict.left = to.waiting_parties == 0 && to.pool_left > 0 ? to.pool_left : 0;
+    verdict.left = booking_count_room(&to);
     return verdict;
 }

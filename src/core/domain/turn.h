@@ -21,9 +21,19 @@ void turns_begin(struct turns *turns, const struct bookable *bookable, int32_t l
 /* A party has its turn so long after the start; who does not fit into that one follows in the next.
  * The earlier parties first. */
 void turns_take(struct turns *turns, int32_t after_s, int32_t seats);
-/* Seconds after the start for one more party: `wanted_s` (or TURN_NONE) if they fit there, else the
- * first turn from `earliest_s` on at which they follow each other. If there is none, the result is
- * TURN_NONE, because any time would run into another party's. */
+/* Returns the turn for one more party, in seconds after the start: the first from `wanted_s` on at
+ * which its people follow each other, or else the first at all. The session began `late_s` ago, and
+ * a turn that has begun goes only to a party that `is_there`. TURN_NONE: it fits nowhere. */
+int32_t turns_give(const struct turns *turns, int32_t seats, instant wanted_s, instant late_s,
+                   bool is_there);
+/* The largest party to which turns_give gives a turn. */
+int32_t turns_count_room(const struct turns *turns, instant late_s, bool is_there);
+/* All places in the turns that it can give, whether they follow each other or not. */
+int32_t turns_count_free(const struct turns *turns, instant late_s, bool is_there);
+/* For a party that gets its places back: `wanted_s` (or TURN_NONE) if it fits there, else the first
+ * turn from `earliest_s` on at which it does, else TURN_NONE. Releases up to 0.8 gave every turn
+ * so.
+ */
 int32_t turns_choose(const struct turns *turns, int32_t seats, int32_t wanted_s,
                      int32_t earliest_s);
 /* Whether a turn begins exactly so long after the start, and the party fits from there on. */

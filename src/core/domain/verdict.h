@@ -109,8 +109,9 @@ struct verdict {
     int32_t limit;   /* the number a refusal speaks of */
     int32_t left;    /* places left for others afterwards, when it matters; else -1 */
     instant until;   /* NOT_OPEN, CLOSED: when; else 0 */
-    instant turn_at; /* book, rebook: their own time within the session (turn.h); else 0 */
-    /* A party that was given its places found no free turns in a row, and so has no turn. */
+    instant turn_at; /* book, rebook, accept: their own time within the session (turn.h); else 0 */
+    /* The party has places but no turn: it has moved to a session without turns, or it was promised
+     * places before the hub could look for one. */
     bool has_no_turn;
     bool is_danger; /* The op has raised or moved an alarm (features/emergency/life.h). */
     /* The op also concerns a job's party or merged neighbours (features/jobs/changes.h). The ops
@@ -125,6 +126,7 @@ struct verdict {
     char pool[KIOSK_ID_SIZE];    /* book, accepted: the pool it was promised from; else "" */
     int32_t promoted_count;      /* cancel, miss: who moved up from the waiting list, in order */
     char promoted[VERDICT_PROMOTED_MAX][TICKET_SIZE];
+    instant promoted_at[VERDICT_PROMOTED_MAX]; /* the turn of each, or 0 */
     /* A posting or an offer follows this op by today's rules. The ops of the releases lack this,
      * and so keep their effects. */
     bool is_followed;

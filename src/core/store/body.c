@@ -247,6 +247,10 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
         buf_puts(out, ",\"pool\":");
         buf_put_json(out, v->pool);
     }
+    for (int i = 0; i < v->promoted_count && v->promoted_at[0] != 0; i++) {
+        buf_printf(out, "%s%lld%s", i == 0 ? ",\"promoted_at\":[" : ",",
+                   (long long)v->promoted_at[i], i + 1 == v->promoted_count ? "]" : "");
+    }
     for (int i = 0; i < v->promoted_count; i++) {
         buf_printf(out, "%s\"%s\"", i == 0 ? ",\"promoted\":[" : ",", v->promoted[i]);
     }
@@ -268,6 +272,8 @@ static bool take_promoted(const json_t *object, struct verdict *verdict)
         if (ticket == NULL || !number_parse(ticket, verdict->promoted[i])) {
             return false;
         }
+        instant at = json_integer_value(json_array_get(json_object_get(object, "promoted_at"), i));
+        verdict->promoted_at[i] = at > 0 ? at : 0;
     }
     return true;
 }

@@ -48,11 +48,10 @@ static bool is_any_checked_in(struct store *store, const char *session)
  * still held back are waited for. */
 static bool release_places(struct store *store, const char *session, instant now)
 {
-    int64_t smallest = db_int(
-        store->db, 0, "SELECT min(seats) FROM booking WHERE session = ?1 AND state = 'waiting'",
-        "s", session);
-    int32_t held = smallest > 0 ? absence_count_held(store, session, now) : 0;
-    if (smallest > 0 && smallest <= pool_balance(store, session, "hub", 0) - held) {
+    bool is_awaited =
+        db_int(store->db, 0, "SELECT waiting_parties FROM session WHERE id = ?1", "s", session) > 0;
+    int32_t held = is_awaited ? absence_count_held(store, session, now) : 0;
+    if (is_awaited && line_can_move(store, session, now)) {
         due_set(store, "promote", session, now);
     }
     return held > 0;
@@ -60,7 +59,8 @@ static bool release_places(struct store *store, const char *session, instant now
 
 /* One op for each party that did not come, where it was possible to say that one came. Who moved up
  * after it began has until the end, also by what was cancelled before and heard of later (a turn is
- * n * 1024 of the op that came); whom nobody reached about their place was not absent. */
+ * n * 1024 of the op that came); so has a party that was given no turn in a session with turns.
+ * Whom nobody reached about their place was not absent. */
 static void run_miss(struct store *store, const struct due_row *due, instant now)
 {
     char ticket[TICKET_SIZE];
@@ -77,11 +77,11 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
             store->db,
             "SELECT ticket, is_offered FROM booking b WHERE session = ?1"
             " AND state = 'booked' AND (ends_at <= ?2 OR"
-            " (turn_s <= 0 OR starts_at + turn_s + ?3 <= ?2) AND NOT EXISTS"
+            " (turn_s >= 0 OR ?4 = 0) AND (turn_s <= 0 OR starts_at + turn_s + ?3 <= ?2) AND NOT EXISTS"
             "  (SELECT 1 FROM ticket_event e JOIN op o ON o.n = e.turn / 1024"
             "   WHERE e.ticket = b.ticket AND (e.kind = 'promoted' AND o.arrived_at >= b.starts_at"
             "   OR e.kind = 'rebook' AND instr(e.note, '-') > 0 AND e.at >= b.starts_at))) ORDER BY op LIMIT 1",
-            "sii", due->key, now, late_s);
+            "siii", due->key, now, late_s, (int64_t)plan.series->bookable.turn_s);
         if (!query_next(query)) {
             break;
         }

@@ -1,6 +1,7 @@
 #include "features/booking/advice.h"
 
 #include "base/str.h"
+#include "core/store/records/query.h"
 #include "features/booking/places.h"
 
 enum { ELSEWHERE_DAYS = 35 };
@@ -28,6 +29,28 @@ void advice_put_limit(struct store *store, const char *session,
     buf_printf(out, "{\"reason\":\"%s\",\"limit\":%d}",
                reason_word(is_limit ? verdict.reason : REASON_NONE),
                is_limit ? (int)verdict.limit : 0);
+}
+
+enum reason advice_check_contact(struct application *a, const unsigned char *contact)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    struct booking_row row;
+    size_t n = query_dates(a->store, a->body.ticket, dates);
+    enum reason reason = REASON_NONE;
+    for (size_t i = 0; reason == REASON_NONE && i < (n > 0 ? n : 1); i++) {
+        struct application date = *a;
+        struct booking_facts facts;
+        if (n > 0) {
+            str_copy(date.body.ticket, sizeof date.body.ticket, dates[i].ticket);
+        }
+        if (booking_read(&date, date.body.ticket, &row) &&
+            booking_gather(&date, row.session, contact, &facts)) {
+            facts.limits = store_catalogue_locked(a->store)->limits;
+            facts.by_staff = facts_is_by_staff(a);
+            reason = booking_judge_contact(&facts, a->judged_at).reason;
+        }
+    }
+    return reason;
 }
 
 static void put_words(struct buf *out, const char *name, struct text text)

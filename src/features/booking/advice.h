@@ -18,4 +18,9 @@ void advice_put_elsewhere(struct store *store, const char *session, instant now,
 bool advice_may_have_hours(struct store *store, const char *ticket, const char *session,
                            instant until, instant now);
 
+/* Hub: why the dates on the op's slip could not have been booked with this contact, by the limits
+ * of booking; or REASON_NONE. */
+struct application;
+enum reason advice_check_contact(struct application *application, const unsigned char *contact);
+
 #endif

@@ -8,8 +8,6 @@
 #include "core/staff/member.h"
 #include "core/store/repair/repair_report.h"
 #include "features/booking/attendance.h"
-#include "features/booking/by_phone.h"
-#include "features/booking/extent.h"
 #include "features/booking/places.h"
 #include "lib/db/read_ahead.h"
 
@@ -53,15 +51,14 @@ static int32_t recent_of_kiosk(struct application *a, const struct bookable *boo
 }
 
 /* By the rule itself: what is offered to somebody must be there when they take it. */
-static bool has_room(struct application *a, const struct bookable *bookable, const char *id)
+static bool has_room(struct application *a, const char *id)
 {
     struct booking_facts facts;
+    struct turns turns;
     if (!booking_gather(a, id, contact_of(a), &facts)) {
         return false;
     }
-    if (facts_is_by_phone(a)) {
-        by_phone_gather(a->store, bookable, id, "", &facts);
-    }
+    line_gather(a, id, &facts, &turns);
     return booking_judge(&facts, a->body.seats, a->judged_at).code == VERDICT_ACCEPTED;
 }
 
@@ -76,7 +73,7 @@ static void find_next(struct application *a, const struct session_plan *full)
     for (day_number day = ref.day + 1; day <= ref.day + NEXT_DAYS; day++) {
         char id[CONTENT_ID_SIZE];
         session_id_make(bookable->id, day, ref.start_s, id);
-        if (has_room(a, bookable, id)) {
+        if (has_room(a, id)) {
             str_copy(a->verdict.next, sizeof a->verdict.next, id);
             return;
         }
@@ -111,7 +108,8 @@ static void book_judge(struct application *a)
                                   .is_sharer = facts_is_sharer(a),
                                   .limits = store_catalogue_locked(a->store)->limits};
     struct session_plan session;
-    instant turn_at = 0;
+    struct turns turns = {.n = 0};
+    instant free_until = 0, chosen_at = row_int(a->body.json, "turn_at");
     /* Only what its owner accepted stands drawn on a kiosk's pool, and that comes recorded; the hub
      * judges anything else on its own pool. */
     const char *pool = is_hub(a->store) ? "hub" : a->body.pool;
@@ -131,14 +129,11 @@ static void book_judge(struct application *a)
         facts_gather_contact(a, contact_of(a), a->body.session,
                              &facts); /* before what it decides about */
         facts.kiosk_recent = recent_of_kiosk(a, &session.series->bookable, &facts);
-        slots_gather(a, &session, &facts);
-        if (facts.is_there && is_hub(a->store)) {
-            turn_at = extent_fit_walk_in(a->store, a->body.session, &session.series->bookable,
-                                         a->body.seats, a->judged_at, &facts);
-        }
-        if (facts_is_by_phone(a)) {
-            by_phone_gather(a->store, &session.series->bookable, a->body.session, "", &facts);
-        }
+        line_gather(a, a->body.session, &facts, &turns);
+        free_until = slots_gather(a, &session, &facts);
+    }
+    if (chosen_at != 0) {
+        facts.waiting_max = 0; /* She has asked for a time, and not for the waiting list. */
     }
     a->verdict = booking_judge(&facts, a->body.seats, a->judged_at);
     a->verdict.judged_at = a->judged_at;
@@ -147,11 +142,12 @@ static void book_judge(struct application *a)
     }
     if (a->verdict.code == VERDICT_ACCEPTED) {
         str_copy(a->verdict.pool, sizeof a->verdict.pool, pool);
-        a->verdict.turn_at = turn_at;
+        a->verdict.turn_at = line_find_turn(a, &facts, &turns, a->body.seats, chosen_at);
     }
-    if (a->verdict.code == VERDICT_REFUSED && a->verdict.reason == REASON_FULL &&
-        a->body.slots <= 1) {
+    if (a->verdict.reason == REASON_FULL && a->body.slots <= 1) {
         find_next(a, &session);
+    } else if (a->verdict.reason == REASON_FULL) {
+        a->verdict.until = free_until;
     }
 }
 
@@ -302,7 +298,8 @@ static void cancel_judge(struct application *a)
         row.facts.state = BOOKING_BOOKED; /* who does not want it is not called back either */
     }
     if (is_known &&
-        (booking_may_leave(row.facts.state, is_collected, row.facts.starts_at, a->judged_at) ||
+        (booking_may_leave(row.facts.state, is_collected,
+                           row.facts.starts_at + (row.turn_s > 0 ? row.turn_s : 0), a->judged_at) ||
          check_in_was_to_cancel(a, &row)) &&
         !last_word_is_later(a, OP_CHECK_IN)) {
         row.facts.state = BOOKING_BOOKED;
@@ -341,7 +338,7 @@ static bool put_booking(struct store *store, const struct hub_keys *keys, const 
         "SELECT programme, session, starts_at, ends_at, seats, state, created_at,"
         " CASE WHEN state = 'waiting' THEN (SELECT count(*) FROM booking w WHERE w.session = b.session"
         "  AND w.state = 'waiting' AND w.op <= b.op) ELSE 0 END,"
-        " is_offered, answer_by, CASE WHEN " BOOKING_HAS_PLACE " THEN turn_s ELSE -1 END,"
+        " is_offered, answer_by, CASE WHEN " BOOKING_IS_COUNTED " THEN turn_s ELSE -1 END,"
         " guests, purpose, came, came_which,"
         " (SELECT CAST(o.data ->> 'turn_at' AS INTEGER) FROM op o WHERE o.n = b.op AND EXISTS"
         "  (SELECT 1 FROM ticket_event e WHERE e.ticket = ?1 AND e.kind IN('moved', 'rebook'))),"

@@ -5,18 +5,13 @@
 #include "core/store/internal.h"
 #include "features/booking/collect.h"
 
-/* The note of a change is the former date, the former number of people, or empty for a turn. */
 static int32_t count_seats(struct store *store, const char *session, const char *changed)
 {
-    return (int32_t)db_int(
-        store->db, 0,
-        "SELECT coalesce(sum(b.seats), 0) FROM booking b JOIN op o ON o.n = b.op"
-        " WHERE b.session = ?1 AND b.ticket <> ?2 AND " BOOKING_IS_CURRENT
-        " AND (o.body ->> 'via' = 'phone' OR EXISTS (SELECT 1 FROM ticket_event e"
-        "  JOIN op c ON c.n = e.turn / 1024 WHERE e.ticket = b.ticket AND e.kind = 'rebook'"
-        "  AND c.body ->> 'via' = 'phone' AND CASE WHEN e.kind <> 'rebook' OR e.note = '' THEN 0"
-        "   WHEN instr(e.note, '-') > 0 THEN 1 ELSE b.seats - CAST(e.note AS INTEGER) END > 0))",
-        "ss", session, changed);
+    return (int32_t)db_int(store->db, 0,
+                           "SELECT coalesce(sum(b.seats), 0) FROM booking b JOIN op o ON o.n = b.op"
+                           " WHERE b.session = ?1 AND b.ticket <> ?2 AND " BOOKING_HAS_PLACE
+                           " AND " BY_PHONE_SQL,
+                           "ss", session, changed);
 }
 
 void by_phone_gather(struct store *store, const struct bookable *bookable, const char *session,
@@ -60,6 +55,7 @@ size_t by_phone_list_changes(struct store *store, const char *ticket, struct are
                                   .at = query_int(row, 1),
                                   .date_at = find_date(store, row),
                                   .seats = (int32_t)query_int(row, 4),
+                                  .is_number = str_equal(who, "phone"),
                                   .is_adult = !str_starts(who, NAMED_CHILD)};
     }
     *out = all + first;

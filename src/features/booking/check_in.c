@@ -5,6 +5,7 @@
 #include "features/booking/attendance.h"
 #include "features/booking/check_in_undo.h"
 #include "features/booking/collect.h"
+#include "features/booking/free_places.h"
 #include "features/booking/places.h"
 
 /* A visitor who scans at an offline kiosk in order to cancel does so within this time. */
@@ -51,6 +52,13 @@ static bool came_before_lapse(struct application *a, const struct booking_row *r
            !plan.is_withdrawn;
 }
 
+static bool has_seats(struct application *a, const struct booking_row *row)
+{
+    int32_t empty =
+        is_by_staff(a) ? free_places_count_empty(a->store, row->session, a->judged_at) : 0;
+    return pool_balance(a->store, row->session, "hub", 0) + empty >= row->seats;
+}
+
 /* Whether a booking in another state counts as booked. Only the hub knows whether there is room. */
 static bool counts_as_booked(struct application *a, const struct booking_row *row)
 {
@@ -60,11 +68,10 @@ static bool counts_as_booked(struct application *a, const struct booking_row *ro
     }
     switch (row->facts.state) {
     case BOOKING_MISSED:
-        return is_kiosk || last_word_was_before_absence(a, row) ||
-               pool_balance(a->store, row->session, "hub", 0) >= row->seats;
+        return is_kiosk || last_word_was_before_absence(a, row) || has_seats(a, row);
     case BOOKING_WAITING: /* Staff give an absentee's place that the hub holds back. */
         return is_by_staff(a) && a->judged_at >= row->facts.starts_at &&
-               (is_kiosk || pool_balance(a->store, row->session, "hub", 0) >= row->seats);
+               (is_kiosk || has_seats(a, row));
     case BOOKING_CHECKED_IN:
         return party_is_answered(a) &&
                (!collect_is_over(a->store, a->body.ticket) || last_word_is_later(a, OP_COLLECT));

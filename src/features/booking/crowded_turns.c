@@ -30,10 +30,11 @@ size_t crowded_turns_list(struct store *store, const char *session, const struct
     if (turns.n == 0 || turns.at_once == 0) {
         return 0;
     }
-    struct query *query = db_query(store->db,
-                                   "SELECT turn_s, seats FROM booking b WHERE session = ?1"
-                                   " AND turn_s >= 0 AND " BOOKING_HAS_PLACE,
-                                   "s", session);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT turn_s, " BOOKING_PEOPLE " FROM booking b WHERE session = ?1"
+                 " AND turn_s >= 0 AND " BOOKING_HAS_PLACE,
+                 "s", session);
     while (query_next(query)) {
         int64_t first = query_int(query, 0) / turns.turn_s;
         add_party(&turns, first < turns.n ? (int32_t)first : turns.n - 1,

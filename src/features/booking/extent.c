@@ -1,14 +1,12 @@
 /* What a booking holds beside places in its session: the hours of a room that follow the first one,
  * and a turn within a session. */
-#include "features/booking/extent.h"
-
 #include <string.h>
 
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
-#include "core/domain/turn.h"
 #include "features/booking/attendance.h"
 #include "features/booking/crowded_turns.h"
+#include "features/booking/free_turns.h"
 #include "features/booking/places.h"
 
 /* ---- hours ---- */
@@ -100,19 +98,24 @@ void slots_aim(struct application *a)
     }
 }
 
-void slots_gather(struct application *a, const struct session_plan *first,
-                  struct booking_facts *facts)
+instant slots_gather(struct application *a, const struct session_plan *first,
+                     struct booking_facts *facts)
 {
     struct slot slot = {.plan = *first};
     bool exists = str_copy(slot.id, sizeof slot.id, a->body.session);
+    instant free_until = 0;
     for (int32_t i = 1; i < a->body.slots; i++) {
         struct booking_facts next = {.session_exists = false};
+        free_until = booking_fit(facts, a->body.seats) ? facts->ends_at : free_until;
         exists = exists && find_next(store_catalogue_locked(a->store), &slot);
         if (exists) {
+            struct turns none;
             (void)booking_gather(a, slot.id, NULL, &next);
+            line_gather(a, slot.id, &next, &none);
         }
         booking_facts_add_slot(facts, &next);
     }
+    return free_until;
 }
 
 static void free_if_held(const struct booking_row *held, struct booking_facts *slot)
@@ -121,7 +124,6 @@ static void free_if_held(const struct booking_row *held, struct booking_facts *s
     if (holds && held->facts.starts_at <= slot->starts_at &&
         slot->starts_at < held->facts.ends_at) {
         slot->pool_left += held->seats;
-        slot->waiting_parties = 0;
     }
 }
 
@@ -134,7 +136,9 @@ void slots_gather_instead(struct application *a, const struct booking_row *held,
     free_if_held(held, facts);
     while (exists && slot.plan.ends_at < until && find_next(catalogue, &slot)) {
         struct booking_facts next;
+        struct turns none;
         exists = booking_gather(a, slot.id, NULL, &next);
+        line_gather(a, slot.id, &next, &none);
         free_if_held(held, &next);
         booking_facts_add_slot(facts, &next);
     }
@@ -229,84 +233,24 @@ void slots_set(struct application *a, const char *ticket, struct booking_row *ro
 
 /* ---- turns ---- */
 
-static void read_turns(struct store *store, const char *ticket, const char *session,
-                       struct turns *turns)
+static void read_turns(struct application *a, const char *ticket, const struct booking_row *row,
+                       const struct session_plan *plan, struct turns *turns)
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT turn_s, seats FROM booking b WHERE session = ?1 AND ticket <> ?2"
-                 " AND turn_s >= 0 AND " BOOKING_HAS_PLACE " ORDER BY turn_s, op",
-                 "ss", session, ticket);
-    while (query_next(query)) {
-        turns_take(turns, (int32_t)query_int(query, 0), (int32_t)query_int(query, 1));
-    }
+    const struct booking_facts facts = {.starts_at = plan->starts_at, .ends_at = plan->ends_at};
+    free_turns_read(a->store, row->session, &plan->series->bookable, &facts, ticket, 0, turns);
 }
 
-instant extent_fit_walk_in(struct store *store, const char *session,
-                           const struct bookable *bookable, int32_t seats, instant now,
-                           struct booking_facts *facts)
-{
-    if (bookable->turn_s == 0 || now <= facts->starts_at || now >= facts->ends_at) {
-        return 0;
-    }
-    struct turns turns;
-    turns_begin(&turns, bookable, (int32_t)(facts->ends_at - facts->starts_at));
-    read_turns(store, "", session, &turns);
-    int32_t late_s = (int32_t)(now - facts->starts_at), left = 0;
-    int32_t current = late_s / turns.turn_s < turns.n ? late_s / turns.turn_s : turns.n - 1;
-    for (int32_t turn = current; turn < turns.n; turn++) {
-        left += turns.load[turn] < turns.at_once ? turns.at_once - turns.load[turn] : 0;
-    }
-    facts->pool_left = left < facts->pool_left ? left : facts->pool_left;
-    bool fits_only_now = turns_choose(&turns, seats, TURN_NONE, late_s) == TURN_NONE &&
-                         turns_choose(&turns, seats, late_s, late_s) != TURN_NONE;
-    return fits_only_now ? facts->starts_at + (instant)current * turns.turn_s : 0;
-}
-
-instant extent_fit_late_move(struct store *store, const char *session,
-                             const struct bookable *bookable, int32_t seats, instant now,
-                             struct booking_facts *facts)
-{
-    instant current = extent_fit_walk_in(store, session, bookable, seats, now, facts);
-    if (current != 0 || bookable->turn_s == 0) {
-        return current;
-    }
-    struct turns turns;
-    turns_begin(&turns, bookable, (int32_t)(facts->ends_at - facts->starts_at));
-    read_turns(store, "", session, &turns);
-    int32_t late_s = now > facts->starts_at ? (int32_t)(now - facts->starts_at) : 0;
-    int32_t turn_s = turns_choose(&turns, seats, TURN_NONE, late_s);
-    return facts->starts_at + (turn_s != TURN_NONE ? turn_s : turns_find_emptiest(&turns, late_s));
-}
-
-/* Returns the turn that the visitor chose when she booked, or else the next free one after it. */
-static int32_t find_chosen(const struct application *a, const struct session_plan *plan,
-                           const struct turns *turns, int32_t seats)
-{
-    instant chosen_at = row_int(a->body.json, "turn_at");
-    if (chosen_at < plan->starts_at || chosen_at >= plan->ends_at) {
-        return TURN_NONE;
-    }
-    instant from = chosen_at > a->judged_at ? chosen_at : a->judged_at;
-    return from < plan->ends_at
-               ? turns_choose(turns, seats, TURN_NONE, (int32_t)(from - plan->starts_at))
-               : TURN_NONE;
-}
-
-/* A party that does not fit has no turn, and the verdict records that. Promotions record no turns,
- * so a rebuild tells by this mark whether the hub of that day followed the same rule. */
+/* For a party whose verdict names no turn: it gets its places back, or the op is of 0.8 or earlier.
+ * The verdict records that a party did not fit, so a rebuild tells by this mark whether the hub of
+ * that day followed the same rule. */
 static int32_t turn_find(struct application *a, const char *ticket, const struct booking_row *row,
                          const struct session_plan *plan)
 {
     struct turns turns;
     instant late_s = a->judged_at - plan->starts_at;
     int32_t earliest_s = late_s > 0 && late_s < DAY_S ? (int32_t)late_s : 0;
-    turns_begin(&turns, &plan->series->bookable, (int32_t)(plan->ends_at - plan->starts_at));
-    read_turns(a->store, ticket, row->session, &turns);
-    bool is_new = a->kind == OP_BOOK && str_equal(ticket, a->body.ticket);
-    int32_t turn_s =
-        turns_choose(&turns, row->seats,
-                     is_new ? find_chosen(a, plan, &turns, row->seats) : row->turn_s, earliest_s);
+    read_turns(a, ticket, row, plan, &turns);
+    int32_t turn_s = turns_choose(&turns, row->seats, row->turn_s, earliest_s);
     if (turn_s != TURN_NONE) {
         return turn_s;
     }
@@ -317,11 +261,30 @@ static int32_t turn_find(struct application *a, const char *ticket, const struct
     return TURN_NONE;
 }
 
+/* An offline kiosk promises places, but knows no turns. The promise holds even if none is left. */
+static int32_t turn_find_promised(struct application *a, const struct booking_row *row,
+                                  const struct session_plan *plan)
+{
+    struct turns turns;
+    bool is_there = row_int(a->body.json, "there") != 0;
+    instant now = line_find_now(a, is_there), chosen_at = row_int(a->body.json, "turn_at");
+    read_turns(a, a->body.ticket, row, plan, &turns);
+    int32_t turn_s = turns_give(&turns, row->seats,
+                                chosen_at > plan->starts_at ? chosen_at - plan->starts_at : 0,
+                                now - plan->starts_at, is_there);
+    a->verdict.has_no_turn = turn_s == TURN_NONE;
+    if (a->verdict.has_no_turn && !is_there && now < plan->ends_at) {
+        staff_add(a, "excess", a->body.ticket, "no_turn");
+    }
+    return turn_s;
+}
+
 /* The time was promised, so it holds, like a place beyond the capacity (pool_draw). */
 static void report_crowding(struct application *a, const char *ticket,
-                            const struct booking_row *row, const struct session_plan *plan)
+                            const struct booking_row *row, const struct session_plan *plan,
+                            instant from)
 {
-    instant crowded[TURNS_MAX], from = a->verdict.turn_at;
+    instant crowded[TURNS_MAX];
     instant until = from + (instant)row->seats * plan->series->bookable.turn_s;
     size_t n = crowded_turns_list(a->store, row->session, plan, crowded);
     for (size_t i = 0; i < n; i++) {
@@ -331,26 +294,40 @@ static void report_crowding(struct application *a, const char *ticket,
     }
 }
 
-/* Who had one keeps it if they can; what a verdict has told stands, as it does on a slip. */
+static instant find_told_turn(const struct application *a, const char *ticket)
+{
+    for (int32_t i = 0; i < a->verdict.promoted_count; i++) {
+        if (str_equal(ticket, a->verdict.promoted[i])) {
+            return a->verdict.promoted_at[i];
+        }
+    }
+    return str_equal(ticket, a->body.ticket) ? a->verdict.turn_at : 0;
+}
+
+/* What a verdict has told stands, as it does on a slip. */
 static void turn_give(struct application *a, const char *ticket, const struct booking_row *row)
 {
     struct session_plan plan;
-    if (!session_lookup(a->store, row->session, &plan) || plan.series->bookable.turn_s == 0 ||
-        (attendance_is_in_op(a) && plan.ends_at <= a->judged_at)) {
-        return;
-    }
     bool is_own = (a->kind == OP_BOOK || a->kind == OP_REBOOK) && str_equal(ticket, a->body.ticket);
-    instant turn_s = a->verdict.turn_at - plan.starts_at;
-    bool was_told = is_own && turn_s >= 0 && a->verdict.turn_at < plan.ends_at;
-    if (!was_told) {
-        turn_s = turn_find(a, ticket, row, &plan);
-    }
-    if (is_own) {
-        a->verdict.turn_at = turn_s == TURN_NONE ? 0 : plan.starts_at + turn_s;
+    instant told_at = find_told_turn(a, ticket), turn_s = TURN_NONE;
+    if (!is_own || told_at != 0 || !a->verdict.has_no_turn) {
+        if (!session_lookup(a->store, row->session, &plan) || plan.series->bookable.turn_s == 0 ||
+            (attendance_is_in_op(a) && plan.ends_at <= a->judged_at)) {
+            return;
+        }
+        bool was_told = told_at >= plan.starts_at && told_at < plan.ends_at;
+        turn_s = was_told ? told_at - plan.starts_at
+                 : is_own && a->kind == OP_BOOK && !a->store->is_rebuilding
+                     ? turn_find_promised(a, row, &plan)
+                     : turn_find(a, ticket, row, &plan);
+        told_at = was_told ? told_at : 0;
+        if (is_own) {
+            a->verdict.turn_at = turn_s == TURN_NONE ? 0 : plan.starts_at + turn_s;
+        }
     }
     db_run(a->store->db, "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1", "si", ticket, turn_s);
-    if (was_told && !a->store->is_rebuilding) {
-        report_crowding(a, ticket, row, &plan);
+    if (told_at != 0 && !a->store->is_rebuilding) {
+        report_crowding(a, ticket, row, &plan, told_at);
     }
 }
 

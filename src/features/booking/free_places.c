@@ -15,6 +15,19 @@ int32_t free_places_count_lent(struct store *store, const char *session)
                            "s", session);
 }
 
+int32_t free_places_count_empty(struct store *store, const char *session, instant now)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT coalesce(sum(seats - came), 0), coalesce(max(starts_at), 0) FROM booking"
+                 " WHERE session = ?1 AND state = 'checked_in' AND came > 0",
+                 "s", session);
+    bool has_begun = query_next(query) && query_int(query, 1) <= now;
+    int32_t seats = has_begun ? (int32_t)query_int(query, 0) : 0;
+    query_end(query);
+    return seats;
+}
+
 int32_t free_places_count(struct store *store, const char *session,
                           const struct booking_facts *facts)
 {

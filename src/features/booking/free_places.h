@@ -9,6 +9,9 @@
 /* Returns the places that the hub can still recall. A kiosk knows only their sum, which it keeps as
  * the `recall` of its copy of the hub's pool. */
 int32_t free_places_count_lent(struct store *store, const char *session);
+/* Returns the seats that parties have left empty by coming short, once the session has begun. Staff
+ * may give them to people who are there. Nobody at home gets them, since the rest may be late. */
+int32_t free_places_count_empty(struct store *store, const char *session, instant now);
 /* For a session that takes bookings by these facts. An offline kiosk has only its own pool. */
 int32_t free_places_count(struct store *store, const char *session,
                           const struct booking_facts *facts);

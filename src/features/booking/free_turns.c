@@ -52,6 +52,49 @@ bool taken_turns_parse(const json_t *answer, struct taken_turns *out)
     return json_is_array(pairs);
 }
 
+void free_turns_read(struct store *store, const char *session, const struct bookable *bookable,
+                     const struct booking_facts *facts, const char *except, instant now,
+                     struct turns *out)
+{
+    turns_begin(out, bookable, (int32_t)(facts->ends_at - facts->starts_at));
+    if (out->n == 0) {
+        return;
+    }
+    bool counts_heads = facts->is_there && now >= facts->starts_at;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT turn_s, seats, " BOOKING_PEOPLE " FROM booking b WHERE session = ?1"
+                 " AND ticket <> ?2 AND turn_s >= 0 AND " BOOKING_HAS_PLACE " ORDER BY turn_s, op",
+                 "ss", session, except);
+    while (query_next(query)) {
+        turns_take(out, (int32_t)query_int(query, 0),
+                   (int32_t)query_int(query, counts_heads ? 2 : 1));
+    }
+}
+
+void free_turns_limit(const struct turns *turns, instant now, struct booking_facts *facts)
+{
+    facts->has_turns = turns->n > 0 && now < facts->ends_at;
+    facts->turn_most = turns_count_room(turns, now - facts->starts_at, facts->is_there);
+}
+
+void free_turns_gather(struct store *store, const char *session, const struct bookable *bookable,
+                       instant now, struct booking_facts *facts)
+{
+    struct turns turns;
+    struct booking_facts asked = *facts;
+    asked.is_there |= now >= facts->starts_at; /* Nobody else may still book. */
+    if (is_hub(store) && now < facts->ends_at &&
+        (asked.is_there || facts->pool_left < bookable->capacity)) {
+        free_turns_read(store, session, bookable, &asked, "", now, &turns);
+        free_turns_limit(&turns, now, &asked);
+        facts->has_turns = asked.has_turns;
+        facts->turn_most = asked.turn_most;
+        int32_t ahead = turns_count_free(&turns, now - facts->starts_at, asked.is_there);
+        facts->pool_left = asked.has_turns && ahead < facts->pool_left ? ahead : facts->pool_left;
+    }
+}
+
 size_t free_turns_list(const struct taken_turns *taken, const struct turn_seeker *seeker,
                        instant out[TURNS_MAX])
 {

@@ -3,6 +3,7 @@
 #ifndef FEATURES_BOOKING_FREE_TURNS_H
 #define FEATURES_BOOKING_FREE_TURNS_H
 
+#include "core/domain/booking.h"
 #include "core/domain/turn.h"
 #include "core/store/store.h"
 
@@ -23,6 +24,18 @@ void taken_turns_read(struct store *store, const char *session, struct taken_tur
 void taken_turns_put(struct store *store, const char *session, struct buf *out);
 /* Reads that answer. False: it is none. */
 bool taken_turns_parse(const struct json_t *answer, struct taken_turns *out);
+
+/* Hub: reads the turns of the facts' session, without the ticket `except`. For a party that is
+ * there after the start, only the people who have come count of a party that is checked in. */
+void free_turns_read(struct store *store, const char *session, const struct bookable *bookable,
+                     const struct booking_facts *facts, const char *except, instant now,
+                     struct turns *out);
+/* Notes in the facts which parties fit into those turns at `now`. */
+void free_turns_limit(const struct turns *turns, instant now, struct booking_facts *facts);
+/* Does both for a page that offers the session. A kiosk does not know the turns, and does nothing.
+ */
+void free_turns_gather(struct store *store, const char *session, const struct bookable *bookable,
+                       instant now, struct booking_facts *facts);
 
 struct turn_seeker {
     const struct bookable *bookable;

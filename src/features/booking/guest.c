@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
@@ -15,6 +16,7 @@
 #include "core/store/records/query.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/change.h"
+#include "features/booking/free_places.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
 
@@ -26,10 +28,10 @@ enum { UNTOLD_KEPT_S = 7 * DAY_S };
 #define BOOKING_COLUMNS                                                                            \
     "SELECT 0, b.ticket, b.programme, " BOOKING_SHOWN_WORD                                         \
     ", b.starts_at, b.ends_at, b.seats, e.box, b.session,"                                         \
-    " b.turn_s, b.guests, b.purpose"                                                               \
+    " b.turn_s, b.guests, b.purpose, " BOOKING_PEOPLE                                              \
     " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
 #define REQUEST_COLUMNS                                                                            \
-    "SELECT 1, r.ticket, r.kind, r.state, r.filed_at, 0, 0, e.box, '', -1, 0, ''"                  \
+    "SELECT 1, r.ticket, r.kind, r.state, r.filed_at, 0, 0, e.box, '', -1, 0, '', 0"               \
     " FROM request r LEFT JOIN envelope e ON e.op = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
 
 static bool is_unsent_walk_in(struct store *store, const struct guest_row *row)
@@ -65,8 +67,12 @@ static void read_guest(struct store *store, struct query *query, struct arena *a
                               .starts_at = query_int(query, 4),
                               .ends_at = query_int(query, 5),
                               .seats = (int32_t)query_int(query, 6),
+                              .people = (int32_t)query_int(query, 12),
                               .guests = (int32_t)query_int(query, 10)};
     row->turn_at = query_int(query, 9) >= 0 ? row->starts_at + query_int(query, 9) : 0;
+    struct booked_time booked = {query_text(query, 8), row->starts_at, row->ends_at, row->turn_at,
+                                 row->seats};
+    row->comes_at = own_time_find(store_catalogue_locked(store), booked).comes_at;
     str_copy(row->purpose, sizeof row->purpose, query_text(query, 11));
     str_copy(row->ticket, sizeof row->ticket, query_text(query, 1));
     str_copy(row->programme, sizeof row->programme, query_text(query, 2));
@@ -81,7 +87,9 @@ static void read_guest(struct store *store, struct query *query, struct arena *a
     instant now = store->env->wall(store->env->ctx);
     row->has_room = (status == BOOKING_STATUS_MISSED ||
                      (status == BOOKING_STATUS_WAITING && row->starts_at <= now)) &&
-                    pool_balance(store, query_text(query, 8), "hub", 0) >= row->seats;
+                    pool_balance(store, query_text(query, 8), "hub", 0) +
+                            free_places_count_empty(store, query_text(query, 8), now) >=
+                        row->seats;
     row->may_have_scanned = status == BOOKING_STATUS_MISSED && is_hub(store) &&
                             absence_is_held(store, row->ticket, query_text(query, 8), now);
     if (!is_hub(store)) {

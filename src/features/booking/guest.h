@@ -35,8 +35,10 @@ struct guest_row {
     bool is_request;            /* else a booking */
     instant starts_at, ends_at; /* of a request: when it was filed, and 0 */
     int32_t seats;
-    instant turn_at; /* their own time within the session; 0: none */
-    int32_t guests;  /* of a room; 0: not asked */
+    instant turn_at;  /* their own time within the session; 0: none */
+    instant comes_at; /* as own_time.h has it; of a request, when it was filed */
+    int32_t people;   /* its seats, or those who have come if staff have counted them */
+    int32_t guests;   /* of a room; 0: not asked */
     char purpose[CONTENT_ID_SIZE];
     bool has_room;            /* absent or waiting, and staff can let them in */
     bool may_have_scanned;    /* absent, but a kiosk has yet to sync (absence_hold.h) */

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
+#include "core/domain/turn.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
 
@@ -23,30 +24,37 @@ bool offer_has_lapsed(struct application *a, const char *ticket)
 /* ---- somebody says that they come ---- */
 
 /* Why a place that has lapsed cannot be had after all. */
-static enum reason why_gone(struct application *a, const struct booking_row *row)
+static enum reason why_gone(struct application *a, const struct booking_row *row, instant *turn_at)
 {
     struct booking_facts facts;
-    return !booking_gather_holder(a, row->session, &facts) || facts.is_withdrawn
-               ? REASON_UNKNOWN_SESSION
-           : facts.contact_in_session > 0 ? REASON_ALREADY_BOOKED
-           : facts.pool_left < row->seats ? REASON_FULL
-                                          : REASON_NONE;
+    struct turns turns;
+    if (!booking_gather_holder(a, row->session, &facts) || facts.is_withdrawn) {
+        return REASON_UNKNOWN_SESSION;
+    }
+    line_gather(a, row->session, &facts, &turns);
+    *turn_at = line_find_turn(a, &facts, &turns, row->seats, facts.starts_at + row->turn_s);
+    return facts.contact_in_session > 0       ? REASON_ALREADY_BOOKED
+           : !booking_fit(&facts, row->seats) ? REASON_FULL
+                                              : REASON_NONE;
 }
 
 /* Who answers too late has the place after all when it takes place, and neither they nor anybody
  * else have it by now. */
 static struct verdict judge_coming(struct application *a, struct booking_row *row)
 {
+    instant turn_at = 0;
     if (is_hub(a->store) && row->facts.state == BOOKING_CANCELLED &&
         offer_has_lapsed(a, a->body.ticket)) {
-        enum reason reason = why_gone(a, row);
+        enum reason reason = why_gone(a, row, &turn_at);
         if (reason != REASON_NONE) {
             return (struct verdict){.code = VERDICT_REFUSED, .reason = reason};
         }
         row->facts.state = BOOKING_BOOKED;
         row->facts.is_offered = true;
     }
-    return booking_judge_accept(&row->facts, a->judged_at);
+    struct verdict verdict = booking_judge_accept(&row->facts, a->judged_at);
+    verdict.turn_at = verdict.code == VERDICT_ACCEPTED ? turn_at : 0;
+    return verdict;
 }
 
 static void accept_judge(struct application *a)

@@ -98,9 +98,10 @@ void slots_gather_instead(struct application *application, const struct booking_
                           instant until, struct booking_facts *facts);
 /* Hub: the places that other bookings leave during a slot, whichever slots they were made for. */
 int32_t slots_count_left(struct application *application, const struct session_plan *plan);
-/* Adds the further slots of the op's room to the facts of its first. */
-void slots_gather(struct application *application, const struct session_plan *first,
-                  struct booking_facts *facts);
+/* Adds the further slots of the op's room to the facts of its first. Returns until when the party
+ * could have the room from that slot on, or 0. */
+instant slots_gather(struct application *application, const struct session_plan *first,
+                     struct booking_facts *facts);
 /* Notes them for the op's booking, and has the plan end with the last. False: one of them does not
  * take place. */
 bool slots_add(struct application *application, struct session_plan *plan);
@@ -116,8 +117,23 @@ void collect_put_named(struct store *store, const char *ticket, struct buf *out)
 /* A date on its slip is another one now: the names are kept until after the last. */
 void collect_follow_dates(struct application *application, const char *ticket);
 
-/* promotion.c: moves waiting parties up; notes them in the verdict. */
+/* line.c: gives out a session's places on the hub, by booking_fit. */
+struct turns;
+/* The moment from which turns are still ahead. An op from an offline kiosk arrives later. */
+instant line_find_now(const struct application *application, bool is_there);
+/* Completes the facts for the op's party, which is last in line: it gets what the waiting parties
+ * leave. Its own turn counts as free in `turns`. */
+void line_gather(struct application *application, const char *session, struct booking_facts *facts,
+                 struct turns *turns);
+/* Returns the start of that party's turn, as close after `wanted_at` as possible; or 0. */
+instant line_find_turn(const struct application *application, const struct booking_facts *facts,
+                       const struct turns *turns, int32_t seats, instant wanted_at);
+/* Whether a waiting party could move up at `now`. */
+bool line_can_move(struct store *store, const char *session, instant now);
+/* Notes in the verdict who moves up if the op's ticket gives up what it has. */
 void promote_waiting(struct application *application, const char *session);
+
+/* promotion.c */
 void promote_effect(struct application *application, const char *session);
 
 /* offer.c: what staff's telling somebody (OP_TELL) does to the offer of a place (hub). The verdict

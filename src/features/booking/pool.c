@@ -77,7 +77,8 @@ void pool_draw(struct application *a, const char *session, const char *owner, in
         }
         left = pool_balance(store, session, "hub", 0);
     }
-    if (left < 0 && !a->is_reduced && !attendance_is_in_op(a)) {
+    if (left < 0 && !a->is_reduced && !attendance_is_in_op(a) &&
+        left + free_places_count_empty(store, session, a->judged_at) < 0) {
         /* It was promised, so it holds; a person has to find a chair. */
         staff_add(a, "excess", ticket, session);
     }

@@ -201,7 +201,7 @@ static void mark_given_away(const struct promises *promises, struct promise_fate
 static void mark_promoted(const struct promises *promises, struct promise_fate *fates, instant now)
 {
     const char *session = "";
-    int32_t left = 0, chosen = 0;
+    int32_t left = 0;
     for (size_t i = 0; i < promises->n; i++) {
         const struct promise *promise = &promises->all[i];
         if (promise->state != BOOKING_WAITING || promise->is_off || fates[i].is_off) {
@@ -217,7 +217,8 @@ static void mark_promoted(const struct promises *promises, struct promise_fate *
                    : has_changed       ? promise->hub_left + capacity - promise->capacity
                                        : 0;
         }
-        fates[i].is_promoted = booking_promote(&promise->seats, 1, left, &chosen, 1) > 0;
+        fates[i].is_promoted =
+            booking_fit(&(struct booking_facts){.pool_left = left}, promise->seats);
         left -= fates[i].is_promoted ? promise->seats : 0;
     }
 }

@@ -2,42 +2,7 @@
  * effect. */
 #include <stdio.h>
 
-#include "base/str.h"
-#include "core/domain/booking_sql.h"
-#include "features/booking/absence_hold.h"
 #include "features/booking/places.h"
-
-enum { PROMOTE_MAX = VERDICT_PROMOTED_MAX };
-
-void promote_waiting(struct application *a, const char *session)
-{
-    int32_t seats[PROMOTE_MAX * 4];
-    char tickets[PROMOTE_MAX * 4][TICKET_SIZE];
-    int32_t chosen[PROMOTE_MAX];
-    int32_t parties = 0;
-    int32_t left = pool_balance(a->store, session, "hub", 0);
-    struct query *query = db_query(a->store->db,
-                                   "SELECT ticket, seats, state FROM booking WHERE session = ?1"
-                                   " AND state = 'waiting' AND ticket <> ?2 ORDER BY op",
-                                   "ss", session, a->body.ticket);
-    while (parties < PROMOTE_MAX * 4 && query_next(query)) {
-        str_copy(tickets[parties], TICKET_SIZE, query_text(query, 0));
-        seats[parties++] = (int32_t)query_int(query, 1);
-    }
-    query_end(query);
-    left += (int32_t)db_int(a->store->db, 0,
-                            "SELECT seats FROM booking b WHERE ticket = ?1"
-                            " AND " BOOKING_HAS_PLACE,
-                            "s", a->body.ticket);
-    if (parties > 0) {
-        left -= absence_count_held(a->store, session, a->context->arrived_at);
-    }
-    int32_t n = booking_promote(seats, parties, left, chosen, PROMOTE_MAX);
-    a->verdict.promoted_count = n;
-    for (int32_t i = 0; i < n; i++) {
-        str_copy(a->verdict.promoted[i], TICKET_SIZE, tickets[chosen[i]]);
-    }
-}
 
 /* Where content gives them time for it, they are asked whether they come. */
 static bool is_asked(struct application *a, const struct booking_row *row)
@@ -64,7 +29,7 @@ void promote_effect(struct application *a, const char *session)
         ticket_event_add(a, ticket, "promoted", "");
         staff_add(a, "promoted", ticket, session);
     }
-    if (a->verdict.promoted_count == PROMOTE_MAX) {
+    if (a->verdict.promoted_count == VERDICT_PROMOTED_MAX) {
         session_promote_later(a, session); /* there may be more than one verdict holds */
     }
 }

@@ -11,12 +11,10 @@
 #include "base/str.h"
 #include "core/content/catalogue/alternatives.h"
 #include "core/domain/booking_sql.h"
+#include "core/domain/turn.h"
 #include "core/i18n/text.h"
 #include "features/booking/advice.h"
-#include "features/booking/by_phone.h"
 #include "features/booking/collect.h"
-#include "features/booking/extent.h"
-#include "features/booking/free_turns.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
 
@@ -49,6 +47,30 @@ static bool is_moved_by(struct application *a, const struct booking_row *row, in
            (until != 0 && change_has_called_off(a, a->body.ticket));
 }
 
+/* Hub: she keeps all that she has unless she gets the very turn that she has chosen. A party that
+ * stays in its session and chooses none keeps its start, or is refused. */
+static void decide_turn(struct application *a, const struct booking_row *row,
+                        const struct booking_facts *to, const struct turns *turns,
+                        struct verdict *verdict)
+{
+    bool stays = str_equal(row->session, a->body.session);
+    instant chosen_at = row_int(a->body.json, "turn_at");
+    instant own_at = row->turn_s != TURN_NONE ? to->starts_at + row->turn_s : 0;
+    if (stays && row->facts.state != BOOKING_BOOKED && chosen_at != 0) {
+        *verdict = (struct verdict){.code = VERDICT_REFUSED, .reason = REASON_NOT_ALLOWED_NOW};
+    } else if (stays && chosen_at == 0 && own_at != 0 && a->body.seats <= row->seats) {
+        verdict->turn_at = turns->n > 0 ? own_at : 0;
+    } else if (!stays || row->facts.state == BOOKING_BOOKED) {
+        instant needed_at = chosen_at != 0 ? chosen_at : stays && turns->n > 0 ? own_at : 0;
+        verdict->turn_at =
+            line_find_turn(a, to, turns, a->body.seats, needed_at != 0 ? needed_at : own_at);
+        verdict->has_no_turn = verdict->turn_at == 0 && (turns->n > 0 || (!stays && own_at != 0));
+        if (needed_at != 0 && verdict->turn_at != needed_at) {
+            *verdict = (struct verdict){.code = VERDICT_REFUSED, .reason = REASON_TURN_GONE};
+        }
+    }
+}
+
 /* `until` is the end that a room's booking is to have, or 0 for one session. */
 static struct verdict decide(struct application *a, const struct booking_row *row, instant until)
 {
@@ -69,25 +91,15 @@ static struct verdict decide(struct application *a, const struct booking_row *ro
             row->facts.state == BOOKING_CHECKED_IN ? BOOKING_BOOKED : row->facts.state;
         facts.to.is_there = a->judged_at >= booking_check_in_opens(row->facts.starts_at);
     }
-    if (until != 0) {
-        slots_gather_instead(a, row, until, &facts.to);
-    }
     facts.to.owns_pool = is_hub(a->store);
     facts.to.by_staff = facts_is_by_staff(a);
     struct session_plan plan;
-    bool has_plan = session_lookup(a->store, a->body.session, &plan);
-    instant turn_at = 0;
-    if (has_plan && is_moved && rebook_joins_late(&facts.to, plan.series->is_room, a->judged_at)) {
-        facts.to.is_there = true;
-        /* Her former time of day may have passed, so she gets the turn that a walk-in would. */
-        turn_at = is_hub(a->store)
-                      ? extent_fit_late_move(a->store, a->body.session, &plan.series->bookable,
-                                             a->body.seats, a->judged_at, &facts.to)
-                      : 0;
-    }
-    if (has_plan && facts_is_by_phone(a)) {
-        by_phone_gather(a->store, &plan.series->bookable, a->body.session, a->body.ticket,
-                        &facts.to);
+    struct turns turns;
+    facts.to.is_there |= is_moved && session_lookup(a->store, a->body.session, &plan) &&
+                         rebook_joins_late(&facts.to, plan.series->is_room, a->judged_at);
+    line_gather(a, a->body.session, &facts.to, &turns);
+    if (until != 0) {
+        slots_gather_instead(a, row, until, &facts.to);
     }
     /* Only the hub knows which slots a booking holds by now. */
     if (until != 0 ? until <= a->judged_at || a->body.seats != row->seats
@@ -95,7 +107,9 @@ static struct verdict decide(struct application *a, const struct booking_row *ro
         return (struct verdict){.code = VERDICT_REFUSED, .reason = REASON_NOT_ALLOWED_NOW};
     }
     struct verdict verdict = rebook_judge(&facts, a->body.seats, a->judged_at);
-    verdict.turn_at = verdict.code == VERDICT_ACCEPTED ? turn_at : 0;
+    if (verdict.code == VERDICT_ACCEPTED && is_hub(a->store)) {
+        decide_turn(a, row, &facts.to, &turns, &verdict);
+    }
     return verdict;
 }
 
@@ -117,33 +131,6 @@ bool advice_may_have_hours(struct store *store, const char *ticket, const char *
     return decide(&asked, &row, until).code == VERDICT_ACCEPTED;
 }
 
-/* Hub: she keeps all that she has unless she gets the very turn that she has chosen. */
-static void decide_turn(struct application *a, const struct booking_row *row, instant chosen_at)
-{
-    struct session_plan plan;
-    struct taken_turns taken;
-    bool stays = str_equal(row->session, a->body.session);
-    if (!session_lookup(a->store, a->body.session, &plan) ||
-        (stays && row->facts.state != BOOKING_BOOKED)) {
-        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
-        return;
-    }
-    struct turn_seeker seeker = {
-        .bookable = &plan.series->bookable,
-        .starts_at = plan.starts_at,
-        .ends_at = plan.ends_at,
-        .seats = a->body.seats,
-        .own_at = stays && row->turn_s != TURN_NONE ? plan.starts_at + row->turn_s : 0,
-        .own_seats = row->seats,
-        .now = a->context->arrived_at};
-    taken_turns_read(a->store, a->body.session, &taken);
-    if (free_turns_include(&taken, &seeker, chosen_at)) {
-        a->verdict.turn_at = chosen_at;
-    } else {
-        verdict_set(a, VERDICT_REFUSED, REASON_TURN_GONE);
-    }
-}
-
 static void judge(struct application *a)
 {
     struct booking_row row;
@@ -152,9 +139,6 @@ static void judge(struct application *a)
         return;
     }
     booking_settle(a, decide(a, &row, row_int(a->body.json, "ends_at")));
-    if (a->verdict.code == VERDICT_ACCEPTED && row_int(a->body.json, "turn_at") != 0) {
-        decide_turn(a, &row, row_int(a->body.json, "turn_at"));
-    }
     if (a->verdict.code == VERDICT_ACCEPTED) {
         str_copy(a->verdict.pool, sizeof a->verdict.pool, "hub"); /* see last_word.c */
     }

@@ -381,6 +381,10 @@ static bool amend_names(struct store *store, const struct hub_keys *keys, int64_
     if (is_whole) {
         rename_merge(store, keys, body, given, person);
         store_person(store, record, correction, person);
+        if (str_equal(row_text(body, "who"), RENAME_PHONE)) {
+            replace_key(store, record, correction, correction);
+            tell_kiosk(store, record);
+        }
         search_block_drop_texts(store, record);
         erasure_plan_to_empty_log(store);
     }

@@ -5,28 +5,53 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/booking_sql.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
+#include "features/booking/advice.h"
 #include "features/booking/collect.h"
 #include "features/booking/party.h"
 
-enum { NAMES_SIZE = 4096 };
+enum { NAMES_SIZE = 4096, VISIT_S = 15 * MINUTE_S };
 
 /* ---- the rule ---- */
 
-static bool is_for_children(struct application *a)
+static bool is_for_children(struct store *store, const char *ticket)
 {
     struct arena arena = {0};
     struct query *query =
-        db_query(a->store->db, "SELECT programme FROM booking WHERE op IN " SLIP_OPS_SQL " LIMIT 1",
-                 "s", a->body.ticket);
+        db_query(store->db, "SELECT programme FROM booking WHERE op IN " SLIP_OPS_SQL " LIMIT 1",
+                 "s", ticket);
     const char *programme = arena_strdup(&arena, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
-    const struct series *series = retired_find_bookable(a->store, programme, &arena);
+    const struct series *series = retired_find_bookable(store, programme, &arena);
     bool is_collected = series != NULL && series->is_collected;
     arena_fini(&arena);
     return is_collected;
+}
+
+bool rename_may_correct_phone(struct store *store, const char *ticket, const char *kiosk,
+                              instant now)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM booking b JOIN op o ON o.n = b.op JOIN envelope e ON e.op = b.op"
+                  " WHERE b.op IN " SLIP_OPS_SQL " AND " BOOKING_IS_CURRENT
+                  " AND e.contact IS NOT NULL AND b.created_at >= ?3"
+                  " AND ?2 = CASE WHEN o.body ->> 'via' = 'phone' THEN '' ELSE b.kiosk END LIMIT 1",
+                  "ssi", ticket, kiosk != NULL ? kiosk : "", now - VISIT_S) != 0 &&
+           !is_for_children(store, ticket);
+}
+
+static enum reason check_phone(struct application *a, bool is_by_phone)
+{
+    if (a->envelope == NULL || !a->envelope->has_contact) {
+        return REASON_BAD_BODY;
+    }
+    return rename_may_correct_phone(a->store, a->body.ticket, is_by_phone ? NULL : a->op->kiosk,
+                                    a->judged_at)
+               ? advice_check_contact(a, a->envelope->contact)
+               : REASON_NOT_ALLOWED_NOW;
 }
 
 static enum reason find_objection(struct application *a)
@@ -37,12 +62,15 @@ static enum reason find_objection(struct application *a)
     if (a->context->proof != PROOF_GENUINE) {
         return REASON_NOT_PROVEN;
     }
+    bool is_by_phone = str_equal(row_text(a->body.json, "via"), "phone");
+    if (str_equal(who, RENAME_PHONE)) {
+        return check_phone(a, is_by_phone);
+    }
     if (!is_holder && (!str_equal(who, RENAME_CHILDREN) || names < 1 || names > PARTY_BOOKED_MAX)) {
         return REASON_BAD_BODY;
     }
     /* The holder of a booking for children is their collector, whom no phone replaces. */
-    bool is_by_phone = str_equal(row_text(a->body.json, "via"), "phone");
-    if (is_for_children(a) ? is_holder && is_by_phone : !is_holder) {
+    if (is_for_children(a->store, a->body.ticket) ? is_holder && is_by_phone : !is_holder) {
         return REASON_NO_RIGHT;
     }
     return collect_check_holder(a);
@@ -129,7 +157,9 @@ void rename_merge(struct store *store, const struct hub_keys *keys, const json_t
                   const json_t *given, json_t *person)
 {
     bool is_holder = str_equal(row_text(body, "who"), RENAME_HOLDER);
-    if (!is_holder && row_text(given, "children")[0] != '\0') {
+    if (str_equal(row_text(body, "who"), RENAME_PHONE) && row_text(given, "phone")[0] != '\0') {
+        json_object_set(person, "phone", json_object_get(given, "phone"));
+    } else if (!is_holder && row_text(given, "children")[0] != '\0') {
         merge_children(store, keys, row_text(body, "ticket"), row_text(given, "children"), person);
     } else if (is_holder && row_text(given, "name")[0] != '\0') {
         json_object_set(person, "name", json_object_get(given, "name"));

@@ -3,6 +3,9 @@
  *
  *   rename  ticket who   With RENAME_HOLDER the envelope has her own "name". With RENAME_CHILDREN
  *                        it has all "children", and `names` in the body says how many they are.
+ *                        With RENAME_PHONE it has the "phone" that she meant, and that number's
+ *                        contact key. She cannot prove the mistyped one, so this is possible only
+ *                        during the visit that made the booking.
  *
  * The hub writes the names into the slip's envelopes as it does for staff (contact.h). Children's
  * names that are gone are kept as RENAME_FORMER, so that staff notice another child. */
@@ -13,12 +16,18 @@
 
 #define RENAME_HOLDER "holder"
 #define RENAME_CHILDREN "children"
+#define RENAME_PHONE "phone"
 #define RENAME_FORMER "former_children"
 
 struct application;
 struct hub_keys;
 struct json_t;
 
+/* Hub: whether the visitor who has booked at this kiosk, or on a phone if `kiosk` is NULL, may
+ * still correct her phone number. For children only staff may, because it says who collects them.
+ */
+bool rename_may_correct_phone(struct store *store, const char *ticket, const char *kiosk,
+                              instant now);
 void rename_decide(struct application *application);
 /* Writes the names of the op's envelope, `given`, into the opened envelope of a booking. */
 void rename_merge(struct store *store, const struct hub_keys *keys, const struct json_t *body,

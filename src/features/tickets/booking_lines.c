@@ -1,19 +1,8 @@
 /* A booking's state and time, and how it differs from its slip. */
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
 #include "features/tickets/builder.h"
-
-const char *ticket_say_arrival(struct arena *arena, enum lang lang, const struct series *series,
-                               instant at)
-{
-    int32_t minutes = series->bookable.capacity > 1 ? series->bookable.no_show_minutes : 0;
-    return !series->bookable.has_check_in ? NULL
-           : minutes == 0                 ? text_get(lang, MSG_BOOKED_CHECK_IN)
-           : at == 0
-               ? text_fmt(arena, lang, MSG_BOOKED_CHECK_IN_WITHIN, text_number(arena, minutes))
-               : text_fmt(arena, lang, MSG_BOOKED_CHECK_IN_BY,
-                          text_clock(arena, at + (instant)minutes * MINUTE_S));
-}
 
 const char *ticket_say_use(struct arena *arena, enum lang lang, const struct series *room,
                            int32_t guests, const char *purpose)
@@ -105,16 +94,18 @@ static void add_facts(struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
     bool is_off = booking_is_cancelled(b->booking), has_turn = view->turn_at != 0 && !is_off;
-    bool is_ahead = b->out->is_open && view->starts_at > b->now;
-    instant at = has_turn ? view->turn_at : view->starts_at;
+    instant at = own_time_find(b->reading->catalogue, BOOKED_TIME(view)).comes_at;
+    bool is_ahead = b->out->is_open && at > b->now;
     enum msg label = is_off ? MSG_TICKET_WAS : has_turn ? MSG_BOOKED_TURN : MSG_FIELD_WHEN;
-    /* A cancelled booking has lost its turn, and the session's hours were never her time. */
-    bool had_turn = is_off && b->reading->series != NULL && b->reading->series->bookable.turn_s > 0;
     ticket_add_line(b, (struct ticket_line){
                            LINE_TIME, "calendar", SAY(b, label),
-                           had_turn ? text_day(b->arena, b->lang, at)
-                                    : ticket_say_time(b, at, has_turn ? 0 : view->ends_at),
+                           at == 0 ? text_day(b->arena, b->lang, view->starts_at)
+                                   : ticket_say_time(b, at, has_turn ? 0 : view->ends_at),
                            .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : NULL});
+    if (at == 0 && b->out->is_open) {
+        ticket_add_notice(b, TICKET_PLAIN, "clock", SAY(b, MSG_OWN_TIME_OPEN),
+                          own_time_say_open(BOOKED_TIME(view), b->lang, b->arena));
+    }
     const char *use =
         b->shows_programme && !is_off
             ? ticket_say_use(b->arena, b->lang, b->reading->series, view->guests, view->purpose)

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/fact_table.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "features/tickets/builder.h"
 #include "features/wall/course.h"
@@ -64,9 +65,9 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
             ? timetable_series_of(b->reading->catalogue, NULL, view->session)
             : NULL;
     if (series != NULL && b->out->is_open && booking_has_place(b->booking)) {
-        instant at = view->turn_at != 0 ? view->turn_at : view->starts_at;
+        instant at = own_time_find(b->reading->catalogue, BOOKED_TIME(view)).comes_at;
         ticket_add_fact(b, LINE_GUIDE, "scan", MSG_SLIP_ARRIVAL,
-                        ticket_say_arrival(b->arena, b->lang, series, at));
+                        own_time_say_arrival(series, at, b->now, b->lang, b->arena));
     }
     if (series != NULL && series->is_collected) {
         ticket_add_fact(b, LINE_GUIDE, "users", MSG_SLIP_COLLECTING, SAY(b, MSG_SLIP_COLLECTED));

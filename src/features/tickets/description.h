@@ -147,8 +147,5 @@ struct facts ticket_find_guide(const struct ticket_reading *reading);
 /* Says how many people use a room and for what, or returns NULL. */
 const char *ticket_say_use(struct arena *arena, enum lang lang, const struct series *room,
                            int32_t guests, const char *purpose);
-/* Says how to check in for a start at `at`, which may be 0. Returns NULL if nobody checks in. */
-const char *ticket_say_arrival(struct arena *arena, enum lang lang, const struct series *series,
-                               instant at);
 
 #endif

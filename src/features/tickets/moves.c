@@ -1,6 +1,7 @@
 /* The moves that a ticket's holder is offered, and their words. */
 #include "base/str.h"
 #include "core/content/catalogue/alternatives.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/rebook.h"
@@ -33,7 +34,9 @@ static bool is_for_children(const struct ticket_reading *reading)
 static bool may_cancel(const struct ticket_reading *reading)
 {
     struct booking_move_facts facts = facts_of(reading, false);
-    return booking_may_leave(facts.state, is_for_children(reading), facts.starts_at,
+    instant comes_at = own_time_find(reading->catalogue, BOOKED_TIME(&reading->view)).comes_at;
+    return booking_may_leave(facts.state, is_for_children(reading),
+                             comes_at > facts.starts_at ? comes_at : facts.starts_at,
                              reading->now) ||
            booking_judge_cancel(&facts, reading->now).code == VERDICT_ACCEPTED;
 }

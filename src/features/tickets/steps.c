@@ -1,5 +1,6 @@
 /* A ticket's history, and the steps from its beginning to its end. */
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/i18n/helped.h"
 #include "core/i18n/phrase.h"
 #include "features/tickets/builder.h"
@@ -190,15 +191,17 @@ static void add_request_steps(struct ticket_builder *b)
 void ticket_build_progress(struct ticket_builder *b, const char *where)
 {
     const struct ticket_view *view = b->view;
+    instant comes_at = own_time_find(b->reading->catalogue, BOOKED_TIME(view)).comes_at;
     if (view->is_request && !view->status.is_following &&
         (b->out->is_open || request_is_completed(view->status.state))) {
         add_request_steps(b);
-    } else if (!view->is_request && b->out->is_open && view->starts_at > b->now) {
+    } else if (!view->is_request && b->out->is_open &&
+               (comes_at > b->now || view->starts_at > b->now)) {
         if (b->booking == BOOKING_STATUS_WAITING) {
             add_step(b, "", false, MSG_COUNT, MSG_EVENT_PROMOTED);
         }
         struct ticket_step *come = add_step(b, "", false, MSG_COUNT, MSG_TICKET_STEP_COME);
-        come->at = view->turn_at != 0 ? view->turn_at : view->starts_at;
+        come->at = comes_at;
         come->note = where;
     }
 }

@@ -31,12 +31,11 @@ bool losses_put(struct html *html, const struct ticket_view *view, const char *w
 {
     instant chosen = 0;
     bool is_gone = wanted != NULL && str_to_int(wanted, view->starts_at, view->ends_at, &chosen) &&
-                   chosen != view->turn_at && !view->is_changed && view->rank == 0;
+                   chosen != view->turn_at && !view->is_changed && view->turn_at != 0;
     if (is_gone) {
         html_notice(html, "warn",
-                    view->turn_at == 0 ? html_say(html, MSG_BOOKED_NO_TURN)
-                                       : html_say(html, turn_gone, text_clock(html->arena, chosen),
-                                                  text_clock(html->arena, view->turn_at)));
+                    html_say(html, turn_gone, text_clock(html->arena, chosen),
+                             text_clock(html->arena, view->turn_at)));
     }
     put_missed(html, missed != NULL ? missed : "");
     return is_gone;

@@ -129,6 +129,7 @@ struct own_lookup {
     struct own_date {
         char ticket[TICKET_SIZE], lead[TICKET_SIZE], state[LOOKUP_WORD_SIZE];
         struct lookup_title title;
+        char session[CONTENT_ID_SIZE];
         instant starts_at, ends_at, turn_at;
     } dates[OWN_BOOKINGS_MAX];
     struct own_request {

@@ -65,6 +65,7 @@ static void take_dates(struct own_lookup *own, const json_t *answer)
                                   .ends_at = row_int(row, "ends_at"),
                                   .turn_at = row_int(row, "turn_at")};
         (void)str_copy(date->ticket, sizeof date->ticket, row_text(row, "ticket"));
+        (void)str_copy(date->session, sizeof date->session, row_text(row, "session"));
         (void)str_copy(date->lead, sizeof date->lead, row_text(row, "lead"));
         (void)str_copy(date->state, sizeof date->state, row_text(row, "state"));
         lookup_take_title(row, &date->title);

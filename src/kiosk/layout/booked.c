@@ -222,6 +222,15 @@ size_t booked_draft_dates(const struct canvas *canvas, struct fact out[BOOKED_LI
     return put_dates(canvas, canvas->app->visit.draft.ref, dates, n, out);
 }
 
+struct booked_time booked_read_time(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    bool is_booking = submission->intent.kind == OP_BOOK;
+    return (struct booked_time){is_booking ? submission->intent.book.session : "",
+                                submission->starts_at, submission->ends_at, submission->turn_at,
+                                is_booking ? submission->intent.book.seats : 0};
+}
+
 size_t booked_answer_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX])
 {
     const struct intent_answer *answer = &canvas->app->visit.submission.answer;

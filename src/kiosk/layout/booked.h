@@ -2,6 +2,7 @@
 #ifndef KIOSK_LAYOUT_BOOKED_H
 #define KIOSK_LAYOUT_BOOKED_H
 
+#include "core/content/catalogue/own_time.h"
 #include "kiosk/layout/canvas.h"
 
 /* The draft's session with all its hours into the model, and its further dates; the session's mark
@@ -27,5 +28,8 @@ struct facts booked_find_facts(const struct canvas *canvas, const struct series 
 /* When it is next, “明天 8:30”; NULL: not within months. */
 const char *series_next_words(const struct canvas *canvas, const char *series);
 const char *service_next_words(const struct canvas *canvas, const struct service *service);
+
+/* The times of the booking that the visitor has just made, or whose slip is printed again. */
+struct booked_time booked_read_time(const struct app *app);
 
 #endif

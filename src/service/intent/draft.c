@@ -440,8 +440,10 @@ const struct contact_policy *draft_asks(const struct draft *draft,
             series->contact.name == NAME_SURNAME) {
             return &surname;
         }
-        return str_equal(draft->ref, NAMED_NOBODY) || draft_renames_several(draft) ? &nobody
-                                                                                   : &named;
+        return str_equal(draft->ref, NAMED_NOBODY) || str_equal(draft->ref, RENAME_PHONE) ||
+                       draft_renames_several(draft)
+                   ? &nobody
+                   : &named;
     }
     if (draft->kind == DRAFT_LOAN) {
         const struct lendable *lendable = catalogue_find_lendable(catalogue, draft->ref);

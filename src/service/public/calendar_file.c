@@ -6,6 +6,7 @@
 
 #include "base/hash.h"
 #include "core/content/catalogue/fact_table.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "lib/db/db.h"
@@ -58,13 +59,11 @@ static void put_time(struct buf *out, const char *name, instant at)
 static void put_times(struct buf *out, const struct ticket_reading *reading)
 {
     const struct ticket_view *view = &reading->view;
-    const struct series *series =
-        timetable_series_of(reading->catalogue, reading->series, view->session);
-    int32_t turn_s = view->turn_at != 0 && series != NULL ? series->bookable.turn_s : 0;
-    bool ends_early = turn_s > 0 && view->turn_at + turn_s < view->ends_at;
+    struct own_time own = own_time_find(reading->catalogue, BOOKED_TIME(view));
     put_time(out, "DTSTAMP", reading->now);
-    put_time(out, "DTSTART", view->turn_at != 0 ? view->turn_at : view->starts_at);
-    put_time(out, "DTEND", ends_early ? view->turn_at + turn_s : view->ends_at);
+    /* An entry needs a time, so without hers it spans the session. */
+    put_time(out, "DTSTART", own.comes_at != 0 ? own.comes_at : view->starts_at);
+    put_time(out, "DTEND", own.comes_at != 0 ? own.leaves_at : view->ends_at);
 }
 
 static const char *say_fact(const struct ticket_reading *reading, enum msg label, const char *value)

@@ -10,7 +10,9 @@ struct own_booking {
     const char *ticket; /* of this date */
     const char *state;  /* a booking_status_word */
     struct text title;
+    const char *session;
     instant starts_at, ends_at;
+    int32_t seats;
     instant turn_at; /* 0: the holder has no time of her own */
     struct own_booking *next;
 };

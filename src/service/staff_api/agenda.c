@@ -11,6 +11,7 @@
 #include "core/store/records/query.h"
 #include "features/booking/by_phone.h"
 #include "features/booking/free_places.h"
+#include "features/booking/free_turns.h"
 
 enum { NEXT_DAYS = 120 };
 
@@ -81,6 +82,7 @@ static void gather_places(const struct agenda_source *source, const struct sessi
         facts->pool_left = facts->is_drawn_on_hub ? counts.left : counts.left_own;
         facts->waiting_parties = counts.waiting_parties;
         facts->waiting_seats = counts.waiting_seats;
+        free_turns_gather(source->store, info->id, &info->series->bookable, source->now, facts);
         if (source->is_by_phone && info->series->bookable.is_by_phone) {
             by_phone_gather(source->store, &info->series->bookable, info->id, "", facts);
         }

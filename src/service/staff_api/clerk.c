@@ -293,7 +293,8 @@ static void take_guest(const json_t *row, struct clerk_guest *to)
     TAKE(to->name, row_text(row, "name"));
     TAKE(to->phone_end, row_text(row, "phone_end"));
     TAKE(to->state, row_text(row, json_object_get(row, "status") != NULL ? "status" : "state"));
-    to->turn_at = row_int(row, "turn_at");
+    to->comes_at = row_int(row, "comes_at");
+    to->people = (int32_t)row_int(row, "people");
     to->guests = (int32_t)row_int(row, "guests");
     to->is_collected = row_int(row, "is_collected") != 0;
     to->is_out = row_int(row, "is_out") != 0;

@@ -72,8 +72,8 @@ struct clerk_guest {
     instant starts_at, ends_at;
     int32_t seats;
     bool is_request, is_known, has_room, may_have_scanned, lacks_contact;
-    instant turn_at;
-    int32_t guests;
+    instant comes_at;       /* 0: not given yet (own_time.h) */
+    int32_t guests, people; /* features/booking/guest.h */
     char purpose_zh[32], purpose_en[32];
     bool is_collected, is_out; /* features/booking/collect.h: that applies, and has happened */
     char children[192];        /* their names, as far as they were given and fit */

@@ -189,7 +189,9 @@ static void put_extras(const struct desk *desk, const struct guest *guest, struc
     bool is_secret = series != NULL && series->is_confidential && !guest->is_known;
     struct text purpose = series_purpose(series, is_secret ? "" : row->purpose);
     put_int(out, "turn_at", row->turn_at);
+    put_int(out, "comes_at", row->comes_at);
     put_int(out, "guests", row->guests);
+    put_int(out, "people", row->people);
     put_text(out, "purpose_zh", text_in(purpose, LANG_ZH));
     put_text(out, "purpose_en", text_in(purpose, LANG_EN));
     if (series != NULL && guest->is_known && row->box == NULL && contact_is_taken(series) &&

@@ -64,6 +64,8 @@ struct verdict held_judge(const struct held *held, const struct session_info *in
                                      held->catalogue, held->programme, info->series->id),
                                  .to = info->facts};
     facts.held.has_clock = held->has_clock;
+    facts.to.has_turns &=
+        !facts.is_same_session; /* held_judge_party counts her own turn as free. */
     facts.to.is_there =
         !facts.is_same_session && rebook_joins_late(&facts.to, info->series->is_room, now);
     return rebook_judge(&facts, seats, now);
@@ -112,6 +114,27 @@ size_t held_list_turns(const struct held *held, const struct taken_turns *taken,
         }
     }
     return n;
+}
+
+enum reason held_judge_party(const struct held *held, const struct session_info *info,
+                             const struct taken_turns *taken, int32_t seats, instant now,
+                             instant times[TURNS_MAX], size_t *n)
+{
+    const struct turn_seeker seeker = {&info->series->bookable,
+                                       held->starts_at,
+                                       held->ends_at,
+                                       seats,
+                                       held->turn_at,
+                                       held->seats,
+                                       now};
+    enum reason reason = held_judge(held, info, seats, now).reason;
+    *n = 0;
+    if (reason != REASON_NONE || taken == NULL || held->turn_at == 0 || seats <= held->seats ||
+        info->series->bookable.turn_s == 0 || free_turns_include(taken, &seeker, held->turn_at)) {
+        return reason;
+    }
+    *n = free_turns_list(taken, &seeker, times);
+    return *n > 0 ? REASON_TURN_GONE : REASON_FULL;
 }
 
 size_t held_list_turns_of(const struct held *held, const struct session_info *info,
@@ -204,8 +227,15 @@ static void list_parties(const struct ticket_reading *reading, const struct agen
     limit_to_way(source->store, reading, &info);
     out->parties_n = held_party_most(&held, info.series);
     out->parties = arena_array(reading->arena, (size_t)out->parties_n, sizeof *out->parties);
+    struct taken_turns taken = {.n = 0};
+    if (held.turn_at != 0) {
+        taken_turns_read(source->store, held.session, &taken);
+    }
     for (int32_t i = 0; i < out->parties_n; i++) {
-        out->parties[i] = held_judge(&held, &info, i + 1, source->now).reason;
+        struct held_party *party = &out->parties[i];
+        party->turns = arena_array(reading->arena, TURNS_MAX, sizeof *party->turns);
+        party->reason = held_judge_party(&held, &info, &taken, i + 1, source->now, party->turns,
+                                         &party->turns_n);
     }
 }
 
@@ -277,8 +307,11 @@ static void put_turns_and_parties(const struct held_choices *choices, struct buf
     put_turns(choices->turns, choices->turns_n, out);
     buf_puts(out, ",\"parties\":[");
     for (int32_t i = 0; i < choices->parties_n; i++) {
-        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d,\"reason\":%d}", i > 0 ? "," : "",
-                   (int)i + 1, choices->parties[i] == REASON_NONE, (int)choices->parties[i]);
+        const struct held_party *party = &choices->parties[i];
+        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d,\"reason\":%d", i > 0 ? "," : "",
+                   (int)i + 1, party->reason == REASON_NONE, (int)party->reason);
+        put_turns(party->turns, party->turns_n, out);
+        buf_putc(out, '}');
     }
     buf_putc(out, ']');
 }

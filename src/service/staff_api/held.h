@@ -47,7 +47,13 @@ int32_t held_party_most(const struct held *held, const struct series *series);
 size_t held_list_turns(const struct held *held, const struct taken_turns *taken, instant now,
                        instant out[TURNS_MAX]);
 
-/* The same for another session. */
+/* Why the party cannot have `seats` people in its own session `info`, or REASON_NONE. With
+ * REASON_TURN_GONE it must choose one of `*n` other times. `taken` is NULL if it is not known. */
+enum reason held_judge_party(const struct held *held, const struct session_info *info,
+                             const struct taken_turns *taken, int32_t seats, instant now,
+                             instant times[TURNS_MAX], size_t *n);
+
+/* The same as held_list_turns for another session. */
 size_t held_list_turns_of(const struct held *held, const struct session_info *info,
                           const struct taken_turns *taken, instant now, instant out[TURNS_MAX]);
 
@@ -64,7 +70,11 @@ struct held_choices {
     } dates[HELD_DATES_MAX];
     size_t dates_n;
     bool has_later_dates;
-    enum reason *parties; /* why a party of 1, 2 … is refused, or REASON_NONE */
+    struct held_party {
+        enum reason reason; /* why it is refused, or REASON_NONE */
+        instant *turns;     /* It does not fit at her time, but at these. */
+        size_t turns_n;
+    } * parties; /* of 1, 2 … people */
     int32_t parties_n;
 };
 /* Hub: the result lies in the reading's arena. */
@@ -74,7 +84,7 @@ struct held_choices held_list_choices(struct store *store, const struct ticket_r
  * holder:
  * {"held":{session seats is_changeable is_called_off may_cancel may_rename turns:[TURN_AT…]
  *          dates:[{session starts_at ends_at is_free is_withdrawn turns}…]
- *          parties:[{seats is_free reason}…] ends:[ENDS_AT…] has_hours} or null}
+ *          parties:[{seats is_free reason turns}…] ends:[ENDS_AT…] has_hours} or null}
  * A date of an alternative programme also has that programme's name, as `zh` and `en`.
  * With `has_hours` the booking has several slots of a room, and a change names the date's end. */
 void held_put(const struct desk *desk, const char *ticket, struct buf *out);

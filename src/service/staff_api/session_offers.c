@@ -6,6 +6,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/store/records/query.h"
 #include "features/booking/free_places.h"
+#include "features/booking/free_turns.h"
 
 static void add_offer(struct store *store, const struct session_ref *ref, struct session_plan plan,
                       instant now, struct buf *offers)
@@ -26,6 +27,7 @@ static void add_offer(struct store *store, const struct session_ref *ref, struct
                                   .waiting_parties = counts.waiting_parties,
                                   .waiting_seats = counts.waiting_seats};
     booking_facts_of_session(&series->bookable, plan.starts_at, plan.ends_at, &facts);
+    free_turns_gather(store, one.id, &series->bookable, now, &facts);
     one.offer = booking_offer(&facts, now);
     if (one.offer.left > 0 && counts.left < counts.capacity) {
         one.offer.left = free_places_count(store, one.id, &facts);

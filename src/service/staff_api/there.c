@@ -8,8 +8,8 @@
 #include "core/store/body.h"
 #include "core/store/records/query.h"
 #include "features/booking/attendance.h"
-#include "features/booking/extent.h"
 #include "features/booking/free_places.h"
+#include "features/booking/free_turns.h"
 #include "features/booking/session_off.h"
 #include "lib/db/rehearsal.h"
 
@@ -32,7 +32,8 @@ static struct booking_offer offer_of(const struct desk *desk, const struct serie
     if (counts.left >= facts.party_max) { /* Otherwise the hub has asked for its places back. */
         facts.pool_left = free_places_count(desk->store, session->id, &facts);
     }
-    (void)extent_fit_walk_in(desk->store, session->id, &series->bookable, 1, desk->now, &facts);
+    facts.pool_left += free_places_count_empty(desk->store, session->id, desk->now);
+    free_turns_gather(desk->store, session->id, &series->bookable, desk->now, &facts);
     return booking_offer(&facts, desk->now);
 }
 

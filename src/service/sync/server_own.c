@@ -84,6 +84,7 @@ static void put_bookings(const struct own_booking *one, struct buf *out)
         buf_printf(out, "%s{\"starts_at\":%lld", n > 1 ? "," : "", (long long)one->starts_at);
         put_int(out, "ends_at", one->ends_at);
         put_int(out, "turn_at", one->turn_at);
+        put_text(out, "session", one->session);
         put_text(out, "ticket", one->ticket);
         put_text(out, "lead", one->lead);
         put_text(out, "state", one->state);

@@ -145,7 +145,7 @@ static void change_room(struct booking_facts *facts, enum change change)
         facts->waiting_seats = 3;
         break;
     case HUB_LIST_FULL:
-        facts->pool_left = 2;
+        facts->pool_left = 0;
         facts->waiting_parties = 2;
         facts->waiting_seats = 5;
         break;
@@ -212,9 +212,13 @@ static const struct {
     {"overdrawn", HUB_OVER, 1, NOW, {VERDICT_WAITING, REASON_NONE, 1, 0, -1, 0}},
     {"just fits", HUB_TWO_LEFT, 2, NOW, {VERDICT_ACCEPTED, REASON_NONE, 0, 0, 0, 0}},
     {"not split", HUB_TWO_LEFT, 3, NOW, {VERDICT_WAITING, REASON_NONE, 1, 0, -1, 0}},
-    {"no overtaking", HUB_ONE_WAITS, 1, NOW, {VERDICT_WAITING, REASON_NONE, 2, 0, -1, 0}},
+    {"those who wait do not fit",
+     HUB_ONE_WAITS,
+     1,
+     NOW,
+     {VERDICT_ACCEPTED, REASON_NONE, 0, 0, 1, 0}},
     {"list just fits", HUB_ONE_WAITS, 3, NOW, {VERDICT_WAITING, REASON_NONE, 2, 0, -1, 0}},
-    {"list full", HUB_ONE_WAITS, 4, NOW, {VERDICT_REFUSED, REASON_FULL, 0, 0, 0, 0}},
+    {"list full", HUB_ONE_WAITS, 4, NOW, {VERDICT_REFUSED, REASON_FULL, 0, 0, 2, 0}},
     {"one fits the list", HUB_LIST_FULL, 1, NOW, {VERDICT_WAITING, REASON_NONE, 3, 0, -1, 0}},
     {"two do not", HUB_LIST_FULL, 2, NOW, {VERDICT_REFUSED, REASON_FULL, 0, 0, 0, 0}},
     {"no list", HUB_NO_LIST, 1, NOW, {VERDICT_REFUSED, REASON_FULL, 0, 0, 0, 0}},
@@ -293,7 +297,10 @@ static void test_without_booking(void)
     facts.pool_left = 0;
     CHECK_INT(booking_judge(&facts, 1, STARTS).reason, REASON_FULL);
     facts.pool_left = 2;
-    facts.waiting_parties = facts.waiting_seats = 1; /* they come first */
+    facts.waiting_parties = 1;
+    facts.waiting_seats = 3;
+    CHECK_INT(booking_judge(&facts, 1, STARTS).code, VERDICT_ACCEPTED);
+    facts.has_turns = true; /* No turn means no place. */
     CHECK_INT(booking_judge(&facts, 1, STARTS).reason, REASON_FULL);
 }
 
@@ -500,31 +507,23 @@ static void test_allotment(void)
     }
 }
 
-static void test_promote(void)
+static void test_fit(void)
 {
     static const struct {
-        int32_t seats[4], parties, left, max;
-        int32_t count, who[4];
-    } lists[] = {
-        {{0}, 0, 5, 4, 0, {0}},
-        {{2, 1, 1, 3}, 4, 0, 4, 0, {0}},
-        {{2, 1, 1, 3}, 4, 1, 4, 1, {1}},
-        {{2, 1, 1, 3}, 4, 2, 4, 1, {0}},
-        {{2, 1, 1, 3}, 4, 3, 4, 2, {0, 1}},
-        {{2, 1, 1, 3}, 4, 7, 4, 4, {0, 1, 2, 3}},
-        {{2, 1, 1, 3}, 4, 7, 2, 2, {0, 1}},
-        {{4, 3, 2, 1}, 4, 3, 4, 1, {1}},
-        {{4, 3, 2, 1}, 4, -2, 4, 0, {0}},
-        {{4, 2, 2, 1}, 4, 3, 4, 2, {1, 3}},
-        {{1, 1, 1, 1}, 4, 9, 0, 0, {0}},
+        struct booking_facts facts;
+        int32_t most;
+    } cases[] = {
+        {{.pool_left = 3}, 3},
+        {{.pool_left = -2}, 0},
+        {{.pool_left = 3, .phone_left = 1}, 3},
+        {{.pool_left = 3, .phone_left = 1, .is_by_phone = true}, 1},
+        {{.pool_left = 3, .has_turns = true, .turn_most = 2}, 2},
+        {{.pool_left = 1, .has_turns = true, .turn_most = 2}, 1},
+        {{.pool_left = 3, .has_turns = true}, 0},
     };
-    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
-        int32_t who[4] = {-1, -1, -1, -1};
-        int32_t count =
-            booking_promote(lists[i].seats, lists[i].parties, lists[i].left, who, lists[i].max);
-        CHECK_INT(count, lists[i].count);
-        for (int32_t j = 0; j < 4; j++) {
-            CHECK_INT(who[j], j < count ? lists[i].who[j] : -1);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        for (int32_t seats = 1; seats <= 4; seats++) {
+            CHECK_INT(booking_fit(&cases[i].facts, seats), seats <= cases[i].most);
         }
     }
 }
@@ -543,6 +542,6 @@ int main(void)
     test_state_words();
     test_told();
     test_allotment();
-    test_promote();
+    test_fit();
     return check_done();
 }

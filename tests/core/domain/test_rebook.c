@@ -59,9 +59,10 @@ static void test_party(void)
     facts.to.party_max = 1;
     facts.held_seats = 3;
     EXPECT(facts, 2, NOW, ACCEPTED, NONE);
-    /* Who waits comes first. */
+    /* The larger party needs turns in a row. */
     facts = plain_facts(true);
-    facts.to.waiting_parties = facts.to.waiting_seats = 1;
+    facts.to.has_turns = true;
+    facts.to.turn_most = 2;
     EXPECT(facts, 3, NOW, REFUSED, FULL);
     EXPECT(facts, 1, NOW, ACCEPTED, NONE);
 }

@@ -71,22 +71,23 @@ static int32_t shown_left(struct world *world, const char *session, bool is_by_p
 static void test_phones_leave_the_reserved_places(void)
 {
     struct world world;
-    char first[TICKET_SIZE], other[TICKET_SIZE];
+    char first[TICKET_SIZE], waits[TICKET_SIZE], other[TICKET_SIZE];
     world_start_with(&world, 1, content);
     CHECK_INT(shown_left(&world, hair, true), 3);
     CHECK_INT(by_phone(&world, hair, 2, first).code, VERDICT_ACCEPTED);
-    struct verdict refused = by_phone(&world, hair, 2, other);
+    CHECK_INT(by_phone(&world, hair, 2, waits).code, VERDICT_WAITING);
+    struct verdict refused = by_phone(&world, hair, 3, other);
     CHECK_INT(refused.reason, REASON_FULL);
     CHECK_INT(refused.left, 1);
     CHECK_STR(refused.next, "hair.2026-11-26");
     CHECK_INT(by_phone(&world, hair, 1, other).code, VERDICT_ACCEPTED);
-    /* A phone on the waiting list would make the kiosk's visitors wait behind it. */
-    CHECK_INT(by_phone(&world, hair, 1, other).reason, REASON_FULL);
     CHECK_INT(shown_left(&world, hair, true), 0);
     CHECK_INT(shown_left(&world, hair, false), 2);
     CHECK_STR(at_kiosk(&world, hair, 2, 1, other), "booked");
+    cancel(&world, other);
+    CHECK_STR(world_state(world.hub.store, waits), "waiting");
     cancel(&world, first);
-    CHECK_INT(by_phone(&world, hair, 2, other).code, VERDICT_ACCEPTED);
+    CHECK_STR(world_state(world.hub.store, waits), "booked");
     world_stop(&world);
 }
 
@@ -99,7 +100,7 @@ static void test_the_kiosk_may_take_all_and_phones_wait_for_their_share(void)
     CHECK_INT(shown_left(&world, hair, true), 2);
     CHECK_STR(at_kiosk(&world, hair, 2, 2, other), "booked");
     CHECK_INT(by_phone(&world, hair, 3, waits).code, VERDICT_WAITING);
-    CHECK_INT(by_phone(&world, hair, 1, other).reason, REASON_FULL);
+    CHECK_INT(by_phone(&world, hair, 2, other).reason, REASON_FULL);
     cancel(&world, big);
     CHECK_STR(world_state(world.hub.store, waits), "booked");
     world_stop(&world);

@@ -214,8 +214,7 @@ static void test_walk_ins_get_no_past_turn(void)
     world_stop(&world);
 }
 
-/* Two places are free, but not in a row. A party that books them, or moves up into them, gets no
- * turn, because either time would run into another party's. */
+/* Two places are free, but not in a row, so a pair goes on waiting and a single person gets one. */
 static void test_turns_never_overlap(void)
 {
     struct world world;
@@ -230,13 +229,9 @@ static void test_turns_never_overlap(void)
     book(&world, hair, 2, 5, "", pair);
     move(&world, OP_CANCEL, t[0], "");
     move(&world, OP_CANCEL, t[2], "");
-    CHECK_STR(world_state(world.hub.store, pair), "booked");
-    CHECK_INT(world_int(world.hub.store, "SELECT turn_s FROM booking WHERE seats = 2"), -1);
-    move(&world, OP_CANCEL, pair, "");
-    struct verdict verdict = book(&world, hair, 2, 6, "", pair);
-    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    CHECK_INT(verdict.turn_at, 0);
-    CHECK(verdict.has_no_turn);
+    CHECK_STR(world_state(world.hub.store, pair), "waiting");
+    CHECK_INT(book(&world, hair, 1, 6, "", t[0]).code, VERDICT_ACCEPTED);
+    CHECK_INT(turn_of(&world, t[0]), 0);
     CHECK_INT(turn_of(&world, t[1]), 15);
     CHECK_INT(turn_of(&world, t[3]), 45);
     world_stop(&world);
@@ -271,29 +266,42 @@ static void test_a_restored_hub_reports_a_time_given_twice(void)
     world_stop(&world);
 }
 
-/* Release 9652cf89 gave a party that moved up the emptiest turn, and its verdicts have no mark. */
-static void test_old_verdicts_replay_by_the_old_rule(void)
+/* Releases up to 0.8 moved a pair up into two places that are not in a row. 9652cf89 gave it the
+ * emptiest turn, and the later ones no turn, which they marked in the verdict. */
+static void test_old_verdicts_replay_by_the_old_rule(bool is_marked)
 {
     struct world world;
-    char t[4][TICKET_SIZE], pair[TICKET_SIZE], difference[200];
-    bool is_same = true;
+    char t[4][TICKET_SIZE], pair[TICKET_SIZE];
     start(&world);
     publish(&world, "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY
                     "\"starts\":\"08:30\",\"ends\":\"09:30\",\"capacity\":4,\"party_max\":2,"
-                    "\"waiting_max\":2,\"turn_minutes\":15}]");
-    for (int i = 0; i < 4; i++) {
+                    "\"waiting_max\":2,\"turn_minutes\":15,\"no_show_minutes\":10}]");
+    instant starts_at = book(&world, hair, 1, 1, "", t[0]).turn_at;
+    for (int i = 1; i < 4; i++) {
         book(&world, hair, 1, i + 1, "", t[i]);
     }
     book(&world, hair, 2, 5, "", pair);
     move(&world, OP_CANCEL, t[1], "");
-    move(&world, OP_CANCEL, t[3], "");
-    CHECK(world_holds(&world));
-    struct db *db = store_db(world.hub.store);
-    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE data LIKE '%no_turn%'"), 1);
-    db_run(db, "UPDATE op SET data = replace(data, ',\"no_turn\":1', '')", "");
-    CHECK_INT(store_rebuild(world.hub.store, &is_same, difference, sizeof difference), OK);
-    CHECK(!is_same);
-    db_run(db, "UPDATE booking SET turn_s = 900 WHERE seats = 2", "");
+    char body[64];
+    struct verdict old = {
+        .judged_at = world.clock.wall, .left = -1, .has_no_turn = is_marked, .promoted_count = 1};
+    struct apply_context context = {
+        .arrived_at = world.clock.wall, .proof = PROOF_GENUINE, .recorded = &old};
+    struct verdict verdict;
+    str_copy(old.promoted[0], TICKET_SIZE, pair);
+    snprintf(body, sizeof body, "{\"ticket\":\"%s\"}", t[3]);
+    CHECK_INT(store_submit(world.hub.store, OP_CANCEL, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(world_int(world.hub.store, "SELECT turn_s FROM booking WHERE seats = 2"), -1);
+    if (is_marked) { /* She was given no time, so she is not absent at the session's start. */
+        pass(&world, starts_at);
+        move(&world, OP_CHECK_IN, t[0], "");
+        pass(&world, starts_at + 11 * MINUTE_S);
+        CHECK_STR(world_state(world.hub.store, pair), "booked");
+    } else {
+        struct db *db = store_db(world.hub.store);
+        db_run(db, "UPDATE op SET data = replace(data, ',\"no_turn\":1', '')", "");
+        db_run(db, "UPDATE booking SET turn_s = 900 WHERE seats = 2", "");
+    }
     world_stop(&world); /* checks that a rebuild gives that turn */
 }
 
@@ -465,7 +473,8 @@ int main(void)
     test_walk_ins_get_no_past_turn();
     test_turns_never_overlap();
     test_a_restored_hub_reports_a_time_given_twice();
-    test_old_verdicts_replay_by_the_old_rule();
+    test_old_verdicts_replay_by_the_old_rule(false);
+    test_old_verdicts_replay_by_the_old_rule(true);
     test_other_lengths();
     test_a_lost_turn_is_told(false);
     test_a_lost_turn_is_told(true);

@@ -151,7 +151,7 @@ static void test_next_is_free(void)
     link_book(kiosk, "small.2026-11-27", 1, "hub", phone++, full);
     link_book(kiosk, "small.2026-11-27", 2, "hub", phone++, full);
     world_settle(&world);
-    /* One place is free now, and belongs to the pair that waits as soon as another is. */
+    /* One place is free now, and the pair that waits does not fit into it. */
     world_do(kiosk->store, &kiosk->env, OP_CANCEL, single, "", PROOF_NONE);
     link_book(kiosk, "small.2026-11-26", 1, "hub", phone++, full);
     world_settle(&world);
@@ -160,7 +160,7 @@ static void test_next_is_free(void)
                  "SELECT reason, data ->> 'next' FROM op WHERE ticket = ?1", "s", full);
     CHECK(query_next(query));
     CHECK_STR(query_text(query, 0), "full");
-    CHECK_STR(query_text(query, 1), "small.2026-11-28");
+    CHECK_STR(query_text(query, 1), "small.2026-11-27");
     query_end(query);
     world_stop(&world);
 }

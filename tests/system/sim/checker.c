@@ -169,11 +169,12 @@ static void check_places(struct world *world, struct db *db)
                        "  WHERE i.kind = 'excess' AND (i.ref = p.session AND i.detail = 'capacity'"
                        "  OR i.detail = p.session AND " HAS_RETURNED ")))",
                        "overbooked");
-        expect_no_rows(world, db,
-                       "SELECT b.ticket, b.session FROM staff_item i JOIN booking b"
-                       " ON b.ticket = i.ref WHERE i.kind = 'excess' AND b.state = 'booked'"
-                       " AND b.pool = 'hub' AND NOT " HAS_RETURNED,
-                       "the hub gave a place that it did not have");
+        expect_no_rows(
+            world, db,
+            "SELECT b.ticket, b.session FROM staff_item i JOIN booking b"
+            " ON b.ticket = i.ref WHERE i.kind = 'excess' AND b.state = 'booked' AND i.detail <> 'no_turn'"
+            " AND b.pool = 'hub' AND NOT " HAS_RETURNED,
+            "the hub gave a place that it did not have");
     }
 }
 
@@ -406,7 +407,8 @@ static void check_endings(struct world *world, struct db *db)
 }
 
 /* Nobody moves up past a party that came before them, is no larger, and waits still. The rows have
- * today's sizes and dates, so they prove nothing once either party has changed its booking. */
+ * today's sizes and dates, so they prove nothing once either party has changed its booking. A party
+ * that came by phone may wait while another gets a place that is kept for the kiosk. */
 static void check_order(struct world *world, struct db *db)
 {
     if (!world->has_old_copies) {
@@ -418,6 +420,8 @@ static void check_order(struct world *world, struct db *db)
             " AND e.kind = 'promoted' WHERE w.state = 'waiting' AND o.turn < e.turn"
             " AND NOT EXISTS (SELECT 1 FROM ticket_event c WHERE c.ticket = w.ticket"
             "  AND c.kind = 'called_off')"
+            " AND (o.body ->> 'via' IS NOT 'phone' OR m.op IN (SELECT n FROM op"
+            "  WHERE ticket = m.ticket AND kind = 'book' AND body ->> 'via' = 'phone'))"
             " AND NOT EXISTS (SELECT 1 FROM op r WHERE r.ticket IN(w.ticket, m.ticket)"
             "  AND r.kind = 'rebook' AND r.code = 'accepted' AND r.turn > e.turn)",
             "somebody was passed over");

@@ -11,6 +11,7 @@
 #include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 
+#include "features/booking/free_turns.h"
 #include "trace.h"
 
 /* One thing both sides know, as lines of text in the same order; ?1 is the kiosk. */
@@ -256,6 +257,8 @@ static void check_offer(struct world *world, const struct kiosk_node *kiosk, con
     facts.pool_left = counts.left;
     facts.waiting_parties = counts.waiting_parties;
     facts.waiting_seats = counts.waiting_seats;
+    /* A kiosk asks the hub which turns are taken. */
+    free_turns_gather(world->hub.ctl, session, bookable, env->wall(env->ctx), &facts);
     struct booking_offer offer = booking_offer(&facts, env->wall(env->ctx));
     if (offer.left == 0) {
         return;

@@ -78,8 +78,39 @@ static instant read_time(struct db *db, const struct told *told)
                   "b", told->id.bytes, (size_t)OP_ID_SIZE);
 }
 
+/* A party of one fits into any free turn, and a session that has not begun has one for each place.
+ */
+static void check_free_places(struct world *world)
+{
+    struct db *db = store_db(world->hub.ctl);
+    struct buf sql = {0};
+    buf_printf(&sql,
+               "SELECT b.ticket, b.session FROM booking b JOIN op o ON o.n = b.op"
+               " JOIN pool p ON p.session = b.session AND p.owner = 'hub'"
+               " WHERE b.state = 'waiting' AND b.starts_at > %lld"
+               " AND b.seats <= p.granted - p.returned - p.drawn"
+               " AND NOT EXISTS (SELECT 1 FROM op v WHERE v.ticket = b.ticket"
+               "  AND v.body ->> 'via' = 'phone')"
+               " AND (b.seats = 1 OR NOT EXISTS (SELECT 1 FROM booking t"
+               "  WHERE t.session = b.session AND t.turn_s >= 0))",
+               (long long)(WORLD_START_S + world->now_ms / 1000));
+    expect_no_rows(world, db, sql.data, "a party waits for places that are free");
+    db_forget(db, sql.data);
+    buf_fini(&sql);
+    expect_no_rows(world, db,
+                   "SELECT o.ticket, o.kind FROM op o, json_each(o.data, '$.promoted_at') t"
+                   " WHERE t.value < o.judged_at",
+                   "somebody has moved up into a turn that had passed");
+    expect_no_rows(world, db,
+                   "SELECT o.ticket, o.data FROM op o JOIN booking b ON b.op = o.n"
+                   " WHERE o.data ->> 'no_turn' = 1 AND o.data ->> 'pool' = 'hub'"
+                   " AND o.arrived_at < b.starts_at",
+                   "the hub has given a place without a turn");
+}
+
 void chosen_times_check(struct world *world)
 {
+    check_free_places(world);
     for (size_t i = 0; i < world->model.told_len; i++) {
         const struct told *told = &world->model.told[i];
         if (told->stage != OP_TOLD || told->code != VERDICT_ACCEPTED || told->turn_at == 0) {

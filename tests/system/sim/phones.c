@@ -161,7 +161,7 @@ void phones_check(struct world *world)
                    "SELECT b.session, sum(b.seats) || ' places' FROM booking b"
                    " JOIN op o ON o.n = b.op JOIN content c ON c.kind IN('series','room')"
                    " AND c.id = b.programme WHERE o.body ->> 'via' = 'phone'"
-                   " AND b.state IN('booked','waiting') AND NOT EXISTS (SELECT 1"
+                   " AND b.state = 'booked' AND NOT EXISTS (SELECT 1"
                    "  FROM ticket_event e WHERE e.ticket = b.ticket"
                    "  AND e.kind IN('lapse','called_off'))"
                    " GROUP BY b.session HAVING max(c.body ->> 'by_phone') IS NOT 1"

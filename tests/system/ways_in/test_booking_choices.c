@@ -262,7 +262,7 @@ static void test_each_way_asks_the_time_of_another_date(void)
 {
     struct slip slip = holder_book_at_desk(name_session("barber", 11), 1, "");
     come(slip.qr);
-    go(TEXT("ticket.date times.%s", name_session("barber", 12)));
+    go(TEXT("ticket.date date.%s", name_session("barber", 12)));
     CHECK_INT(count_booked(name_session("barber", 11)), 1);
     go("turn.1800");
     CHECK(HAS(read_screen(), "改好了"));

@@ -165,7 +165,7 @@ static void try_at_kiosk(const struct move_trial *trial, enum holder_move move)
         (void)try_to_go("offer.yes");
         break;
     case HOLDER_CHANGE_DATE:
-        (void)try_to_go(TEXT("ticket.%s date.%s",
+        (void)try_to_go(TEXT("ticket.%s date.%s turn.any",
                              trial->state->stage == CALLED_OFF ? "others" : "date", trial->other));
         break;
     case HOLDER_CHANGE_TURN:

@@ -5,8 +5,8 @@
 
 void former_time_find(struct ticket_view *view, instant first_turn_at, struct arena *arena)
 {
-    instant own_at = view->turn_at != 0 ? view->turn_at : view->starts_at, at = 0;
-    instant turn_s = own_at - view->starts_at;
+    instant turn_s = view->turn_at != 0 ? view->turn_at - view->starts_at : 0;
+    instant own_at = view->starts_at + turn_s, at = 0;
     struct ticket_event *first = NULL;
     for (size_t i = view->events_len; i > 0; i--) {
         struct ticket_event *event = &view->events[i - 1];

@@ -29,8 +29,10 @@ static bool can_book(const struct session_info *info)
 /* Phones have had their share, and places are left for the kiosk. */
 static bool has_only_reserved(const struct session_info *info)
 {
-    return info->mark == SESSION_FULL && info->facts.is_by_phone && info->facts.pool_left > 0 &&
-           info->facts.waiting_parties == 0;
+    struct booking_facts at_kiosk = info->facts;
+    at_kiosk.is_by_phone = false;
+    return (info->mark == SESSION_FULL || info->mark == SESSION_WAITING) &&
+           info->facts.is_by_phone && booking_fit(&at_kiosk, 1);
 }
 
 /* Returns how many more places the kiosk shows than this page. */

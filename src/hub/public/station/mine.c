@@ -1,6 +1,7 @@
 /* Lists the tickets that this phone keeps. It also leads from a phone number, confirmed by a code,
  * to the pages of that number's bookings. The bookings are not looked at before the code is right,
  * so nothing can tell of them earlier. */
+#include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
 #include "core/staff/envelope.h"
 #include "hub/public/frame/allow.h"
@@ -36,8 +37,8 @@ static void put_booking(struct station_visit *page, const struct own_booking *bo
         public_ticket_path(&page->visit, booking->lead, TICKET_BOOKING, verdict), booking->ticket);
     const char *line = arena_printf(
         html->arena, "%s %s · %s", text_day(html->arena, html->lang, booking->starts_at),
-        booking->turn_at != 0 ? text_clock(html->arena, booking->turn_at)
-                              : text_span(html->arena, booking->starts_at, booking->ends_at),
+        own_time_say_hours(store_catalogue(html->store), BOOKED_TIME(booking), html->lang,
+                           html->arena),
         booking_say(html->lang, status));
     station_put_row(page,
                     (struct station_row){path, "calendar", SAY_TEXT(page, booking->title), line});

@@ -204,6 +204,7 @@ void ticket_put_actions(struct ticket_work *work)
     }
     ticket_put_changes(work);
     ticket_put_names(work);
+    ticket_put_number(work);
     ticket_put_words(work);
     put_photo_form(work);
     put_photo_removal(work);

@@ -5,7 +5,8 @@
 #include "hub/public/ticket/parts.h"
 #include "service/staff_api/held.h"
 
-/* A button sends one value, so a time on another date is SESSION@TURN_AT. */
+/* A button sends one value, so a time on another date is SESSION@TURN_AT, and a time for a larger
+ * party is SEATS@TURN_AT. */
 enum { TURN_MARK = '@' };
 
 static const char *get_posted(const struct ticket_work *work, const char *name)
@@ -20,10 +21,11 @@ bool ticket_take_change(struct ticket_work *work, struct intent *intent)
     const char *turn = get_posted(work, "turn");
     int64_t count = view->seats;
     int said = (session[0] != '\0') + (seats[0] != '\0') + (turn[0] != '\0');
-    const char *mark = strchr(session, TURN_MARK);
+    const char **value = session[0] != '\0' ? &session : &seats;
+    const char *mark = strchr(*value, TURN_MARK);
     if (mark != NULL) {
         turn = mark + 1;
-        session = arena_strndup(work->visit.html.arena, session, (size_t)(mark - session));
+        *value = arena_strndup(work->visit.html.arena, *value, (size_t)(mark - *value));
     }
     if (work->reading.series == NULL || work->reading.series->is_room || said != 1 ||
         (seats[0] != '\0' && !str_to_int(seats, 1, INT16_MAX, &count)) ||
@@ -72,19 +74,20 @@ static void put_turns(struct html *html, const struct held_choices *choices)
     html_write(html, "</div>");
 }
 
-static struct markup make_times(struct html *html, const struct held_date *date, const char *day)
+/* Each button sends `name`=`value`@TURN_AT. */
+static struct markup make_times(struct html *html, const char *name, const char *value,
+                                const instant *turns, size_t n, const char *about)
 {
     size_t mark = html_mark(html);
     html_write(
         html,
         "<details><summary class=\"btn little\">%s<span class=\"unseen\"> %s</span></summary><div class=\"times\">",
-        html_say(html, MSG_TURN_CHOOSE), day);
-    for (size_t i = 0; i < date->turns_n; i++) {
-        const char *value = arena_printf(html->arena, "%s%c%lld", date->info->id, TURN_MARK,
-                                         (long long)date->turns[i]);
-        html_write(
-            html, "%s",
-            make_button(html, text_clock(html->arena, date->turns[i]), "session", value, day));
+        html_say(html, MSG_TURN_CHOOSE), about);
+    for (size_t i = 0; i < n; i++) {
+        const char *both =
+            arena_printf(html->arena, "%s%c%lld", value, TURN_MARK, (long long)turns[i]);
+        html_write(html, "%s",
+                   make_button(html, text_clock(html->arena, turns[i]), name, both, about));
     }
     html_write(html, "</div></details>");
     return html_cut(html, mark);
@@ -101,7 +104,9 @@ static void put_dates(struct ticket_work *work, const struct held_choices *choic
         const struct session_info *info = date->info;
         const char *day = text_day(html->arena, html->lang, info->starts_at);
         bool is_other = !str_equal(info->series->id, work->ticket.view.programme);
-        struct markup times = date->turns_n > 0 ? make_times(html, date, day) : MARKUP("");
+        struct markup times = date->turns_n > 0 ? make_times(html, "session", info->id, date->turns,
+                                                             date->turns_n, day)
+                                                : MARKUP("");
         html_write(
             html, "<li><span class=\"grow\">%s<small>%s%s</small></span>%s</li>", day,
             text_span(html->arena, info->starts_at, info->ends_at),
@@ -121,10 +126,17 @@ static void put_parties(struct ticket_work *work, const struct held_choices *cho
     html_write(html, "<ul class=\"rows\">");
     for (int32_t seats = 1; seats <= choices->parties_n; seats++) {
         const char *number = text_number(html->arena, seats);
-        enum reason reason = choices->parties[seats - 1];
-        html_write(html, "<li><span class=\"grow\">%s</span>%s</li>",
-                   html_say(html, MSG_SESSION_PARTY_COUNT, number),
+        const struct held_party *party = &choices->parties[seats - 1];
+        const char *people = html_say(html, MSG_SESSION_PARTY_COUNT, number);
+        enum reason reason = party->reason;
+        bool moves = party->turns_n > 0;
+        struct markup times =
+            moves ? make_times(html, "seats", number, party->turns, party->turns_n, people)
+                  : MARKUP("");
+        html_write(html, "<li><span class=\"grow\">%s%s</span>%s</li>", people,
+                   moves ? make_tag(html, MSG_OWN_TIME_TOO_SHORT) : MARKUP(""),
                    seats == work->ticket.view.seats ? make_tag(html, MSG_REBOOK_AS_NOW)
+                   : moves                          ? times
                    : reason != REASON_NONE
                        ? make_tag(html, held_say_refusal(reason))
                        : make_button(html, html_say(html, MSG_REBOOK_TO_PARTY, number), "seats",

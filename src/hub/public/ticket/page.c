@@ -1,5 +1,6 @@
 /* Puts a ticket's page together. */
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/records/retired.h"
@@ -55,7 +56,9 @@ static enum msg find_change(const struct ticket_work *work, const char *did)
                    ? by_phone_list_changes(html->store, work->ticket.number, html->arena, &changes)
                    : 0;
     int kind = words == MSG_COURSE_DROPPED ? OP_CANCEL : op_kind_parse(did);
-    return n > 0 && (int)changes[n - 1].kind == kind ? words : MSG_COUNT;
+    return n == 0 || (int)changes[n - 1].kind != kind ? MSG_COUNT
+           : changes[n - 1].is_number                 ? MSG_RENUMBER_DONE
+                                                      : words;
 }
 
 /* Anybody can write `did` into an address, so the ticket must bear it out. */
@@ -179,9 +182,10 @@ static const char *say_date(const struct ticket_work *work, bool is_alone)
     const char *more = n > 1                                    ? html_say(html, MSG_DATES_COUNT, n)
                        : booking_has_place(status) || !is_alone ? NULL
                                                                 : booking_say(html->lang, status);
-    const char *date = ticket_moment(html, is_other             ? next->starts_at
-                                           : view->turn_at != 0 ? view->turn_at
-                                                                : view->starts_at);
+    instant at = is_other ? next->starts_at
+                          : own_time_find(work->reading.catalogue, BOOKED_TIME(view)).comes_at;
+    const char *date =
+        at != 0 ? ticket_moment(html, at) : text_day(html->arena, html->lang, view->starts_at);
     return more != NULL ? arena_printf(html->arena, "%s · %s", date, more) : date;
 }
 

@@ -13,6 +13,7 @@
 #ifndef HUB_PUBLIC_TICKET_PARTS_H
 #define HUB_PUBLIC_TICKET_PARTS_H
 
+#include "hub/public/confirm/confirm.h"
 #include "hub/public/frame/page.h"
 #include "hub/public/frame/photos.h"
 #include "service/public/ticket.h"
@@ -38,7 +39,8 @@ struct ticket_work {
         char session[CONTENT_ID_SIZE];
         int32_t seats;
         instant turn_at;
-    } wanted; /* by a form that changes the booking */
+    } wanted;               /* by a form that changes the booking */
+    struct confirm confirm; /* of a corrected phone number */
     char about[TICKET_SIZE];
     struct outside_op ops[BOOKING_DATES_MAX];
     size_t ops_n;
@@ -95,5 +97,11 @@ bool ticket_take_words(struct ticket_work *work, struct intent *intent);
 void ticket_put_words(struct ticket_work *work);
 /* The optional box in the form that reopens a request. */
 void ticket_put_reopening_words(struct ticket_work *work);
+
+/* renumber.c: whether the posted form corrects the phone number. */
+bool ticket_is_renumbering(const struct ticket_work *work);
+/* … Reads it. False: no op is to be made, and `next` says what follows instead. */
+bool ticket_take_number(struct ticket_work *work, struct intent *intent, enum route_next *next);
+void ticket_put_number(struct ticket_work *work);
 
 #endif

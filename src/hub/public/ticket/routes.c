@@ -207,10 +207,16 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     struct intent *intent = arena_array(visit->html.arena, 1, sizeof *intent);
     intent->kind = work->kind;
     struct intent *words = arena_array(visit->html.arena, 1, sizeof *words);
+    enum route_next next = ROUTE_ANSWERS;
+    bool is_number = ticket_is_renumbering(work);
+    if (is_number && !ticket_take_number(work, intent, &next)) {
+        keys_wipe(intent, sizeof *intent);
+        return next;
+    }
     if ((is_verdict(work->kind) &&
          !(take_verdict(work, intent) && take_reopening_words(work, words))) ||
         (work->kind == OP_ADD_WORDS && !ticket_take_words(work, intent)) ||
-        (is_naming(work->kind) && !ticket_take_names(work, intent))) {
+        (is_naming(work->kind) && !is_number && !ticket_take_names(work, intent))) {
         return ticket_write_page(work, BAD_FORM);
     }
     if (work->kind == OP_REBOOK && !ticket_take_change(work, intent)) {
@@ -270,11 +276,16 @@ static enum route_next prepare_move(struct ticket_work *work)
 
 /* ---- the steps ---- */
 
-/* The address on a slip has no query, and an English slip's leads to one with the language. */
+/* The address on a slip has no query of the page's own. WeChat's warning page adds one of its own.
+ */
 static bool is_scan(const struct route_call *call)
 {
-    return call->query == NULL ||
-           (call->query->next == NULL && str_equal(call->query->name, "lang"));
+    static const char *const own[] = {"date", "photo", "did", "new", "own", "left_out", "calendar"};
+    bool is = true;
+    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
+        is = is && route_query(call, own[i])[0] == '\0';
+    }
+    return is;
 }
 
 static enum route_next read_ticket(struct public_visit *visit)
@@ -327,6 +338,9 @@ static void change_ticket(struct public_visit *visit, struct store *store)
     struct ticket_work *work = (struct ticket_work *)visit;
     for (size_t i = 0; i < work->ops_n; i++) {
         outside_submit(store, visit->call->host->env, &work->ops[i]);
+    }
+    if (work->confirm.is_sending) {
+        confirm_send(&work->confirm, visit, store);
     }
     if (work->is_receipt) {
         seen_reply_record(store, work->about);
@@ -391,6 +405,10 @@ static void finish_ticket(struct public_visit *visit)
     struct ticket_work *work = find_ticket(visit);
     if (work->is_receipt) {
         (void)route_answer(visit->call, SHOWN, "text/plain; charset=utf-8", "");
+        return;
+    }
+    if (work->confirm.is_sending) {
+        (void)ticket_write_page(work, SHOWN);
         return;
     }
     bool is_stored = work->ticket.access == ACCESS_CODE;

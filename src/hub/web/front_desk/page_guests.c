@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
@@ -216,15 +217,18 @@ const char *guest_say_former(struct html *html, const json_t *guest)
 
 static void put_guest(struct html *html, const json_t *guest)
 {
-    instant at = row_int(guest, row_int(guest, "turn_at") != 0 ? "turn_at" : "starts_at");
-    int64_t party = row_int(guest, row_int(guest, "guests") > 0 ? "guests" : "seats");
+    const char *when = own_time_say_moment(row_int(guest, "comes_at"), row_int(guest, "starts_at"),
+                                           html->now, html->lang, html->arena);
+    int64_t party = row_int(guest, row_int(guest, "guests") > 0          ? "guests"
+                                   : row_int(guest, "is_collected") != 0 ? "seats"
+                                                                         : "people");
     const char *purpose = row_text(guest, html->lang == LANG_EN ? "purpose_en" : "purpose_zh");
     const char *children =
         row_text(guest, "name")[0] != '\0' ? guest_name_children(html, guest) : "";
     html_write(html,
                "<li><span class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a>"
-               "<small>%s %s · %s%s%s%s</small></span>",
-               row_text(guest, "ticket"), guest_say_name(html, guest), markup_time(html, at),
+               "<small><time>%s</time> %s · %s%s%s%s</small></span>",
+               row_text(guest, "ticket"), guest_say_name(html, guest), when,
                matter_title(guest, html->lang), html_say(html, MSG_SESSION_PARTY_COUNT, party),
                html_some(html, " · %s", purpose), html_some(html, " · %s", children),
                html_some(html, " · %s", guest_say_former(html, guest)));

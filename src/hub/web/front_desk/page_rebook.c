@@ -118,6 +118,24 @@ static void put_ends(struct html *html, const char *ticket, const json_t *held)
     html_write(html, "</ul></details>\n");
 }
 
+/* The larger party does not fit at her time, so the clerk chooses another with her. */
+static void put_party_times(struct html *html, const json_t *guest, const json_t *party)
+{
+    const json_t *turns = json_object_get(party, "turns");
+    const char *seats = text_number(html->arena, row_int(party, "seats"));
+    begin_change(html, row_text(guest, "ticket"), "seats", seats);
+    added_children_put_fields(html, guest, row_int(party, "seats"));
+    html_write(html, "<p class=\"small\">%s</p><div class=\"line\">",
+               html_say(html, MSG_OWN_TIME_TOO_SHORT));
+    for (size_t i = 0; i < json_array_size(turns); i++) {
+        instant at = json_integer_value(json_array_get(turns, i));
+        html_button(html,
+                    (struct web_button){text_clock(html->arena, at), .classes = "little",
+                                        .name = "turn_at", .value = text_number(html->arena, at)});
+    }
+    html_write(html, "</div></form>");
+}
+
 static void put_parties(struct html *html, const json_t *guest, const json_t *parties, int64_t now)
 {
     size_t i;
@@ -135,6 +153,8 @@ static void put_parties(struct html *html, const json_t *guest, const json_t *pa
             begin_change(html, row_text(guest, "ticket"), "seats", seats);
             added_children_put_fields(html, guest, row_int(party, "seats"));
             html_submit(html, html_say(html, MSG_REBOOK_TO_PARTY, seats), "little");
+        } else if (json_array_size(json_object_get(party, "turns")) > 0) {
+            put_party_times(html, guest, party);
         } else {
             put_tag(html, held_say_refusal((enum reason)row_int(party, "reason")));
         }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
@@ -238,10 +239,12 @@ static void put_dates(struct html *html, const json_t *guest, bool has_slip)
     html_card_begin(html, (struct web_card){html_say(html, MSG_ATTENDANCE_DATES), .id = "dates"});
     html_write(html, "<ul class=\"rows\">\n");
     for (const struct desk_date *date = dates; date < dates + n; date++) {
-        struct markup when = html_format(
-            html, "%s %s", text_day(html->arena, html->lang, date->starts_at),
-            date->turn_at != 0 ? text_clock(html->arena, date->turn_at)
-                               : text_span(html->arena, date->starts_at, date->ends_at));
+        struct markup when =
+            html_format(html, "%s %s", text_day(html->arena, html->lang, date->starts_at),
+                        own_time_say_hours(store_catalogue(html->store),
+                                           (struct booked_time){date->session, date->starts_at,
+                                                                date->ends_at, date->turn_at, 1},
+                                           html->lang, html->arena));
         const char *why = booking_is_cancelled(date->status)
                               ? say_cancelled(html, date, row_int(guest, "is_withheld") == 0)
                               : NULL;

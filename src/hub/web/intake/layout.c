@@ -40,6 +40,24 @@ void intake_put_row(struct intake *intake, const char *icon, const char *path, c
                html_some(html, "<small>%s</small>", line));
 }
 
+/* Returns NULL unless the room is free for the first of the hours that were asked for. */
+static const char *say_shorter(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    struct session_ref ref;
+    const char *free_s = turn_query(intake->staff->turn, "free_s");
+    int64_t until_s = 0;
+    if (free_s == NULL || !session_id_parse(intake_value(intake, PHONE_IN_SESSION), &ref) ||
+        !str_to_int(free_s, ref.start_s + 1, DAY_S - 1, &until_s)) {
+        return NULL;
+    }
+    int64_t minutes = (until_s - ref.start_s) / MINUTE_S;
+    return html_say(html, MSG_OWN_TIME_ROOM_SHORTER,
+                    minutes % 60 == 0 ? html_say(html, MSG_HOURS_LONG, minutes / 60)
+                                      : html_say(html, MSG_HOURS_MINUTES, minutes),
+                    text_clock(html->arena, instant_of_day(ref.day, (int32_t)until_s)));
+}
+
 /* The hub's refusal comes back in the address, and belongs to the field that can mend it. */
 static void take_refusal(struct intake *intake)
 {
@@ -56,7 +74,8 @@ static void take_refusal(struct intake *intake)
     for (size_t i = 0; call->series != NULL && i < sizeof names / sizeof names[0]; i++) {
         name = str_equal(word, names[i][0]) ? names[i][1] : name;
     }
-    const char *text = text_word(call->lang, "intake_refused", word);
+    const char *text = say_shorter(intake);
+    text = text != NULL ? text : text_word(call->lang, "intake_refused", word);
     const char *most = turn_query(intake->staff->turn, "limit");
     int64_t limit = 0;
     if (text == NULL && reason_parse(word) >= 0) {

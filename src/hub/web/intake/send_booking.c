@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/domain/calendar.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/intake/call.h"
 #include "service/intent/outside.h"
@@ -55,7 +56,10 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     }
     if (verdict->code != VERDICT_ACCEPTED && verdict->code != VERDICT_WAITING) {
         const char *limit =
-            verdict->limit > 1 ? arena_printf(arena, "&limit=%d", (int)verdict->limit) : "";
+            verdict->limit > 1 ? arena_printf(arena, "&limit=%d", (int)verdict->limit)
+            : verdict->reason == REASON_FULL && verdict->until != 0
+                ? arena_printf(arena, "&free_s=%d", (int)second_of_instant(verdict->until))
+                : "";
         counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s%s&refused=%s", job->onward,
                                               limit, reason_word(verdict->reason)));
         return;

@@ -2,11 +2,13 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/number.h"
 #include "core/domain/public_words.h"
 #include "core/i18n/booking_words.h"
 #include "features/booking/attendance.h"
 #include "features/booking/crowded_turns.h"
+#include "features/booking/free_places.h"
 #include "features/contacts/contact.h"
 #include "features/stats/manual_entry/session_total.h"
 #include "features/stats/manual_entry/supplement.h"
@@ -87,7 +89,9 @@ static bool may_tick(const struct html *html, const struct listed_session *sessi
     }
     enum booking_state state = booking_find_stored(one->status);
     bool has_room = session->plan.starts_at <= html->now &&
-                    session->booked + one->people <= session->plan.series->bookable.capacity;
+                    session->booked + one->people <=
+                        session->plan.series->bookable.capacity +
+                            free_places_count_empty(html->store, session->id, html->now);
     return attendance_may_have_come(state) &&
            (state == BOOKING_BOOKED || one->ends_at <= html->now || has_room);
 }
@@ -300,10 +304,13 @@ static void put_participant(struct html *html, const struct listed_session *sess
                             const struct participant *one, size_t nth, const char *ticked)
 {
     char number[NUMBER_SHOWN_SIZE];
-    const char *when = one->turn_at != 0 ? text_clock(html->arena, one->turn_at)
-                       : session->plan.series->is_room
-                           ? text_span(html->arena, session->plan.starts_at, one->ends_at)
-                           : NULL;
+    const struct series *series = session->plan.series;
+    struct booked_time booked = {session->id, session->plan.starts_at, one->ends_at, one->turn_at,
+                                 one->people};
+    const char *when =
+        one->turn_at != 0 || series->bookable.turn_s > 0 || series->is_room
+            ? own_time_say_hours(store_catalogue(html->store), booked, html->lang, html->arena)
+            : NULL;
     /* Paper leaves the cell of an expected visitor empty, for a tick. */
     const char *tone =
         one->status == BOOKING_STATUS_BOOKED || one->status == BOOKING_STATUS_OVER

@@ -1,5 +1,6 @@
 /* A session's list as an Excel file. Each export is recorded before the file is written. */
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "hub/web/ledger/ledger_private.h"
@@ -12,9 +13,10 @@
 static const struct request_column columns[] = {
     {MSG_PARTICIPANTS_NTH, 3},    {MSG_PEOPLE_NAME, 8},        {MSG_NAMED_IS_CHILD, 8},
     {MSG_SESSION_PARTY_SHORT, 4}, {MSG_FIELD_WHEN, 7},         {MSG_PEOPLE_PHONE, 8},
-    {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 10}, {MSG_OWN_QUESTION_ANSWER, 20}};
+    {MSG_INTAKE_NUMBER, 8},       {MSG_PARTICIPANTS_CAME, 10}, {MSG_OWN_TIME_CAME_COLUMN, 4},
+    {MSG_OWN_QUESTION_ANSWER, 20}};
 
-enum { PEOPLE_COLUMN = 3 };
+enum { PEOPLE_COLUMN = 3, CAME_COLUMN = 8 };
 
 static void add_participant(struct turn *turn, const struct participants *list, size_t place,
                             struct paper_table *table)
@@ -31,14 +33,18 @@ static void add_participant(struct turn *turn, const struct participants *list, 
         one->name,
         one->children,
         text_number(turn->arena, one->people),
-        one->turn_at != 0 ? text_clock(turn->arena, one->turn_at)
-                          : text_span(turn->arena, plan->starts_at, one->ends_at),
+        own_time_say_hours(store_catalogue(turn->store),
+                           (struct booked_time){list->session.id, plan->starts_at, one->ends_at,
+                                                one->turn_at, one->people},
+                           turn->lang, turn->arena),
         one->phone,
         number,
         came != NULL ? arena_printf(turn->arena, "%s · %s", status, came) : status,
+        text_number(turn->arena, one->came),
         answer != NULL ? answer : ""};
     request_sheet_add_row(turn->job, table, texts);
-    table->last->cells[0].kind = table->last->cells[PEOPLE_COLUMN].kind = PAPER_NUMBER;
+    table->last->cells[0].kind = table->last->cells[PEOPLE_COLUMN].kind =
+        table->last->cells[CAME_COLUMN].kind = PAPER_NUMBER;
 }
 
 static bool begin_recording(struct turn *turn, const struct participants *list, const char *query)

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
 #include "core/store/body.h"
@@ -133,14 +134,17 @@ static void put_request(const struct results_page *page, const char *ticket, con
 static void put_booking(const struct results_page *page, const char *ticket, const json_t *guest)
 {
     struct html *html = page->html;
-    instant starts_at = row_int(guest, row_int(guest, "turn_at") != 0 ? "turn_at" : "starts_at");
+    instant starts_at = row_int(guest, "starts_at"), comes_at = row_int(guest, "comes_at");
     if (!json_is_object(guest)) {
         return;
     }
     const char *href = html_address(html->arena, COUNTER_ROOT "/slip/%s", ticket);
     struct markup holder = format_holder(page, guest);
     begin_row(html, "calendar", format_link(html, href, matter_title(guest, html->lang)),
-              html_format(html, "%s%s · %s", holder, request_row_say_time(html, starts_at),
+              html_format(html, "%s%s · %s", holder,
+                          comes_at != 0 ? request_row_say_time(html, comes_at)
+                                        : own_time_say_moment(0, starts_at, html->now, html->lang,
+                                                              html->arena),
                           html_say(html, MSG_PAGE_SEATS_N, row_int(guest, "seats"))));
     if (day_of_instant(starts_at) == day_of_instant(html->now)) {
         html_write(html, "<div class=\"arrival\">");

@@ -1,6 +1,7 @@
 /* Whoever shows a slip means its next date, and, in its time and at its station, that they are
  * there. */
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "kiosk/layout/who_came.h"
@@ -64,6 +65,14 @@ static void check_in(struct app *app, int64_t party, struct effects *effects)
     str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
     str_copy(intent.move.token, sizeof intent.move.token, ticket_of(app)->token);
     app_send(app, &intent, effects);
+}
+
+/* Long before her own time she may have scanned to look, to change or to cancel. */
+static bool is_far_from_her_time(const struct app *app)
+{
+    instant comes_at =
+        own_time_find(app->setup.catalogue, BOOKED_TIME(&ticket_of(app)->view)).comes_at;
+    return comes_at != 0 && app->setup.now < booking_check_in_opens(comes_at);
 }
 
 /* ---- scans that the hub settles ---- */
@@ -183,9 +192,10 @@ void arrive_follow(struct app *app, struct effects *effects)
     if (series == NULL || !series->bookable.has_check_in || !may_send(app)) {
         return;
     }
-    if (is_in_time(app)) {
+    bool is_open = is_in_time(app);
+    if (is_open && !is_far_from_her_time(app)) {
         check_in(app, 0, effects);
-    } else if (may_be_outdated(app, series)) {
+    } else if (!is_open && may_be_outdated(app, series)) {
         record_scan(app, effects);
     }
 }
@@ -254,8 +264,9 @@ static bool may_say_so(const struct app *app, const struct series *series)
     }
     /* A booking that was opened with a texted code was not scanned. */
     return lookup->state == LOOKUP_FOUND && series != NULL &&
-           (!series->bookable.has_check_in || app_is_on_trail(app, SCREEN_OWN_LIST)) &&
-           !lookup->ticket.view.is_offered && is_in_time(app);
+           (!series->bookable.has_check_in || app_is_on_trail(app, SCREEN_OWN_LIST) ||
+            is_far_from_her_time(app)) &&
+           (!lookup->ticket.view.is_offered || series->bookable.has_check_in) && is_in_time(app);
 }
 
 bool arrive_is_offered(const struct app *app)

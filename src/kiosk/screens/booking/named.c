@@ -48,12 +48,26 @@ static void ask(struct app *app, const char *who, bool is_again)
     struct draft *draft = &app->visit.draft;
     if (is_again) {
         /* The draft has them. */
-    } else if (str_equal(who, RENAME_HOLDER) || str_equal(who, RENAME_CHILDREN)) {
+    } else if (str_equal(who, RENAME_HOLDER) || str_equal(who, RENAME_CHILDREN) ||
+               str_equal(who, RENAME_PHONE)) {
         draft_begin_renaming(draft, who, ticket_of(app)->view.programme, count_children(app));
     } else {
         draft_begin(draft, DRAFT_NAMING, who);
     }
     app_go(app, draft_renames_several(draft) && !is_again ? SCREEN_CHILDREN : SCREEN_CONTACT, who);
+}
+
+void named_correct_phone(struct app *app)
+{
+    /* The next form of this visit must not offer the mistyped number. */
+    keys_wipe(&app->visit.memo.contact, sizeof app->visit.memo.contact);
+    app_go(app, SCREEN_NAMED, RENAME_PHONE);
+    ask(app, RENAME_PHONE, false);
+}
+
+static bool corrects_phone(const struct app *app)
+{
+    return str_equal(app_location(app)->ref, RENAME_PHONE);
 }
 
 void named_put_row(const struct canvas *canvas, struct column *column)
@@ -112,11 +126,12 @@ static void put_outcome(const struct canvas *canvas, struct column *column)
         return;
     }
     bool is_done = submission->answer.status == OK && verdict->code == VERDICT_ACCEPTED;
-    const char *words =
-        is_done ? T(canvas, submission->intent.kind == OP_RENAME ? MSG_RENAME_DONE : MSG_NAMED_DONE)
-        : submission->answer.status != OK
-            ? T(canvas, MSG_RESULT_FAILED)
-            : text_word(canvas->lang, "reason", reason_word(verdict->reason));
+    const char *words = is_done ? T(canvas, corrects_phone(canvas->app) ? MSG_RENUMBER_DONE
+                                            : submission->intent.kind == OP_RENAME ? MSG_RENAME_DONE
+                                                                                   : MSG_NAMED_DONE)
+                        : submission->answer.status != OK
+                            ? T(canvas, MSG_RESULT_FAILED)
+                            : text_word(canvas->lang, "reason", reason_word(verdict->reason));
     column_banner(column, &(struct banner){is_done ? TONE_GOOD : TONE_YELLOW,
                                            is_done ? "check" : "info", words, NULL});
 }
@@ -136,9 +151,12 @@ static void put_ways(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct lookup_ticket *ticket = ticket_of(app);
-    struct row rows[5];
+    struct row rows[6];
     size_t n = 0;
     bool may_add = holder_may(app, HOLDER_NAME_CHILD);
+    if (corrects_phone(app)) {
+        rows[n++] = way(canvas, RENAME_PHONE, "phone", MSG_RENUMBER_TITLE, NULL);
+    }
     if (may_name(app)) {
         rows[n++] =
             way(canvas, NAMED_ADULT, "users", MSG_NAMED_ADD_ADULT, T(canvas, MSG_NAMED_ADULT_LINE));
@@ -151,7 +169,7 @@ static void put_ways(const struct canvas *canvas, struct column *column)
         rows[n++] = way(canvas, RENAME_CHILDREN, "pencil", MSG_RENAME_CHILDREN,
                         T(canvas, count_children(app) > 1 ? MSG_RENAME_ALL : MSG_NAMED_CHILD_LINE));
     }
-    if (holder_may(app, HOLDER_RENAME)) {
+    if (holder_may(app, HOLDER_RENAME) && !corrects_phone(app)) {
         rows[n++] = way(canvas, RENAME_HOLDER, "user",
                         is_for_children(app) ? MSG_RENAME_PARENT : MSG_RENAME_HOLDER, NULL);
     }
@@ -163,7 +181,9 @@ static void put_ways(const struct canvas *canvas, struct column *column)
 
 static const char *title_of(const struct canvas *canvas)
 {
-    return T(canvas, is_for_children(canvas->app) ? MSG_NAMED_TITLE : MSG_RENAME_HOLDER);
+    return T(canvas, corrects_phone(canvas->app)    ? MSG_RENUMBER_TITLE
+                     : is_for_children(canvas->app) ? MSG_NAMED_TITLE
+                                                    : MSG_RENAME_HOLDER);
 }
 
 static void body(const struct canvas *canvas, struct column *column)
@@ -180,10 +200,13 @@ static void body(const struct canvas *canvas, struct column *column)
                       &(struct readout){
                           .icon = is_clearing ? "trash" : "user",
                           .label = T(canvas, is_clearing                   ? MSG_NAMED_CLEAR
+                                             : corrects_phone(app)         ? MSG_RENUMBER_RIGHT
                                              : draft_is_renaming(draft)    ? MSG_RENAME_TO
                                              : str_equal(who, NAMED_CHILD) ? MSG_NAMED_IS_CHILD
                                                                            : MSG_NAMED_IS_ADULT),
-                          .value = is_clearing                    ? T(canvas, MSG_NAMED_HOLDER)
+                          .value = is_clearing ? T(canvas, MSG_NAMED_HOLDER)
+                                   : corrects_phone(app)
+                                       ? text_phone(canvas->arena, draft->contact.phone)
                                    : draft_renames_several(draft) ? children_words(canvas)
                                                                   : name_words(canvas),
                           .type = TYPE_TITLE,

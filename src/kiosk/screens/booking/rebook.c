@@ -4,13 +4,15 @@
 #include "kiosk/screens/booking/sessions.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "features/contacts/rename.h"
 #include "kiosk/layout/more.h"
 #include "service/staff_api/held.h"
 
-/* What the screen asks, in its location's ref. A session's id asks for a time on that date. */
+/* What the screen asks, in its location's ref. A session's id asks for a time on that date, and
+ * a number for a time at which so many people fit. */
 #define ASKS_DATE "date"
 #define ASKS_PARTY "party"
 
@@ -28,6 +30,13 @@ static bool asks_time(const struct app *app)
 {
     struct session_ref ref;
     return session_id_parse(app_location(app)->ref, &ref);
+}
+
+/* Returns the size of the party that is asked for its time, or 0. */
+static int32_t find_larger_party(const struct app *app)
+{
+    int64_t seats = 0;
+    return str_to_int(app_location(app)->ref, 1, INT16_MAX, &seats) ? (int32_t)seats : 0;
 }
 
 static struct held held_of(const struct app *app)
@@ -61,11 +70,11 @@ const char *rebook_words(const struct canvas *canvas)
         canvas->app->setup.catalogue,
         catalogue_find_bookable(canvas->app->setup.catalogue, ticket->view.programme),
         ticket->view.session);
-    const char *parts[] = {
-        text_moment(canvas->arena, canvas->lang,
-                    ticket->view.turn_at != 0 ? ticket->view.turn_at : ticket->view.starts_at,
-                    canvas->app->setup.now),
-        TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->view.seats))};
+    instant comes_at =
+        own_time_find(canvas->app->setup.catalogue, BOOKED_TIME(&ticket->view)).comes_at;
+    const char *parts[] = {own_time_say_moment(comes_at, ticket->view.starts_at,
+                                               canvas->app->setup.now, canvas->lang, canvas->arena),
+                           TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->view.seats))};
     bool is_whole = series && series->bookable.capacity == 1;
     return text_join(canvas->arena, canvas->lang, parts, is_whole ? 1 : 2);
 }
@@ -204,53 +213,15 @@ static const char *say_alternative(const struct canvas *canvas, const struct ses
                               canvas_text(canvas, info->series->facts.cost));
 }
 
-/* The row and its two buttons are one block, so that no page ends between them. The row's own
- * button stays, because released scripts change the date with that one touch. */
-static void put_with_times(const struct canvas *canvas, struct column *column, struct row row)
+/* `ref` says whose times it opens. */
+static struct button *times_button(const struct canvas *canvas, const char *id, const char *ref)
 {
-    enum { BESIDE_PX = 1400 };
-    const char *session = row.button->tap.action.ref;
-    struct button buttons[] = {
-        {.tap = {.id = arena_printf(canvas->arena, "times.%s", session),
-                 .action = {ACT_GO, SCREEN_REBOOK, session}},
-         .label = T(canvas, MSG_TURN_CHOOSE),
-         .kind = BUTTON_FILLED,
-         .size = BUTTON_INLINE},
-        {.tap = row.button->tap, .label = T(canvas, MSG_TURN_ANY), .size = BUTTON_INLINE}};
-    const struct button_line line = {buttons, 2};
-    const struct ui measuring = column_measuring(column);
-    int gap_px = canvas->app->style.key_gap_px;
-    int across = column->box.w >= style_px(&canvas->app->style, BESIDE_PX) ? 2 : 1;
-    struct box words = box_column(column_natural(column), 0, across, gap_px);
-    buttons[0].tap.about = buttons[1].tap.about = row.title;
-    row.button = NULL;
-    int words_px = widget_rows(&measuring, words, ROWS_CARD, &row, 1);
-    int keys_px = put_line(&measuring, words, &line);
-    struct box box = column_take(column, across == 1          ? words_px + keys_px
-                                         : words_px > keys_px ? words_px
-                                                              : keys_px);
-    struct box keys = box_column(box, across - 1, across, gap_px);
-    words = box_column(box, 0, across, gap_px);
-    words.h = words_px;
-    keys.y += (box.h - keys_px) / across;
-    keys.h = keys_px;
-    (void)widget_rows(&column->ui, words, ROWS_CARD, &row, 1);
-    (void)put_line(&column->ui, keys, &line);
-    column_gap(column, gap_px);
-}
-
-static void put_date_rows(const struct canvas *canvas, struct column *column,
-                          const struct row *rows, const bool *has_times, size_t n)
-{
-    for (size_t first = 0, i = 0; i <= n; i++) {
-        if (i > first && (i == n || has_times[i])) {
-            column_rows(column, rows + first, i - first);
-        }
-        if (i < n && has_times[i]) {
-            put_with_times(canvas, column, rows[i]);
-            first = i + 1;
-        }
-    }
+    struct button *button = arena_alloc(canvas->arena, sizeof *button);
+    *button = (struct button){.tap = {.id = id, .action = {ACT_GO, SCREEN_REBOOK, ref}},
+                              .label = T(canvas, MSG_TURN_CHOOSE),
+                              .kind = BUTTON_FILLED,
+                              .size = BUTTON_INLINE};
+    return button;
 }
 
 static void put_dates(const struct canvas *canvas, struct column *column)
@@ -259,7 +230,6 @@ static void put_dates(const struct canvas *canvas, struct column *column)
     const struct agenda *agenda = &app->model.agenda;
     const struct held held = held_of(app);
     struct row *rows = arena_array(canvas->arena, HELD_DATES_MAX, sizeof *rows);
-    bool has_times[HELD_DATES_MAX] = {false};
     size_t n = 0, free_n = 0;
     for (size_t i = 0; i < agenda->n && n < HELD_DATES_MAX; i++) {
         const struct session_info *info = &agenda->items[i];
@@ -279,10 +249,11 @@ static void put_dates(const struct canvas *canvas, struct column *column)
         }
         if (can_have) {
             free_n++;
-            has_times[n] = info->series->bookable.turn_s > 0 && app_can_choose_turn(app);
+            const char *id = arena_printf(canvas->arena, "date.%s", info->id);
             rows[n].button =
-                change_button(canvas, arena_printf(canvas->arena, "date.%s", info->id), info,
-                              ticket_of(app)->view.seats, T(canvas, MSG_REBOOK_TO_DATE));
+                info->series->bookable.turn_s > 0
+                    ? times_button(canvas, id, info->id)
+                    : change_button(canvas, id, info, held.seats, T(canvas, MSG_REBOOK_TO_DATE));
         }
         n++;
     }
@@ -299,7 +270,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
                                   .end = ROW_CHEVRON},
                     1);
     }
-    put_date_rows(canvas, column, rows, has_times, n);
+    column_rows(column, rows, n);
     if (held_has_later_dates(agenda)) {
         more_put_note(canvas, column, MSG_LIST_DATES_MORE, HELD_DATES_MAX);
     }
@@ -343,9 +314,22 @@ static void put_times_of_date(const struct canvas *canvas, struct column *column
     struct taken_turns room;
     instant times[TURNS_MAX];
     const struct taken_turns *taken = turns_find_taken(app, &room);
-    size_t n = taken != NULL ? held_list_turns_of(&held, info, taken, app->setup.now, times) : 0;
+    int32_t larger = find_larger_party(app);
+    size_t n = 0;
+    if (larger > 0 && app->model.has_session) {
+        (void)held_judge_party(&held, info, taken, larger, app->setup.now, times, &n);
+    } else if (taken != NULL) {
+        n = held_list_turns_of(&held, info, taken, app->setup.now, times);
+    }
+    if (n > 0 && larger == 0) {
+        column_put(column, widget_button,
+                   change_button(canvas, "turn.any", info, held.seats, T(canvas, MSG_TURN_ANY)));
+        column_space(column);
+    }
     if (n > 0) {
-        turns_put_keys(canvas, column, text_day(canvas->arena, canvas->lang, info->starts_at),
+        turns_put_keys(canvas, column,
+                       larger > 0 ? TF(canvas, MSG_REBOOK_TO_PARTY, TN(canvas, larger))
+                                  : text_day(canvas->arena, canvas->lang, info->starts_at),
                        times, n, 0);
         column_banner_if_room(
             column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REBOOK_GIVES), NULL});
@@ -364,20 +348,29 @@ static void put_parties(const struct canvas *canvas, struct column *column)
     const struct held held = held_of(app);
     int32_t most = held_party_most(&held, info->series);
     struct row *rows = arena_array(canvas->arena, (size_t)most, sizeof *rows);
-    size_t n = 0;
+    struct taken_turns room;
+    const struct taken_turns *taken = turns_find_taken(app, &room);
+    instant times[TURNS_MAX];
+    size_t n = 0, times_n = 0;
     for (int32_t seats = 1; seats <= most; seats++) {
+        enum reason reason =
+            held_judge_party(&held, info, taken, seats, app->setup.now, times, &times_n);
+        const char *id = arena_printf(canvas->arena, "party.%d", (int)seats);
         const char *label = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, seats));
         struct row *row = &rows[n++];
         *row = (struct row){.icon = "users", .title = label};
         if (seats == ticket_of(app)->view.seats) {
             row->tag = (struct tag){
                 .label = T(canvas, MSG_REBOOK_AS_NOW), .icon = "check", .tone = TONE_GOOD};
-        } else if (is_free(app, info, seats)) {
-            row->button =
-                change_button(canvas, arena_printf(canvas->arena, "party.%d", (int)seats), info,
-                              seats, TF(canvas, MSG_REBOOK_TO_PARTY, TN(canvas, seats)));
+        } else if (reason == REASON_NONE) {
+            row->button = change_button(canvas, id, info, seats,
+                                        TF(canvas, MSG_REBOOK_TO_PARTY, TN(canvas, seats)));
+        } else if (times_n > 0) {
+            row->line = T(canvas, MSG_OWN_TIME_TOO_SHORT);
+            row->button = times_button(canvas, id, TN(canvas, seats));
         } else {
-            row->tag = (struct tag){.label = say_refusal(canvas, info, seats), .tone = TONE_GREY};
+            row->tag =
+                (struct tag){.label = T(canvas, held_say_refusal(reason)), .tone = TONE_GREY};
         }
     }
     column_rows(column, rows, n);
@@ -391,10 +384,10 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     column_title(column,
-                 T(canvas, asks_party(app)                       ? MSG_REBOOK_WHICH_PARTY
-                           : asks_time(app)                      ? MSG_TURN_WHICH
-                           : holder_may(app, HOLDER_CHANGE_TURN) ? MSG_REBOOK_WHICH_TIME
-                                                                 : MSG_REBOOK_WHICH_DATE),
+                 T(canvas, asks_party(app)                                ? MSG_REBOOK_WHICH_PARTY
+                           : asks_time(app) || find_larger_party(app) > 0 ? MSG_TURN_WHICH
+                           : holder_may(app, HOLDER_CHANGE_TURN)          ? MSG_REBOOK_WHICH_TIME
+                                                                          : MSG_REBOOK_WHICH_DATE),
                  TF(canvas,
                     booking_status_of(ticket_of(canvas->app)->state) == BOOKING_STATUS_CALLED_OFF
                         ? MSG_TICKET_WAS_AT
@@ -409,7 +402,7 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REBOOK_OFFLINE),
                                        T(canvas, MSG_REBOOK_STANDS)});
-    } else if (asks_time(app)) {
+    } else if (asks_time(app) || find_larger_party(app) > 0) {
         put_times_of_date(canvas, column);
     } else if (!asks_party(app)) {
         put_times(canvas, column);
@@ -441,9 +434,10 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
              asks_time(app) ? app_location(app)->ref
              : is_turn      ? ticket->view.session
                             : action->ref);
-    intent.move.seats = is_turn ? ticket->view.seats : (int32_t)action->arg;
+    int32_t larger = find_larger_party(app);
+    intent.move.seats = larger > 0 ? larger : is_turn ? ticket->view.seats : (int32_t)action->arg;
     intent.move.turn_at = is_turn ? action->arg : 0;
-    if (asks_time(app)) {
+    if (asks_time(app) || larger > 0) {
         app_back(app);
     }
     app_back(app);
@@ -453,7 +447,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
 
 static void follow(struct app *app, struct effects *effects)
 {
-    if (asks_time(app) || (!asks_party(app) && holder_may(app, HOLDER_CHANGE_TURN))) {
+    if (asks_time(app) || holder_may(app, HOLDER_CHANGE_TURN)) {
         turns_follow(app, effects);
     }
 }

@@ -35,6 +35,7 @@ static void load(struct app *app)
     if (!app->model.has_session) {
         return;
     }
+    turns_limit_party(app);
     /* Others may have booked meanwhile, or the network is gone. */
     if (info->party_most > 0 && draft->seats > info->party_most) {
         draft->seats = info->party_most;

@@ -23,6 +23,8 @@ const struct taken_turns *turns_find_taken(const struct app *app, struct taken_t
 /* Keeps the draft's turn among those that are free for its party. False: the one that the visitor
  * has chosen is not. */
 bool turns_settle(struct app *app);
+/* Lowers the model's `party_most` to the largest party that finds turns in a row. */
+void turns_limit_party(struct app *app);
 /* Writes keys with the ids `turn.HHMM`, whose action is ACT_CHOOSE with the time and TURN_REF. */
 #define TURN_REF "turn"
 void turns_put_keys(const struct canvas *canvas, struct column *column, const char *title,
@@ -74,6 +76,8 @@ bool arrive_ticket_act(struct app *app, const struct action *action, struct effe
 /* What a cancellation a moment ago means for the slip's other dates, or NULL. */
 const char *dates_rest_words(const struct canvas *canvas);
 void dates_put_row(const struct canvas *canvas, struct column *column);
+/* Asks for the number that she meant. The booking that she has just made is being looked at. */
+void named_correct_phone(struct app *app);
 void named_put_row(const struct canvas *canvas, struct column *column);
 /* Asks for the name of a child who was added to the booking a moment ago. */
 void named_put_added(const struct canvas *canvas, struct column *column);

@@ -39,6 +39,23 @@ const struct taken_turns *turns_find_taken(const struct app *app, struct taken_t
                                                                                : NULL;
 }
 
+void turns_limit_party(struct app *app)
+{
+    struct session_info *info = &app->model.session;
+    struct taken_turns room;
+    struct turns turns;
+    const struct taken_turns *taken = turns_find_taken(app, &room);
+    if (taken == NULL || info->mark != SESSION_OPEN || !info->facts.is_drawn_on_hub) {
+        return;
+    }
+    turns_begin(&turns, &info->series->bookable, (int32_t)(info->ends_at - info->starts_at));
+    for (size_t i = 0; i < taken->n; i++) {
+        turns_take(&turns, taken->all[i].after_s, taken->all[i].seats);
+    }
+    int32_t most = turns_count_room(&turns, app->setup.now - info->starts_at, false);
+    info->party_most = most > 0 && most < info->party_most ? most : info->party_most;
+}
+
 static size_t list_free(const struct app *app, instant out[TURNS_MAX])
 {
     const struct session_info *info = &app->model.session;

@@ -80,7 +80,9 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
     struct input phone = phone_input(canvas);
     bool is_naming = canvas->app->visit.draft.kind == DRAFT_NAMING;
     bool is_child = str_equal(canvas->app->visit.draft.ref, NAMED_CHILD);
-    if (is_naming) {
+    if (str_equal(canvas->app->visit.draft.ref, RENAME_PHONE)) {
+        phone.name = T(canvas, MSG_RENUMBER_RIGHT);
+    } else if (is_naming) {
         phone.name = T(canvas, MSG_NAMED_PHONE);
         phone.hint = T(canvas, MSG_NAMED_PHONE_HINT);
     }
@@ -265,6 +267,7 @@ static enum msg title_of(const struct app *app)
                : str_equal(who, NAMED_CHILD)     ? MSG_NAMED_ADD_CHILD
                : str_equal(who, RENAME_CHILDREN) ? MSG_RENAME_CHILDREN
                : str_equal(who, RENAME_HOLDER)   ? MSG_RENAME_HOLDER
+               : str_equal(who, RENAME_PHONE)    ? MSG_RENUMBER_TITLE
                                                  : MSG_NAMED_CLEAR;
     }
     if (draft_is_for_children(&app->visit.draft, app->setup.catalogue)) {

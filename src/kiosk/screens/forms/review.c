@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/fact_table.h"
+#include "core/content/catalogue/own_time.h"
 #include "features/tickets/description.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
@@ -462,7 +463,7 @@ static void put_after(const struct canvas *canvas, struct column *column,
     } else {
         const struct series *series = app->model.has_session ? app->model.session.series : NULL;
         const char *arrival = series && mark_of(app) == SESSION_OPEN
-                                  ? ticket_say_arrival(canvas->arena, canvas->lang, series, 0)
+                                  ? own_time_say_arrival(series, 0, 0, canvas->lang, canvas->arena)
                                   : NULL;
         if (series && series->bookable.turn_s > 0 && find_turn(app) == 0) {
             lines[n++] = T(canvas, MSG_SESSION_TURN);

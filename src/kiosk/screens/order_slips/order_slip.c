@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/fleet/name.h"
@@ -143,7 +144,8 @@ static void begin_rebook(const struct canvas *canvas, const struct intent *inten
     order->is_bare = plan.series->is_confidential;
     bool is_turn = intent->move.turn_at != 0;
     instant at = is_turn ? intent->move.turn_at : plan.starts_at;
-    instant was_at = is_turn && was->view.turn_at != 0 ? was->view.turn_at : was->view.starts_at;
+    instant own_at = own_time_find(canvas->app->setup.catalogue, BOOKED_TIME(&was->view)).comes_at;
+    instant was_at = is_turn && own_at != 0 ? own_at : was->view.starts_at;
     out->when = (struct slip_field){T(canvas, MSG_SLIP_STARTS), moment_words(canvas, at)};
     if (str_equal(was->number, intent->move.ticket) && was_at != at) {
         out->asked[n++] =
@@ -243,10 +245,12 @@ static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *
         return; /* this terminal need not have heard of a change that it asked for */
     }
     if (ticket->view.starts_at != 0) {
-        out->when = (struct slip_field){T(canvas, MSG_SLIP_STARTS),
-                                        moment_words(canvas, ticket->view.turn_at != 0
-                                                                 ? ticket->view.turn_at
-                                                                 : ticket->view.starts_at)};
+        instant comes_at =
+            own_time_find(canvas->app->setup.catalogue, BOOKED_TIME(&ticket->view)).comes_at;
+        out->when = (struct slip_field){
+            T(canvas, MSG_SLIP_STARTS),
+            comes_at != 0 ? moment_words(canvas, comes_at)
+                          : text_day(canvas->arena, canvas->lang, ticket->view.starts_at)};
     } else if (is_new && ticket->view.due_at != 0) {
         out->when = (struct slip_field){
             due_words(canvas, ticket->view.programme, ticket->view.urgency),

@@ -167,8 +167,32 @@ static enum msg outcome(const struct app *app)
                                                                     : MSG_PRESENT_DONE;
 }
 
+/* Whether an activity of this station takes check-ins now. */
+static bool is_activity_on(const struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    for (const struct series *one = catalogue->series;
+         one < catalogue->series + catalogue->series_len; one++) {
+        char today[CONTENT_ID_SIZE];
+        struct session_plan plan;
+        session_id_make(one->id, day_of_instant(app->setup.now), -1, today);
+        if (catalogue_is_for(one->station, app->setup.station) &&
+            catalogue_find_session(catalogue, today, &plan) && !plan.is_withdrawn &&
+            plan.series->bookable.capacity > 0 &&
+            booking_check_in_opens(plan.starts_at) <= app->setup.now &&
+            app->setup.now < plan.ends_at) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
+    if (is_activity_on(canvas->app)) {
+        column_banner(column, &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_PRESENT_ACTIVITY),
+                                               T(canvas, MSG_PRESENT_ACTIVITY_LINE)});
+    }
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     size_t room = catalogue->notices_len + catalogue_len(catalogue, CONTENT_GIFT);
     struct row *rows = arena_array(canvas->arena, room + 2, sizeof *rows);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
 #include "kiosk/layout/writing.h"
 
@@ -58,12 +59,15 @@ static void put_guests(const struct canvas *canvas, struct column *column)
         const struct clerk_guest *guest = &clerk->guests[i];
         const char *why = work_why_not_in(canvas, guest);
         rows[i] = row_of(canvas, guest, arena_printf(canvas->arena, "ticket.%d", i + 1));
-        rows[i].line = arena_printf(
-            canvas->arena, "%s %s · %s",
-            text_clock(canvas->arena, guest->turn_at != 0 ? guest->turn_at : guest->starts_at),
-            title_of(canvas, guest),
-            TF(canvas, MSG_SESSION_PARTY_COUNT,
-               TN(canvas, guest->guests > 0 ? guest->guests : guest->seats)));
+        rows[i].line =
+            arena_printf(canvas->arena, "%s %s · %s",
+                         guest->comes_at != 0 ? text_clock(canvas->arena, guest->comes_at)
+                                              : T(canvas, MSG_OWN_TIME_OPEN),
+                         title_of(canvas, guest),
+                         TF(canvas, MSG_SESSION_PARTY_COUNT,
+                            TN(canvas, guest->guests > 0     ? guest->guests
+                                       : guest->is_collected ? guest->seats
+                                                             : guest->people)));
         rows[i].line2 = say_more(canvas, guest);
         if (guest->is_collected && booking_status_of(guest->state) == BOOKING_STATUS_CHECKED_IN) {
             rows[i].tag = guest->is_out ? (struct tag){.label = T(canvas, MSG_EVENT_COLLECT),
@@ -107,9 +111,8 @@ static void put_others(const struct canvas *canvas, struct column *column)
         rows[i].icon = other->is_request ? "doc" : "calendar";
         rows[i].line = rows[i].title;
         rows[i].title = title_of(canvas, other);
-        rows[i].line2 = text_moment(canvas->arena, canvas->lang,
-                                    other->turn_at != 0 ? other->turn_at : other->starts_at,
-                                    canvas->app->setup.now);
+        rows[i].line2 = own_time_say_moment(other->comes_at, other->starts_at,
+                                            canvas->app->setup.now, canvas->lang, canvas->arena);
     }
     column_section(column, T(canvas, MSG_STAFF_OTHERS), NULL);
     column_rows(column, rows, (size_t)clerk->others_n);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
 #include "core/i18n/passed_words.h"
 #include "kiosk/app/own_lookup.h"
@@ -218,6 +219,7 @@ static void load_list(struct app *app)
             date->starts_at = ticket->view.starts_at;
             date->ends_at = ticket->view.ends_at;
             date->turn_at = ticket->view.turn_at;
+            (void)str_copy(date->session, sizeof date->session, ticket->view.session);
             return;
         }
     }
@@ -228,6 +230,7 @@ static void load_list(struct app *app)
         opened->starts_at = ticket->view.starts_at;
         opened->ends_at = ticket->view.ends_at;
         opened->turn_at = ticket->view.turn_at;
+        (void)str_copy(opened->session, sizeof opened->session, ticket->view.session);
     }
 }
 
@@ -236,8 +239,10 @@ static struct row date_row(const struct canvas *canvas, int i)
     const struct own_date *date = &canvas->app->visit.lookup.own.dates[i];
     const char *when =
         arena_printf(canvas->arena, "%s %s", text_day(canvas->arena, canvas->lang, date->starts_at),
-                     date->turn_at != 0 ? text_clock(canvas->arena, date->turn_at)
-                                        : text_span(canvas->arena, date->starts_at, date->ends_at));
+                     own_time_say_hours(canvas->app->setup.catalogue,
+                                        (struct booked_time){date->session, date->starts_at,
+                                                             date->ends_at, date->turn_at, 1},
+                                        canvas->lang, canvas->arena));
     struct row row = {.tap = {.id = arena_printf(canvas->arena, "own.%d", i + 1),
                               .action = {ACT_CHOOSE, i, NULL}},
                       .icon = "calendar",

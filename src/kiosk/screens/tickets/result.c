@@ -124,25 +124,26 @@ static void put_when(const struct canvas *canvas, struct column *column)
     instant at = answer->verdict.due_at;
     const struct intent *intent = &app->visit.submission.intent;
     bool is_booking = intent->kind == OP_BOOK;
+    const struct booked_time booked = booked_read_time(app);
     if (answer->dates_n > 0) {
         struct fact dates[BOOKED_LINES_MAX];
         column_facts(column, FACTS_STACKED, dates, booked_answer_dates(canvas, dates));
         return;
     }
     if (is_booking) {
-        instant turn_at = app->visit.submission.turn_at;
-        at = turn_at != 0 ? turn_at : app->visit.submission.starts_at;
+        at = own_time_find(app->setup.catalogue, booked).comes_at;
         put_moved(canvas, column);
         put_other_turn(canvas, column);
     }
-    if (at == 0) {
+    if (is_booking ? booked.starts_at == 0 : at == 0) {
         return;
     }
-    const char *moment = text_moment(canvas->arena, canvas->lang, at, app->setup.now);
+    const char *moment =
+        own_time_say_moment(at, booked.starts_at, app->setup.now, canvas->lang, canvas->arena);
     bool is_named = outcome_of(&app->visit.submission).line == MSG_COUNT;
-    const char *label = is_named ? T(canvas, app->visit.submission.turn_at != 0 ? MSG_BOOKED_TURN
-                                                                                : MSG_RESULT_STARTS)
-                                 : result_name_subject(canvas);
+    const char *label =
+        is_named ? T(canvas, booked.turn_at != 0 || at == 0 ? MSG_BOOKED_TURN : MSG_RESULT_STARTS)
+                 : result_name_subject(canvas);
     if (is_booking && intent->book.extras.slots > 1) {
         moment = arena_printf(canvas->arena, "%s %s",
                               text_day_near(canvas->arena, canvas->lang, at, app->setup.now),
@@ -156,9 +157,9 @@ static void put_when(const struct canvas *canvas, struct column *column)
                                             .label = label,
                                             .value = moment,
                                             .type = TYPE_DISPLAY});
-    if (is_booking && answer->verdict.has_no_turn && answer->verdict.turn_at == 0) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_BOOKED_NO_TURN), NULL});
+    if (at == 0) {
+        const char *line = own_time_say_open(booked, canvas->lang, canvas->arena);
+        column_banner(column, &(struct banner){TONE_BLUE, "info", NULL, line});
     }
 }
 
@@ -596,6 +597,7 @@ static void body(const struct canvas *canvas, struct column *column)
     if (offers_card(canvas->app)) {
         card_put_offer(canvas, column);
     }
+    result_put_phone(canvas, column);
 }
 
 /* Whoever is signed in goes on with the next matter; the top bar has the way out. */

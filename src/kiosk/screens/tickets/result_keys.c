@@ -1,6 +1,8 @@
 #include "kiosk/screens/tickets/result_keys.h"
 
+#include "core/content/catalogue/timetable.h"
 #include "kiosk/app/speak.h"
+#include "kiosk/screens/booking/sessions.h"
 
 static int put_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n)
 {
@@ -42,6 +44,28 @@ void result_put_keys(const struct canvas *canvas, struct column *column)
     column_put(column, put_buttons, buttons + first, 2 - first);
 }
 
+void result_put_phone(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct submission *submission = &app->visit.submission;
+    const struct series *series =
+        submission->intent.kind == OP_BOOK
+            ? timetable_series_of(app->setup.catalogue, NULL, submission->intent.book.session)
+            : NULL;
+    if (series == NULL || series->is_collected || !submission->has_phone ||
+        submission->intent.card_use != CARD_USE_NONE || !submission->answer.hub_answered ||
+        app->link.state == LINK_OFFLINE || clerk_is_in(&app->visit.staff.clerk)) {
+        return;
+    }
+    struct button button = {
+        .tap = {.id = "result.phone", .action = {ACT_LOOK_UP, RESULT_TO_PHONE, NULL}},
+        .label = T(canvas, MSG_RENUMBER_ASK),
+        .icon = "phone",
+        .size = BUTTON_INLINE};
+    column_space(column);
+    column_put(column, widget_button, &button);
+}
+
 bool result_keys_act(struct app *app, const struct action *action, struct effects *effects)
 {
     const struct intent_answer *answer = &app->visit.submission.answer;
@@ -53,6 +77,8 @@ bool result_keys_act(struct app *app, const struct action *action, struct effect
     app_go(app, SCREEN_TICKET, answer->ticket);
     if (action->arg == RESULT_TO_CHANGE) {
         app_go(app, SCREEN_REBOOK, "");
+    } else if (action->arg == RESULT_TO_PHONE) {
+        named_correct_phone(app);
     }
     return true;
 }

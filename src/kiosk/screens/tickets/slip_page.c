@@ -62,7 +62,6 @@ static struct slip_field when_booked(const struct canvas *canvas)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     const char *day = text_day(canvas->arena, canvas->lang, submission->starts_at);
-    const char *span = text_span(canvas->arena, submission->starts_at, submission->ends_at);
     if (submission->answer.dates_n > 0) {
         const struct date_answer *first = first_date(&submission->answer);
         return (struct slip_field){
@@ -71,11 +70,11 @@ static struct slip_field when_booked(const struct canvas *canvas)
                          text_day(canvas->arena, canvas->lang, first->starts_at),
                          text_span(canvas->arena, first->starts_at, first->ends_at))};
     }
-    bool has_turn = submission->turn_at != 0;
     return (struct slip_field){
-        T(canvas, has_turn ? MSG_BOOKED_TURN : MSG_SLIP_STARTS),
+        T(canvas, submission->turn_at != 0 ? MSG_BOOKED_TURN : MSG_SLIP_STARTS),
         arena_printf(canvas->arena, "%s\n%s", day,
-                     has_turn ? text_clock(canvas->arena, submission->turn_at) : span)};
+                     own_time_say_hours(canvas->app->setup.catalogue, booked_read_time(canvas->app),
+                                        canvas->lang, canvas->arena))};
 }
 
 /* Of another station's activity only what its ticket says is known. */
@@ -102,17 +101,18 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     if (series == NULL) {
         return;
     }
+    instant comes_at =
+        own_time_find(canvas->app->setup.catalogue, booked_read_time(canvas->app)).comes_at;
     out->remark =
-        ticket_say_arrival(canvas->arena, canvas->lang, series,
-                           submission->turn_at != 0 ? submission->turn_at : submission->starts_at);
+        own_time_say_arrival(series, comes_at, canvas->app->setup.now, canvas->lang, canvas->arena);
     out->asked[n] = (struct slip_field){T(canvas, MSG_HOURS_USE),
                                         ticket_say_use(canvas->arena, canvas->lang, series,
                                                        intent->book.extras.guests,
                                                        intent->book.extras.purpose)};
-    bool has_no_turn = submission->answer.verdict.has_no_turn && submission->turn_at == 0;
     out->uses[1] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED)
-                   : has_no_turn        ? T(canvas, MSG_BOOKED_NO_TURN)
-                                        : NULL;
+                   : comes_at == 0 ? own_time_say_open(booked_read_time(canvas->app), canvas->lang,
+                                                       canvas->arena)
+                                   : NULL;
     const struct ticket_reading *reading = read_for_slip(canvas, series->id);
     struct facts told = ticket_find_guide(reading);
     if (submission->answer.dates_n > 0 && ticket_shows_programme(reading)) {

@@ -17,7 +17,7 @@ static bool has_slip(const struct app *app)
                                     str_equal(submission->answer.ticket, app->visit.lookup.slip));
 }
 
-/* Who has checked in needs it still, for the other dates and to collect children. */
+/* Who has checked in needs it still: for her turn, for the other dates and to collect children. */
 static bool is_of_use(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
@@ -26,7 +26,7 @@ static bool is_of_use(const struct app *app)
     }
     return booking_is_open(booking_status_of(ticket->state)) ||
            (booking_status_of(ticket->state) == BOOKING_STATUS_CHECKED_IN &&
-            ticket->view.ends_at > app->setup.now && app->visit.lookup.dates_n > 1);
+            ticket->view.ends_at > app->setup.now);
 }
 
 static bool is_possible(const struct app *app)

@@ -431,10 +431,27 @@ static void test_a_confidential_booking_leaves_no_trace(struct stage *stage)
     CHECK_STR(strip_answer(stage, OTHER), page);
 }
 
+static void test_a_corrected_number_needs_its_code(struct stage *stage)
+{
+    const char *corrections = "SELECT count(*) FROM op WHERE kind = 'rename' AND code = 'accepted'";
+    const char *mark = "name=\"who\" value=\"phone\"";
+    struct asked asked = ask_for_code(stage, MINE);
+    expect_booking(stage, asked.form, MINE, asked.code);
+    phone_follow(&stage->phone);
+    send_form(stage, phone_find_form(&stage->phone, mark), OTHER, "");
+    const char *code = take_text_to(stage, OTHER);
+    CHECK(code[0] != '\0');
+    send_form(stage, phone_find_form(&stage->phone, mark), OTHER, asked.code);
+    CHECK_INT(world_int(stage->hub, corrections), 0);
+    send_form(stage, phone_find_form(&stage->phone, mark), OTHER, code);
+    CHECK_INT(world_int(stage->hub, corrections), 1);
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
         test_a_changed_number_gets_its_own_code,
+        test_a_corrected_number_needs_its_code,
         test_forged_fields_make_the_code_wrong,
         test_an_old_code_is_replaced,
         test_guessing_blocks_only_that_number,

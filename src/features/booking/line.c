@@ -1,0 +1,154 @@
+/* Gives out a session's places: first to the parties that wait, in their order, and then to the
+ * party that asks. */
+#include "base/str.h"
+#include "core/domain/booking_sql.h"
+#include "features/booking/absence_hold.h"
+#include "features/booking/by_phone.h"
+#include "features/booking/free_places.h"
+#include "features/booking/free_turns.h"
+#include "features/booking/places.h"
+
+/* The waiting parties that fit. More than a verdict holds move up by a further op. */
+struct served {
+    struct served_party {
+        char ticket[TICKET_SIZE];
+        int32_t seats;
+        instant turn_at;
+        bool is_by_phone;
+    } all[VERDICT_PROMOTED_MAX];
+    int32_t n;
+};
+
+instant line_find_now(const struct application *a, bool is_there)
+{
+    return !is_there && a->context != NULL && a->context->arrived_at > a->judged_at
+               ? a->context->arrived_at
+               : a->judged_at;
+}
+
+/* The places that are free to a party at home, if the ticket `leaving` gives up its own. */
+static void gather_free(struct store *store, const char *session, const char *leaving, instant now,
+                        struct booking_facts *facts, struct turns *turns)
+{
+    struct session_plan plan;
+    *facts = (struct booking_facts){.phone_left = INT32_MAX};
+    *turns = (struct turns){.n = 0};
+    facts->pool_left =
+        pool_balance(store, session, "hub", 0) - absence_count_held(store, session, now) +
+        (int32_t)db_int(store->db, 0,
+                        "SELECT seats FROM booking b WHERE ticket = ?1 AND " BOOKING_HAS_PLACE, "s",
+                        leaving);
+    if (facts->pool_left > 0 && session_lookup(store, session, &plan)) {
+        const struct bookable *bookable = &plan.series->bookable;
+        booking_facts_of_session(bookable, plan.starts_at, plan.ends_at, facts);
+        by_phone_gather(store, bookable, session, leaving, facts);
+        free_turns_read(store, session, bookable, facts, leaving, now, turns);
+        facts->pool_left = now < plan.ends_at ? facts->pool_left : 0;
+    }
+}
+
+/* `asking` is the ticket that the op is about. It is passed over if it waits. */
+static void serve(struct store *store, const char *session, const char *asking, bool is_leaving,
+                  instant now, struct served *out)
+{
+    struct booking_facts facts;
+    struct turns turns;
+    out->n = 0;
+    if (db_int(store->db, 0, "SELECT waiting_parties FROM session WHERE id = ?1", "s", session) ==
+        0) {
+        return;
+    }
+    gather_free(store, session, is_leaving ? asking : "", now, &facts, &turns);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT b.ticket, b.seats, CASE WHEN " BY_PHONE_SQL " THEN 1 ELSE 0 END"
+                 " FROM booking b JOIN op o ON o.n = b.op WHERE b.session = ?1"
+                 " AND b.state = 'waiting' AND b.ticket <> ?2 ORDER BY b.op",
+                 "ss", session, asking);
+    while (out->n < VERDICT_PROMOTED_MAX && query_next(query)) {
+        struct served_party party = {.seats = (int32_t)query_int(query, 1),
+                                     .is_by_phone = query_int(query, 2) != 0};
+        facts.is_by_phone = party.is_by_phone;
+        free_turns_limit(&turns, now, &facts);
+        if (!booking_fit(&facts, party.seats)) {
+            continue;
+        }
+        if (facts.has_turns) {
+            int32_t turn_s = turns_give(&turns, party.seats, 0, now - facts.starts_at, false);
+            turns_take(&turns, turn_s, party.seats);
+            party.turn_at = facts.starts_at + turn_s;
+        }
+        facts.pool_left -= party.seats;
+        facts.phone_left -= party.is_by_phone ? party.seats : 0;
+        str_copy(party.ticket, sizeof party.ticket, query_text(query, 0));
+        out->all[out->n++] = party;
+    }
+    query_end(query);
+}
+
+bool line_can_move(struct store *store, const char *session, instant now)
+{
+    struct served served;
+    serve(store, session, "", false, now, &served);
+    return served.n > 0;
+}
+
+void promote_waiting(struct application *a, const char *session)
+{
+    struct served served;
+    serve(a->store, session, a->body.ticket, true, line_find_now(a, false), &served);
+    a->verdict.promoted_count = served.n;
+    for (int32_t i = 0; i < served.n; i++) {
+        str_copy(a->verdict.promoted[i], TICKET_SIZE, served.all[i].ticket);
+        a->verdict.promoted_at[i] = served.all[i].turn_at;
+    }
+}
+
+/* Places can come free just before the op, and the op that promotes into them follows it. */
+void line_gather(struct application *a, const char *session, struct booking_facts *facts,
+                 struct turns *turns)
+{
+    struct session_plan plan;
+    struct served served = {.n = 0};
+    instant now = line_find_now(a, facts->is_there);
+    turns->n = 0;
+    if (!is_hub(a->store) || !session_lookup(a->store, session, &plan)) {
+        return;
+    }
+    const struct bookable *bookable = &plan.series->bookable;
+    if (facts_is_by_phone(a)) {
+        by_phone_gather(a->store, bookable, session, a->body.ticket, facts);
+    }
+    free_turns_read(a->store, session, bookable, facts, a->body.ticket, now, turns);
+    if (facts->waiting_parties > 0) {
+        serve(a->store, session, a->body.ticket, false, line_find_now(a, false), &served);
+    }
+    for (const struct served_party *one = served.all; one < served.all + served.n; one++) {
+        facts->pool_left -= one->seats;
+        facts->phone_left -= one->is_by_phone ? one->seats : 0;
+        facts->waiting_seats -= one->seats;
+        facts->waiting_parties--;
+        if (one->turn_at != 0) {
+            turns_take(turns, (int32_t)(one->turn_at - plan.starts_at), one->seats);
+        }
+    }
+    if (served.n == VERDICT_PROMOTED_MAX && facts->waiting_parties > 0) {
+        facts->pool_left = facts->pool_left < 0 ? facts->pool_left : 0;
+    }
+    if (facts->is_there && !plan.series->is_room) {
+        facts->pool_left += free_places_count_empty(a->store, session, now);
+    }
+    free_turns_limit(turns, now, facts);
+}
+
+instant line_find_turn(const struct application *a, const struct booking_facts *facts,
+                       const struct turns *turns, int32_t seats, instant wanted_at)
+{
+    int32_t turn_s =
+        facts->has_turns
+            ? turns_give(turns, seats,
+                         wanted_at > facts->starts_at ? wanted_at - facts->starts_at : 0,
+                         line_find_now(a, facts->is_there) - facts->starts_at, facts->is_there)
+            : TURN_NONE;
+    return turn_s != TURN_NONE ? facts->starts_at + turn_s : 0;
+}
