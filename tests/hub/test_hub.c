@@ -244,7 +244,7 @@ static void test_ticket_pages(struct kiosk *a)
     slip[last] = slip[last] == 'A' ? 'B' : 'A';
     get_page(slip);
     CHECK_INT(reply.status, 403);
-    CHECK(shows("不是驿站机开出的") && !shows("约好了"));
+    CHECK(shows("这张码用不了") && !shows("约好了"));
 }
 
 static void test_staff(struct kiosk *a)

@@ -336,7 +336,13 @@ struct verdict world_do(struct store *store, const struct env *env, enum op_kind
     struct verdict verdict;
     struct apply_context context = {
         .arrived_at = env->wall(env->ctx), .proof = proof, .by_staff = true};
-    snprintf(body, sizeof body, "{\"ticket\":\"%s\"%s}", ticket, more);
+    /* These moves need more than the number, so by default the visitor has typed her short code. */
+    bool is_typed = strstr(more, "\"token\"") == NULL && strstr(more, "\"proof\"") == NULL &&
+                    strstr(more, "\"helper\"") == NULL &&
+                    (kind == OP_CONFIRM || kind == OP_RATE || kind == OP_REOPEN ||
+                     kind == OP_REBOOK || kind == OP_ENTRUST);
+    snprintf(body, sizeof body, "{\"ticket\":\"%s\"%s%s}", ticket, more,
+             is_typed ? ",\"proof\":\"code\"" : "");
     enum status status = store_submit(store, kind, body, NULL, &context, NULL, &verdict);
     assert(status == OK);
     return verdict;

@@ -103,7 +103,7 @@ static bool is_allowed(const struct application *a)
 void bare_number_vet(struct application *a)
 {
     if (!bare_number_is_holders_move(a->kind) || a->context->proof == PROOF_GENUINE ||
-        a->context->proof == PROOF_KEY_UNKNOWN || a->context->by_staff ||
+        (a->context->proof == PROOF_KEY_UNKNOWN && !is_hub(a->store)) || a->context->by_staff ||
         str_equal(a->op->kiosk, "hub")) {
         return;
     }

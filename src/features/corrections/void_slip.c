@@ -68,8 +68,17 @@ static void apply(struct application *a)
     }
 }
 
+/* Kiosk: it prints the new slip at once, perhaps before the ticket's row has come. */
+static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    db_run(store->db,
+           "UPDATE ticket SET voided_at = ?2 WHERE voided_at < ?2 AND lead IN"
+           " (SELECT t.lead FROM op o JOIN ticket t ON t.number = o.ticket WHERE o.n = ?1)",
+           "ii", op, verdict->until);
+}
+
 static const struct op_row ops[] = {{OP_VOID_SLIP, BY_STAFF, "ticket by", decide, apply}, {0}};
-const struct mechanism mechanism_void_slip = {.ops = ops};
+const struct mechanism mechanism_void_slip = {.ops = ops, .follow = follow_verdict};
 
 /* ---- the page ---- */
 
@@ -97,15 +106,16 @@ bool void_slip_show(struct ledger_call *call, const char *typed)
         return false;
     }
     call->page.up = call->is_browser ? LP(call, LEDGER_TO_WEB "/slip/%s", ticket) : "";
-    if (call->keys == NULL) {
-        ledger_title(call, LT(call, MSG_VOID_SLIP_TITLE), NULL);
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_VOID_SLIP_OFFLINE), NULL);
+    if (call->keys == NULL || !slip_issue_find(call->store, ticket, &issue) ||
+        !void_slip_is_allowed(call->store, call->member, ticket)) {
+        ledger_title(call, LT(call, MSG_VOID_SLIP_LINK), NULL);
+        ledger_note(call, OUTLINE_CAUTION,
+                    LT(call, call->keys == NULL ? MSG_VOID_SLIP_OFFLINE : MSG_SLIP_CODE_NOT_YOURS),
+                    NULL);
         return true;
     }
     json_t *body = json_pack("{ss}", "ticket", ticket);
-    if (!slip_issue_find(call->store, ticket, &issue) ||
-        !void_slip_is_allowed(call->store, call->member, ticket) ||
-        (issue.is_request && !add_door_word(call, &issue, body))) {
+    if (issue.is_request && !add_door_word(call, &issue, body)) {
         json_decref(body);
         return false;
     }

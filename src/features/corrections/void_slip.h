@@ -16,7 +16,7 @@
 
 /* Only a member who may print a slip with a token may void the old one. */
 bool void_slip_is_allowed(struct store *store, const struct member *member, const char *ticket);
-/* Makes that page. False: the member may not void this slip. */
+/* Makes that page. False: the text is no ticket's number. */
 bool void_slip_show(struct ledger_call *call, const char *typed);
 
 #endif

@@ -163,28 +163,27 @@ class BookingsTest(AfternoonTest):
         self.touch("staff.calling", "next.counter")
         self.reads("A1", "服务台", kiosk=other)
 
-    def test_two_with_one_phone_and_a_typed_number(self):
+    def test_two_with_one_phone_and_a_typed_code(self):
         self.begin("2027-03-09 14:00")
         way = ("menu.haircut", "session.haircut-day.2027-03-10", "session.book", "field.name", "key.王",
                "name.done", *keys(PHONE))
         self.touch(*way, "contact.agree", "submit")
-        self.reads("8:30")
+        first = self.reads("8:30").find("查询码")[0].name.split()[1:]
         self.kiosk.wait_handed_over()
         self.kiosk.end_visit()
         self.touch(*way)
         self.reads("这个号码已经约了这一场")
         self.touch("limit.sharer", "contact.agree", "submit")
         self.assertEqual(self.states(), ["booked"] * 2)
-        ticket = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[1]["ticket"]
-        first = self.hub.rows("SELECT ticket FROM booking ORDER BY op")[0]["ticket"]
+        second = self.reads("查询码").find("查询码")[0].name.split()[1:]
 
         self.later("2027-03-10 08:20")
-        self.touch("menu.tickets", "tickets.number", *keys(ticket.replace("-", "")), "tickets.go")
+        self.touch("menu.tickets", "tickets.number", *keys("".join(second)), "tickets.go")
         self.reads("已签到，1 位，一楼大厅")
         self.assertEqual(self.states(), ["booked", "checked_in"])
         self.later("2027-03-10 08:55")
         wait_until(lambda: self.states() == ["missed", "checked_in"], "the first to be absent")
-        self.touch("menu.tickets", "tickets.number", *keys(first.replace("-", "")), "tickets.go")
+        self.touch("menu.tickets", "tickets.number", *keys("".join(first)), "tickets.go")
         self.reads("已签到，1 位")
         self.assertEqual(self.states(), ["checked_in"] * 2)
 

@@ -14,6 +14,11 @@ from stage import wait_until
 BUZZER = b"\x1bB"
 
 
+def drop_token(qr):
+    """An order slip's code has only the number."""
+    return qr.rsplit(".", 1)[0]
+
+
 def memory_of(pid):
     """What a program of ours has written to, run by run."""
     with open("/proc/%d/maps" % pid, encoding="utf-8") as maps, \
@@ -68,7 +73,7 @@ class OrdersTest(FormTest):
         kiosk, visitors = self.begin()
         qr, ticket = self.file(kiosk)
         filed = self.order(1, "the request")
-        self.assertEqual(filed.qr_texts(), [qr])
+        self.assertEqual(filed.qr_texts(), [drop_token(qr)])
         self.assertIn(BUZZER, self.counter.received)
         self.assertEqual([slip.qr_texts() for slip in visitors.slips], [[qr]])
         self.assertNotIn(BUZZER, visitors.received)
@@ -80,13 +85,13 @@ class OrdersTest(FormTest):
         kiosk.tap("session.book")
         tree = kiosk.tap("submit")
         booking = tree.of_role("qr")[0].value
-        self.assertEqual(self.order(2, "today's booking").qr_texts(), [booking])
+        self.assertEqual(self.order(2, "today's booking").qr_texts(), [drop_token(booking)])
         kiosk.tap("result.done")
 
         kiosk.scan_until(booking, lambda tree: tree.has("ticket.cancel"))
         kiosk.tap("ticket.cancel")
         kiosk.tap("submit")
-        self.assertEqual(self.order(3, "the cancellation").qr_texts(), [booking])
+        self.assertEqual(self.order(3, "the cancellation").qr_texts(), [drop_token(booking)])
         kiosk.end_visit()
 
         kiosk.tap("nav.call")
@@ -130,7 +135,7 @@ class OrdersTest(FormTest):
         self.hub.stop()
         kiosk.wait(lambda tree: tree.link["state"] == "offline", "the link to be down")
         qr, _ = self.file(kiosk)
-        self.assertEqual(self.order(1, "the request").qr_texts(), [qr])
+        self.assertEqual(self.order(1, "the request").qr_texts(), [drop_token(qr)])
         kiosk.tap("result.done")
         kiosk.tap("nav.call")
         self.order(2, "the call")
@@ -159,9 +164,7 @@ class OrdersTest(FormTest):
         self.counter.plug_in()
         self.order(3, "all three")
         slips = self.counter.slips
-        # A code that was made again has another moment in it, and the same number.
-        self.assertEqual([slip.qr_texts()[0].rsplit(".", 1)[0] for slip in slips],
-                         [qr.rsplit(".", 1)[0] for qr in codes])
+        self.assertEqual([slip.qr_texts()[0] for slip in slips], list(map(drop_token, codes)))
         self.assertEqual({slip.width_dots for slip in slips}, {576})
         self.assertLess(slips[0].height_dots, slips[2].height_dots, "the words are lost")
         self.wait_noted(kiosk, 3)
@@ -187,7 +190,7 @@ class OrdersTest(FormTest):
         qr, _ = self.file(kiosk)
         wait_until(lambda: len(self.counter.received) >= 4000, "a part of the slip")
         self.counter.cut_cable_after = None
-        self.assertEqual(self.order(1, "the whole slip").qr_texts(), [qr])
+        self.assertEqual(self.order(1, "the whole slip").qr_texts(), [drop_token(qr)])
         self.wait_noted(kiosk, 1)
 
     def test_power_fails_while_it_prints(self):

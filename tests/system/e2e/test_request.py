@@ -61,14 +61,15 @@ class RequestTest(FormTest):
         row, = self.hub.wait_report("request", rating=5)
         self.assertEqual((row["state"], row["rating"]), ("confirmed", 5))
 
-    def test_withdrawn_by_number(self):
+    def test_withdrawn_by_short_code(self):
         first, second = self.begin(kiosks=2)
         _, ticket = self.file(first, phone=None)
+        code = first.settled().node("查询码").name.split()[1:]
         self.hub.wait_report("request")
         second.tap("menu.tickets")
         second.tap("tickets.number")
-        for char in ticket.lower():
-            second.tap("key." + char.upper())
+        for digit in "".join(code):
+            second.tap("key." + digit)
         tree = second.tap("tickets.go")
         self.assertEqual(tree.screen, "ticket", str(tree))
         second.tap("ticket.withdraw")

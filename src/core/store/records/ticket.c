@@ -207,7 +207,7 @@ static void merge_ticket(struct store *store, const char *number, const char *te
     }
     merge_events(store, number, body);
     db_run(store->db,
-           "UPDATE ticket SET voided_at = ?2 WHERE voided_at <> ?2 AND op IN " SLIP_OPS_SQL, "si",
+           "UPDATE ticket SET voided_at = ?2 WHERE voided_at < ?2 AND op IN " SLIP_OPS_SQL, "si",
            number, row_int(body, "voided_at"));
 }
 
