@@ -39,3 +39,10 @@ set_tests_properties(privacy_neighbour PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZH
 yizhan_test_seconds(30 privacy_neighbour)
 yizhan_long_tests(privacy_neighbour)
 yizhan_sample(privacy_neighbour centre)
+
+add_test(NAME privacy_ticket_number COMMAND ${Python3_EXECUTABLE} -B test_ticket_number.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(privacy_ticket_number PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(90 privacy_ticket_number)
+yizhan_long_tests(privacy_ticket_number)
+yizhan_sample(privacy_ticket_number the_slips_of_a_kiosk what_a_member_does_is_marked)
