@@ -11,7 +11,6 @@
 #include "core/pages/ledger.h"
 #include "core/parse/person_name.h"
 #include "core/store/internal.h"
-#include "features/residents/merged.h"
 #include "lib/db/rehearsal.h"
 
 /* Of one call of quick_copy_catch_up, which kiosks wait for. */
@@ -62,11 +61,6 @@ bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks 
 
 /* The id of the entry that the op `o` has made or corrected. */
 #define ENTRY_ID "coalesce(nullif(o.body ->> 'person', ''), lower(hex(o.id)))"
-
-static bool find_resident(struct store *store, const char *entry, struct person *out)
-{
-    return people_find(store, entry, out) || merged_find_kept(store, entry, out);
-}
 
 struct lookup quick_copy_index_former(struct store *store, struct arena *arena)
 {
@@ -232,11 +226,12 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
  */
 static bool find_copied(struct store *store, int64_t op, struct person *out)
 {
-    struct query *row =
-        db_query(store->db,
-                 "SELECT " ENTRY_ID " FROM resident_copy c JOIN op o ON o.n = c.op WHERE c.op = ?1",
-                 "i", op);
-    bool is_found = query_next(row) && find_resident(store, query_text(row, 0), out);
+    struct query *row = db_query(store->db,
+                                 "SELECT coalesce(m.kept, " ENTRY_ID ") FROM resident_copy c"
+                                 " JOIN op o ON o.n = c.op LEFT JOIN resident_merged m"
+                                 " ON m.id = " ENTRY_ID " WHERE c.op = ?1",
+                                 "i", op);
+    bool is_found = query_next(row) && people_find(store, query_text(row, 0), out);
     query_end(row);
     return is_found;
 }

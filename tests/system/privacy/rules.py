@@ -22,7 +22,8 @@ PUBLISHED_BOXES = {"field.zh", "field.en", "field.pause"}
 # Who else may read what, as patterns for "KIND FIELD". Nothing confidential is among it.
 AT_THE_DESK = ("book *", "entrust *", "lend *")
 TOLD = ("reply text", "reply note", "done note", "refuse note", "delay note", "transfer note",
-        "redo note", "reopen note", "take note", "work note", "posting_remove words", "job_finish note")
+        "redo note", "reopen note", "take note", "work note", "posting_remove words",
+        "job_finish note")
 MAY_READ = {
     "a visitor": (),
     "the slip's holder": TOLD,

@@ -353,6 +353,18 @@ static bool is_later_entry(struct level level)
     return last != NULL && last[1] >= '1' && last[1] <= '9';
 }
 
+static void choose_hint(struct box *box, const struct content_key *key, bool is_front)
+{
+    struct sheet *sheet = box->sheet;
+    /* A file may lack this key, but a new question must have it (read.c). */
+    if (str_equal(box->rule->key, "class") && box->level.seen == NULL) {
+        box->is_required = true;
+        box->hint = text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE);
+    } else if (!is_front || (needs_hint(box->level, box->rule) && !is_later_entry(box->level))) {
+        box->hint = sheet_fit_words(sheet, box->level, content_key_hint(key, sheet->lang));
+    }
+}
+
 void sheet_put_control(struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule, bool is_front)
 {
@@ -374,13 +386,7 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         put_picture(&box);
         return;
     }
-    /* A file may lack this key, but a new question must have it (read.c). */
-    if (str_equal(rule->key, "class") && level.seen == NULL) {
-        box.is_required = true;
-        box.hint = text_get(sheet->lang, MSG_ANSWER_CLASS_CHOOSE);
-    } else if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
-        box.hint = sheet_fit_words(sheet, level, content_key_hint(&key, sheet->lang));
-    }
+    choose_hint(&box, &key, is_front);
     const char *fresh = key_words(sheet->lang, "editor_fresh", level.shape->word, rule->key);
     box.hint = fresh != NULL && sheet_is_fresh(sheet) ? fresh : box.hint;
     const char *day = text_get(sheet->lang, MSG_HOURS_WORKING_DAY);

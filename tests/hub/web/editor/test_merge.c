@@ -45,8 +45,9 @@ static void check_questions(const char *expected)
 static void test_removed_entries_stay_removed(void)
 {
     go(&first, "/content/request/new");
-    send_form(&first, "do=add:fields.0.options|f.name=R|f.line=L|f.fields.0.label=A"
-                      "|f.fields.0.class=open|f.fields.0.options.0.name=x|f.fields.0.options.1.name=y");
+    send_form(&first,
+              "do=add:fields.0.options|f.name=R|f.line=L|f.fields.0.label=A"
+              "|f.fields.0.class=open|f.fields.0.options.0.name=x|f.fields.0.options.1.name=y");
     send_form(&first, "do=add:fields|f.fields.0.options.2.name=z");
     send_form(&first, "do=add:fields|f.fields.1.label=B|f.fields.1.kind=text");
     change(&first, "do=publish|f.category=home|f.fields.2.label=C|f.fields.2.kind=text");
