@@ -163,7 +163,7 @@ class BrowserTest(StationTest):
         self.open("/counter")
         PageTest.sign_in(self, browser, Clerk(self.hub, "li", "greeter"))
         self.open("/counter/guests")
-        self.assertIn("用这部手机的相机扫", browser.text())
+        self.assertIn("码要在现在这个浏览器里打开", browser.text())
         self.open(slip)
         self.assertEqual(browser.value("location.pathname"), "/counter/guests/found")
         self.assertIn(time, browser.text())
