@@ -137,11 +137,12 @@ static bool is_newer(const char *version, const char *other)
     return its_time != NULL && other_time != NULL && strcmp(its_time, other_time) > 0;
 }
 
-/* The builds of one release have one level (core/fleet/level.h). A kiosk of a later release would
- * deliver only alarms to this hub. */
-static bool is_of_own_release(const char *version)
+/* Orders releases by the first two numbers of their version. It is 0 for another form. */
+static int64_t rank_release(const char *version)
 {
-    return strncmp(version, version_text, strcspn(version_text, "+") + 1) == 0;
+    char *rest = NULL;
+    int64_t major = (uint16_t)strtol(version, &rest, 10);
+    return *rest == '.' ? major << 16 | (uint16_t)strtol(rest + 1, NULL, 10) : 0;
 }
 
 /* Notes the newer offers that `update` is about to replace. */
@@ -175,7 +176,8 @@ static int add(struct job *job)
         return status == ERR_PARSE ? FAIL(job, MSG_UPDATE_NOT_AN_UPDATE, job->argument)
                                    : FAIL(job, MSG_UPDATE_FILE_DAMAGED, job->argument);
     }
-    if (is_newer(update.version, version_text) && !is_of_own_release(update.version)) {
+    /* A kiosk of a later release would deliver only alarms to this hub (core/fleet/level.h). */
+    if (rank_release(update.version) > rank_release(version_text)) {
         return FAIL(job, MSG_UPDATE_HUB_OLDER, version_text);
     }
     note_newer_offers(job, &update);

@@ -57,6 +57,7 @@ class UpdateDownloadTest(StageTest):
                                 (good.read_bytes()[:-1], "incomplete")):
             bad.write_bytes(content)
             self.refuse(reason, "add", bad, "--all")
+        self.refuse("upgrade the hub first", "add", self.make("99.0.0+29990101.000000"), "--all")
         self.refuse("either --first", "add", good)
         self.refuse("no active kiosk", "add", good, "--first", "demo-9")
         self.refuse("by hand", "add", good, "--first", "demo-1")

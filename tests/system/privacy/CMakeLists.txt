@@ -4,7 +4,7 @@ set_tests_properties(privacy_markers PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN
 yizhan_test_seconds(50 privacy_markers)
 yizhan_long_tests(privacy_markers)
 
-yizhan_test(test_privacy_at_0_6 SOURCES test_privacy_at_0_6.c LINKS store_fixture)
+yizhan_test(test_privacy_of_additions SOURCES test_privacy_of_additions.c LINKS store_fixture)
 
 add_test(NAME privacy_wizard_markers COMMAND ${Python3_EXECUTABLE} -B test_wizard_markers.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
