@@ -137,6 +137,7 @@ static enum status make_further(const struct outside_source *source, const struc
     if (status == OK && intent->person.collector[0] != '\0') {
         name_collector(intent, first->jot.ticket, one);
         status = add_further(source, one, first);
+        first->further[first->further_n - 1].proof = PROOF_GENUINE; /* It comes with the booking. */
     }
     xfree_wiped(one, sizeof *one);
     return status;

@@ -88,14 +88,15 @@ static const char *check_start_is_kept(struct told *told, int slip)
                : NULL;
 }
 
-/* While the kiosk is offline, an absent party may have scanned there, and so keeps its places. */
+/* An absent party may have scanned at the kiosk, and so keeps its places until that has synced. */
 static bool may_be_held(const struct told *told)
 {
-    bool is_any_absent = false;
-    for (int slip = 0; slip < told->walk.slips; slip++) {
-        is_any_absent |= told->holders[slip].page.status == BOOKING_STATUS_MISSED;
+    bool is_held = false;
+    for (const struct holder *one = told->holders; one < told->holders + told->walk.slips; one++) {
+        is_held |= one->page.status == BOOKING_STATUS_MISSED &&
+                   (told->is_offline || one->page_before.status != BOOKING_STATUS_MISSED);
     }
-    return told->is_offline && is_any_absent;
+    return is_held;
 }
 
 static const char *check_no_waiter_fits(struct told *told, int slip)

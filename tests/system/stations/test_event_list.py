@@ -70,6 +70,7 @@ class EventList(test_events.EventTest):
         self.assertEqual(find_in_clear(self.stage.folder, "花生", "SOYA"), [])
         plain, ticked = self.export(), self.export("?answers=1")
         self.assertEqual(("13812345678" in plain, "花生" in plain), (True, False))
+        self.assertIn("到场人数", plain)
         self.assertRegex(ticked, f"(?s){QUESTION}.*没问到.*花生")
         self.assertEqual(("表里有居民的姓名和电话" in plain, "表里没有" in plain), (True, False))
         paths = [row["body"] for row in self.hub.rows("SELECT body FROM op WHERE kind = 'read'")]

@@ -266,6 +266,20 @@ static void test_a_rider_is_told_to_scan_for_an_activity(void)
     }
 }
 
+/* This kiosk has noted the booking, and so has a row for it. */
+static void test_a_scan_gives_the_reason_of_a_refusal(void)
+{
+    const char *set_state = "UPDATE booking SET state = ?2 WHERE ticket = ?1";
+    struct slip slip = holder_book_at_desk(name_session("barber", 14), 1, "");
+    db_run(world.store->db, set_state, "ss", slip.number, "refused");
+    world_set_alone(&world, false);
+    world.app.link.state = LINK_ONLINE;
+    world.asked = "{\"ticket\":null,\"refused\":\"full\"}";
+    come(slip.qr);
+    CHECK(HAS(read_screen(), "满了") && !HAS(read_screen(), "联网后"));
+    db_run(world.store->db, set_state, "ss", slip.number, "booked");
+}
+
 int main(void)
 {
     holder_open();
@@ -281,5 +295,6 @@ int main(void)
     test_the_empty_seat_of_a_short_party();
     test_a_scan_behind_a_warning_page();
     test_a_rider_is_told_to_scan_for_an_activity();
+    test_a_scan_gives_the_reason_of_a_refusal();
     return holder_close();
 }
