@@ -24,10 +24,12 @@ struct holder {
     struct terms page, page_before; /* her page after and before the last move */
     /* The earliest time and limit that she was shown while she had no turn, or 0. */
     instant early_time, early_limit;
-    bool is_by_phone;  /* She has booked or enlarged her party on a phone. */
-    bool was_promised; /* An offline kiosk gave her the place. */
-    bool is_unsent;    /* The hub has not heard of her. */
-    int32_t came;      /* if staff have counted fewer people than she booked for */
+    bool is_by_phone;     /* She has booked on a phone. */
+    int32_t resized_from; /* the smallest party that she has changed on a phone, or 0 */
+    bool is_outdated;     /* She has changed her booking since the kiosk went offline. */
+    bool was_promised;    /* An offline kiosk gave her the place. */
+    bool is_unsent;       /* The hub has not heard of her. */
+    int32_t came;         /* if staff have counted fewer people than she booked for */
 };
 
 /* What the last move asked for. */

@@ -201,7 +201,10 @@ static bool resize_on_phone(struct told *told, int slip)
     const char *value = press_on_phone(told, slip, "seats");
     if (value != NULL && told->walk.phone.location[0] != '\0') {
         told->wish.keeps_start = strchr(value, '@') == NULL;
-        told->holders[slip].is_by_phone |= value[0] - '0' > told->holders[slip].page.seats;
+        struct holder *holder = &told->holders[slip];
+        if (holder->resized_from == 0 || holder->page.seats < holder->resized_from) {
+            holder->resized_from = holder->page.seats;
+        }
     }
     return value != NULL;
 }

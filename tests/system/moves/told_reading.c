@@ -130,6 +130,9 @@ void told_read_all(struct told *told)
             continue;
         }
         holder->page = read_page(told, slip);
+        holder->is_outdated =
+            told->is_offline &&
+            (holder->is_outdated || holder->page.comes_at != holder->page_before.comes_at);
         if (booking_is_open(holder->page.status)) {
             told_show(told, slip, &holder->page);
         }

@@ -33,6 +33,12 @@ static int32_t count_people(const struct told *told, const struct holder *holder
                                                                   : holder->page.seats;
 }
 
+static bool counts_for_phones(const struct holder *holder)
+{
+    return holder->is_by_phone ||
+           (holder->resized_from > 0 && holder->page.seats > holder->resized_from);
+}
+
 static struct room count_room(const struct told *told, bool is_there)
 {
     const struct bookable *rules = &told->series->bookable;
@@ -50,7 +56,7 @@ static struct room count_room(const struct told *told, bool is_there)
                                 : 0;
             if (turn < 0) {
                 room.seats -= seats;
-                room.phone_seats -= one->is_by_phone ? seats : 0;
+                room.phone_seats -= counts_for_phones(one) ? seats : 0;
             }
             bool begins =
                 one->page.is_own_time && one->page.comes_at == find_turn_start(told, turn);
@@ -103,7 +109,7 @@ static const char *check_no_waiter_fits(struct told *told, int slip)
 {
     const struct holder *holder = &told->holders[slip];
     return holder->page.status == BOOKING_STATUS_WAITING && !may_be_held(told) &&
-                   fits(told, holder->page.seats, holder->is_by_phone, false)
+                   fits(told, holder->page.seats, counts_for_phones(holder), false)
                ? FORMAT("%d wait", (int)holder->page.seats)
                : NULL;
 }
@@ -122,7 +128,7 @@ static const char *check_kept_places_stay_kept(struct told *told, int slip)
     const struct holder *holder = &told->holders[slip];
     bool is_promoted = holder->page_before.status == BOOKING_STATUS_WAITING &&
                        booking_has_place(holder->page.status);
-    return is_promoted && holder->is_by_phone && count_room(told, false).phone_seats < 0
+    return is_promoted && counts_for_phones(holder) && count_room(told, false).phone_seats < 0
                ? "she has moved up into one"
                : NULL;
 }
@@ -185,7 +191,9 @@ static const char *check_a_scan_leaves_cancelling(struct told *told, int slip)
     if (was->status != BOOKING_STATUS_BOOKED || was->comes_at <= NOW + HOUR_S) {
         return NULL;
     }
-    if (told->wish.slip == slip && told->wish.is_scan && !told->wish.scan_offers_cancel) {
+    /* An offline kiosk goes by the time that it knows, so only her page can then offer it. */
+    if (told->wish.slip == slip && told->wish.is_scan && !holder->is_outdated &&
+        !told->wish.scan_offers_cancel) {
         return "the kiosk does not offer it";
     }
     /* A scan at an offline kiosk takes effect when the kiosk is back. */
