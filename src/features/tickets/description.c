@@ -35,7 +35,6 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
         bool is_planned = catalogue_find_session(reading->catalogue, reading->view.session, &plan);
         facts = (is_planned ? plan.series : reading->series)->facts;
         facts.where = is_planned ? plan.where : facts.where;
-        facts.who = reading->is_kept ? (struct text){0} : facts.who; /* It may change by then. */
     }
     return facts;
 }
@@ -43,7 +42,7 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
 static void add_guide(struct ticket_builder *b, const struct facts *facts)
 {
     const struct ticket_view *view = b->view;
-    /* The content says who at the station does such work, which is untrue of an outside party. */
+    /* The content says how the station does such work, which is untrue of an outside party. */
     if (view->is_request ? !b->out->is_open || view->status.passed != PASSED_NO
                          : !booking_is_current(b->booking)) {
         return;

@@ -117,7 +117,6 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     struct facts told = ticket_find_guide(reading);
     if (submission->answer.dates_n > 0 && ticket_shows_programme(reading)) {
         told = booked_find_facts(canvas, series, first_date(&submission->answer));
-        told.who = (struct text){0};
     }
     fill_instructions(canvas, told, out);
 }
