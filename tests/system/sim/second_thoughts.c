@@ -72,7 +72,8 @@ void second_thoughts_check(struct world *world)
     expect_no_rows(world, db,
                    "SELECT r.ticket, c.words FROM concern c JOIN request r ON r.op = c.op"
                    " WHERE c.words <> '' AND (r.closed_at IS NULL OR c.words IS NOT"
-                   " (SELECT x.body ->> 'zh' FROM op x WHERE x.code = 'accepted' AND"
+                   " (SELECT CASE x.kind WHEN 'concern_words' THEN 'Seen to ' || r.op END"
+                   "  FROM op x WHERE x.code = 'accepted' AND"
                    "  (x.kind = 'concern_words' AND x.ticket = r.ticket OR x.kind = 'strike'"
                    "   AND x.body ->> 'what' = 'concern' AND x.body ->> 'ref' = r.ticket)"
                    "  ORDER BY x.turn DESC LIMIT 1))",
