@@ -23,7 +23,7 @@ static void test_a_booking_moves_to_an_alternative(struct world *world)
     scan(world, booked.qr);
     touch(world, "ticket.date");
     CHECK(shows(world, "修甲") && !shows(world, "别的日子都没有位子"));
-    touch(world, "date.haircut-nails.2026-12-20");
+    touch(world, "date.haircut-nails.2026-12-20 turn.any");
     CHECK(shows(world, "改好了") && shows(world, "修甲"));
     CHECK(prints(world, "修甲") && prints(world, "12月20日"));
     CHECK_INT(count_booked(world, "haircut-nails"), 1);

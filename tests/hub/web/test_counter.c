@@ -291,8 +291,8 @@ static void test_guests(void)
     CHECK(says(&li, ">Check in</button>") && strstr(li.html, ">Arrived</button>") == NULL);
     look(&li, "/guests?lang=zh");
     CHECK(says(&li, ">到了</button>"));
-    snprintf(slip, sizeof slip, "HTTPS://HUB/T/%s", home.ticket);
-    ask(&li, "", NULL, slip);
+    snprintf(slip, sizeof slip, "find=HTTPS://HUB/T/%s", home.ticket);
+    submit(&li, "/counter/search", slip);
     follow(&li);
     CHECK(says(&li, ">到了</button>"));
     /* Whom somebody looks for stands in no address; who asks for today's list again has it whole.
@@ -370,7 +370,8 @@ static void test_markup(void)
     struct browser browser = {.home = &home};
     start(&home);
     sign_in(&browser, home.badge, pin);
-    ask(&browser, "", NULL, "<script>alert(1)</script><img src=x>");
+    look(&browser, "");
+    submit(&browser, "/counter/search", "find=<script>alert(1)</script><img+src%3Dx>");
     follow(&browser);
     CHECK(is_at_desk(&browser));
     CHECK(strstr(browser.html, "<script>") == NULL);
@@ -378,8 +379,8 @@ static void test_markup(void)
     CHECK(says(&browser, "&lt;script&gt;"));
     /* A slip that is scanned into the search opens its matter. */
     char slip[64];
-    snprintf(slip, sizeof slip, "HTTPS://HUB/T/%s", home.ticket);
-    ask(&browser, "", NULL, slip);
+    snprintf(slip, sizeof slip, "find=HTTPS://HUB/T/%s", home.ticket);
+    submit(&browser, "/counter/search", slip);
     follow(&browser);
     CHECK(says(&browser, "value=\"take\""));
     look(&browser, "/matter/0000000000");

@@ -42,6 +42,13 @@ struct subject {
 #define ALARM_STATES                                                                               \
     "SELECT id || ' ' || station || ' ' || kind || ' ' || (taken_at <> 0) || (closed_at <> 0) FROM alarm"
 
+/* A call shortly before its kiosk's SOS ends with that alarm. The hub tells kiosks that time, but
+ * does not store it. */
+#define CALL_ENDED_AT                                                                              \
+    "coalesce(closed_at, (SELECT min(a.closed_at) FROM alarm a WHERE a.kiosk = c.kiosk"            \
+    " AND a.kind = '' AND a.raised_at BETWEEN c.called_at - 10 AND c.called_at + 300"              \
+    " AND a.closed_at > c.called_at), '-')"
+
 static const struct subject subjects[] = {
     {"content",
      "SELECT kind || '/' || id || ' ' || body FROM content WHERE iif(kind = 'station', id,"
@@ -71,13 +78,13 @@ static const struct subject subjects[] = {
     /* The last of each kiosk: what went before stays at a terminal until the next one is told. */
     {"calls",
      "SELECT hex(id) || ' ' || kiosk || ' ' || called_at || ' ' || coalesce(answered_at, '-') ||"
-     " ' ' || answered_by || ' ' || coalesce(closed_at, '-') FROM call c WHERE id ="
+     " ' ' || answered_by || ' ' || " CALL_ENDED_AT " FROM call c WHERE id ="
      " (SELECT id FROM call o WHERE o.kiosk = c.kiosk ORDER BY called_at DESC, id LIMIT 1)"
      " AND (SELECT k.station FROM kiosk k WHERE k.id = c.kiosk) ="
      " (SELECT h.station FROM kiosk h WHERE h.id = ?1)"
      " ORDER BY 1",
      "SELECT hex(id) || ' ' || kiosk || ' ' || called_at || ' ' || coalesce(answered_at, '-') ||"
-     " ' ' || answered_by || ' ' || coalesce(closed_at, '-') FROM call c WHERE ?1 <> '' AND id ="
+     " ' ' || answered_by || ' ' || " CALL_ENDED_AT " FROM call c WHERE ?1 <> '' AND id ="
      " (SELECT id FROM call o WHERE o.kiosk = c.kiosk ORDER BY called_at DESC, id LIMIT 1)"
      " ORDER BY 1",
      false},

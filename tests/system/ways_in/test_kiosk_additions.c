@@ -65,7 +65,8 @@ static void test_an_answer_without_a_phone(struct world *world)
 
     begin(world, SCREEN_TICKET, "");
     lookup_number(&world->app, slip.ticket, "", &world->effects);
-    CHECK(has(world, "ticket.withdraw") && !has(world, "ticket.add"));
+    CHECK_STR(app_screen_name(&world->app), "ticket");
+    CHECK(!has(world, "ticket.withdraw") && !has(world, "ticket.add"));
 }
 
 static void test_a_recording(struct world *world)
