@@ -17,6 +17,7 @@
 enum { NUMBER_DIGITS = TICKET_SIZE - 1 };
 
 #define NUMBER_PATTERN "XXX-XXXX-XXX"
+#define CODE_PATTERN "XX XX XX XX"
 
 /* The code on the sample is of the pattern: nobody's ticket. */
 static struct slip_sample sample_of(const struct canvas *canvas)
@@ -184,7 +185,7 @@ static void put_where_number_is(const struct canvas *canvas, struct box box)
 {
     struct readout figure = {.icon = "ticket",
                              .label = T(canvas, MSG_TICKETS_NUMBER_WHERE),
-                             .value = NUMBER_PATTERN,
+                             .value = CODE_PATTERN,
                              .type = TYPE_TITLE};
     struct ui dry = widget_dry(&canvas->ui);
     if (card_readout(&dry, (struct box){box.x, box.y, box.w, 0}, &figure) <= box.h) {
@@ -192,14 +193,24 @@ static void put_where_number_is(const struct canvas *canvas, struct box box)
     }
 }
 
+/* In pairs, as on the slip. */
+static const char *group_code(struct arena *arena, const char *digits)
+{
+    const char *text = "";
+    for (size_t i = 0; i < strlen(digits); i += 2) {
+        text = arena_printf(arena, "%s%s%.2s", text, i > 0 ? " " : "", digits + i);
+    }
+    return text;
+}
+
 static void view_number(const struct app *app, struct canvas *canvas)
 {
     const struct style *style = &app->style;
     char number[TICKET_SIZE];
     const char *typed = app->visit.lookup.number;
-    /* Most numbers begin with digits, too: whoever has a keypad means the short one. */
-    bool may_be_short = app->visit.has_keys && strlen(typed) <= NUMBER_SHORT_DIGITS &&
-                        strspn(typed, "0123456789") == strlen(typed);
+    /* Only the short code allows a change, so digits count as one until they cannot be. */
+    bool may_be_short =
+        strlen(typed) <= NUMBER_SHORT_DIGITS && strspn(typed, "0123456789") == strlen(typed);
     int left = (may_be_short ? NUMBER_SHORT_DIGITS : NUMBER_DIGITS) - (int)strlen(typed);
     bool is_good = number_is_good(app, number) || is_short(app);
     canvas->has_keys = true;
@@ -221,8 +232,9 @@ static void view_number(const struct app *app, struct canvas *canvas)
     struct input input = {
         .tap = {.id = "field.number", .action = {ACT_FOCUS, 0, "number"}},
         .name = T(canvas, MSG_TICKETS_NUMBER),
-        .text = text_groups(canvas->arena, canvas->app->visit.lookup.number, '-'),
-        .hint = NUMBER_PATTERN,
+        .text = may_be_short ? group_code(canvas->arena, typed)
+                             : text_groups(canvas->arena, typed, '-'),
+        .hint = CODE_PATTERN,
         .is_bold = true,
         .focus = FIELD_CURSOR,
         .error = number_trouble(canvas),
