@@ -1,6 +1,6 @@
 #include "features/booking/free_places.h"
 
-#include "core/store/internal.h"
+#include "features/booking/places.h"
 
 int32_t free_places_count_lent(struct store *store, const char *session)
 {
@@ -26,6 +26,14 @@ int32_t free_places_count_empty(struct store *store, const char *session, instan
     int32_t seats = has_begun ? (int32_t)query_int(query, 0) : 0;
     query_end(query);
     return seats;
+}
+
+/* A seat that is given a second time takes the hub's pool below zero. */
+int32_t free_places_count_spare(struct store *store, const char *session, instant now)
+{
+    int32_t empty = free_places_count_empty(store, session, now);
+    int32_t balance = empty > 0 ? pool_balance(store, session, "hub", 0) : 0;
+    return balance >= 0 ? empty : empty + balance > 0 ? empty + balance : 0;
 }
 
 int32_t free_places_count(struct store *store, const char *session,

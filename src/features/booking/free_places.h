@@ -12,6 +12,8 @@ int32_t free_places_count_lent(struct store *store, const char *session);
 /* Returns the seats that parties have left empty by coming short, once the session has begun. Staff
  * may give them to people who are there. Nobody at home gets them, since the rest may be late. */
 int32_t free_places_count_empty(struct store *store, const char *session, instant now);
+/* Returns those of them that nobody has been given yet. */
+int32_t free_places_count_spare(struct store *store, const char *session, instant now);
 /* For a session that takes bookings by these facts. An offline kiosk has only its own pool. */
 int32_t free_places_count(struct store *store, const char *session,
                           const struct booking_facts *facts);

@@ -32,7 +32,7 @@ static struct booking_offer offer_of(const struct desk *desk, const struct serie
     if (counts.left >= facts.party_max) { /* Otherwise the hub has asked for its places back. */
         facts.pool_left = free_places_count(desk->store, session->id, &facts);
     }
-    facts.pool_left += free_places_count_empty(desk->store, session->id, desk->now);
+    facts.pool_left += free_places_count_spare(desk->store, session->id, desk->now);
     free_turns_gather(desk->store, session->id, &series->bookable, desk->now, &facts);
     return booking_offer(&facts, desk->now);
 }
