@@ -1,5 +1,6 @@
 /* Checking in: by a slip, by staff, or by a scan that an offline kiosk could only record. */
 #include "base/str.h"
+#include "core/domain/turn.h"
 #include "core/staff/right.h"
 #include "core/store/records/retired.h"
 #include "features/booking/attendance.h"
@@ -102,6 +103,19 @@ static bool is_ticked_afterwards(struct application *a, const struct booking_row
            session_lookup(a->store, row->session, &plan) && attendance_is_open(&plan, a->judged_at);
 }
 
+/* Returns the turn of a party that gets its places by coming, which may be the running one; or 0.
+ * A party that is late keeps its own turn if nobody else has it. */
+static instant find_turn(struct application *a, const struct booking_row *row)
+{
+    struct turns turns;
+    struct booking_facts facts = {
+        .is_there = true, .starts_at = row->facts.starts_at, .ends_at = row->facts.ends_at};
+    line_gather(a, row->session, &facts, &turns);
+    return row->facts.state == BOOKING_MISSED && turns_have_room(&turns, row->seats, row->turn_s)
+               ? 0
+               : line_find_turn(a, &facts, &turns, row->seats, 0);
+}
+
 static struct verdict decide(struct application *a, const struct booking_row *row)
 {
     struct booking_move_facts facts = row->facts;
@@ -126,6 +140,10 @@ static struct verdict decide(struct application *a, const struct booking_row *ro
     if (verdict.code == VERDICT_ACCEPTED && row->facts.state == BOOKING_CANCELLED &&
         is_hub(a->store)) {
         str_copy(verdict.pool, sizeof verdict.pool, "hub"); /* Older verdicts name no pool. */
+    }
+    if (verdict.code == VERDICT_ACCEPTED &&
+        (row->facts.state == BOOKING_WAITING || row->facts.state == BOOKING_MISSED)) {
+        verdict.turn_at = find_turn(a, row);
     }
     return verdict;
 }
