@@ -646,6 +646,9 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         }
     } else if (lookup->by == LOOKUP_BY_TURNS) {
         lookup->turns.is_known = taken_turns_parse(answer, &lookup->turns.taken);
+        if (app_location(app)->screen == SCREEN_SESSION) {
+            app_load(app); /* The largest party depends on the turns. */
+        }
     } else if (lookup->by != LOOKUP_BY_TICKET) {
         lookup_take_advice(lookup, answer);
     } else if (json_is_object(answer)) {

@@ -246,6 +246,59 @@ static void test_the_empty_seat_of_a_short_party(void)
         0);
 }
 
+static void test_an_empty_seat_is_given_once(void)
+{
+    const char *session = name_session("barber", 14), *there = TEXT("value=\"%s\"", session);
+    world_publish_changed(&world, WAYS_CONTENT, "series", "barber", "{\"turn_minutes\":0}");
+    (void)holder_book_at_desk(session, 2, "");
+    struct slip pair = holder_book_at_desk(session, 2, "");
+    holder_set_time(14, 17, 10);
+    (void)web_get(TEXT("/participants/%s", session));
+    (void)web_send(TEXT("value=\"%s\"", pair.number), "party=-1");
+    CHECK(HAS(web_get("/guests"), "还有 1 个空位"));
+    (void)web_send(there, "seats=1");
+    CHECK_INT(count_current(session), 3);
+    CHECK(!HAS(web_get("/guests"), "还有 1 个空位"));
+    world_publish(&world, WAYS_CONTENT);
+}
+
+static void test_a_waiting_person_who_is_let_in_gets_the_running_turn(void)
+{
+    const char *session = name_session("barber", 15);
+    holder_set_time(15, 9, 0);
+    struct slip first = book_turn(15, 1, 17, 0);
+    (void)book_turn(15, 1, 17, 30);
+    (void)book_turn(15, 2, 18, 0);
+    struct slip waiter = holder_book_at_desk(session, 1, "");
+    holder_set_time(15, 17, 5);
+    holder_open_page(first.link);
+    CHECK(holder_send("value=\"cancel\"", ""));
+    CHECK_INT(holder_read_int(&waiter, "state = 'waiting'"), 1);
+    (void)web_get(TEXT("/participants/%s", session));
+    (void)web_send(TEXT("value=\"%s\"", waiter.number), "");
+    CHECK_INT(holder_read_int(&waiter, "state = 'checked_in'"), 1);
+    CHECK_INT(holder_read_int(&waiter, "turn_s"), 0);
+}
+
+/* Only 17:00 and 18:00 are free. This kiosk shares the hub's store, so a turn is hidden from it
+ * while the page loads, and only the hub's answer has it. */
+static void test_a_linked_kiosk_sells_only_turns_in_a_row(void)
+{
+    (void)book_turn(17, 1, 17, 30);
+    struct slip last = book_turn(17, 1, 18, 30);
+    const char *set_turn = "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1";
+    world_set_alone(&world, false);
+    world.app.link.state = LINK_ONLINE;
+    come(NULL);
+    db_run(world.store->db, set_turn, "si", last.number, (int64_t)-1);
+    app_go(&world.app, SCREEN_SESSION, name_session("barber", 17));
+    db_run(world.store->db, set_turn, "si", last.number, (int64_t)90 * MINUTE_S);
+    world_wait(&world, 1000);
+    CHECK(HAS(read_screen(), "#turn.1800") && !HAS(read_screen(), "#turn.1730"));
+    (void)try_to_go("party.more");
+    CHECK_INT(world.app.visit.draft.seats, 1);
+}
+
 static void test_a_scan_behind_a_warning_page(void)
 {
     struct slip slip = holder_book_at_desk(name_session("barber", 13), 1, "");
@@ -270,7 +323,7 @@ static void test_a_rider_is_told_to_scan_for_an_activity(void)
 static void test_a_scan_gives_the_reason_of_a_refusal(void)
 {
     const char *set_state = "UPDATE booking SET state = ?2 WHERE ticket = ?1";
-    struct slip slip = holder_book_at_desk(name_session("barber", 14), 1, "");
+    struct slip slip = holder_book_at_desk(name_session("barber", 16), 1, "");
     db_run(world.store->db, set_state, "ss", slip.number, "refused");
     world_set_alone(&world, false);
     world.app.link.state = LINK_ONLINE;
@@ -295,6 +348,9 @@ int main(void)
     test_the_empty_seat_of_a_short_party();
     test_a_scan_behind_a_warning_page();
     test_a_rider_is_told_to_scan_for_an_activity();
+    test_an_empty_seat_is_given_once();
+    test_a_waiting_person_who_is_let_in_gets_the_running_turn();
     test_a_scan_gives_the_reason_of_a_refusal();
+    test_a_linked_kiosk_sells_only_turns_in_a_row();
     return holder_close();
 }
