@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "features/booking/heard.h"
+#include "features/booking/new_turns.h"
 #include "features/booking/places.h"
 #include "features/booking/promise.h"
 
@@ -47,8 +48,8 @@ void change_tell_place(struct application *a, const char *ticket, instant starts
     staff_add(a, EVENT_RELOCATED, ticket, was);
 }
 
-/* What the holder knows is kept as the session's start, to which readers add the turn. Without a
- * turn it has to be the holder's own time. */
+/* What the holder knows is kept as the session's start, to which readers add the turn. When the
+ * turn becomes `turn_s` earlier, that start becomes so much later, and the sum stays. */
 static void keep_turn_as_known(struct store *store, const char *ticket, int32_t turn_s, instant now)
 {
     char printed[MINUTE_TEXT_SIZE];
@@ -66,6 +67,22 @@ void change_drop_turn(struct application *a, const char *ticket, const struct bo
         keep_turn_as_known(a->store, ticket, row->turn_s, a->context->arrived_at);
     }
     tell(a, ticket, "moved", row->facts.starts_at + row->turn_s);
+}
+
+void change_give_turn(struct application *a, const char *ticket, const struct booking_row *row,
+                      instant starts_at, int32_t turn_s)
+{
+    int32_t earlier_s = (row->turn_s > 0 ? row->turn_s : 0) - turn_s;
+    db_run(a->store->db, "UPDATE booking SET turn_s = ?2 WHERE ticket = ?1", "si", ticket,
+           (int64_t)turn_s);
+    feed_mark_ticket(a->store, ticket);
+    feed_mark(a->store, "session", row->session);
+    if (earlier_s != 0 && !a->store->is_rebuilding) {
+        keep_turn_as_known(a->store, ticket, earlier_s, a->context->arrived_at);
+    }
+    if (row->facts.starts_at + earlier_s != starts_at) {
+        tell(a, ticket, "moved", row->facts.starts_at + earlier_s);
+    }
 }
 
 enum booking_state change_find_state_before(struct application *a, const char *ticket)

@@ -1,15 +1,18 @@
 /* The ops by which bookings follow the content. Each op is one step for one booking, because a
  * ticket gets one event from an op. The body has all that was decided, so a replay decides nothing.
  *
- *   change  session step [booking] [starts_at ends_at]
+ *   change  session step [booking] [starts_at ends_at] [turn_at]
  *
- * The times are those that the booking has after its last step. */
+ * The times are those that the booking has after its last step. Only a booking that is given
+ * a new turn has `turn_at`. */
 #include <inttypes.h>
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/domain/turn.h"
 #include "core/i18n/text.h"
 #include "features/booking/heard.h"
+#include "features/booking/new_turns.h"
 #include "features/booking/places.h"
 #include "features/booking/promise.h"
 
@@ -88,7 +91,11 @@ static void move(struct step *step)
 {
     char was[MINUTE_TEXT_SIZE];
     instant was_at = step->row.facts.starts_at;
-    if (step->row.turn_s >= step->ends_at - step->starts_at) {
+    instant turn_at = row_int(step->a->body.json, "turn_at");
+    if (turn_at != 0) {
+        change_give_turn(step->a, step->ticket, &step->row, step->starts_at,
+                         (int32_t)(turn_at - step->starts_at));
+    } else if (step->row.turn_s >= step->ends_at - step->starts_at) {
         change_drop_turn(step->a, step->ticket, &step->row);
     } else if (was_at != step->starts_at) {
         minute_write(was_at, was);
@@ -138,15 +145,18 @@ struct follower {
 };
 
 static void submit(struct follower *follower, const char *step, const char *session,
-                   const char *ticket, instant starts_at, instant ends_at)
+                   const char *ticket, instant starts_at, instant ends_at, instant turn_at)
 {
-    char body[CONTENT_ID_SIZE + TICKET_SIZE + 160];
+    char body[CONTENT_ID_SIZE + TICKET_SIZE + 200], turn[40] = "";
     struct verdict verdict;
     struct apply_context context = {.arrived_at = follower->now, .by_staff = true};
+    if (turn_at != 0) {
+        (void)snprintf(turn, sizeof turn, ",\"turn_at\":%" PRId64, turn_at);
+    }
     (void)snprintf(body, sizeof body,
                    "{\"session\":\"%s\",\"step\":\"%s\",\"booking\":\"%s\",\"starts_at\":%" PRId64
-                   ",\"ends_at\":%" PRId64 "}",
-                   session, step, ticket, starts_at, ends_at);
+                   ",\"ends_at\":%" PRId64 "%s}",
+                   session, step, ticket, starts_at, ends_at, turn);
     if (follower->status == OK) {
         follower->status =
             store_submit(follower->store, OP_CHANGE, body, NULL, &context, NULL, &verdict);
@@ -164,15 +174,19 @@ static bool has_missed_place(struct store *store, const char *ticket)
 }
 
 static void follow_promise(struct follower *follower, const struct promise *promise,
-                           const struct promise_fate *fate)
+                           const struct promise_fate *fate, struct new_turn turn)
 {
+    instant turn_at = turn.turn_s != TURN_NONE ? fate->starts_at + turn.turn_s : 0;
+    if (turn.is_needed && turn_at == 0) {
+        staff_tell(follower->store, follower->now, "excess", promise->ticket, "no_turn");
+    }
     if (fate->is_given_away) {
         staff_tell(follower->store, follower->now, ITEM_GIVEN_AWAY, promise->ticket, "");
     }
     if (fate->is_off) {
         if (!promise->is_off) {
             submit(follower, fate->is_cut_short ? "cut_short" : "off", promise->session,
-                   promise->ticket, 0, 0);
+                   promise->ticket, 0, 0, 0);
         }
         return;
     }
@@ -189,12 +203,12 @@ static void follow_promise(struct follower *follower, const struct promise *prom
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         if (steps[i].is_needed) {
             submit(follower, steps[i].name, promise->session, promise->ticket, fate->starts_at,
-                   fate->ends_at);
+                   fate->ends_at, turn_at);
         }
     }
     if (promise->is_off && has_missed_place(follower->store, promise->ticket)) {
-        submit(follower, "place", promise->session, promise->ticket, fate->starts_at,
-               fate->ends_at);
+        submit(follower, "place", promise->session, promise->ticket, fate->starts_at, fate->ends_at,
+               0);
     }
 }
 
@@ -217,7 +231,7 @@ static bool follow_next_session(struct follower *follower, char id[CONTENT_ID_SI
             session_keep_place(follower->store, id, &plan);
         }
         if (starts_at != plan.starts_at || ends_at != plan.ends_at) {
-            submit(follower, "session", id, "", plan.starts_at, plan.ends_at);
+            submit(follower, "session", id, "", plan.starts_at, plan.ends_at, 0);
         }
     }
     return follower->status == OK;
@@ -231,11 +245,13 @@ void change_follow_content(struct store *store, instant now)
     struct promises promises = promise_read(store, now, &arena);
     const struct promise_fate *fates =
         promise_decide(&promises, store_catalogue_locked(store), now, &arena);
+    const struct new_turn *turns =
+        new_turns_decide(&promises, fates, store_catalogue_locked(store), now, &arena);
     /* Bookings that return come last, when the others have given up their places. */
     for (int is_off = 0; is_off <= 1; is_off++) {
         for (size_t i = 0; i < promises.n; i++) {
             if (promises.all[i].is_off == is_off) {
-                follow_promise(&follower, &promises.all[i], &fates[i]);
+                follow_promise(&follower, &promises.all[i], &fates[i], turns[i]);
             }
         }
     }

@@ -211,6 +211,8 @@ static bool read_concerned(struct store *store, const struct change_row *row, in
         .starts_at = row->starts_at,
         .ends_at = row->ends_at,
         .turn_at = row->turn_s > 0 ? row->starts_at + row->turn_s : 0,
+        .lacks_turn =
+            row->turn_s < 0 && !row->is_called_off && series != NULL && series->bookable.turn_s > 0,
         .lacks_place = heard.lacks_place && !row->is_called_off,
         .lacks_end =
             !row->is_called_off && (heard.lacks_end || (is_promoted && row->starts_at <= now)),
@@ -271,6 +273,11 @@ instant guest_own_time(const struct concerned_row *row, instant starts_at)
     /* A party that has just left the waiting list has not been given its turn yet. */
     bool has_turn = row->turn_at != 0 && row->was_at != 0 && starts_at != 0;
     return has_turn ? starts_at + row->turn_at - row->starts_at : starts_at;
+}
+
+instant guest_new_time(const struct concerned_row *row)
+{
+    return row->lacks_turn && row->was_at != 0 ? 0 : guest_own_time(row, row->starts_at);
 }
 
 bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b)

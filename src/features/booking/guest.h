@@ -65,6 +65,7 @@ struct concerned_row {
     instant planned_at; /* an old start that they know and that `was_at` does not give; else 0 */
     instant starts_at, ends_at; /* as it is now */
     instant turn_at;            /* their own time, if it is later than the start; else 0 */
+    bool lacks_turn;            /* They have their places, but fit into no turn. */
     bool lacks_end;             /* They expect another end, or got their place after the start. */
     bool lacks_place;           /* They would go to another place. */
     bool is_over;               /* The session has passed, and so has the time that they know. */
@@ -85,6 +86,8 @@ size_t guest_changed(struct store *store, const char *station, instant now,
                      struct concerned_row **out);
 /* Turns a start of the row's session into the time that its holder was given. 0 stays 0. */
 instant guest_own_time(const struct concerned_row *row, instant starts_at);
+/* The time to which the holder's has changed, or 0 if she has lost hers and got no other. */
+instant guest_new_time(const struct concerned_row *row);
 /* Whether one result of a call counts for both. An offer of a place needs an answer of its own. */
 bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b);
 /* Those of them whom nobody has told yet what is true now, or who have yet to answer. */

@@ -6,7 +6,9 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_sql.h"
+#include "core/domain/turn.h"
 #include "features/booking/heard.h"
+#include "features/booking/new_turns.h"
 #include "features/booking/places.h"
 
 /* ---- reading ---- */
@@ -239,6 +241,11 @@ const struct promise_fate *promise_decide(const struct promises *promises,
     }
     mark_given_away(promises, fates);
     mark_promoted(promises, fates, now);
+    /* A party that is given its first turn loses the time that it was told, too. */
+    const struct new_turn *turns = new_turns_decide(promises, fates, catalogue, now, arena);
+    for (size_t i = 0; i < promises->n; i++) {
+        fates[i].loses_turn |= turns[i].turn_s != TURN_NONE;
+    }
     return fates;
 }
 

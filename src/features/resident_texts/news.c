@@ -378,6 +378,7 @@ struct booked {
     struct subject subject;
     instant created_at, starts_at, ends_at;
     instant comes_at; /* the start, or the resident's own turn */
+    bool lacks_turn;  /* The resident has places but no time, so no text names one. */
     bool has_place, is_called_off, is_offered, has_come;
     instant changed_at; /* 0 if nothing changed, or if the resident has acted on it since */
     bool is_held;       /* the last change took a cancellation back */
@@ -473,7 +474,10 @@ static void gather_change(struct gathering *g, const struct booked *b)
     } else {
         return; /* It takes place as the slip says, and nobody has said otherwise. */
     }
-    if (has_changed_with_others(g, b)) {
+    if (b->lacks_turn) {
+        news.kind = NEWS_NEUTRAL_NEWS;
+        news.is_incomplete = true;
+    } else if (has_changed_with_others(g, b)) {
         news.kind = NEWS_DATES_CHANGED;
     }
     const char *date = date_words(g, shown), *time = text_clock(g->arena, shown);
@@ -491,7 +495,7 @@ static void gather_change(struct gathering *g, const struct booked *b)
 static void gather_reminder(struct gathering *g, const struct booked *b)
 {
     day_number eve = day_of_instant(b->starts_at) - 1;
-    if (b->has_place && !b->is_offered && day_of_instant(b->created_at) < eve &&
+    if (b->has_place && !b->lacks_turn && !b->is_offered && day_of_instant(b->created_at) < eve &&
         b->changed_at < instant_of_day(eve, 0)) {
         add_news(g, &b->subject,
                  (struct news){.kind = NEWS_SESSION_REMINDER,
@@ -526,6 +530,8 @@ static void gather_booking(struct gathering *g, struct subject subject)
                        .has_come = status == BOOKING_STATUS_CHECKED_IN,
                        .where = shorten(g->arena, query_text(query, 7))};
     b.comes_at = b.starts_at + (query_int(query, 4) > 0 ? query_int(query, 4) : 0);
+    b.lacks_turn = b.has_place && !b.is_called_off && query_int(query, 4) < 0 && series != NULL &&
+                   series->bookable.turn_s > 0;
     query_end(query);
     instant lapsed_at =
         status == BOOKING_STATUS_LAPSED ? last_event_at(g, subject.ticket, "lapse") : 0;

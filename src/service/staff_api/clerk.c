@@ -377,16 +377,17 @@ static void take_concerned(struct clerk *clerk, const json_t *answer)
         }
         struct clerk_concerned *to = &clerk->concerned[clerk->concerned_n++];
         const json_t *title = json_object_get(row, "title");
-        *to = (struct clerk_concerned){.was_at = row_int(row, "was_at"),
-                                       .starts_at = row_int(row, "starts_at"),
-                                       .tried_at = row_int(row, "tried_at"),
-                                       .is_called_off = row_int(row, "is_called_off") != 0,
-                                       .has_phone = row_int(row, "has_phone") != 0,
-                                       .is_over = row_int(row, "is_over") != 0,
-                                       .is_same_call = row_int(row, "is_same_call") != 0,
-                                       .seats = (int32_t)row_int(row, "seats"),
-                                       .answer_hours = (int32_t)row_int(row, "answer_hours"),
-                                       .answer_by = row_int(row, "answer_by")};
+        *to = (struct clerk_concerned){
+            .was_at = row_int(row, "was_at"),
+            .starts_at = row_int(row, "has_no_time") != 0 ? 0 : row_int(row, "starts_at"),
+            .tried_at = row_int(row, "tried_at"),
+            .is_called_off = row_int(row, "is_called_off") != 0,
+            .has_phone = row_int(row, "has_phone") != 0,
+            .is_over = row_int(row, "is_over") != 0,
+            .is_same_call = row_int(row, "is_same_call") != 0,
+            .seats = (int32_t)row_int(row, "seats"),
+            .answer_hours = (int32_t)row_int(row, "answer_hours"),
+            .answer_by = row_int(row, "answer_by")};
         TAKE(to->ticket, row_text(row, "ticket"));
         bool has_name = json_object_get(title, "name_zh") != NULL;
         TAKE(to->zh, row_text(title, has_name ? "name_zh" : "zh"));

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/own_time.h"
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "core/i18n/text.h"
@@ -524,6 +525,9 @@ const char *guests_say_details(const struct desk *desk, const struct concerned_r
     if (row->turn_at != 0 && !row->is_called_off) {
         parts[n++] = text_fmt(arena, lang, MSG_SESSIONS_TURN, text_clock(arena, row->turn_at));
     }
+    if (row->lacks_turn) {
+        parts[n++] = own_time_say_moment(0, row->starts_at, desk->now, lang, arena);
+    }
     if (row->lacks_end) {
         parts[n++] = text_fmt(arena, lang, MSG_SESSIONS_ENDS_AT, text_clock(arena, row->ends_at));
     }
@@ -610,6 +614,9 @@ void guests_put_concerned(const struct desk *desk, struct access_shown *named, s
         put_int(out, "is_over", rows[i].is_over);
         put_int(out, "was_at", guest_own_time(&rows[i], rows[i].was_at));
         put_int(out, "starts_at", guest_own_time(&rows[i], rows[i].starts_at));
+        if (guest_new_time(&rows[i]) == 0) {
+            put_int(out, "has_no_time", 1);
+        }
         put_int(out, "is_called_off", rows[i].is_called_off);
         put_int(out, "seats", rows[i].seats);
         put_int(out, "has_phone", rows[i].has_phone);

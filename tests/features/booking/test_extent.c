@@ -378,6 +378,74 @@ static void test_a_lost_turn_is_told(bool is_moved_first)
     world_stop(&world);
 }
 
+static void set_hair_turns(struct world *world, const char *ends, int capacity, int minutes)
+{
+    char row[400];
+    snprintf(row, sizeof row,
+             "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY "\"starts\":\"08:30\",\"ends\":\"%s\","
+             "\"capacity\":%d,\"party_max\":3,\"turn_minutes\":%d}]",
+             ends, capacity, minutes);
+    publish(world, row);
+}
+
+/* Her row on the list of people to tell has these minutes after 8:30. -1: it names no new time. */
+static void check_row(struct world *world, const char *ticket, int was_minutes, int minutes)
+{
+    enum { START_S = 8 * HOUR_S + 30 * MINUTE_S };
+    struct concerned_row rows[4] = {0};
+    size_t n = guest_concerned(world->hub.store, "", world->clock.wall, rows, 4), i = 0;
+    while (i + 1 < n && !str_equal(rows[i].ticket, ticket)) {
+        i++;
+    }
+    instant comes_at = guest_new_time(&rows[i]);
+    CHECK_STR(rows[i].ticket, ticket);
+    CHECK_INT(second_of_instant(guest_own_time(&rows[i], rows[i].was_at)),
+              START_S + was_minutes * MINUTE_S);
+    CHECK_INT(comes_at != 0 ? (second_of_instant(comes_at) - START_S) / MINUTE_S : -1, minutes);
+    CHECK_INT(turn_of(world, ticket), minutes < 0 ? 0 : minutes);
+}
+
+/* The capacity stays, so two people would now fit into each turn. She gets one to herself. */
+static void test_a_lost_turn_is_replaced(bool is_one_free)
+{
+    struct world world;
+    char t[4][TICKET_SIZE];
+    start(&world);
+    set_hair_turns(&world, "10:30", 4, 30);
+    for (int i = 0; i < 4; i++) {
+        book(&world, hair, 1, i + 1, "", t[i]);
+    }
+    if (is_one_free) {
+        move(&world, OP_CANCEL, t[1], "");
+    }
+    set_hair_turns(&world, "10:00", is_one_free ? 4 : 3, 30);
+    check_row(&world, t[3], 90, is_one_free ? 30 : -1);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM booking WHERE turn_s < 0"),
+              !is_one_free);
+    CHECK_INT(
+        world_int(world.hub.store, "SELECT count(*) FROM staff_item WHERE detail = 'no_turn'"),
+        !is_one_free);
+    world_stop(&world);
+}
+
+static void test_added_turns_go_to_the_holders_first(void)
+{
+    struct world world;
+    struct concerned_row rows[4];
+    char t[3][TICKET_SIZE];
+    start(&world);
+    set_hair_turns(&world, "10:30", 4, 0);
+    book(&world, hair, 2, 1, "", t[0]);
+    book(&world, hair, 1, 2, "", t[1]);
+    set_hair_turns(&world, "10:30", 4, 30);
+    CHECK_INT(world_int(world.kiosks[0].store, "SELECT turn_s FROM booking WHERE seats = 2"), 0);
+    check_row(&world, t[1], 0, 60);
+    CHECK_INT(guest_concerned(world.hub.store, "", world.clock.wall, rows, 4), 1);
+    book(&world, hair, 1, 3, "", t[2]);
+    CHECK_INT(turn_of(&world, t[2]), 90);
+    world_stop(&world);
+}
+
 /* A turn that was given from the waiting list is not kept, so the history then names no time. */
 static void test_a_rebooking_names_her_own_turn(bool has_waited)
 {
@@ -478,6 +546,9 @@ int main(void)
     test_other_lengths();
     test_a_lost_turn_is_told(false);
     test_a_lost_turn_is_told(true);
+    test_a_lost_turn_is_replaced(true);
+    test_a_lost_turn_is_replaced(false);
+    test_added_turns_go_to_the_holders_first();
     test_a_rebooking_names_her_own_turn(false);
     test_a_rebooking_names_her_own_turn(true);
     test_nobody_is_absent_without_a_check_in();

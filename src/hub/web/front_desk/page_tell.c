@@ -93,8 +93,8 @@ static void put_news(struct html *html, const json_t *who, const json_t *before)
                          str_equal(name, read_title(html, before, "name")) ? NULL : name),
                row_text(who, "ticket"), html_say(html, MSG_STAFF_SLIP_NUMBER, shown),
                booking_say_change(html->arena, html->lang, row_int(who, "was_at"),
-                                  row_int(who, "starts_at"), row_int(who, "is_called_off") != 0,
-                                  html->now),
+                                  row_int(who, "has_no_time") != 0 ? 0 : row_int(who, "starts_at"),
+                                  row_int(who, "is_called_off") != 0, html->now),
                html_some(html, " · %s", read_title(html, who, "details")),
                format_progress(html, who));
 }

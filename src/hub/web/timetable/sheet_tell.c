@@ -232,7 +232,7 @@ static struct markup format_news(struct timetable *page, const struct concerned_
     return html_format(
         html, "%s%s%s",
         booking_say_change(html->arena, html->lang, guest_own_time(row, row->was_at),
-                           guest_own_time(row, row->starts_at), row->is_called_off, html->now),
+                           guest_new_time(row), row->is_called_off, html->now),
         html_some(html, " · %s", details),
         html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : NULL));
 }
