@@ -107,6 +107,30 @@ static void test_a_new_end_is_told(struct stage *s)
     CHECK(the_one(s).lacks_end);
 }
 
+static void plan_turns(struct stage *s, const char *ends, int capacity, int minutes)
+{
+    plan(s, (struct timetable){
+                .rows = arena_printf(
+                    &s->arena,
+                    ",[\"series\",\"hair\",{\"id\":\"hair\",\"name\":\"理发\"," DAILY
+                    ",\"starts\":\"10:00\",\"ends\":\"%s\",\"capacity\":%d,\"turn_minutes\":%d}]",
+                    ends, capacity, minutes)});
+}
+
+static void test_a_text_names_her_new_turn_or_no_time(struct stage *s)
+{
+    plan_turns(s, "11:00", 2, 0);
+    (void)book(s, "hair.2026-11-27", "13800000199", "");
+    (void)book(s, "hair.2026-11-27", MOBILE, "");
+    plan_turns(s, "11:00", 2, 30);
+    CHECK_STR(send_now(s), "text " MOBILE " session_moved 理发 10:00 11月27日 10:30");
+    CHECK_INT(to_phone(s), 0);
+    plan_turns(s, "10:30", 1, 30);
+    const char *sent = send_now(s);
+    CHECK(strstr(sent, MOBILE " neutral_news") != NULL);
+    CHECK(the_one(s).lacks_turn);
+}
+
 static void test_an_end_that_changes_back(struct stage *s)
 {
     const char *ticket = book(s, YOGA, MOBILE, "");
@@ -316,6 +340,7 @@ int main(void)
         void (*run)(struct stage *s);
         int ways;
     } tests[] = {{test_a_new_end_is_told, TEXTS},
+                 {test_a_text_names_her_new_turn_or_no_time, TEXTS},
                  {test_an_end_that_changes_back, 0},
                  {test_a_visitor_who_has_checked_in, 0},
                  {test_a_visitor_who_came_to_the_new_time, 0},
