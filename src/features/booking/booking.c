@@ -95,6 +95,22 @@ static bool is_only_counted(struct application *a)
            attendance_needs_no_place(&plan, a->judged_at);
 }
 
+/* Says what the party can have instead. A session is not full while a smaller party fits. */
+static void explain_full(struct application *a, const struct session_plan *session,
+                         const struct turns *turns, instant free_until)
+{
+    instant chosen_s = row_int(a->body.json, "turn_at") - session->starts_at;
+    if (a->body.slots > 1) {
+        a->verdict.until = free_until;
+        return;
+    }
+    find_next(a, session);
+    if (a->verdict.left > 0 && turns->n > 0 && chosen_s >= 0 && chosen_s < DAY_S &&
+        !turns_have_room(turns, a->body.seats, (int32_t)chosen_s)) {
+        a->verdict.reason = REASON_TURN_GONE;
+    }
+}
+
 static void book_judge(struct application *a)
 {
     if (is_only_counted(a)) {
@@ -144,10 +160,8 @@ static void book_judge(struct application *a)
         str_copy(a->verdict.pool, sizeof a->verdict.pool, pool);
         a->verdict.turn_at = line_find_turn(a, &facts, &turns, a->body.seats, chosen_at);
     }
-    if (a->verdict.reason == REASON_FULL && a->body.slots <= 1) {
-        find_next(a, &session);
-    } else if (a->verdict.reason == REASON_FULL) {
-        a->verdict.until = free_until;
+    if (a->verdict.reason == REASON_FULL) {
+        explain_full(a, &session, &turns, free_until);
     }
 }
 

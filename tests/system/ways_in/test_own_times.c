@@ -51,6 +51,7 @@ static void test_a_pair_whose_time_has_gone_is_refused(void)
     (void)book_turn(1, 1, 17, 30);
     send_form(session, holder_make_phone(), TEXT("f.seats=2&f.turn=%s&", name_time(1, 17, 30)));
     CHECK_INT(count_current(session), 2);
+    CHECK(phone_shows(&phone, "刚被别人约走了") && !phone_shows(&phone, "手机上只能"));
     CHECK(phone_shows(&phone, name_time(1, 17, 0)) && phone_shows(&phone, name_time(1, 18, 0)));
     CHECK(!phone_shows(&phone, TEXT("value=\"%s\"", name_time(1, 17, 30))));
 
@@ -59,6 +60,26 @@ static void test_a_pair_whose_time_has_gone_is_refused(void)
     world_wait(&world, 1000);
     (void)try_to_go("party.more");
     CHECK_INT(world.app.visit.draft.seats, 1);
+}
+
+static void test_a_pair_at_the_kiosk_hears_that_its_time_has_gone(void)
+{
+    const char *session = name_session("barber", 9);
+    (void)book_turn(9, 1, 18, 30);
+    come(NULL);
+    app_go(&world.app, SCREEN_SESSION, session);
+    go("party.more turn.1730 session.book field.name WANG name.done 13600000007 contact.agree");
+    struct slip other = book_turn(9, 1, 17, 30);
+    go("submit");
+    CHECK(HAS(read_screen(), "刚被别人约走了") && !HAS(read_screen(), "满了"));
+    go("ticket.others");
+    CHECK(HAS(read_screen(), "#turn.1700") && HAS(read_screen(), "#turn.1800"));
+
+    (void)web_get("/new/book/barber");
+    const char *page =
+        web_send(BOOK_FORM, TEXT("phone=%s&f.name=Li&f.session=%s&f.seats=2&f.turn=%s&f.consent=1",
+                                 holder_make_phone(), other.session, name_time(9, 17, 30)));
+    CHECK(HAS(page, "刚被别人约走了") && HAS(page, name_time(9, 18, 0)));
 }
 
 /* She has 17:00 and another has 17:30, so two people fit only from 18:00. */
@@ -337,6 +358,7 @@ int main(void)
 {
     holder_open();
     test_a_pair_whose_time_has_gone_is_refused();
+    test_a_pair_at_the_kiosk_hears_that_its_time_has_gone();
     test_each_way_offers_a_larger_party_the_free_times();
     test_a_date_opens_its_times();
     test_a_phone_waits_for_a_place_of_the_phones();

@@ -26,6 +26,8 @@ void refusal_put(const struct canvas *canvas, struct column *column)
     if (verdict->reason == REASON_NOT_OPEN) {
         more = TF(canvas, MSG_REASON_UNTIL_OPEN,
                   text_moment(canvas->arena, canvas->lang, verdict->until, app->setup.now));
+    } else if (verdict->reason == REASON_TURN_GONE && verdict->left > 0) {
+        more = TF(canvas, MSG_SESSION_PARTY_MAX, TN(canvas, verdict->left));
     } else if (verdict->limit > 0 && verdict->reason != REASON_ALREADY_BOOKED) {
         more = TF(canvas, MSG_REASON_LIMIT, TN(canvas, verdict->limit));
     } else if (verdict->limit > 1) {
@@ -62,7 +64,8 @@ bool refusal_button(const struct canvas *canvas, struct button *out)
     struct session_ref ref;
     enum reason reason = submission->answer.verdict.reason;
     bool is_of_date = reason == REASON_UNKNOWN_SESSION || reason == REASON_FULL ||
-                      reason == REASON_CLOSED || reason == REASON_NOT_OPEN;
+                      reason == REASON_CLOSED || reason == REASON_NOT_OPEN ||
+                      reason == REASON_TURN_GONE;
     if (submission->intent.kind != OP_BOOK || submission->answer.status != OK || !is_of_date ||
         !session_id_parse(submission->intent.book.session, &ref)) {
         return false;
@@ -77,6 +80,8 @@ bool refusal_button(const struct canvas *canvas, struct button *out)
         out->tap.action = reason == REASON_FULL ? (struct action){ACT_GO, SCREEN_SESSION,
                                                                   submission->intent.book.session}
                                                 : (struct action){ACT_GO, SCREEN_ROOM, series->id};
+    } else if (reason == REASON_TURN_GONE) { /* the times that are still free */
+        out->tap.action = (struct action){ACT_GO, SCREEN_SESSION, submission->intent.book.session};
     }
     return true;
 }
