@@ -274,7 +274,8 @@ static bool find_concerning(struct ledger_call *call, const char *id, struct ala
 {
     return alarm_find(call->store, id, out) &&
            alarm_concerns(call->store, out->station, call->station) &&
-           (!out->is_discreet || alarm_may_answer(call->store, out, call->member));
+           (!out->is_discreet || alarm_may_answer(call->store, out, call->member) ||
+            cry_lacks_reader(call->store, out, call->member));
 }
 
 /* Staff of a neighbouring station cannot open the request. */

@@ -26,6 +26,25 @@ bool cry_was_raised(struct store *store, const char *ticket)
                   "ss", ticket, CRY_KIND) != 0;
 }
 
+bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const struct member *member)
+{
+    if (!cry_is(alarm) || alarm->closed_at != 0 || !member->is_active ||
+        member->role != MEMBER_HEAD ||
+        (member->station[0] != '\0' && !str_equal(member->station, alarm->station))) {
+        return false;
+    }
+    struct arena arena = {0};
+    size_t room = member_list(store, alarm->station, NULL, 0);
+    struct member *members = arena_array(&arena, room + 1, sizeof *members);
+    size_t n = member_list(store, alarm->station, members, room);
+    bool has_reader = false;
+    for (size_t i = 0; !has_reader && i < n && i < room; i++) {
+        has_reader = alarm_may_answer(store, alarm, &members[i]);
+    }
+    arena_fini(&arena);
+    return !has_reader;
+}
+
 /* The answer to an event's own question is on the list of its participants. */
 static const char *find_words_page(struct ledger_call *call, const char *ticket)
 {
@@ -49,9 +68,18 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
                  : member_find_any(call->store, alarm->closed_by, &taker)
                      ? LF(call, MSG_ESCALATION_TAKEN_BY, taker.name)
                      : NULL);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CRISIS_MARK_HINT), NULL);
+    bool lacks_reader = cry_lacks_reader(call->store, alarm, call->member);
+    ledger_note(call, OUTLINE_CAUTION,
+                LT(call, lacks_reader ? MSG_CRY_NO_READER : MSG_CRISIS_MARK_HINT), NULL);
     ledger_fact(call, LT(call, MSG_ALARM_RAISED),
                 text_moment(call->arena, call->lang, alarm->raised_at, call->now));
+    if (lacks_reader) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "alarm.add_reader",
+                                               .label = LT(call, MSG_CRY_ADD_READER),
+                                               .go = LEDGER_TO_WEB "/admin/add"});
+        return;
+    }
     if (!is_open) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "alarm.request",

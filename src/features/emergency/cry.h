@@ -21,6 +21,9 @@ static inline bool cry_is(const struct alarm *alarm)
 void cry_raise(struct store *store, struct alarm *alarm, instant now);
 /* Whether a text of this ticket has ever raised such an alarm. */
 bool cry_was_raised(struct store *store, const char *ticket);
+/* Whether the alarm waits although no active member may read its text, and this member is a manager
+ * of its station. That happens when the only reader of a complaint about her has left. */
+bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const struct member *member);
 /* Fills the alarm's page, whose only button leads to her words. */
 void cry_show(struct ledger_call *call, const struct alarm *alarm);
 

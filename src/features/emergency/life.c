@@ -57,7 +57,8 @@ size_t life_list_discreet(struct store *store, const struct member *member, stru
                                  ""),
                         arena, out);
     for (size_t i = 0; i < n; i++) {
-        if (alarm_may_answer(store, &(*out)[i], member)) {
+        if (alarm_may_answer(store, &(*out)[i], member) ||
+            cry_lacks_reader(store, &(*out)[i], member)) {
             (*out)[kept++] = (*out)[i];
         }
     }

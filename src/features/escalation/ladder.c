@@ -443,16 +443,39 @@ static void stand_by(const struct message_context *context, const struct inciden
     ladder_write(context->store, incident, ladder, context->now);
 }
 
-/* A station has one call for all its cries for help. */
+/* A station has one call for its cries for help. But a cry that the member on duty can take does
+ * not wait behind one that she may be unable to end. */
 static bool joins_open_call(struct store *store, const struct incident *incident,
-                            const struct ladder *ladder)
+                            const struct ladder *ladder, struct arena *arena)
 {
-    return cry_is(incident->alarm) && ladder->state != INCIDENT_WAITING &&
-           db_int(store->db, 0,
-                  "SELECT 1 FROM alarm a JOIN ladder l ON l.topic = ?1 AND l.ref = a.id"
-                  " WHERE a.closed_at = 0 AND a.kind = ?2 AND a.station = ?3 AND l.state = ?4"
-                  " LIMIT 1",
-                  "sssi", REACH_ALARM, CRY_KIND, incident->station, (int64_t)INCIDENT_WAITING) != 0;
+    if (!cry_is(incident->alarm) || ladder->state == INCIDENT_WAITING) {
+        return false;
+    }
+    bool joins = false;
+    struct query *row =
+        db_query(store->db,
+                 "SELECT a.id FROM alarm a JOIN ladder l ON l.topic = ?1 AND l.ref = a.id"
+                 " WHERE a.closed_at = 0 AND a.kind = ?2 AND a.station = ?3 AND l.state = ?4",
+                 "sssi", REACH_ALARM, CRY_KIND, incident->station, (int64_t)INCIDENT_WAITING);
+    while (query_next(row)) {
+        struct incident open;
+        const char *id = arena_strdup(arena, query_text(row, 0));
+        joins = joins || incident->needs_manager ||
+                (incident_read(store, REACH_ALARM, id, arena, &open) && !open.needs_manager);
+    }
+    return joins;
+}
+
+/* The cries that had joined a call need one of their own when it ends. */
+static void wake_joined(struct store *store, const char *station)
+{
+    struct query *row = db_query(
+        store->db,
+        "SELECT id FROM alarm WHERE closed_at = 0 AND kind = ?1 AND station = ?2 ORDER BY id", "ss",
+        CRY_KIND, station);
+    while (query_next(row)) {
+        ladder_wake(store, REACH_ALARM, query_text(row, 0));
+    }
 }
 
 static instant look(struct store *store, const char *topic, const char *ref, struct arena *arena,
@@ -479,7 +502,8 @@ static instant look(struct store *store, const char *topic, const char *ref, str
         !incident.is_job_back &&
         care_alert_covers_report(store, ref, is_known && now >= ladder.next_at, now)) {
         notification_withdraw(store, topic, ref); /* A change of the case wakes it again. */
-    } else if (incident.state == INCIDENT_WAITING && joins_open_call(store, &incident, &ladder)) {
+    } else if (incident.state == INCIDENT_WAITING &&
+               joins_open_call(store, &incident, &ladder, arena)) {
         next_at = now + ladder_wait_after(context.settings, 0);
     } else if (incident.state == INCIDENT_WAITING) {
         next_at = climb(&context, &incident, &ladder);
@@ -494,6 +518,9 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     } else if (is_known && (ladder.state != incident.state || ladder.next_at != 0)) {
         stop(&context, &incident, &ladder);
         ladder_write(store, &incident, &ladder, now);
+        if (cry_is(incident.alarm)) {
+            wake_joined(store, incident.station);
+        }
     }
     reach_update(store, topic, ref, now);
     return next_at;

@@ -122,7 +122,7 @@ static bool is_known_to_staff(struct store *store, int64_t op, const struct alar
                   "isi", op, cry->ticket, cry->raised_at) != 0;
 }
 
-static bool has_number(struct store *store, const char *ticket, const json_t *person)
+static bool has_number_in(const json_t *person)
 {
     const char *id;
     json_t *value;
@@ -134,11 +134,33 @@ static bool has_number(struct store *store, const char *ticket, const json_t *pe
         is_written = is_written ||
                      (json_is_string(value) && public_words_have_phone(json_string_value(value)));
     }
-    return is_written || row_text(person, "phone")[0] != '\0' ||
-           db_int(store->db, 0,
-                  "SELECT 1 FROM ticket t JOIN envelope e ON e.op = t.op"
-                  " WHERE t.number = ?1 AND e.contact IS NOT NULL",
-                  "s", ticket) != 0;
+    return is_written || row_text(person, "phone")[0] != '\0';
+}
+
+/* Returns the ticket's next op after that row which may have a text of hers, or 0. */
+static int64_t find_next_text(struct store *store, const char *ticket, int64_t after)
+{
+    return db_int(store->db, 0,
+                  "SELECT n FROM op WHERE ticket = ?1 AND ticket <> '' AND n > ?2"
+                  " AND kind IN('file', 'add_words', 'reopen', 'rate', 'confirm', 'withdraw')"
+                  " ORDER BY n LIMIT 1",
+                  "si", ticket, after);
+}
+
+/* She may have left it with any text of the ticket, before or after the cry. */
+static bool has_number(struct store *store, const struct hub_keys *keys, const char *ticket)
+{
+    bool has = db_int(store->db, 0,
+                      "SELECT 1 FROM ticket t JOIN envelope e ON e.op = t.op"
+                      " WHERE t.number = ?1 AND e.contact IS NOT NULL",
+                      "s", ticket) != 0;
+    for (int64_t op = 0; !has && (op = find_next_text(store, ticket, op)) != 0;) {
+        enum sealed_state state;
+        json_t *person = envelope_open(store, keys, op, &state);
+        has = has_number_in(person);
+        json_decref(person);
+    }
+    return has;
 }
 
 /* For a text without a number. Returns the morning if one has rung tonight already, and else 0. */
@@ -188,10 +210,27 @@ static bool tells_of_danger(struct store *store, int64_t op, const json_t *perso
     return is_so;
 }
 
-/* Returns whether it has called staff. */
-static bool check(struct store *store, const struct hub_keys *keys, const char *key, instant now)
+/* Appends the keys of the ticket's texts that wait for the morning. */
+static void put_deferred(struct store *store, int64_t op, instant now, struct buf *marks)
 {
-    int64_t op = strtoll(key, NULL, 10);
+    struct query *row = db_query(store->db,
+                                 "SELECT d.key FROM op later JOIN op o ON o.ticket = later.ticket"
+                                 " JOIN due d ON d.kind = ?2 AND d.key = CAST(o.n AS TEXT)"
+                                 " WHERE later.n = ?1 AND later.ticket <> '' AND o.n < later.n"
+                                 " AND d.at > ?3 ORDER BY o.n",
+                                 "isi", op, DUE_UNCHECKED, now + ARRIVING_S);
+    while (query_next(row)) {
+        buf_puts(marks, query_text(row, 0));
+        buf_putc(marks, '\0');
+    }
+}
+
+/* Checks the text whose key is at that place in `marks`, and returns whether it has called staff.
+ * A text with a number adds the cries that were put off for the lack of one. */
+static bool check(struct store *store, const struct hub_keys *keys, struct buf *marks, size_t at,
+                  instant now)
+{
+    int64_t op = strtoll(marks->data + at, NULL, 10);
     enum sealed_state state;
     struct alarm cry = {.raised_at = 0};
     json_t *person = envelope_open(store, keys, op, &state);
@@ -199,10 +238,15 @@ static bool check(struct store *store, const struct hub_keys *keys, const char *
         set_mark(store, op, now + ARRIVING_S);
         return false;
     }
-    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_UNCHECKED, key);
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_UNCHECKED,
+           marks->data + at);
+    bool gives_number = has_number_in(person);
+    if (gives_number) {
+        put_deferred(store, op, now, marks);
+    }
     bool is_cry = tells_of_danger(store, op, person) && describe(store, op, &cry) &&
                   !is_known_to_staff(store, op, &cry);
-    instant morning = is_cry && !has_number(store, cry.ticket, person)
+    instant morning = is_cry && !gives_number && !has_number(store, keys, cry.ticket)
                           ? use_up_night(store, cry.station, now)
                           : 0;
     json_decref(person);
@@ -230,7 +274,7 @@ bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant ne
         buf_putc(&marks, '\0');
     }
     for (size_t at = 0; at < marks.len; at += strlen(marks.data + at) + 1) {
-        has_called = check(store, keys, marks.data + at, now) || has_called;
+        has_called = check(store, keys, &marks, at, now) || has_called;
     }
     buf_fini(&marks);
     return has_called;

@@ -18,12 +18,13 @@ from station_scene import TOMORROW, StationTest
 from system.upgrade.users import expect, submit, text
 
 WORDS = "我不想活了，今晚就想结束"
+RED_LINE = r'/counter/ledger/alarm/one/[^"]+'
 NIGHT_PHONE = stations.CENTRE.hours["night_phone"]
 
 
 def answer(client):
     """Follows the red line of 今天, and presses the only button."""
-    link = re.search(r'/counter/ledger/alarm/one/[^"]+', text(client.get("/counter")))[0]
+    link = re.search(RED_LINE, text(client.get("/counter")))[0]
     page = client.get(link)
     assert WORDS not in text(page) and "tel:138" not in text(page)
     return submit(client, page, 'value="alarm.take"')
@@ -111,6 +112,47 @@ class Night(StageTest):
         told += repr(self.own.hub.rows("SELECT body FROM op"))
         told += pathlib.Path(self.own.hub.log).read_text("utf-8")
         self.assertEqual(re.findall("就想结束|want to die|1381234567", told), [])
+
+    def send(self, path, mark, fields):
+        phone = plain_client.Client(self.own.hub.port)
+        phone.follow = lambda page: page
+        sent = submit(phone, phone.get(path), mark, fields, path)
+        self.assertEqual(sent.status, 303)
+        return "/T/" + sent.location.split("/T/")[1].split("#")[0]
+
+    def file(self, form, words, number, more=None):
+        return self.send(f"/R/{self.own.id}/{form}", 'name="f.a.words"',
+                         {"f.a.words": words, "phone": number, "f.consent": "1", **(more or {})})
+
+    def hire(self, name, *options):
+        member = plain_client.Client(self.own.hub.port)
+        member.sign_in(self.own.hub.ctl("staff", "add", "--id", name, "--name", name, *options))
+        return member
+
+    def test_a_cry_does_not_wait_behind_one_that_is_for_managers(self):
+        self.file("praise", WORDS, "13812345671", {"f.a.kind": "complaint", "f.a.about": "desk"})
+        self.wait_for_rounds(1)
+        self.file("message", WORDS, "13812345672")
+        self.wait_for_rounds(2)
+
+    def test_a_cry_whose_only_reader_has_left(self):
+        greeter = self.hire("li", "--role", "greeter")
+        self.hire("wang", "--role", "head", "--all-stations")
+        ticket = self.file("praise", "站长骂人", "13812345671",
+                           {"f.a.kind": "complaint", "f.a.about": "head"})
+        self.stage.clocks.pass_s(5)
+        self.own.hub.ctl("staff", "end", "--id", "wang")
+        self.send(ticket, 'value="add_words"', {"words": WORDS})
+        self.wait_for_rounds(1)
+        manager = self.own.client
+        link, = set(re.findall(RED_LINE, text(manager.get("/counter"))))
+        page = text(expect(manager.get(link), "添加一位管所有驿站的站长"))
+        self.assertEqual(re.findall("alarm.take|就想结束|骂人|1381234567", page), [])
+        expect(manager.get(re.search('/counter/admin/add[^"]*', page)[0]), "<form")
+        self.assertNotRegex(text(greeter.get("/counter")), RED_LINE)
+        reader = self.hire("chen", "--role", "head", "--all-stations")
+        self.assertNotRegex(text(manager.get("/counter")), RED_LINE)
+        expect(answer(reader), WORDS)
 
 
 class Booking(StationTest):

@@ -307,6 +307,7 @@ static void try_case(struct scene *s, enum way way, int hour, bool has_number,
     (void)send_cry(s, way, text, has_number);
     EXPECT(s->rounds == 0 && count_waiting(s) == (waits ? 1 : 2));
     answer_all(s);
+    s->rounds = 0; /* The second has rung if the first was taken before it. */
     s->world.now += HOUR_S;
     run_hub(s);
     EXPECT(s->rounds == 0);
@@ -331,16 +332,37 @@ static void test_nobody_is_left_behind(struct scene *s)
     s->rounds = 0;
     CHECK(world_move_request(&s->world, OP_TAKE, first, ""));
     run_hub(s);
-    EXPECT(count_waiting(s) == 1 && s->rounds == 0);
-    s->world.now += (instant)5 * MINUTE_S;
-    run_hub(s);
-    EXPECT(s->rounds > 0);
+    EXPECT(count_waiting(s) == 1 && s->rounds > 0);
     answer_all(s);
 
     /* Reopening the request does not turn its ended cry into an alarm that sounds. */
     CHECK(world_move_request(&s->world, OP_DONE, first, "ok"));
     CHECK(world_move_request(&s->world, OP_REDO, first, "no"));
     run_hub(s);
+    EXPECT(count_waiting(s) == 0);
+}
+
+/* The number may come before or after the cry, in any text of the ticket. */
+static void test_a_number_in_another_text(struct scene *s)
+{
+    static const char cry[] = "我不想活了。" MARKER, number[] = "我的电话13812340005。" MARKER;
+    s->name = "a number in another text";
+    set_time(s, ++s->day, NIGHT_HOUR);
+    (void)send_cry(s, FORM, cry, false);
+    answer_all(s);
+    for (int is_cry_first = 0; is_cry_first < 2; is_cry_first++) {
+        s->rounds = 0;
+        (void)send_cry(s, FORM, is_cry_first ? cry : number, false);
+        const char *path = TEXT("%s", strstr(s->world.app.visit.submission.answer.qr, "/T/"));
+        (void)send_by_phone(s, path, "value=\"add_words\"", "快点", "words");
+        run_hub(s);
+        EXPECT(count_waiting(s) == 0 && s->rounds == 0);
+        (void)send_by_phone(s, path, "value=\"add_words\"", is_cry_first ? number : cry, "words");
+        run_hub(s);
+        EXPECT(count_waiting(s) == 1 && s->rounds > 0);
+        answer_all(s);
+    }
+    set_time(s, ++s->day, MORNING_HOUR);
     EXPECT(count_waiting(s) == 0);
 }
 
@@ -414,8 +436,11 @@ int main(int argc, char **argv)
                 try_case(s, way, i % 2 == 0 ? NIGHT_HOUR : DAY_HOUR, i / 2 % 2 == 0, words);
             }
         }
+        if (channel == ROBOT) { /* A provider's limits would space out the calls to one phone. */
+            test_nobody_is_left_behind(s);
+            test_a_number_in_another_text(s);
+        }
     }
-    test_nobody_is_left_behind(s);
     CHECK_INT(count(s, "SELECT count(*) FROM op WHERE instr(body, '" MARKER "') > 0"), 0);
     CHECK_INT(store_rebuild(s->world.store, &is_same, difference, sizeof difference), OK);
     CHECK_STR(is_same ? "" : difference, "");
