@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/domain/body_writer.h"
 #include "core/domain/rules_version.h"
+#include "core/staff/complaint.h"
 #include "core/staff/member.h"
 #include "core/staff/slip_code.h"
 #include "core/store/internal.h"
@@ -60,7 +61,8 @@ bool bare_number_find_rights(struct store *store, const char *ticket, const char
     (void)str_copy(programme, sizeof programme, query_text(query, 1));
     query_end(query);
     bool is_helped = may_help(store, ticket, staff);
-    bool is_ordinary = !retired_is_discreet(store, is_request, programme);
+    bool is_ordinary = !retired_is_discreet(store, is_request, programme) &&
+                       !(is_request && complaint_is_about_staff(store, ticket));
     bool is_hers = claim.proof == NUMBER_WITH_CODE
                        ? !slip_is_void(store, ticket, claim.issued_at)
                        : claim.proof == NUMBER_WITH_PHONE && !is_request;

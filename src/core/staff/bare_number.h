@@ -10,8 +10,8 @@
  * may not read the door password (core/staff/slip_code.h). A phone number that a texted code has
  * confirmed is worth the same for a booking, and a card checks its holder in.
  *
- * Discreet is a confidential ticket or its twin (core/content/catalogue/discreet.h). Typed replies
- * and the password for a visit always need the token. */
+ * Discreet is a confidential ticket or its twin (core/content/catalogue/discreet.h), or a complaint
+ * about staff. Typed replies and the password for a visit always need the token. */
 #ifndef CORE_STAFF_BARE_NUMBER_H
 #define CORE_STAFF_BARE_NUMBER_H
 

@@ -10,6 +10,7 @@
 #include "core/domain/number.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
+#include "core/store/internal.h"
 #include "core/store/ops/submit.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -21,11 +22,13 @@
 
 static const char content[] = REQUEST("harm",
                                       "\"name\":\"V\",\"confidential\":true,\"shown\":\"M\"")
-    REQUEST("meet", "\"name\":\"M\"") REQUEST(
-        "repair",
-        "\"name\":\"Repair\"") "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
-                               "\"shown\":\"M\",\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
-                               "\"capacity\":9,\"dates_max\":4}]";
+    REQUEST("feedback", "\"name\":\"F\",\"fields\":[{\"id\":\"kind\",\"kind\":\"choice\","
+                        "\"label\":\"K\",\"options\":[{\"id\":\"complaint\",\"name\":\"C\"}]}]")
+        REQUEST("meet", "\"name\":\"M\"") REQUEST(
+            "repair",
+            "\"name\":\"Repair\"") "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
+                                   "\"shown\":\"M\",\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
+                                   "\"capacity\":9,\"dates_max\":4}]";
 
 struct stage {
     struct world world;
@@ -201,6 +204,29 @@ static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s,
     CHECK_STR(move(s, OP_WITHDRAW, file(s, kind), "helper", "wang"), "withdrawn");
 }
 
+/* The member whom it is about can work out an old code, and is shown a plain one. */
+static void test_a_plain_code_does_not_withdraw_a_complaint(struct stage *s)
+{
+    for (int is_old_kiosk = 0; is_old_kiosk < 2; is_old_kiosk++) {
+        struct test_kiosk *kiosk = &s->world.kiosks[0];
+        char ticket[TICKET_SIZE];
+        int64_t enrolment = store_meta_int(kiosk->store, "number", 0);
+        number_make((uint32_t)enrolment, (uint32_t)++s->phone, ticket);
+        CHECK_INT(world_do(kiosk->store, &kiosk->env, OP_FILE, ticket,
+                           ",\"request\":\"feedback\",\"grid\":\"\",\"urgency\":\"urgent\","
+                           "\"fields\":{\"kind\":\"complaint\"}",
+                           PROOF_NONE)
+                      .code,
+                  VERDICT_ACCEPTED);
+        world_settle(&s->world);
+        CHECK_STR(move(s, OP_WITHDRAW, ticket, is_old_kiosk ? "token" : "proof",
+                       is_old_kiosk ? "" : "code"),
+                  "filed");
+        CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", make_token(s, ticket, TICKET_REQUEST)),
+                  "withdrawn");
+    }
+}
+
 static void test_a_confidential_booking(struct stage *s)
 {
     const char *ticket = book(s, 1, ""), *token = make_token(s, ticket, TICKET_BOOKING);
@@ -258,6 +284,7 @@ int main(void)
     test_a_discreet_request_is_moved_only_with_the_code(&stage, "meet");
     test_a_kiosk_of_release_0_8_only_takes_back(&stage);
     test_the_hub_refuses_a_void_slip(&stage);
+    test_a_plain_code_does_not_withdraw_a_complaint(&stage);
     test_a_confidential_booking(&stage);
     test_a_scan_opens_the_other_dates_of_its_slip(&stage);
     test_a_second_kiosk_finds_a_code(&stage);
