@@ -17,8 +17,8 @@
     "\"name\":{\"zh\":\"east\"},\"buildings\":[{\"first\":1,\"last\":3,\"floors\":6}]}]"
 #define HEADER "姓名,住址,电话,出生日期\n"
 
-enum correction { ONE_CHARACTER, WHOLE_NAME, TWICE, BUILDING, MERGED, CORRECTIONS };
-enum fate { STAYS, IS_ERASED, DIES, FATES };
+enum correction { ONE_CHARACTER, WHOLE_NAME, TWICE, BUILDING, ROOM, MERGED, CORRECTIONS };
+enum fate { STAYS, IS_ERASED, DIES, HAS_JUST_DIED, FATES };
 static const char *const tables[] = {HEADER "孙立秋,east 1-301\n",
                                      HEADER "孙立秋,east 1-301,13800000001,1950-03-08\n"};
 
@@ -82,13 +82,13 @@ static void enter(struct scene *s, enum op_kind kind, json_t *body, json_t *pers
 }
 
 static void write_entry(struct scene *s, const struct person *was, const char *name,
-                        int32_t building, json_t *more)
+                        int32_t building, const char *room, json_t *more)
 {
     const struct estate *estate = catalogue_find_estate(store_catalogue(s->hub), "east");
     json_t *body = resident_body(estate, building, was != NULL ? was->household : "", was);
     json_object_update_new(body, more != NULL ? more : json_object());
     enter(s, OP_RESIDENT, body,
-          person_details_json(&(struct person_details){.name = name, .room = "301"}));
+          person_details_json(&(struct person_details){.name = name, .room = room}));
 }
 
 /* Returns her number afterwards. */
@@ -96,18 +96,18 @@ static int32_t correct(struct scene *s, enum correction how)
 {
     struct person first = find(s, 1);
     if (how == MERGED) {
-        write_entry(s, NULL, "孙丽秋", 1, NULL);
+        write_entry(s, NULL, "孙丽秋", 1, "301", NULL);
         struct person kept = find(s, 2);
         write_entry(
-            s, &kept, "孙丽秋", 1,
+            s, &kept, "孙丽秋", 1, "301",
             json_pack("{ss sI}", "merge", first.id, "merge_version", (json_int_t)first.version));
         return 2;
     }
     write_entry(s, &first, how == WHOLE_NAME ? "欧阳小梅" : "孙丽秋", how == BUILDING ? 2 : 1,
-                NULL);
+                how == ROOM ? "401" : "301", NULL);
     if (how == TWICE) {
         struct person second = find(s, 1);
-        write_entry(s, &second, "孙丽秀", 1, NULL);
+        write_entry(s, &second, "孙丽秀", 1, "301", NULL);
     }
     return 1;
 }
@@ -167,11 +167,12 @@ static void check_case(const char *table, enum correction how, enum fate fate, b
     }
     if (fate == IS_ERASED) {
         erase(&s, &her);
-    } else if (fate == DIES) {
+    } else if (fate != STAYS) {
         enter(&s, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", her.id, "state", "died"), NULL);
-        pass_days(&s, 40);
+        pass_days(&s, fate == DIES ? 40 : 0);
     }
-    const char *expected = is_old || (how == BUILDING && fate == STAYS) ? "doubted" : "not added";
+    const char *expected =
+        is_old || ((how == BUILDING || how == ROOM) && fate == STAYS) ? "doubted" : "not added";
     const char *name =
         arena_printf(&s.arena, "correction %d, fate %d, %zu bytes:", how, fate, strlen(table));
     CHECK_STR(arena_printf(&s.arena, "%s %s", name, try_again(&s, table)),

@@ -47,7 +47,7 @@ struct planner {
     struct lookup gone;    /* by mark: residents who moved away or died, and were erased */
     struct lookup merged;  /* the entries that a merge has replaced */
     struct lookup former;  /* by resident: the marks from before corrections and merges */
-    struct lookup renamed; /* by mark: the same of the residents who are not erased */
+    struct lookup renamed; /* by former mark: a resident who is not erased, or NULL if not kept */
     struct quick_reader reader;
     const struct op_id *new_households;
     struct arena arena, scratch;
@@ -378,11 +378,6 @@ static void consider(void *ctx, const struct person *person, const struct person
     struct one one = {.estate = catalogue_find_estate(p->import->catalogue, person->estate),
                       .building = person->building,
                       .person = person};
-    for (const struct lookup_link *at = NULL;
-         details != NULL && (at = next_former(p, person, at)) != NULL;) {
-        const struct former_marks *was = at->item;
-        lookup_add(&p->renamed, hash_word(find_former_building(p, was), was->marks.home), at->item);
-    }
     if (details == NULL) {
         if (person_has_ended(person)) {
             note_gone(p, &one);
@@ -393,17 +388,23 @@ static void consider(void *ctx, const struct person *person, const struct person
     const uint64_t keys[] = {namesake_key(&one), hash_part(one.name_hash, details->born),
                              hash_part(one.name_hash, details->phone),
                              room_key(&one, details->room), room_key(&one, "")};
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (has_key(&p->in_file, keys[i])) {
-            struct one *kept = arena_alloc(&p->arena, sizeof *kept);
-            one.details = person_details_copy(details, p->import->arena);
-            *kept = one;
-            kept->person = keep_person(p, person);
-            kept->household = kept->person->household;
-            add_identity(&p->in_register, kept);
-            lookup_add(&p->homes, room_key(kept, details->room), kept);
-            return;
-        }
+    bool is_needed = person_has_ended(person) && next_former(p, person, NULL) != NULL;
+    for (size_t i = 0; !is_needed && i < sizeof keys / sizeof keys[0]; i++) {
+        is_needed = has_key(&p->in_file, keys[i]);
+    }
+    struct one *kept = NULL;
+    if (is_needed) {
+        kept = arena_alloc(&p->arena, sizeof *kept);
+        one.details = person_details_copy(details, p->import->arena);
+        *kept = one;
+        kept->person = keep_person(p, person);
+        kept->household = kept->person->household;
+        add_identity(&p->in_register, kept);
+        lookup_add(&p->homes, room_key(kept, details->room), kept);
+    }
+    for (const struct lookup_link *at = NULL; (at = next_former(p, person, at)) != NULL;) {
+        const struct former_marks *was = at->item;
+        lookup_add(&p->renamed, hash_word(find_former_building(p, was), was->marks.home), kept);
     }
 }
 
@@ -471,14 +472,39 @@ static struct one *find_at_door(const struct planner *p, const struct one *one,
     return NULL;
 }
 
+static const struct lookup_link *next_renamed(const struct planner *p, const struct one *one,
+                                              const struct lookup_link *at)
+{
+    struct person_marks marks =
+        quick_copy_make_marks(&p->reader.key, one->estate->id, one->building, &one->details, false);
+    return lookup_next(&p->renamed, hash_word(building_key(one->estate, one->building), marks.home),
+                       at);
+}
+
+/* Returns a resident who was once listed like the row, and has moved away or died since. A mark is
+ * too short to change a living resident's entry by it, so that is left to staff as a doubt. */
+static struct one *find_ended(const struct planner *p, const struct one *one)
+{
+    for (const struct lookup_link *at = NULL; (at = next_renamed(p, one, at)) != NULL;) {
+        struct one *other = at->item;
+        if (other != NULL && other->match == NULL && person_has_ended(other->person) &&
+            births_agree(one, other)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
 /* Twins are two people only if the register already has both. */
 static void match(struct planner *p)
 {
-    for (size_t i = 0; i <= LIKENESSES; i++) {
+    for (size_t i = 0; i < LIKENESSES + 2; i++) {
         for (struct one *one = p->file; one < p->file + p->n; one++) {
             if (one->match == NULL) {
-                one->match = i < LIKENESSES ? find_like(one, &p->in_register, &likenesses[i])
-                                            : find_at_door(p, one, had_name);
+                one->match = i < LIKENESSES    ? find_like(one, &p->in_register, &likenesses[i])
+                             : i == LIKENESSES ? find_at_door(p, one, had_name)
+                             : one->is_unsure  ? NULL
+                                               : find_ended(p, one);
             }
             if (one->match != NULL) {
                 one->match->match = one;
@@ -583,9 +609,7 @@ static const char *doubt_of(struct planner *p, const struct one *one)
         if (alike != NULL) {
             return IF(p->import, MSG_IMPORT_DOUBT_MISSPELT, alike->details.name);
         }
-        struct person_marks marks = quick_copy_make_marks(&p->reader.key, one->estate->id,
-                                                          one->building, &one->details, false);
-        if (has_key(&p->renamed, hash_word(building_key(one->estate, one->building), marks.home))) {
+        if (next_renamed(p, one, NULL) != NULL) {
             return IT(p->import, MSG_IMPORT_DOUBT_FORMER);
         }
         return has_key(&p->gone, building_key(one->estate, one->building))
