@@ -11,7 +11,7 @@ add_test(NAME privacy_wizard_markers COMMAND ${Python3_EXECUTABLE} -B test_wizar
 set_tests_properties(privacy_wizard_markers PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_test_seconds(25 privacy_wizard_markers)
 yizhan_long_tests(privacy_wizard_markers)
-yizhan_sample(privacy_wizard_markers WizardMarkerTest.test_centre)
+yizhan_sample(privacy_wizard_markers centre)
 
 add_test(NAME privacy_complained_of COMMAND ${Python3_EXECUTABLE} -B test_complained_of.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -24,8 +24,8 @@ add_test(NAME privacy_next_user COMMAND ${Python3_EXECUTABLE} -B test_next_user.
 set_tests_properties(privacy_next_user PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_test_seconds(25 privacy_next_user)
 yizhan_long_tests(privacy_next_user)
-yizhan_sample(privacy_next_user NextUserTest.test_rest_stop
-  NextUserTest.test_an_ordinary_draft_survives_a_reload)
+yizhan_sample(privacy_next_user rest_stop
+  an_ordinary_draft_survives_a_reload)
 
 add_test(NAME privacy_phone_readers COMMAND ${Python3_EXECUTABLE} -B test_phone_readers.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
