@@ -140,6 +140,10 @@ struct verdict script_play(struct script *script, size_t i, const struct step *s
         put_json(script, "'ticket':'$T',", &body);
     }
     put_json(script, step->members, &body);
+    if (step->kind == OP_CONFIRM || step->kind == OP_RATE || step->kind == OP_REOPEN ||
+        step->kind == OP_REBOOK || step->kind == OP_ENTRUST) {
+        buf_puts(&body, ",\"proof\":\"code\""); /* The visitor has typed her short code. */
+    }
     buf_putc(&body, '}');
     if (is_signed) {
         CHECK(store_meta_get(kiosk->store, "kiosk", kiosk_id, sizeof kiosk_id));

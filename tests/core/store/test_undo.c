@@ -312,7 +312,7 @@ static const char undo_nothing[] =
     "warden_assign warden_report warden_link warden_pass edit_dismiss "
     "care_move care_move_end "
     "timelines "
-    "contact rename "
+    "contact rename void_slip "
     "warning_dismiss warning_restore "
     "import_end read reprint";
 

@@ -215,7 +215,7 @@ class OpenWork(StationTest):
         tree = self.tap("menu.lend", f"item.{self.own.id}-umbrellas")
         self.tap(*(["contact.none"] if tree.has("contact.none") else []), "submit")
         self.kiosk.end_visit()
-        self.tap("menu.report", "室外路灯坏了")
+        self.tap("menu.report", "室外路灯坏了", "place.other")
         self.kiosk.type("K12")
         self.tap("form.next", "field.what.out", "contact.none", "contact.agree", "submit")
         self.kiosk.end_visit()
