@@ -82,10 +82,29 @@ static int64_t find_own_row(struct application *a)
     return a->n;
 }
 
+/* The last step completes the wish and its claim in the turn after its own
+ * (features/wall/course.c), and those events have its words too. */
+static void forget_completions(struct store *store, int64_t op, const json_t *body)
+{
+    (void)body;
+    int64_t turn = db_int(store->db, 0, "SELECT turn + 1 FROM op WHERE n = ?1", "i", op);
+    struct query *query = db_query(
+        store->db,
+        "SELECT v.ticket FROM ticket_event v JOIN feed f ON f.tbl = 'ticket' AND f.key = v.ticket"
+        " WHERE v.turn = ?1 ORDER BY v.ticket",
+        "i", turn);
+    while (query_next(query)) {
+        feed_mark_ticket(store, query_text(query, 0));
+    }
+    db_run(store->db, "UPDATE ticket_event SET note = ?2 WHERE turn = ?1 AND note <> ''", "is",
+           turn, TYPED_ERASED_MARK);
+}
+
 const struct typed_row public_words_rows[] = {
     {OP_POST, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
     {OP_POSTING_CHANGE, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
-    {OP_POSTING_STEP, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
+    {OP_POSTING_STEP, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end,
+     .forget = forget_completions},
     {OP_CONCERN_WORDS, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
     {0}};
 
