@@ -36,7 +36,7 @@ const char *result_name_subject(const struct canvas *canvas)
         parts[1] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, intent->book.seats));
     }
     if (intent->kind == OP_FILE) {
-        parts[1] = asked_find_posting(canvas, intent->file.shown);
+        parts[1] = asked_find_posting(canvas, asked_read_filed(canvas, intent));
     }
     return text_join(canvas->arena, canvas->lang, parts, parts[1] != NULL ? 2 : 1);
 }

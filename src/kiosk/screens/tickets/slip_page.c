@@ -126,7 +126,7 @@ static void fill_answers(const struct canvas *canvas, const struct request_kind 
                          const struct intent *intent, struct slip_data *out)
 {
     struct fact facts[DRAFT_ANSWERS_MAX];
-    size_t n = asked_facts(canvas, kind, intent->file.shown, facts);
+    size_t n = asked_facts(canvas, kind, asked_read_filed(canvas, intent), facts);
     for (size_t i = 0; i < n && i < SLIP_ASKED_MAX; i++) {
         out->asked[i] = (struct slip_field){facts[i].label, facts[i].value};
     }

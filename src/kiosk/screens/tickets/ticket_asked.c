@@ -1,12 +1,30 @@
 #include "kiosk/screens/tickets/ticket_asked.h"
 
+#include <stdlib.h>
+
 #include <jansson.h>
 
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
+#include "core/store/records/filing.h"
 #include "features/wall/answered.h"
 #include "features/wall/content.h"
 #include "kiosk/layout/answers.h"
+
+const char *asked_read_filed(const struct canvas *canvas, const struct intent *intent)
+{
+    if (intent->file.posting[0] == '\0' || canvas->app->setup.store == NULL) {
+        return intent->file.shown;
+    }
+    json_t *part = json_pack("{ss so?}", "posting", intent->file.posting, "shown",
+                             json_loads(intent->file.shown, 0, NULL));
+    filing_add_posting(canvas->app->setup.store, part);
+    char *text = json_dumps(json_object_get(part, "shown"), JSON_COMPACT);
+    const char *shown = text != NULL ? arena_strdup(canvas->arena, text) : "";
+    free(text);
+    json_decref(part);
+    return shown;
+}
 
 const char *asked_find_posting(const struct canvas *canvas, const char *shown)
 {

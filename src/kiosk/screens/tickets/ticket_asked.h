@@ -17,6 +17,8 @@ bool asked_put_at_left(const struct canvas *canvas, struct column *column);
 void asked_put_unless(const struct canvas *canvas, struct column *column, bool is_put);
 /* Why it is not withdrawn, where others have joined it. */
 void asked_put_joined(const struct canvas *canvas, struct column *column);
+/* Returns such answers for a request that was just filed, whose op lacks its posting's words. */
+const char *asked_read_filed(const struct canvas *canvas, const struct intent *intent);
 /* The words of the posting that such answers are about, or NULL. */
 const char *asked_find_posting(const struct canvas *canvas, const char *shown);
 
