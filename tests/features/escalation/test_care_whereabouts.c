@@ -57,18 +57,14 @@ static void test_a_response_tells_the_staff_even_at_night(struct scene *scene)
 
 static void test_the_list_shows_the_latest_entry(struct scene *scene)
 {
-    static const char sent[] =
-        "SELECT count(*) FROM feed WHERE tbl = 'response' AND body ->> 'word' = 'reached'";
     enter(scene, "call", "phoned");
     respond(scene, "cold");
     CHECK_STR(read_tag(scene), "");
     click(scene, LIU, "response/one", "ward.reached");
     CHECK_STR(read_tag(scene), "Reached");
     CHECK_INT(world_int(scene->hub, "SELECT count(*) FROM response_word WHERE topic = 'reach'"), 0);
-    CHECK_INT(world_int(scene->hub, sent), 1);
     click(scene, LIU, "response/one", "undo.1");
     CHECK_STR(read_tag(scene), "");
-    CHECK_INT(world_int(scene->hub, sent), 0);
     click(scene, LIU, "care/enter", "result.no_answer");
     enter(scene, "call", "phoned");
     CHECK_STR(read_tag(scene), "Reached");

@@ -43,13 +43,13 @@ static void test_a_dated_draft(struct office *office)
     CHECK_INT(count_to_tell(office, "demo"), 1);
 }
 
-/* One person waits behind a pair, although one place is free. */
+/* Two pairs wait, because the one free place fits neither. */
 static void test_an_edit_that_frees_no_place(struct office *office)
 {
-    static const int seats[] = {2, 2, 1};
+    static const int seats[] = {2, 2, 2};
     char ticket[TICKET_SIZE];
     const char *id = office_create(office, &office->head, CONTENT_SERIES,
-                                   "{" CLASS ",'capacity':3,'party_max':2,'waiting_max':3}");
+                                   "{" CLASS ",'capacity':3,'party_max':2,'waiting_max':4}");
     for (int i = 0; i < 3; i++) {
         (void)link_book(&office->world.kiosks[0], arena_printf(&office->arena, "%s.2026-12-02", id),
                         seats[i], "hub", i + 1, ticket);

@@ -40,6 +40,7 @@ endforeach()
 add_executable(walk_told told.c told_kiosk.c told_moves.c told_reading.c told_rules.c ../ways_in/kiosk.c)
 target_link_libraries(walk_told PRIVATE flags moves_walk screens_world)
 yizhan_long_programs(walk_told)
+add_dependencies(optimised-for-tests walk_told)
 add_test(NAME test_told COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_told.py
   ${YIZHAN_OPTIMISED}/walk_told)
 set_tests_properties(test_told PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
