@@ -215,8 +215,8 @@ static void rename_on_home(struct history *h)
     *one = (struct entry){.at = h->office.world.clock.wall, .author = head, .is_from_home = true};
     one->sets[slot] = true;
     one->base[slot] = shown(h, slot);
-    editor_do(head, arena_printf(&h->office.arena, "tile.%s name =w%d%c|E%d release", slots[slot].id,
-                                 number, 'a' + slot, number));
+    editor_do(head, arena_printf(&h->office.arena, "tile.%s name =w%d%c|E%d release",
+                                 slots[slot].id, number, 'a' + slot, number));
     if (editor_can(head, "publish")) {
         editor_do(head, "publish");
     }
