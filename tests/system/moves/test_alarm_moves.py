@@ -294,6 +294,8 @@ def press_sos(test):
 
 
 def call_then_press_sos(test):
+    if test.kiosk.settled().has("idle.continue"):  # The last order may have let time pass.
+        test.kiosk.tap("idle.continue")
     test.kiosk.tap("nav.call")
     test.kiosk.wait_handed_over()
     test.kiosk.tap("nav.home")

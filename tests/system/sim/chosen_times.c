@@ -93,7 +93,7 @@ static void check_free_places(struct world *world)
                "  AND v.body ->> 'via' = 'phone')"
                " AND (b.seats = 1 OR NOT EXISTS (SELECT 1 FROM booking t"
                "  WHERE t.session = b.session AND t.turn_s >= 0))",
-               (long long)(WORLD_START_S + world->now_ms / 1000));
+               WORLD_START_S + (long long)world->now_ms / 1000);
     expect_no_rows(world, db, sql.data, "a party waits for places that are free");
     db_forget(db, sql.data);
     buf_fini(&sql);
