@@ -248,6 +248,7 @@ int main(int argc, char **argv)
     }
     printf("\n");
     play_all(&told, &content, first, is_news || !skips_bookings ? count : 0, told_news_play);
+    CHECK(told.agreements > 0 || count < HISTORIES_A_HUB || (skips_bookings && !is_news));
     count = is_news ? 0 : count;
     play_all(&told, &content, first, skips_bookings ? count : (count + 1) / 2, told_visits_play);
     play_all(&told, &content, first, skips_bookings ? count : (count + 3) / 4, told_wishes_play);

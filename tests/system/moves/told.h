@@ -53,7 +53,8 @@ struct told {
     int32_t lent; /* places that the kiosk held before the last move */
     struct wish wish;
     struct holder holders[WALK_TICKETS_MAX];
-    unsigned broken; /* one bit for each rule that the history has broken */
+    int64_t agreements; /* visits that were agreed in the histories of news */
+    unsigned broken;    /* one bit for each rule that the history has broken */
 };
 
 struct told_move {

@@ -93,7 +93,9 @@ static bool is_urgent(const struct news_walk *w, const struct knower *one)
     if (w->has_requests) {
         return !str_equal(known->time, page->time);
     }
-    return !page->is_gone &&
+    /* A holder who knows that she was refused needs no word when the session changes. */
+    bool knows_refusal = str_equal(known->state, "refused") && str_equal(page->state, "refused");
+    return !page->is_gone && !knows_refusal &&
            (page->is_off
                 ? !known->is_off
                 : known->is_off || one->may_have_read || !str_equal(known->state, page->state) ||
@@ -361,7 +363,7 @@ static bool wait_hours(struct news_walk *w, int slip)
     struct told *told = w->told;
     instant seconds = (instant)told_pick(told, 1, w->has_requests ? 40 : 5) * HOUR_S;
     (void)slip;
-    if (!w->has_requests && NOW + seconds > told->starts_at - 4 * HOUR_S) {
+    if (NOW + seconds > told->starts_at - 4 * HOUR_S) {
         return false;
     }
     told_pass(told, seconds);
@@ -468,15 +470,19 @@ static bool reply(struct news_walk *w, int slip)
     return is_made;
 }
 
-/* Staff agree it with her on the phone. It lies beyond the end of the history. */
+/* Staff agree a visit with the holder on the phone. The history ends before the visit's day. */
 static bool agree(struct news_walk *w, int slip)
 {
     struct told *told = w->told;
     struct knower *one = &w->all[slip];
-    int day = (int)day_of_instant(told->starts_at) + told_pick(told, 0, 1);
+    int day = (int)day_of_instant(NOW) + COMING_DAYS - told_pick(told, 1, 2);
     if (!press(w, slip, OP_AGREE, FORMAT("day=%d&time=%d", day, (int)told_pick(told, 0, 1)))) {
         return false;
     }
+    if (instant_of_day(day, 0) < told->starts_at) {
+        told->starts_at = instant_of_day(day, 0);
+    }
+    told->agreements++;
     told_pass(told, 0);
     read_pages(w);
     one->known.time = one->page.time;
