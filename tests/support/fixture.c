@@ -264,6 +264,7 @@ void fixture_set_back(const char *path)
         abort();
     }
     db_script(db,
+              "DROP VIEW report_use;"
               "DROP VIEW report_alarm; DROP VIEW report_access; DROP VIEW report_op;"
               "DROP VIEW report_helped; DROP VIEW report_presence; DROP VIEW report_job;"
               "DROP VIEW report_request; CREATE VIEW report_request AS SELECT ticket FROM request;"

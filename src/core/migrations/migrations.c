@@ -603,6 +603,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_54_editing},
     {format_55_sensor_gaps, format_55_slips},
     {format_56_roles, format_56_news},
+    {format_57_use},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

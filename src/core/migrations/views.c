@@ -125,6 +125,20 @@ static const char access_view[] =
     " " OP_STATION " FROM op"
     " WHERE kind IN('open', 'read', 'reprint', 'care_look', 'offer_look', 'loan_look', 'job_look')"
     " AND code = 'accepted';";
+
+/* The kiosks' daily totals. An errand can tell something about its reader, so errands are summed by
+ * station and month, and listed only from USE_ERRAND_LEAST (features/kiosk_use/use.h) on. */
+static const char use_view[] =
+    "DROP VIEW IF EXISTS report_use;"
+    "CREATE VIEW report_use AS SELECT substr(datetime(u.day * 86400, 'unixepoch'), 1, 10)"
+    " AS period, u.kiosk, u.what, u.item, CAST(sum(u.n) AS INTEGER) AS n, k.station"
+    " FROM use_count u JOIN kiosk k ON k.id = u.kiosk WHERE u.what <> 'errand'"
+    " GROUP BY u.day, u.kiosk, u.what, u.item, k.station"
+    " UNION ALL SELECT e.period, '', 'errand', e.item, CAST(sum(e.n) AS INTEGER), e.station FROM"
+    " (SELECT substr(datetime(u.day * 86400, 'unixepoch'), 1, 7) AS period, u.item, u.n, k.station"
+    " FROM use_count u JOIN kiosk k ON k.id = u.kiosk WHERE u.what = 'errand') AS e"
+    " GROUP BY e.period, e.item, e.station HAVING sum(e.n) >= 5;";
 /* clang-format on */
 
-const char *const report_views[] = {visitor_views, work_views, job_view, access_view, NULL};
+const char *const report_views[] = {visitor_views, work_views, job_view,
+                                    access_view,   use_view,   NULL};

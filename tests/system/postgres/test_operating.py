@@ -183,6 +183,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE request DROP COLUMN role CASCADE;"
              "ALTER TABLE booking DROP COLUMN came CASCADE, DROP COLUMN came_which,"
              " DROP COLUMN came_at;"
+             "DROP TABLE use_count, use_open CASCADE;"
              "DROP TABLE vault_row, vault_key, vault_reader;"
              "ALTER TABLE request DROP COLUMN merged_into CASCADE, DROP COLUMN first_kind CASCADE;"
              "INSERT INTO sensor_alarm(alarm, device, event, at) VALUES('kept', 'd', 'smoke', 1);"
