@@ -23,6 +23,7 @@ class DoubtedClock(Scene):
             self.assertIn(WARNING, today.body.decode())
             page = member.get("/counter/ledger/clock")
             self.assertEqual("clock.confirm" in page.body.decode(), role == "head")
+        self.assertRegex(page.body.decode(), r'href="/counter/admin[^>]*aria-current')
         ledger_forms.fill(member, page, "clock.confirm", {})
         self.assertNotIn(WARNING, member.get("/counter").body.decode())
 

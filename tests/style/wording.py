@@ -81,6 +81,9 @@ NAMES = {
 NAMES_IN_MESSAGES = {
     "服务器": "(?<!服务)(?<!;)中心",
     "驿站机": "(?<!这台)机器(?!人)",
+    "公告": "(?<!正在)发通知|告示",
+    "取消": "场(停办|不办了)|（停办）|驿站停办",
+    "cancel": r"(?i)\bcall(ed)? off",
     "kiosk": r"(?i)\bterminal",
     "staff web page": r"staff page",
     "technician": r"(?i)(?<!network's )administrator|\boperator",

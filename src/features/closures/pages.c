@@ -8,6 +8,7 @@
 #include "core/parse/moment.h"
 #include "core/parse/value.h"
 #include "core/store/mechanism.h"
+#include "features/closures/calendar.h"
 #include "features/publishing/publication.h"
 
 static const char *make_path(struct ledger_call *call, instant from, instant until, bool is_shut,
@@ -23,9 +24,29 @@ static enum msg name_ending(const struct ledger_call *call, const struct notice 
     return notice->closure->from <= call->now ? MSG_CLOSURE_END : MSG_CLOSURE_WITHDRAW;
 }
 
+static bool may_publish(const struct ledger_call *call)
+{
+    return publication_may(call->store, call->member, call->station);
+}
+
 /* ---- the first page ---- */
 
-static void put_coming(struct ledger_call *call)
+static const char *link_whole_day(struct ledger_call *call, day_number day)
+{
+    instant from = instant_of_day(day, 0);
+    return make_path(call, from > call->now ? from : 0, instant_of_day(day + 1, 0), false, NULL);
+}
+
+const char *closures_link_day(struct ledger_call *call, day_number day)
+{
+    instant from = instant_of_day(day, 0);
+    const struct notice *notice =
+        station_find_closure(catalogue_find_station(call->catalogue, call->station),
+                             from > call->now ? from : call->now, instant_of_day(day + 1, 0));
+    return notice != NULL ? LP(call, "closures/other/%s", notice->id) : link_whole_day(call, day);
+}
+
+void closures_put_coming(struct ledger_call *call)
 {
     int n = 0;
     const struct notice **all = station_list_closures(
@@ -41,6 +62,9 @@ static void put_coming(struct ledger_call *call)
                              .label = closures_say(notice->closure, call->lang, call->arena),
                              .line = presence_say_closure(call->catalogue, notice, call->lang,
                                                           call->arena)});
+        if (!may_publish(call)) {
+            continue;
+        }
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                .id = LP(call, "change.%d", n),
                                                .label = LT(call, MSG_CLOSURE_CHANGE),
@@ -56,7 +80,7 @@ static void show_days(struct ledger_call *call)
 {
     enum { DAYS_OFFERED = 8 };
     day_number today = day_of_instant(call->now);
-    put_coming(call);
+    closures_put_coming(call);
     ledger_heading(call, LT(call, MSG_CLOSURE_WHEN));
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "day.other",
@@ -65,13 +89,12 @@ static void show_days(struct ledger_call *call)
     for (int i = 0; i < DAYS_OFFERED; i++) {
         instant from = i > 0 ? instant_of_day(today + i, 0) : 0;
         ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_ROW,
-                       .id = LP(call, "day.%d", i),
-                       .label = i > 0 ? text_day(call->arena, call->lang, from)
-                                      : LT(call, MSG_CLOSURE_REST_OF_TODAY),
-                       .tag = i == 1 ? LT(call, MSG_DAY_TOMORROW) : NULL,
-                       .go = make_path(call, from, instant_of_day(today + i + 1, 0), false, NULL)});
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .id = LP(call, "day.%d", i),
+                                         .label = i > 0 ? text_day(call->arena, call->lang, from)
+                                                        : LT(call, MSG_CLOSURE_REST_OF_TODAY),
+                                         .tag = i == 1 ? LT(call, MSG_DAY_TOMORROW) : NULL,
+                                         .go = link_whole_day(call, today + i)});
     }
 }
 
@@ -184,11 +207,6 @@ static bool show_end(struct ledger_call *call)
 
 /* ---- the ledger ---- */
 
-static bool may_publish(const struct ledger_call *call)
-{
-    return publication_may(call->store, call->member, call->station);
-}
-
 static bool show(struct ledger_call *call)
 {
     const char *page = call->args[0];
@@ -196,7 +214,7 @@ static bool show(struct ledger_call *call)
         return false;
     }
     ledger_title(call, LT(call, MSG_CLOSURE_TITLE), LT(call, MSG_CLOSURE_LINE));
-    call->page.up = page[0] != '\0' ? "closures" : "";
+    call->page.up = page[0] != '\0' ? "closures" : call->is_browser ? "rota" : "";
     if (call->keys == NULL) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_OFFLINE), NULL);
     } else if (page[0] == '\0') {

@@ -6,6 +6,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/parse/spans.h"
 #include "core/store/mechanism.h"
+#include "features/closures/calendar.h"
 #include "features/publishing/page_edit.h"
 #include "features/publishing/publication.h"
 #include "features/rota/change.h"
@@ -134,7 +135,57 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
     return part;
 }
 
-static void put_table(struct ledger_call *call, const struct week *week)
+/* Returns the day's hours in which the aspect holds. */
+static struct opening_day find_hours(const struct ledger_call *call, const struct station *station,
+                                     enum presence_aspect aspect, day_number day)
+{
+    struct opening_day hours = {0};
+    instant midnight = instant_of_day(day, 0), from = midnight;
+    while (from < midnight + DAY_S && hours.n < OPENING_SPANS_MAX) {
+        struct presence_span span =
+            presence_find_span(call->catalogue, station, aspect, from, midnight + DAY_S);
+        if (span.until <= from) {
+            break;
+        }
+        hours.spans[hours.n].from_s = (int32_t)(span.from - midnight);
+        hours.spans[hours.n++].until_s = (int32_t)(span.until - midnight);
+        from = span.until;
+    }
+    return hours;
+}
+
+/* A browser's calendar begins with the hours of the door, and each day leads to its closure. */
+static void put_door(struct ledger_call *call, const struct station *station, day_number monday)
+{
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_CELL, .label = LT(call, MSG_HOURS_WHEN_OPEN)});
+    for (int i = 0; i < WEEK_DAYS; i++) {
+        instant from = instant_of_day(monday + i, 0), until = from + DAY_S;
+        struct outline_part part = {.kind = OUTLINE_CELL,
+                                    .column = i + 1,
+                                    .id = LP(call, "over.%d.door", i + 1),
+                                    .label = LT(call, MSG_ROTA_OVER)};
+        if (until > call->now) {
+            const struct notice *closure = station_find_closure(station, from, until);
+            /* Without a week, only the desk's hours are known. */
+            struct opening_day hours = find_hours(
+                call, station, station->week != NULL ? PRESENCE_OPEN : PRESENCE_THERE, monday + i);
+            part.id = LP(call, "%s.%d", hours.n > 0 ? "door" : "shut", i + 1);
+            part.label = hours.n > 0             ? spans_write(call->arena, &hours, "–")
+                         : station->week != NULL ? LT(call, MSG_HOURS_SHUT)
+                                                 : LT(call, MSG_HOURS_NO_SHIFT);
+            part.line = closure != NULL ? text_in(closure->title, call->lang) : NULL;
+            part.mark = closure != NULL ? OUTLINE_YELLOW : part.mark;
+            part.go = may_change(call) && (hours.n > 0 || closure != NULL)
+                          ? closures_link_day(call, monday + i)
+                          : NULL;
+        }
+        ledger_add(call, part);
+    }
+}
+
+static void put_table(struct ledger_call *call, const struct station *station,
+                      const struct week *week)
 {
     bool may = may_change(call);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
@@ -150,6 +201,9 @@ static void put_table(struct ledger_call *call, const struct week *week)
                                          .label = is_today ? LT(call, MSG_CARE_TAB_TODAY)
                                                            : text_weekday(call->lang, midnight),
                                          .line = text_date(call->arena, call->lang, midnight)});
+    }
+    if (call->is_browser) {
+        put_door(call, station, week->monday);
     }
     for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
         int minute = (int)(row->starts_s / MINUTE_S);
@@ -283,10 +337,15 @@ static void put_tools(struct ledger_call *call, day_number monday)
     }
 }
 
+static const char *say_title(const struct ledger_call *call)
+{
+    return LT(call, call->is_browser ? MSG_HOURS_TITLE : MSG_ROTA_TITLE);
+}
+
 static void show_week(struct ledger_call *call, const struct station *station,
                       const struct week *week)
 {
-    ledger_title(call, LT(call, MSG_ROTA_TITLE),
+    ledger_title(call, say_title(call),
                  LF(call, MSG_VOLUNTEER_SPAN,
                     text_date(call->arena, call->lang, instant_of_day(week->monday, 0)),
                     text_date(call->arena, call->lang, instant_of_day(week->monday + SUNDAY, 0))));
@@ -295,7 +354,10 @@ static void show_week(struct ledger_call *call, const struct station *station,
     rota_remind_attends(call);
     rota_remind_copies(call, false);
     put_tools(call, week->monday);
-    put_table(call, week);
+    put_table(call, station, week);
+    if (call->is_browser) {
+        closures_put_coming(call);
+    }
     print_days(call, station, week);
 }
 
@@ -386,7 +448,7 @@ static void offer(struct ledger_call *call)
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "ledger.rota",
                                            .icon = "calendar",
-                                           .label = LT(call, MSG_ROTA_TITLE),
+                                           .label = say_title(call),
                                            .line = LT(call, MSG_ROTA_LINE),
                                            .go = "rota"});
 }

@@ -25,6 +25,10 @@
 #define COUNTER_TOKEN_SIZE 33
 
 /* A page that is being written. */
+struct markup {
+    const char *html;
+};
+
 struct html {
     struct arena *arena;
     struct store *store; /* reads */
@@ -34,13 +38,12 @@ struct html {
     const struct draft_author *author; /* whose drafts the forms show (hub/web/drafts/drafts.h) */
     const char *query;                 /* what the page's address needs after its path, or NULL */
     const char *station; /* of a staff page whose reader has a choice of stations, or NULL */
+    /* The buttons for the staff pages that have no tab, and belong to the open one. */
+    struct markup related;
     struct buf out;
 };
 
-/* Zeroed, each of these three is empty. */
-struct markup {
-    const char *html;
-};
+/* Zeroed, these two and struct markup are empty. */
 struct attributes {
     const char *html; /* each begins with a space */
 };

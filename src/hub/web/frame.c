@@ -130,8 +130,8 @@ static void put_entry(const struct turn *turn, struct html *html,
                "<li%a><a href=\"%s\"%a>%s%s "
                "<span id=\"count-%d\" data-live class=\"count%s\"%a>%d</span></a></li>\n",
                live, link_page(turn, navigation, page), mark_current(entry == navigation->entry),
-               markup_icon(html, nav_labels[entry].icon), page->label, entry,
-               entry == NAV_EMERGENCY || entry == NAV_ADMIN ? " due" : "",
+               markup_icon(html, nav_labels[entry].icon), navigation_name_entry(page, html->lang),
+               entry, entry == NAV_EMERGENCY || entry == NAV_ADMIN ? " due" : "",
                html_flag(count <= 0, "hidden"), count);
 }
 
@@ -171,7 +171,7 @@ static void put_side(const struct turn *turn, struct html *html,
 /* On a page that the station does not use, the other unused pages have tabs too. */
 static bool has_tab(const struct navigation *navigation, const struct nav_page *page)
 {
-    return page->entry == navigation->entry &&
+    return page->entry == navigation->entry && page->under == NULL &&
            (page->is_used || (navigation->current != NULL && !navigation->current->is_used));
 }
 
@@ -186,8 +186,9 @@ static void put_sections(const struct turn *turn, struct html *html,
     if (n < 2) {
         return;
     }
-    html_write(html, "<nav class=\"sections tabs\" aria-label=\"%s\">",
-               navigation_find_first(navigation, navigation->entry)->label);
+    html_write(
+        html, "<nav class=\"sections tabs\" aria-label=\"%s\">",
+        navigation_name_entry(navigation_find_first(navigation, navigation->entry), html->lang));
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
         if (has_tab(navigation, page)) {
@@ -196,6 +197,21 @@ static void put_sections(const struct turn *turn, struct html *html,
         }
     }
     html_write(html, "</nav>\n");
+}
+
+static struct markup make_related(const struct turn *turn, struct html *html,
+                                  const struct navigation *navigation)
+{
+    size_t mark = html_mark(html);
+    for (size_t i = 0; navigation->found != NULL && i < navigation->n; i++) {
+        const struct nav_page *page = &navigation->pages[i];
+        if (page->is_used && page->under != NULL && page->under[0] != '\0' &&
+            str_equal(page->under, navigation->found->path)) {
+            html_button(html, (struct web_button){page->label, .classes = "related",
+                                                  .href = link_page(turn, navigation, page)});
+        }
+    }
+    return html_cut(html, mark);
 }
 
 /* A phone has room for one more entry after today and the requests. */
@@ -350,8 +366,8 @@ static void put_inside(const struct turn *turn, struct html *html)
 {
     struct navigation navigation = navigation_make(turn);
     bool has_intake = navigation.station[0] != '\0';
-    const struct nav_page *page = navigation.current != NULL
-                                      ? navigation.current
+    const struct nav_page *page = navigation.found != NULL
+                                      ? navigation.found
                                       : navigation_find_first(&navigation, navigation.entry);
     put_head(turn, html, turn->title == NULL && page != NULL ? page->label : turn->title);
     html_write(html, "<a class=\"skip\" href=\"#main\">%s</a>", html_say(html, MSG_WEB_SKIP));
@@ -364,6 +380,7 @@ static void put_inside(const struct turn *turn, struct html *html)
     html_write(html, "</header>\n");
     put_phone_tabs(turn, html, &navigation, has_intake);
     put_sections(turn, html, &navigation);
+    html->related = make_related(turn, html, &navigation);
 }
 
 /* A warden's pages have no navigation, no alerts and no script. */
@@ -493,11 +510,12 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
 /* ---- the navigation as a page ---- */
 
 static void put_pages(const struct turn *turn, struct html *html,
-                      const struct navigation *navigation, enum nav_entry entry, bool are_used)
+                      const struct navigation *navigation, enum nav_entry entry, bool are_in_menu)
 {
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == entry && page->is_used == are_used && !page->is_overview) {
+        if (page->entry == entry && (page->is_used && page->under == NULL) == are_in_menu &&
+            !page->is_overview) {
             html_write(html,
                        "<li>%s<span class=\"grow\">"
                        "<a href=\"%s\" class=\"open\" data-part=\"%s\">%s</a>%s</span>%s</li>\n",
@@ -518,7 +536,12 @@ static void put_group(const struct turn *turn, struct html *html,
         }
     }
     struct markup rows = html_cut(html, mark);
-    if (!markup_is_empty(rows)) {
+    if (!markup_is_empty(rows) && group == MSG_WEB_UNUSED_PAGES) {
+        html_write(html,
+                   "<details class=\"fold the-rest\"><summary>%s%s</summary>"
+                   "<div class=\"card\"><ul class=\"rows\">\n%s</ul></div></details>",
+                   html_say(html, group), markup_icon_as(html, "down", "i caret"), rows);
+    } else if (!markup_is_empty(rows)) {
         html_card_begin(html, (struct web_card){.title = html_say(html, group)});
         html_write(html, "<ul class=\"rows\">\n%s</ul>", rows);
         html_card_end(html);

@@ -19,7 +19,10 @@ static const char *const by_entry[NAV_ENTRIES] = {
     [NAV_MATCHING] = "/matching",
     [NAV_TEAMS] = "/teams",
     [NAV_FIGURES] = "/figures",
+    [NAV_SCREEN] = "/content#home-screen",
     [NAV_CONTENT] = "/content",
+    [NAV_HOURS] = "/rota",
+    [NAV_SETTINGS] = "/content#settings",
     [NAV_ADMIN] = "/staff",
 };
 
@@ -42,6 +45,7 @@ static const struct {
     {"/admin/retire", "/kiosk#enrol"},
     {"/admin/kiosk", "/kiosk#faults"},
     {COUNTER_STUDIO, "/content#home-screen"},
+    {COUNTER_CONTENT "/notice", "/content#notices"},
     {COUNTER_LEDGER "/corrections", "/arrivals#undo"},
     {COUNTER_LEDGER "/check-ins", "/arrivals#riders"},
     {COUNTER_LEDGER "/events", "/sessions#events"},
@@ -50,7 +54,6 @@ static const struct {
     {COUNTER_LEDGER "/response", "/alarms#response"},
     {COUNTER_LEDGER "/messages", "/drills#channels"},
     {COUNTER_LEDGER "/posts", "/staff#posts"},
-    {COUNTER_LEDGER "/rota", "/rota"},
     {COUNTER_LEDGER "/posters", "/posters"},
     {COUNTER_LEDGER "/strike", "/walls#strike"},
 };

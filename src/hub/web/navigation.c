@@ -4,8 +4,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/editable.h"
 #include "core/fleet/manage.h"
 #include "core/pages/ledger.h"
+#include "core/staff/unconfirmed.h"
 #include "features/booking/queue.h"
 #include "features/contacts/amendment.h"
 #include "features/contacts/contact.h"
@@ -35,9 +37,12 @@ const struct nav_label nav_labels[NAV_ENTRIES] = {
     [NAV_WISHES] = {MSG_WEB_GROUP_COMMUNITY, "talk"},
     [NAV_MATCHING] = {MSG_WEB_GROUP_COMMUNITY, "puzzle"},
     [NAV_TEAMS] = {MSG_WEB_GROUP_COMMUNITY, "hand"},
+    [NAV_SCREEN] = {MSG_WEB_GROUP_MANAGE, "board"},
+    [NAV_CONTENT] = {MSG_WEB_GROUP_MANAGE, "blocks"},
+    [NAV_HOURS] = {MSG_WEB_GROUP_MANAGE, "clock"},
     [NAV_FIGURES] = {MSG_WEB_GROUP_MANAGE, "chart"},
-    [NAV_CONTENT] = {MSG_WEB_GROUP_MANAGE, "board"},
     [NAV_ADMIN] = {MSG_WEB_GROUP_MANAGE, "key"},
+    [NAV_SETTINGS] = {MSG_WEB_GROUP_MANAGE, "home"},
 };
 
 static bool may_see_figures(const struct turn *turn)
@@ -55,78 +60,90 @@ static bool may_administer(const struct turn *turn)
     return admin_may(&turn->member, turn->member.station);
 }
 
+#define CALENDAR COUNTER_LEDGER "/rota"
+#define REGISTER COUNTER_LEDGER "/people"
+#define SETTINGS "/settings"
+
 /* The hand-written pages. Within an entry they come before the ledgers, in this order. Those of
  * NAV_EMERGENCY and NAV_RESIDENTS come after them, because these must lead to the alarms and to the
- * register. "More settings" is the last tab. */
+ * register. */
 static const struct {
     enum nav_entry entry;
     enum msg label;
     const char *path;
     bool (*may_open)(const struct turn *turn); /* NULL: everybody may */
-    unsigned needs; /* any of these (enum usage); 0: every station uses it */
+    unsigned needs;    /* any of these (enum usage); 0: every station uses it */
+    const char *under; /* as in struct nav_page */
 } written_pages[] = {
-    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL, 0},
-    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL, 0},
-    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL, USES_BOOKINGS | USES_QUEUES},
-    {NAV_TELL, MSG_STAFF_TELL, "/tell", NULL, USES_BOOKINGS},
-    {NAV_LENDING, MSG_SHELF_TITLE, "/shelf", NULL, USES_STOCK},
-    {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer, USES_ESTATES},
-    {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL, 0},
-    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", NULL, USES_BOOKINGS},
-    {NAV_ACTIVITIES, MSG_ROOM_HOURS_TITLE, "/rooms", NULL, USES_ROOMS},
-    {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit, USES_BOOKINGS},
-    {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0},
-    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0},
-    {NAV_CONTENT, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0},
-    {NAV_CONTENT, MSG_ERRANDS_TITLE, "/errands", may_edit, 0},
-    {NAV_CONTENT, MSG_EDITOR_KIND_NOTICE, COUNTER_CONTENT "/notice", may_edit, 0},
-    {NAV_CONTENT, MSG_EDITOR_KIND_LOOK, COUNTER_CONTENT "/look", may_edit, 0},
-    {NAV_CONTENT, MSG_HOURS_TITLE, "/hours", may_administer, 0},
-    {NAV_CONTENT, MSG_PROGRAMMES_SETTINGS, "/settings", may_edit, 0},
-    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0},
+    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL, 0, NULL},
+    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL, 0, NULL},
+    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL, USES_BOOKINGS | USES_QUEUES, NULL},
+    {NAV_TELL, MSG_STAFF_TELL, "/tell", NULL, USES_BOOKINGS, NULL},
+    {NAV_LENDING, MSG_SHELF_TITLE, "/shelf", NULL, USES_STOCK, NULL},
+    {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer, USES_ESTATES, REGISTER},
+    {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL, 0, NULL},
+    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", NULL, USES_BOOKINGS, NULL},
+    {NAV_ACTIVITIES, MSG_ROOM_HOURS_TITLE, "/rooms", NULL, USES_ROOMS, NULL},
+    {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit, USES_BOOKINGS,
+     "/sessions"},
+    {NAV_SCREEN, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0, NULL},
+    {NAV_SCREEN, MSG_EDITOR_KIND_NOTICE, COUNTER_CONTENT "/notice", may_edit, 0, NULL},
+    {NAV_SCREEN, MSG_EDITOR_KIND_LOOK, COUNTER_CONTENT "/look", may_edit, 0, NULL},
+    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0, NULL},
+    {NAV_CONTENT, MSG_ERRANDS_TITLE, "/errands", may_edit, 0, NULL},
+    {NAV_HOURS, MSG_HOURS_CHANGE_WEEK, "/hours", may_administer, 0, CALENDAR},
+    {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0, NULL},
+    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0, NULL},
+    {NAV_SETTINGS, MSG_PROGRAMMES_SETTINGS, SETTINGS, may_edit, 0, NULL},
 };
 
-/* The entry of each ledger, by the first step of its paths. Within an entry they come in this
+/* The entry of each ledger, by the first steps of its paths. Within an entry they come in this
  * order. The last row takes every other ledger, so that a new one cannot be out of reach. */
 static const struct {
     const char *word;
     enum nav_entry entry;
-    unsigned needs; /* as above; most ledgers offer themselves only where they are used */
+    unsigned needs;    /* as above; most ledgers offer themselves only where they are used */
+    const char *under; /* as above */
 } ledgers[] = {
-    {"check-ins", NAV_ARRIVALS, USES_CHECK_INS},
-    {"contact", NAV_ARRIVALS, 0},
-    {"reply", NAV_REQUESTS, 0},
-    {"shift", NAV_TODAY, 0},
-    {"card_link", NAV_REQUESTS, 0},
-    {"corrections", NAV_ARRIVALS, USES_BOOKINGS | USES_CHECK_INS},
-    {"loans", NAV_LENDING, 0},
-    {"cards", NAV_LENDING, USES_STOCK},
-    {"people", NAV_RESIDENTS, 0},
-    {"imports", NAV_RESIDENTS, 0},
-    {"care", NAV_CARE, 0},
-    {"alarm", NAV_EMERGENCY, 0},
-    {"response", NAV_EMERGENCY, 0},
-    {"messages", NAV_EMERGENCY, 0},
-    {"rota", NAV_EMERGENCY, USES_ROTA},
-    {"events", NAV_ACTIVITIES, 0},
-    {"phone-pages", NAV_ACTIVITIES, USES_BOOKINGS},
-    {"walls", NAV_WISHES, 0},
-    {"concerns", NAV_WISHES, 0},
-    {"matching", NAV_MATCHING, 0},
-    {"volunteers", NAV_TEAMS, 0},
-    {"roster", NAV_TEAMS, 0},
-    {"closures", NAV_CONTENT, 0},
-    {"expiry", NAV_CONTENT, 0},
-    {"ended", NAV_CONTENT, 0},
-    {"posters", NAV_CONTENT, 0},
-    {"strike", NAV_CONTENT, 0},
-    {"sensors", NAV_CARE, 0},
-    {"moves", NAV_CARE, 0},
-    {"figures", NAV_FIGURES, 0},
-    {"map", NAV_FIGURES, 0},
-    {"reports", NAV_FIGURES, 0},
-    {"posts", NAV_ADMIN, USES_GRIDS | USES_ROTA},
-    {NULL, NAV_FIGURES, 0},
+    {"check-ins", NAV_ARRIVALS, USES_CHECK_INS, NULL},
+    {"contact", NAV_ARRIVALS, 0, NULL},
+    {"reply", NAV_REQUESTS, 0, NULL},
+    {"shift", NAV_TODAY, 0, NULL},
+    {"card_link", NAV_REQUESTS, 0, NULL},
+    {"corrections", NAV_ARRIVALS, USES_BOOKINGS | USES_CHECK_INS, "/guests"},
+    {"loans", NAV_LENDING, 0, NULL},
+    {"cards", NAV_LENDING, USES_STOCK, "/shelf"},
+    {"people/needs", NAV_RESIDENTS, 0, REGISTER},
+    {"people", NAV_RESIDENTS, 0, NULL},
+    {"imports", NAV_RESIDENTS, 0, REGISTER},
+    {"care", NAV_CARE, 0, NULL},
+    {"alarm", NAV_EMERGENCY, 0, NULL},
+    {"response", NAV_EMERGENCY, 0, NULL},
+    {"messages", NAV_EMERGENCY, 0, "/alarm_chain"},
+    {"events", NAV_ACTIVITIES, 0, NULL},
+    {"phone-pages", NAV_ACTIVITIES, USES_BOOKINGS, NULL},
+    {"walls", NAV_WISHES, 0, NULL},
+    {"concerns", NAV_WISHES, 0, NULL},
+    {"matching", NAV_MATCHING, 0, NULL},
+    {"volunteers", NAV_TEAMS, 0, NULL},
+    {"roster", NAV_TEAMS, 0, NULL},
+    {"rota", NAV_HOURS, 0, NULL},
+    {"closures", NAV_HOURS, 0, CALENDAR},
+    {"expiry", NAV_CONTENT, 0, NULL},
+    {"ended", NAV_CONTENT, 0, NULL},
+    {"posters", NAV_CONTENT, 0, NULL},
+    {"strike", NAV_SETTINGS, 0, SETTINGS},
+    {"sensors", NAV_CARE, 0, NULL},
+    {"moves", NAV_CARE, 0, NULL},
+    {"figures", NAV_FIGURES, 0, ""},
+    {"map", NAV_FIGURES, 0, ""},
+    {"reports", NAV_FIGURES, 0, ""},
+    {"supplement", NAV_FIGURES, 0, ""},
+    {"portrait", NAV_FIGURES, 0, ""},
+    {"posts", NAV_ADMIN, USES_GRIDS | USES_ROTA, "/admin"},
+    {"clock", NAV_ADMIN, 0, NULL},
+    {UNCONFIRMED_PAGE, NAV_ADMIN, 0, NULL},
+    {NULL, NAV_FIGURES, 0, NULL},
 };
 
 /* No page of these entries stands for the others, so they begin with a list if they have several.
@@ -171,7 +188,7 @@ const char *navigation_find_instead(const char *path)
 
 bool navigation_is_live(const char *path)
 {
-    return ledgers[find_ledger(path)].entry == NAV_EMERGENCY && !is_at_or_below(path, "rota");
+    return ledgers[find_ledger(path)].entry == NAV_EMERGENCY;
 }
 
 static struct ledger_page list_ledgers(const struct turn *turn)
@@ -229,7 +246,8 @@ static void add_ledgers(struct navigation *navigation, const struct outline *off
                                       .icon = part->icon,
                                       .label = part->label,
                                       .line = part->line,
-                                      .is_used = is_needed(navigation, ledgers[row].needs)};
+                                      .is_used = is_needed(navigation, ledgers[row].needs),
+                                      .under = ledgers[row].under};
             }
         }
     }
@@ -241,8 +259,7 @@ static void add_written(struct navigation *navigation, const struct turn *turn,
     for (size_t i = 0; i < WRITTEN_PAGES; i++) {
         const char *path = written_pages[i].path;
         enum nav_entry entry = written_pages[i].entry;
-        bool is_last =
-            entry == NAV_EMERGENCY || entry == NAV_RESIDENTS || str_equal(path, "/settings");
+        bool is_last = entry == NAV_EMERGENCY || entry == NAV_RESIDENTS;
         if (is_last == is_after_ledgers &&
             (written_pages[i].may_open == NULL || written_pages[i].may_open(turn))) {
             navigation->pages[navigation->n++] =
@@ -252,25 +269,58 @@ static void add_written(struct navigation *navigation, const struct turn *turn,
                                   .icon = nav_labels[written_pages[i].entry].icon,
                                   .label = text_get(turn->lang, written_pages[i].label),
                                   .is_used = is_needed(navigation, written_pages[i].needs) ||
-                                             navigation->counts[entry] > 0};
+                                             navigation->counts[entry] > 0,
+                                  .under = written_pages[i].under};
         }
     }
 }
 
-/* A manager looks for the rota beside her staff, even while it is empty. */
-static void move_rota(struct navigation *navigation)
+static const struct nav_page *find_page(const struct navigation *navigation, const char *path)
 {
     for (size_t i = 0; i < navigation->n; i++) {
-        if (str_equal(navigation->pages[i].path, COUNTER_LEDGER "/rota")) {
-            navigation->pages[i].entry = NAV_ADMIN;
-            navigation->pages[i].is_used = true;
+        if (str_equal(navigation->pages[i].path, path)) {
+            return &navigation->pages[i];
         }
     }
+    return NULL;
+}
+
+/* A page gets a tab if the page with its button is not in this member's menu. */
+static void give_tabs_to_orphans(struct navigation *navigation)
+{
+    for (struct nav_page *page = navigation->pages; page < navigation->pages + navigation->n;
+         page++) {
+        if (page->under != NULL) {
+            const struct nav_page *above = page->under[0] != '\0'
+                                               ? find_page(navigation, page->under)
+                                               : navigation_find_first(navigation, page->entry);
+            page->under = above != NULL && above->is_used ? page->under : NULL;
+        }
+    }
+}
+
+/* All of the editor's lists and forms lie below COUNTER_CONTENT, but the menu leads to most kinds
+ * through other pages. Returns the path under which the menu knows this one. */
+static const char *place_in_menu(const char *path, struct arena *arena)
+{
+    if (!str_starts(path, COUNTER_CONTENT "/")) {
+        return path;
+    }
+    const char *word = path + strlen(COUNTER_CONTENT "/");
+    enum content_kind kind =
+        thing_kind(&(struct thing){.kind = arena_strndup(arena, word, strcspn(word, "/"))});
+    const struct editable_kind *editable = editable_find(kind);
+    return kind == CONTENT_DUTY ? CALENDAR "/duties"
+           : editable == NULL || editable->shelf == SHELF_OFFERS || kind == CONTENT_NOTICE ||
+                   kind == CONTENT_LOOK
+               ? path
+               : SETTINGS;
 }
 
 static void mark_current(struct navigation *navigation, const struct turn *turn)
 {
     const char *path = turn->path != NULL ? turn->path : turn->request->path;
+    const char *known = place_in_menu(path, turn->arena);
     navigation->entry = turn->entry;
     if (turn->entry == NAV_NONE && str_starts(path, COUNTER_LEDGER "/")) {
         navigation->entry = ledgers[find_ledger(path + strlen(COUNTER_LEDGER "/"))].entry;
@@ -283,20 +333,27 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     /* The review and a publication's record show changes from every tab, so they belong to none. */
     if (str_starts(path, COUNTER_STUDIO "/") &&
         (str_equal(strrchr(path, '/'), "/" STUDIO_REVIEW) || strstr(path, "/record/") != NULL)) {
+        navigation->entry = NAV_NONE;
         return;
     }
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
         /* A tab stays in its own section, even if another section's route serves it. */
         bool is_borrowed = page->is_used && page->entry != NAV_TODAY;
-        if ((page->entry == navigation->entry || is_borrowed) && is_at_or_below(path, page->path) &&
+        if ((page->entry == navigation->entry || is_borrowed) &&
+            is_at_or_below(known, page->path) &&
             (navigation->current == NULL ||
              strlen(page->path) > strlen(navigation->current->path))) {
             navigation->current = page;
         }
     }
-    /* Offers, skills and partners share the tab of the needs, but not its path. */
-    if (navigation->current == NULL && navigation->entry == NAV_MATCHING) {
+    const struct nav_page *found = navigation->found = navigation->current;
+    if (found != NULL && found->under != NULL) {
+        navigation->current = found->under[0] != '\0'
+                                  ? find_page(navigation, found->under)
+                                  : navigation_find_first(navigation, found->entry);
+    } else if (found == NULL && navigation->entry == NAV_MATCHING) {
+        /* Offers, skills and partners share the tab of the needs, but not its path. */
         navigation->current = navigation_find_first(navigation, NAV_MATCHING);
     }
     navigation->entry =
@@ -353,9 +410,7 @@ struct navigation navigation_make(const struct turn *turn)
     add_written(&navigation, turn, false);
     add_ledgers(&navigation, &offered.outline, turn->arena);
     add_written(&navigation, turn, true);
-    if (may_administer(turn)) {
-        move_rota(&navigation);
-    }
+    give_tabs_to_orphans(&navigation);
     mark_current(&navigation, turn);
     return navigation;
 }
@@ -366,9 +421,15 @@ const struct nav_page *navigation_find_first(const struct navigation *navigation
     const struct nav_page *first = NULL;
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == entry && (first == NULL || (page->is_used && !first->is_used))) {
+        if (page->entry == entry && page->under == NULL &&
+            (first == NULL || (page->is_used && !first->is_used))) {
             first = page;
         }
     }
     return first;
+}
+
+const char *navigation_name_entry(const struct nav_page *first, enum lang lang)
+{
+    return first->entry == NAV_SCREEN ? text_get(lang, MSG_WEB_NAV_SCREEN) : first->label;
 }

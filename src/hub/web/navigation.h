@@ -25,9 +25,12 @@ enum nav_entry {
     NAV_WISHES,
     NAV_MATCHING,
     NAV_TEAMS,
-    NAV_FIGURES,
+    NAV_SCREEN,
     NAV_CONTENT,
+    NAV_HOURS,
+    NAV_FIGURES,
     NAV_ADMIN,
+    NAV_SETTINGS,
     NAV_ENTRIES
 };
 
@@ -43,14 +46,18 @@ struct nav_page {
     const char *line; /* may be NULL */
     bool is_used;     /* The station has content or open work for it. */
     bool is_overview; /* It only lists the other pages of its entry. */
+    /* The path of the page that has a button for this one, in place of a tab. "": a page of the
+     * entry links to it by itself. NULL: it has a tab. */
+    const char *under;
 };
 
-/* An entry leads to the first of its pages that the station uses, and has that page's title. */
+/* An entry leads to the first of its tabs that the station uses. */
 struct navigation {
     struct nav_page *pages;
     size_t n;
     enum nav_entry entry;           /* of the page that is shown */
-    const struct nav_page *current; /* the one that it is or lies below; NULL: none */
+    const struct nav_page *current; /* the tab that it is or lies below; NULL: none */
+    const struct nav_page *found;   /* the same, or the page without a tab under it */
     const char *station;            /* that the member works at or has chosen; "": no content */
     unsigned uses;                  /* what that station has content for (hub/web/usage.h) */
     int64_t counts[NAV_ENTRIES];    /* of work that waits */
@@ -58,10 +65,12 @@ struct navigation {
 
 /* For the signed-in member. It lies in the turn's arena. */
 struct navigation navigation_make(const struct turn *turn);
-/* Returns the entry's first page that is in use, or else its first. NULL: the member may open none.
+/* Returns the entry's first tab that is in use, or else its first. NULL: the member may open none.
  */
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry);
+/* Returns the name of the entry whose first tab this is. */
+const char *navigation_name_entry(const struct nav_page *first, enum lang lang);
 /* The hand-written page that shows the same as the ledger's page at this path, and takes its place
  * on the web. NULL: there is none. */
 const char *navigation_find_instead(const char *path);

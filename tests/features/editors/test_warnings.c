@@ -94,7 +94,7 @@ static const struct claim rows[] = {
      TEA "sees 10 元;tap #nav.home;tap #home.search;type 茶话会;sees 免费喝茶;"},
 
     {MSG_AFFECTED_CANCELLED, BOOK_TEA TEA_ON("fri") PUBLISH
-     "slip;sees 这一场不办了;lacks #ticket.cancel;"},
+     "slip;sees 这一场取消了;lacks #ticket.cancel;"},
     {MSG_AFFECTED_MOVED, BOOK_TEA MOVE_TEA "'starts':'16:00','ends':'16:30';" PUBLISH
      "slip;sees 16:00;sees #ticket.cancel;"},
     {MSG_TIMETABLE_LOSES_TURN, "set series rider-tea 'when':null,'starts':'14:00','ends':'16:00',"
@@ -109,7 +109,7 @@ static const struct claim rows[] = {
     {MSG_AFFECTED_RESTORED, BOOK_TEA TEA_ON("fri") "publish;" TEA_ON("wed") PUBLISH
      "slip;sees #ticket.cancel;"},
     {MSG_AFFECTED_WAITING, TEA_FOR("1") "publish;" BOOK_TEA BOOK_TEA TEA_ON("fri") PUBLISH
-     "slip;sees 这一场不办了;"},
+     "slip;sees 这一场取消了;"},
     {MSG_AFFECTED_PROMOTED, TEA_FOR("1") "publish;" BOOK_TEA BOOK_TEA "slip;sees 候补;" TEA_FOR("2")
      PUBLISH "slip;sees 约好了;"},
     {MSG_TIMETABLE_STAYS_OFF, "off " TEA_ID ";" MOVE_TEA "'starts':'16:00','ends':'16:30';" PUBLISH

@@ -46,7 +46,6 @@ class ShelfTest(PageTest):
 
     def create_wheelchair(self, browser):
         browser.go("/content")
-        browser.click("#create summary")
         browser.follow("a[href='/counter/content/lendable/new']")
         for field, text in (("name", "电动轮椅"), ("line", "在前台取"), ("count", "3")):
             browser.click("[name='f.%s']" % field)

@@ -41,8 +41,8 @@ class TodayTest(PageTest):
         for lang in ("en", "zh-CN"):
             browser.switch_language()
             self.assertEqual(browser.value(NAVIGATION),
-                             {"lang": lang, "entries": 16, "overflow": 0, "heights": 1,
-                              "tabRows": 1, "lastTab": "/counter/settings"})
+                             {"lang": lang, "entries": 19, "overflow": 0, "heights": 1,
+                              "tabRows": 1, "lastTab": "/counter/errands"})
         browser.resize(SIZES[0])
         browser.go("")
 
@@ -58,7 +58,7 @@ class TodayTest(PageTest):
         self.assertIn("全部 10 件", browser.text())
         self.assertEqual(browser.value("document.querySelector('#pressing .lead').innerText"), "紧急")
         self.assertEqual(browser.value("document.querySelector('#duty').innerText"),
-                         "王师傅在值班 · 13:00 起陈姐值班 · 改时间 · 这几天不开门或没人 · 改首页 · 添活动、改活动 · 发通知")
+                         "王师傅在值班 · 13:00 起陈姐值班 · 改时间 · 这几天不开门或没人 · 改首页 · 添活动、改活动 · 发公告")
         self.assertRegex(browser.value("document.querySelector('#kiosks li').innerText"),
                          r"1 号机\s+正常")
         self.assertEqual(browser.value("document.activeElement.pathname"), "/counter/requests")

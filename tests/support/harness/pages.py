@@ -49,6 +49,10 @@ AIM = """(selector => {
     addEventListener("click", window.judgeClick, {capture: true, once: true});
     return [box.left + box.width / 2, box.top + box.height / 2]; })(%s)"""
 
+# The pages that the side menu lacks, and the page that has a tab or a button for each.
+REACHED_FROM = {"/content/notice": "/studio", "/content/series": "/sessions",
+                "/ledger/cards": "/shelf"}
+
 
 class Browser(Chromium):
     clicks = 0
@@ -106,9 +110,9 @@ class Browser(Chromium):
             self.click(".own summary")
             self.follow(".own a[href='/counter/ledger/shift']")
             return
-        if path in ("/studio", "/settings"):
-            self.go("/content")
-        self.follow(":is(.side, .sections, .pinned) a:is([href='/counter%s'],"
+        if path in REACHED_FROM:
+            self.go(REACHED_FROM[path])
+        self.follow(":is(.side a, .sections a, .pinned a, a.related):is([href='/counter%s'],"
                     " [href^='/counter%s?station='])" % (path, path))
 
     def stop_pulse(self):
@@ -130,6 +134,7 @@ class Browser(Chromium):
         """Opens the list of all pages, to which a phone's last tab leads."""
         self.open(self.value("location.origin") + "/counter/more")
         self.wait_for("main.more")
+        self.run("document.querySelector('.the-rest')?.setAttribute('open', '')")
 
     def type(self, text):
         self.ask("Input.insertText", text=text)

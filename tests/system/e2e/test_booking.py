@@ -135,7 +135,7 @@ class BookingTest(StageTest):
         self.hub.ctl("load", self.hub.content)
         self.assertIn("was %s 21:00, called off, places 1" % day, self.hub.ctl("changed"))
         self.assertEqual(self.hub.report("booking")[0]["state"], "cancelled")
-        self.check_told(kiosk, qr, "停办", "停电停一次")
+        self.check_told(kiosk, qr, "活动取消", "停电停一次")
 
     def test_called_off_before_it_is_sent(self):
         """A visit ends on the content it began with, but not on what was refused for it."""

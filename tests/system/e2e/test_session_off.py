@@ -49,7 +49,7 @@ class SessionOffTest(MemberTest):
         self.there.wait(lambda tree: "小桌会取消了" in tree.text(), "the other terminal to say so")
         self.assertIn("老师临时有事", self.tomorrow(self.there))
         tree = self.there.scan_until(qr, lambda tree: tree.screen == "ticket")
-        self.assertIn("这一场不办了", tree.text())
+        self.assertIn("这一场取消了", tree.text())
         self.assertIn("老师临时有事", tree.text())
         self.there.end_visit()
         self.assertIn("老师临时有事", self.hub.get("/T/" + qr.rsplit("/T/", 1)[1])[1])

@@ -25,7 +25,7 @@ class NeighbourTest(StationTest):
         """She books the turn at 10:30, and leaves a message about him."""
         typed = {"f." + name: value for name, value in HAIRCUTS.items()}
         self.manager.publish(submit(self.client, self.open("content/series/new"), 'id="editor"',
-                                    {"do": "publish", **typed}))
+                                    {"do": "publish", "f.category": "together", **typed}))
         event, = (body["id"] for body in self.read_objects().values()
                   if body.get("name") == HAIRCUTS["name"])
         self.session = event + ".2027-01-15"

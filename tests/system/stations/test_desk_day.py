@@ -79,7 +79,7 @@ class DeskDay(test_programmes.StationTest):
     def a_single_event_shows_its_date(self):
         review = submit(self.client, self.open("content/series/new"), 'id="editor"',
                         {"f.name": "包饺子", "f.where": "大厅", "f.repeat.every": "date",
-                         "do": "publish",
+                         "do": "publish", "f.category": "together",
                          "f.repeat.dates": "1月22日", "f.starts": "9:30", "f.ends": "11:30"})
         self.assertRegex(text(review), "(?s)1月22日 周. 0?9:30–11:30.*照上面写的日子")
         self.manager.publish(review)

@@ -10,7 +10,7 @@ from system.upgrade.users import expect, read_form, sign_in, submit, text
 
 EDITOR = 'id="editor"'
 PORRIDGE = {"name": "腊八粥", "repeat.every": "date", "repeat.dates": "1月15日", "starts": "9:30",
-            "ends": "11:00"}
+            "ends": "11:00", "category": "learn"}
 
 
 class EventTest(test_programmes.StationTest):

@@ -269,7 +269,7 @@ static void test_all_dates_on_one_page(const struct held_slip *slip)
     run_timers();
     const char *page = web_get(TEXT("/slip/%s", slip->number));
     CHECK(HAS(page, "12月8日") && HAS(page, "工作人员取消") && HAS(page, "12月22日"));
-    CHECK(HAS(page, "驿站停办 · Snow"));
+    CHECK(HAS(page, "驿站取消了这一场 · Snow"));
 }
 
 static void test_an_event_without_bookings(void)

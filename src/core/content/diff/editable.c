@@ -68,7 +68,7 @@ const struct editable_kind *editable_at(size_t n)
 const struct editable_kind *editable_find(enum content_kind kind)
 {
     /* A programme's record is published with the programme, and has no form of its own. */
-    static const struct editable_kind origin = {CONTENT_ORIGIN, false, true, SHELF_COUNT, ""};
+    static const struct editable_kind origin = {CONTENT_ORIGIN, false, true, EDITABLE_SHELVES, ""};
     if (kind == CONTENT_ORIGIN) {
         return &origin;
     }

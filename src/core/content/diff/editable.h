@@ -18,7 +18,7 @@ struct shape;
     X(FIGURES, "figures")                                                                          \
     X(WORDING, "wording")
 #define X(name, word) SHELF_##name,
-enum editable_shelf { EDITABLE_SHELF_LIST(X) SHELF_COUNT };
+enum editable_shelf { EDITABLE_SHELF_LIST(X) EDITABLE_SHELVES };
 #undef X
 
 struct editable_kind {

@@ -7,14 +7,14 @@
 
 static const struct key_form forms[] = {
     {"series",
-     "#what name name.en | line? | room | where | cost | whom bring | not_done | category? icon? "
+     "#what name name.en | line? | category icon? | room | where | cost | whom bring | not_done "
      "#when repeat | starts ends when? | closes_minutes "
      "#how_many capacity party_max | turn_minutes | question | collected",
-     "category=$first icon=calendar capacity=20 party_max=4 waiting_max=5 by_phone=1 "
+     "category=$only icon=calendar capacity=20 party_max=4 waiting_max=5 by_phone=1 "
      "repeat.every=week repeat.from=$today repeat.skip_holidays=1",
      .rest = "#day repeat overnight check_in no_show_minutes "
              "#booking waiting_max answer_hours opens_days by_phone kiosk_places meals contact "
-             "#shown line who when category icon audiences also_in found_by #rare",
+             "#shown line who when icon audiences also_in found_by #rare",
      .locked = "confidential=1", .category = "activities", .has_tile = true},
     {"room",
      "#about name line | where whom cost | icon #when repeat | starts ends slot_minutes when? "

@@ -189,7 +189,7 @@ static void put_head(const struct turn *turn, struct html *html, int64_t colleag
     }
     const char *add = admin_link(turn, COUNTER_ROOT ADMIN_ROOT "/add", station);
     html_write(
-        html, "<div class=\"line end\">%s%s%s%s</div></div>\n",
+        html, "<div class=\"line end\">%s%s%s%s%s</div></div>\n", html->related,
         admin_may_download(turn->store, &turn->member)
             ? admin_markup_button(html, "", ADMIN_BACKUP, MSG_BACKUP_TITLE)
             : MARKUP(""),

@@ -161,9 +161,10 @@ static void put_head(const struct turn *turn, struct html *html)
     instant tell_at = instant_of_day(day_of_instant(html->now), CHAIN_TELL_FROM_S);
     html_write(html, "<div class=\"head\"><h1>%s</h1><p class=\"muted\">%s</p>",
                html_say(html, MSG_CHAIN_TITLE), html_say(html, MSG_CHAIN_QUESTION));
-    html_write(html, "<p class=\"small end\" id=\"checked\" data-live>%s</p></div>\n",
+    html_write(html, "<p class=\"small end\" id=\"checked\" data-live>%s</p>%s</div>\n",
                html_say(html, MSG_CHAIN_CHECKED, text_clock(html->arena, html->now),
-                        text_clock(html->arena, tell_at)));
+                        text_clock(html->arena, tell_at)),
+               html->related);
     html_outcome(html, "bad", why != NULL ? text_word(html->lang, "drill_refusal", why) : NULL);
 }
 

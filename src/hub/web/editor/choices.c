@@ -5,9 +5,11 @@
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
+#include "core/content/diff/shared.h"
 #include "core/content/load/schema_rules.h"
 #include "core/staff/member.h"
 #include "features/stats/indicators/measure_list.h"
+#include "features/studio/object_batch.h"
 #include "hub/web/editor/sheet.h"
 
 enum { CHOICES_LEAST = 16 };
@@ -103,10 +105,29 @@ static void add_further_categories(const struct sheet *sheet, struct level level
     json_decref(labels);
 }
 
+/* Visitors cannot open a form for staff, or a shared one that the station has declined or has
+ * replaced with its own. */
+static bool is_public_form(const struct sheet *sheet, const char *id)
+{
+    const json_t *content = objects_content(sheet->studio);
+    return copy_object(content, "request", id) != NULL &&
+           (shared_find(content, id) == NULL ||
+            (!shared_is_declined(content, sheet->station, id) &&
+             shared_find_own(content, sheet->station, id) == NULL));
+}
+
 static void add_targets(const struct sheet *sheet, struct level level, struct choices *choices)
 {
-    (void)level;
-    add_objects(sheet, choices, KIND(REQUEST) | KIND(SERIES) | KIND(PAGE));
+    struct choices forms = {0};
+    add_objects(sheet, &forms, KIND(REQUEST));
+    for (size_t i = 0; i < forms.n; i++) {
+        if (is_public_form(sheet, forms.all[i].value) ||
+            str_equal(forms.all[i].value, json_word(level.seen, "ref"))) {
+            forms.all[i].group = content_kind_word(CONTENT_REQUEST);
+            add(sheet, choices, forms.all[i]);
+        }
+    }
+    add_objects(sheet, choices, KIND(SERIES) | KIND(PAGE));
 }
 
 static void add_members(const struct sheet *sheet, struct level level, struct choices *choices)

@@ -370,7 +370,7 @@ bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct leve
     }
     if (str_equal(rule->key, TURN)) {
         put_turns(sheet, html);
-    } else if (str_equal(rule->key, "category") && !sheet_is_fresh(sheet)) {
+    } else if (str_equal(rule->key, "category")) {
         sheet_put_control(sheet, html, level, rule, true);
         put_service(sheet, html);
     } else if (str_equal(rule->key, "room")) {

@@ -1,4 +1,4 @@
-/* The page of further settings with all kinds of content, and the list of each kind. */
+/* The page of the station's settings with all kinds of content, and the list of each kind. */
 #include <string.h>
 
 #include "base/str.h"
@@ -77,17 +77,14 @@ void editor_put_unpublished(const struct editor_place *place, struct html *html)
     }
 }
 
-/* Duties, estates and roads have shorter forms. Their own lists still lead to the full ones. */
+/* Estates and roads have shorter forms. Their own lists still lead to the full ones. */
 static const char *find_short_form(const struct editor_place *place)
 {
     bool is_nearby = (place->kind == CONTENT_ESTATE || place->kind == CONTENT_ROAD) &&
                      place->turn->member.role == MEMBER_HEAD;
-    if (!is_nearby && place->kind != CONTENT_DUTY) {
-        return place_address(place, EDITOR_NEW, "");
-    }
-    return arena_printf(place->turn->arena, COUNTER_ROOT "%s?station=%s",
-                        is_nearby ? EDITOR_NEARBY : COUNTER_LEDGER "/rota",
-                        place->sitting->station);
+    return is_nearby ? arena_printf(place->turn->arena, COUNTER_ROOT EDITOR_NEARBY "?station=%s",
+                                    place->sitting->station)
+                     : place_address(place, EDITOR_NEW, "");
 }
 
 static struct markup make_add(const struct editor_place *place, struct html *html, bool is_main)
@@ -124,23 +121,34 @@ static void put_kind(const struct editor_place *place, struct html *html)
         html,
         "<li class=\"card\">%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s</span>%s</li>\n",
         markup_icon(html, editor_find_icon(place->kind, NULL)),
-        place->kind == CONTENT_DUTY  ? find_short_form(place)
-        : is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
-                                     : place_address(place, EDITOR_LIST, ""),
+        is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
+                                   : place_address(place, EDITOR_LIST, ""),
         place_kind_title(place), html_some(html, "<small>%s</small>", about),
         make_add(place, html, false));
 }
 
+/* The first page shows the kinds that describe this station and that it has. The programmes have a
+ * list of their own, and few stations ever change the shipped figures and words. */
+static bool is_in_front(const struct editor_place *place)
+{
+    enum editable_shelf shelf = editable_find(place->kind)->shelf;
+    return shelf != SHELF_OFFERS && shelf != SHELF_FIGURES && shelf != SHELF_WORDING &&
+           objects_count(place->sitting->studio, place->kind) > 0;
+}
+
+/* Writes the kinds of one shelf that are not in front, or with EDITABLE_SHELVES all that are. */
 static void put_shelf(struct editor_place place, struct html *html, enum editable_shelf shelf)
 {
 #define WORD(name, word) word,
     static const char *const words[] = {EDITABLE_SHELF_LIST(WORD)};
 #undef WORD
+    const uint64_t in_menu = KIND(STATION) | KIND(DUTY) | KIND(NOTICE) | KIND(LOOK);
     enum content_kind kinds[CONTENT_KIND_COUNT];
     size_t mark = html_mark(html);
     for (size_t i = 0, n = objects_kinds(place.sitting->studio, kinds); i < n; i++) {
         place.kind = kinds[i];
-        if (editable_find(place.kind)->shelf == shelf &&
+        if ((in_menu >> place.kind & 1U) == 0 &&
+            (is_in_front(&place) ? EDITABLE_SHELVES : editable_find(place.kind)->shelf) == shelf &&
             (objects_may_create(place.sitting->studio, place.kind) ||
              objects_count(place.sitting->studio, place.kind) > 0)) {
             put_kind(&place, html);
@@ -148,12 +156,12 @@ static void put_shelf(struct editor_place place, struct html *html, enum editabl
     }
     struct markup cards = html_cut(html, mark);
     if (!markup_is_empty(cards)) {
-        html_write(html,
-                   "<details class=\"fold content-shelf\"%a><summary><h2>%s</h2>%s</summary>"
-                   "<ul class=\"content-kinds\">\n%s</ul></details>\n",
-                   html_flag(shelf == SHELF_STATION, "open"),
-                   html_say_word(html, "editor_shelf", words[shelf]),
-                   markup_icon_as(html, "down", "i caret"), cards);
+        html_write(html, "%s<ul class=\"content-kinds\">\n%s</ul>\n",
+                   html_some(html, "<h2>%s</h2>",
+                             shelf < EDITABLE_SHELVES
+                                 ? html_say_word(html, "editor_shelf", words[shelf])
+                                 : NULL),
+                   cards);
     }
 }
 
@@ -185,12 +193,16 @@ enum counter_next editor_show_kinds(struct turn *turn)
     place_begin_head(&place, &html, NULL, NULL, text_get(turn->lang, MSG_PROGRAMMES_SETTINGS));
     const char *records = studio_link(turn->arena, place.sitting->station, STUDIO_RECORDS);
     html_button(&html, (struct web_button){html_say(&html, MSG_STUDIO_RECORDS), .href = records});
-    html_write(&html, "</div>\n");
+    html_write(&html, "%s</div>\n", html.related);
     editor_put_unpublished(&place, &html);
     editor_put_station(&place, &html);
-    for (enum editable_shelf shelf = 0; shelf < SHELF_COUNT; shelf++) {
+    put_shelf(place, &html, EDITABLE_SHELVES);
+    html_write(&html, "<details class=\"fold the-rest\"><summary>%s%s</summary>",
+               html_say(&html, MSG_EDITOR_OTHER_KINDS), markup_icon_as(&html, "down", "i caret"));
+    for (enum editable_shelf shelf = 0; shelf < EDITABLE_SHELVES; shelf++) {
         put_shelf(place, &html, shelf);
     }
+    html_write(&html, "</details>\n");
     return frame_end(turn, &html);
 }
 
@@ -410,16 +422,21 @@ enum counter_next editor_show_list(const struct editor_place *place)
     const char *words = turn_query(turn, "words");
     struct html html;
     turn->query = strchr(place_start(place), '?');
-    /* The list of events has a tab of its own, beside that of their bookings. */
     const char *title = place->kind == CONTENT_SERIES ? text_get(turn->lang, MSG_EDITOR_ACTIVITIES)
                                                       : place_kind_title(place);
+    bool is_duty = place->kind == CONTENT_DUTY;
+    bool is_offer = editable_find(place->kind)->shelf == SHELF_OFFERS;
     frame_begin(turn, &html, title, "editing column");
-    place_begin_head(
-        place, &html,
-        place->kind == CONTENT_SERIES
-            ? NULL
-            : arena_printf(turn->arena, EDITOR_SETTINGS "?station=%s", place->sitting->station),
-        text_get(turn->lang, MSG_PROGRAMMES_SETTINGS), title);
+    place_begin_head(place, &html,
+                     arena_printf(turn->arena, "%s?station=%s",
+                                  is_duty    ? COUNTER_LEDGER "/rota"
+                                  : is_offer ? COUNTER_CONTENT
+                                             : EDITOR_SETTINGS,
+                                  place->sitting->station),
+                     text_get(turn->lang, is_duty    ? MSG_HOURS_TITLE
+                                          : is_offer ? MSG_EDITOR_TITLE
+                                                     : MSG_PROGRAMMES_SETTINGS),
+                     title);
     if ((place->kind == CONTENT_ESTATE || place->kind == CONTENT_ROAD) &&
         turn->member.role == MEMBER_HEAD) {
         html_button(&html,

@@ -301,7 +301,7 @@ void page_guests(struct html *html, const struct session *session, const json_t 
 {
     html_begin_head(html, text_get(html->lang, MSG_WEB_NAV_ARRIVALS));
     put_search(html, find);
-    html_write(html, "</div>\n");
+    html_write(html, "%s</div>\n", html->related);
     page_outcome(html, session, NULL);
     if (there == NULL) {
         put_booked(html, answer, find);

@@ -197,6 +197,9 @@ static void put_head(struct turn *turn, struct html *html, const struct studio_v
                  page->up[0] != '\0' ? ledger_link_with(turn->arena, page->up, view->query) : NULL,
                  page->outline.title, describe_page(turn, page));
     size_t mark = html_mark(html);
+    if (page->up[0] == '\0') {
+        html_write(html, "%s", html->related);
+    }
     if (page->paper.title != NULL) {
         html_button(html, (struct web_button){html_say(html, MSG_LEDGER_PRINT), "print", "print",
                                               .more = ATTRIBUTES(" hidden")});

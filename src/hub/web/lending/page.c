@@ -92,8 +92,8 @@ static void put_head(struct lending_place *place, const struct loan_day *today)
 {
     struct html *html = &place->html;
     html_begin_head(html, text_get(html->lang, MSG_SHELF_TITLE));
-    html_write(html, "<p class=\"muted\" id=\"today\" data-live>%s</p><div class=\"line end\">",
-               html_say(html, MSG_LOAN_DESK_TODAY, today->lent, today->returned));
+    html_write(html, "<p class=\"muted\" id=\"today\" data-live>%s</p><div class=\"line end\">%s",
+               html_say(html, MSG_LOAN_DESK_TODAY, today->lent, today->returned), html->related);
     put_sheets(place);
     html_button(html, (struct web_button){html_say(html, MSG_LOAN_DESK_LABELS), "print",
                                           .href = lending_href(place, "/labels", "")});

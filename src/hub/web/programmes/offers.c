@@ -1,4 +1,5 @@
-/* The card in which staff look for a ready-made programme, by words or by group. */
+/* The cards from which staff add a programme: a blank one, or a ready-made one that they find by
+ * words or by group. */
 #include <ctype.h>
 #include <stdio.h>
 
@@ -146,7 +147,50 @@ static bool has_care(const struct examples *examples, const struct programme *pr
     return has;
 }
 
-void programme_put_offers(const struct programme_page *page, struct html *html)
+static void put_blank(struct html *html, const char *icon, const char *address, const char *label,
+                      const char *line)
+{
+    html_write(html,
+               "<li>%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>"
+               "<small>%s</small></span></li>\n",
+               markup_icon(html, icon), address, label, line);
+}
+
+static void put_blanks(const struct programme_page *page, struct html *html)
+{
+    enum { COMMON = 3 };
+    static const enum content_kind kinds[] = {CONTENT_SERIES,  CONTENT_SERVICE,  CONTENT_REQUEST,
+                                              CONTENT_ROOM,    CONTENT_LENDABLE, CONTENT_SUPPLY,
+                                              CONTENT_AMENITY, CONTENT_QUEUE,    CONTENT_PAGE};
+    struct editor_place place = page->place;
+    html_card_begin(html, (struct web_card){html_say(html, MSG_PROGRAMMES_CREATE), .id = "create"});
+    html_write(html, "<ul class=\"rows\">");
+    for (size_t i = 0; i < COMMON; i++) {
+        place.kind = kinds[i];
+        if (objects_may_create(place.sitting->studio, place.kind)) {
+            put_blank(html, editor_find_icon(place.kind, NULL),
+                      place_address(&place, EDITOR_NEW, ""), place_say_new(&place, html->lang),
+                      html_say_word(html, "editor_about", content_kind_word(place.kind)));
+        }
+    }
+    place.kind = CONTENT_PAGE;
+    put_blank(html, "stamp", place_address(&place, EDITOR_NEW, EDITOR_NEW_ERRAND),
+              html_say(html, MSG_ERRAND_PAGE_ADD), html_say(html, MSG_PROGRAMMES_ERRAND_LINE));
+    html_write(html, "</ul><div class=\"body groups choices\">");
+    for (size_t i = COMMON; i < sizeof kinds / sizeof kinds[0]; i++) {
+        place.kind = kinds[i];
+        if (objects_may_create(place.sitting->studio, place.kind)) {
+            html_write(html, "<a class=\"choice little\" href=\"%s\" aria-label=\"%s %s\">%s%s</a>",
+                       place_address(&place, EDITOR_NEW, ""), html_say(html, MSG_EDITOR_ADD_ONE),
+                       place_kind_title(&place), markup_icon(html, "plus"),
+                       place_kind_title(&place));
+        }
+    }
+    html_write(html, "</div>");
+    html_card_end(html);
+}
+
+static void put_offers(const struct programme_page *page, struct html *html)
 {
     const struct examples *examples = &page->examples;
     const char *typed = turn_query(page->turn, "words"), *group = turn_query(page->turn, "group");
@@ -176,6 +220,17 @@ void programme_put_offers(const struct programme_page *page, struct html *html)
     put_groups(page, html, chosen);
     html_write(html, "<footer><small>%s</small></footer>", html_say(html, MSG_PROGRAMMES_ABOUT));
     html_card_end(html);
+}
+
+/* The results of a search come first, so that they are in view. */
+void programme_put_additions(const struct programme_page *page, struct html *html)
+{
+    bool is_looking = turn_query(page->turn, "words") || turn_query(page->turn, "group") ||
+                      turn_query(page->turn, "stock") || turn_query(page->turn, "care");
+    html_write(html, "<div class=\"stack\">");
+    (is_looking ? put_offers : put_blanks)(page, html);
+    (is_looking ? put_blanks : put_offers)(page, html);
+    html_write(html, "</div>");
 }
 
 void programmes_put_found(struct turn *turn, struct html *html, const char *station,

@@ -79,7 +79,8 @@ bool programme_has_words(const char *text, const char *words, struct arena *aren
 /* Writes a box that searches both the station's programmes and those on offer. */
 void programme_put_search(const struct programme_page *page, struct html *html, enum msg label,
                           const char *anchor);
-void programme_put_offers(const struct programme_page *page, struct html *html);
+/* Writes the cards of the empty forms and of the ready-made programmes. */
+void programme_put_additions(const struct programme_page *page, struct html *html);
 enum counter_next programme_handle_start(const struct programme_page *page);
 enum counter_next programme_handle_change(const struct programme_page *page);
 enum counter_next programme_handle_stop(const struct programme_page *page);

@@ -379,28 +379,13 @@ static void put_updates(const struct programme_page *page, const json_t *marks, 
 
 static void put_tools(const struct programme_page *page, struct html *html)
 {
-    static const enum content_kind kinds[] = {CONTENT_SERIES,  CONTENT_SERVICE,  CONTENT_REQUEST,
-                                              CONTENT_ROOM,    CONTENT_LENDABLE, CONTENT_SUPPLY,
-                                              CONTENT_AMENITY, CONTENT_QUEUE,    CONTENT_PAGE};
-    struct editor_place place = page->place;
     html_write(html, "<div class=\"line end\">");
-    html_button(html, (struct web_button){html_say(html, MSG_PROGRAMMES_OPEN), .href = "#offers",
-                                          .classes = "to-offers"});
+    html_button(html, (struct web_button){html_say(html, MSG_EDITOR_ADD_ONE), "plus",
+                                          "primary to-offers", .href = "#create"});
     html_button(html, (struct web_button){html_say(html, MSG_STUDIO_RECORDS),
                                           .href = studio_link(html->arena, page->adoption.station,
                                                               STUDIO_RECORDS)});
-    html_write(html,
-               "<details class=\"menu\" id=\"create\"><summary class=\"btn\">%s%s%s</summary><ul>",
-               markup_icon(html, "plus"), html_say(html, MSG_PROGRAMMES_CREATE),
-               markup_icon_as(html, "down", "i caret"));
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        place.kind = kinds[i];
-        if (objects_may_create(place.sitting->studio, place.kind)) {
-            html_write(html, "<li><a href=\"%s\">%s</a></li>",
-                       place_address(&place, EDITOR_NEW, ""), place_say_new(&place, html->lang));
-        }
-    }
-    html_write(html, "</ul></details></div>");
+    html_write(html, "</div>");
 }
 
 enum counter_next programmes_show_list(struct turn *turn)
@@ -422,7 +407,7 @@ enum counter_next programmes_show_list(struct turn *turn)
     html_write(&html, "<div class=\"split narrow\">");
     put_rows(&page, marks, &html);
     json_decref(marks);
-    programme_put_offers(&page, &html);
+    programme_put_additions(&page, &html);
     html_write(&html, "</div>\n");
     return frame_end(turn, &html);
 }

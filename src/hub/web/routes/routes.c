@@ -170,12 +170,12 @@ static const struct route {
 
     /* The content editor */
     {COUNTER_CONTENT, programmes_show_list, NULL, NAV_CONTENT, 0},
-    {EDITOR_SETTINGS, editor_show_kinds, NULL, NAV_CONTENT, 0},
+    {EDITOR_SETTINGS, editor_show_kinds, NULL, NAV_SETTINGS, 0},
     {COUNTER_CONTENT "/*", editor_show, editor_take, NAV_CONTENT, 0},
     {PROGRAMMES_ROOT, programmes_handle_one, NULL, NAV_CONTENT, 0},
     {PROGRAMMES_ROOT "/*", programmes_handle_one, programmes_handle_one, NAV_CONTENT,
      ROUTE_NO_DRAFT},
-    {EDITOR_NEARBY, programmes_handle_nearby, programmes_handle_nearby, NAV_CONTENT,
+    {EDITOR_NEARBY, programmes_handle_nearby, programmes_handle_nearby, NAV_SETTINGS,
      ROUTE_NO_DRAFT},
     {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
     {ERRANDS_ROOT, errands_show_list, errands_take_form, NAV_CONTENT, ROUTE_NO_DRAFT},
@@ -185,7 +185,7 @@ static const struct route {
     {UPDATES_ROOT "/*", updates_show_one, updates_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
 
     /* Hours */
-    {HOURS_PAGE, hours_show, hours_take, NAV_CONTENT, 0},
+    {HOURS_PAGE, hours_show, hours_take, NAV_HOURS, 0},
     {HOURS_FOLLOW, NULL, hours_follow, NAV_NONE, ROUTE_NO_DRAFT | ROUTE_SETUP},
 
     /* Administration */

@@ -457,7 +457,7 @@ enum counter_next timetable_answer(struct turn *turn, enum timetable_sheet sheet
                          text_get(turn->lang, MSG_ANNOUNCE_PRINT_LIST));
     residents_put_button(&page.html, "", arena_printf(turn->arena, "/new/book%s", turn->query),
                          text_get(turn->lang, MSG_INTAKE_TAB_BOOKING));
-    html_write(&page.html, "</div>\n");
+    html_write(&page.html, "%s</div>\n", page.html.related);
     if (page.station[0] != '\0') {
         page.changed_n = guest_changed(turn->store, page.station, desk->now, &page.changed);
         put_list(&page, desk);

@@ -15,8 +15,9 @@
 
 enum { IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 400 };
 
-#define CLASS                                                                                      \
-    "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30"
+#define CLASS                                                                                        \
+    "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30" \
+    "|f.category=learn"
 
 static struct browser head, other, officer;
 static char head_badge[BADGE_CODE_SIZE];
@@ -172,7 +173,7 @@ static void test_errors_are_beside_their_fields(void)
 {
     go(&head, "/content/series/new");
     send_form(&head, "do=save|f.name=<b>\"课\"</b>|f.starts=三点多|f.ends=16:30|f.closes_minutes=-4"
-                     "|f.waiting_max=-1");
+                     "|f.waiting_max=-1|f.category=learn");
     CHECK(says(&head, "id=\"error-starts\"") && strstr(head.html, "id=\"error-line\"") == NULL);
     CHECK(says(&head, "id=\"error-repeat.weekdays\"") &&
           says(&head, "id=\"error-closes_minutes\""));

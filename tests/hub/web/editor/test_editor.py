@@ -27,7 +27,6 @@ class EditorTest(PageTest):
 
     def open_new(self, kind):
         self.browser.go("/content")
-        self.browser.click("#create summary")
         self.browser.follow("a[href='/counter/content/%s/new']" % kind)
         self.browser.wait("document.activeElement.name === 'f.name'")
 
@@ -68,6 +67,7 @@ class EditorTest(PageTest):
         browser = self.browser
         self.open_new("series")
         self.fill("name", "手机课堂")
+        browser.run("editor['f.category'].value = 'learn'")
         browser.click(named("repeat.weekdays.tue"))
         self.fill("starts", "15：00")
         browser.press("Tab", 9)
@@ -174,7 +174,7 @@ class EditorTest(PageTest):
     def retire(self, series):
         browser = self.browser
         browser.go("/settings")
-        browser.click(".content-shelf summary")
+        browser.click(".the-rest summary")
         browser.follow("a[href='/counter/content/series']")
         browser.switch_language()
         self.look("list")

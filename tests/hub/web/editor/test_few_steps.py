@@ -66,6 +66,7 @@ class FewStepsTest(PageTest):
         self.begin_task()
         self.leave_by("main a[href*='/series/new']")
         self.fill(name="剪纸班", where="二楼", capacity="12", starts="9:30", ends="11:00")
+        self.browser.run("editor['f.category'].value = 'learn'")
         self.browser.click("[name='f.repeat.weekdays.tue']")
         self.finish_task("add", 5, 600)
         made, = (one for one in self.list_content("series") if one["name"] == "剪纸班")

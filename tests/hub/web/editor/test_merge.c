@@ -81,8 +81,9 @@ static void test_removed_entries_stay_removed(void)
 static void test_removed_ticks_and_texts_stay_removed(void)
 {
     go(&first, "/content/series/new");
-    change(&first, "do=publish|f.name=S|f.line=L|f.starts=15:00|f.ends=16:30|f.bring=B|f.where=W"
-                   "|f.where.en=E|f.repeat.weekdays.tue=1|f.repeat.weekdays.fri=1");
+    change(&first,
+           "do=publish|f.name=S|f.line=L|f.starts=15:00|f.ends=16:30|f.bring=B|f.where=W"
+           "|f.category=learn|f.where.en=E|f.repeat.weekdays.tue=1|f.repeat.weekdays.fri=1");
     check_key("series", "S", "bring", "\"B\"");
     check_key("series", "S", "where", "{\"en\": \"E\", \"zh\": \"W\"}");
     open_both("series", "S");

@@ -56,6 +56,7 @@ class Posters(EventTest):
     def a_new_event_is_announced(self):
         browser = self.browser
         self.open("/content/series/new")
+        browser.run("editor['f.category'].value = 'learn'")
         for name, value in dict(name="写春联", where="二楼", capacity="12", starts="9:30",
                                 ends="11:00").items():
             browser.click("[name='f.%s']" % name)

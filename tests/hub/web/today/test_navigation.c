@@ -26,6 +26,10 @@ static void check_links(struct browser *browser, const char *markup, json_t *see
         if (count != NULL) {
             *count = '\0';
         }
+        /* The entry of the kiosk's screen is named after all of its tabs. */
+        if (str_starts(path, "/studio") && count != NULL) {
+            continue;
+        }
         const char *words = read_words(label), *name = arena_printf(&arena, "%s %s", path, words);
         if (json_object_get(seen, name) == NULL) {
             json_object_set_new(seen, name, json_true());
@@ -81,22 +85,21 @@ static void test_rest_stop(void)
     publish_rest_stop();
     begin(&keeper, "demo", "liu", MEMBER_HEAD, badge);
     begin(&far, "far", "sun", MEMBER_GREETER, badge);
-    CHECK_STR(read_side(&far, ""), "远方 值班台 值班 今天 居民的事 叫号和签到 吹哨和应急 全部页面");
+    CHECK_STR(read_side(&far, ""),
+              "远方 值班台 值班 今天 居民的事 叫号和签到 吹哨和应急 管理 开门和值班 全部页面");
     CHECK(strstr(far.html, "id=\"check-ins\"") == NULL &&
           strstr(far.html, "id=\"things\"") == NULL);
     CHECK(str_starts(
         read_side(&keeper, ""),
-        "桥头 值班台 值班 今天 居民的事 1 骑手签到 借还和物资 吹哨和应急 管理 数据和报表"));
+        "桥头 值班台 值班 今天 居民的事 1 骑手签到 借还和物资 吹哨和应急 管理 屏幕和公告"));
     CHECK(strstr(keeper.html, "今天的活动") == NULL);
     CHECK_STR(read_words(cut(keeper.html, "id=\"things\"", "</ul>")),
               "站里的东西 清点、入库 微波炉 暂停使用 饮水 可以用 雨衣 12 / 12 件");
 
     go(&keeper, "/more");
     json_t *seen = json_object();
-    check_links(&keeper, cut(keeper.html, "本站现在没用到的", "</main>"), seen);
+    check_links(&keeper, cut(keeper.html, "本站没用到的", "</main>"), seen);
     CHECK(json_object_get(seen, "/tell 要通知的人") != NULL);
-    go(&keeper, "/admin");
-    CHECK(strstr(keeper.html, "/ledger/rota") != NULL);
     CHECK(strstr(read_side(&keeper, "/sessions"), "社区 活动和预约") != NULL);
     json_decref(seen);
     close_browser(&keeper);

@@ -1,0 +1,157 @@
+"""A manager of a new centre has few pages to choose from, and finds each job where she looks.
+
+    python3 test_menus.py Menus.test_the_menus_are_short     prints the pages and the settings
+"""
+
+import html
+import re
+
+import ending
+import stations
+from ledger_forms import fill
+from system.stations import test_programmes
+from system.upgrade.users import expect, read_form, submit, text
+
+PAGES_MAX, KINDS_MAX = 25, 15
+EDITOR = 'id="editor"'
+REST = '<details class="fold the-rest"'
+# Every page that the menus of release 0.8 led to at a new centre, except for those of the figures.
+FORMER_PAGES = """/requests /guests /ledger/corrections /tell /shelf /ledger/cards /ledger/alarm
+    /ledger/response /ledger/messages /alarm_chain /ledger/people /ledger/people/needs /rights
+    /ledger/care /sessions /content/series /content /studio /errands /content/notice /content/look
+    /hours /ledger/closures /ledger/strike /settings /admin /ledger/rota /ledger/posts""".split()
+FORMER_KINDS = """series service room page request lendable supply queue calendar subject category
+    station grid estate partner team occasion broadcast wall matching help roster care hardship
+    emergency escalation sensor photo amenity gift road plan map figure overview report limits names
+    readings text""".split()
+
+
+def cut(markup, begin, end):
+    return "".join(re.findall(re.escape(begin) + ".*?" + re.escape(end), markup, re.S))
+
+
+def read_words(markup):
+    return " ".join(html.unescape(re.sub(r'<span id="count.*|<[^>]*>', " ", markup)).split())
+
+
+def read_links(markup):
+    """Returns the label of each link by its path below /counter."""
+    return {path: read_words(label) for path, label in re.findall(
+        r'<a [^>]*href="/counter([^"?#]*)[^>]*>(.*?)</a>', markup, re.S)}
+
+
+def read_options(page, name):
+    field = cut(text(page), '<select', "</select>")
+    own, = (one for one in field.split("</select>") if f'name="{name}"' in one)
+    return [(value, read_words(label)) for value, label in
+            re.findall(r'<option value="([^"]+)"[^>]*>(.*?)</option>', own)]
+
+
+class MenuTest(test_programmes.StationTest):
+    def setUp(self):
+        super().setUp()
+        self.begin(stations.CENTRE)
+
+    def read(self, path):
+        page = self.open(path.lstrip("/"))
+        self.assertEqual(page.status, 200, path)
+        return text(page)
+
+    def send(self, page, typed):
+        return submit(self.client, page, EDITOR,
+                      {"do": "publish", **{"f." + name: value for name, value in typed.items()}})
+
+    def find(self, kind, name):
+        one, = (body for key, body in self.read_objects().items()
+                if key.startswith(kind + "/") and name in str(body.get("name")))
+        return one
+
+
+class Menus(MenuTest):
+    def list_pages(self):
+        """Follows the side menu, the tabs, the member's own menu and the list of all pages."""
+        more = self.read("/more")
+        side = re.sub(r"<li [^>]* hidden>.*", "", cut(more, '<nav class="side"', "</nav>"))
+        pages = read_links(side + cut(more, "<main", "</main>").split(REST)[0])
+        for path in list(pages):
+            pages.update(read_links(cut(self.read(path), '<nav class="sections', "</nav>")))
+        del pages["/more"]
+        return pages
+
+    def test_the_menus_are_short(self):
+        pages = self.list_pages()
+        front = cut(self.read("/settings"), "<main", "</main>").split(REST)[0]
+        kinds = {path.split("/")[2]: label for path, label in reversed(read_links(front).items())
+                 if path.startswith("/content/")}
+        for title, found in (("pages", pages), ("kinds of settings", kinds)):
+            print(f"\n{len(found)} {title}", *(f"{v} {k}" for k, v in found.items()), sep="\n  ")
+        self.assertLessEqual(len(pages), PAGES_MAX)
+        self.assertLessEqual(len(kinds), KINDS_MAX)
+        self.assertLessEqual({"station", "estate", "grid", "calendar"}, set(kinds))
+
+    def test_a_page_of_the_menus_leads_to_everything_that_they_had(self):
+        pages = self.list_pages()
+        linked = set(pages)
+        for path in pages:
+            linked.update(read_links(cut(self.read(path), "<main", "</main>")))
+        self.assertEqual([path for path in FORMER_PAGES if path not in linked], [])
+        kinds = {path.split("/")[2] for path in linked if path.startswith("/content/")}
+        self.assertEqual([kind for kind in FORMER_KINDS if kind not in kinds], [])
+
+    def test_each_page_marks_its_own_entry(self):
+        for entry, paths in {
+                "/studio": ("/content/notice", "/content/look"),
+                "/content": ("/errands", "/content/service/new", "/content/request"),
+                "/ledger/rota": ("/hours", "/ledger/closures", "/content/duty"),
+                "/admin": ("/ledger/posts",),
+                "/settings": ("/content/estate", "/content/partner/new", "/nearby")}.items():
+            for path in paths:
+                side = cut(self.read(path), '<nav class="side"', "</nav>")
+                self.assertEqual(re.findall(r'href="/counter([^"?]*)[^>]*aria-current', side),
+                                 [entry], path)
+
+    def test_the_calendar_has_hours_closures_and_duties(self):
+        calendar = self.read("/ledger/rota")
+        self.assertRegex(calendar, r'(?s)data-part="door\.4".{,200}8:30–17:30')
+        self.assertRegex(calendar, r'(?s)data-part="shut\.6".{,200}不开门')
+        self.assertIn('data-part="shift.4.0830"', calendar)
+        link, = (re.search(r'href="([^"]*)"', one)[1] for one in re.findall("<a [^>]*>", calendar)
+                 if '"door.4"' in one)
+        fill(self.client, expect(self.client.get(html.unescape(link)), "1月14日"),
+             "closure.publish", {})
+        calendar = cut(self.read("/ledger/rota"), "<main", "</main>")
+        self.assertRegex(calendar, r'(?s)data-part="door\.4".{,400}没人')
+        self.assertIn('data-part="end.1"', calendar)
+
+
+class Forms(MenuTest):
+    def test_one_page_adds_each_kind(self):
+        self.assertLessEqual({"/content/series/new", "/content/page/new/_errand",
+                              "/content/service/new", "/content/request/new"},
+                             set(read_links(self.read("/content"))))
+
+    def test_she_chooses_an_events_category(self):
+        form = self.open("content/series/new")
+        self.assertIn('name="f.category"', text(form).split('<details class="fold"')[0])
+        self.assertEqual(read_form(form, EDITOR)[1]["f.category"], "")
+        typed = {"name": "量血压", "repeat.weekdays.wed": "1", "starts": "9:00", "ends": "10:00"}
+        form = expect(self.send(form, typed), 'id="error-category"')
+        health, = (value for value, label in read_options(form, "f.category") if label == "健康")
+        self.manager.publish(self.send(form, {"category": health}))
+        self.assertEqual(self.find("series", "量血压")["category"], health)
+
+    def test_a_services_button_is_offered_each_public_form_once(self):
+        objects = self.read_objects()
+        replaced = {body.get("replaces") for body in objects.values()}
+        declined = objects["station/" + self.own.id].get("declines", [])
+        public = [body["id"] for name, body in objects.items() if name.startswith("request/")
+                  and body["id"] not in replaced and body["id"] not in declined]
+        offered = [(value, label) for value, label in
+                   read_options(self.open("content/service/new"), "f.ref")
+                   if f"request/{value}" in objects or f"jot/{value}" in objects]
+        self.assertCountEqual([value for value, _ in offered], public)
+        self.assertEqual(len({label for _, label in offered}), len(offered), offered)
+
+
+if __name__ == "__main__":
+    ending.main()
