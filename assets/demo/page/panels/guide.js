@@ -16,7 +16,7 @@ const STEPS = [
   { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
     en: ["Handle the request as staff",
          "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Complete*, then click its receipt."] },
-  { zh: ["发一条停水通知", "在*今天*点*发通知*，选*停水*，填好再*发布*。驿站机没人用时就会显示。"],
+  { zh: ["发一条停水公告", "在*今天*点*发公告*，选*停水*，填好再*发布*。驿站机没人用时就会显示。"],
     en: ["Announce a water cut",
          "On *Today*, click *Post a notice* and *No water*, fill it in and *Publish*. "
          + "The kiosk shows it between visits."] },
