@@ -9,7 +9,7 @@
 enum {
     UPLOAD_MB = 20,
     UPLOAD_PIXELS_MAX = PICTURE_DOTS_MAX,
-    UPLOAD_WHOLE_PIXELS_MAX = PHOTO_WHOLE_PIXELS_MAX,
+    UPLOAD_WHOLE_PIXELS_MAX = 40 * 1000 * 1000, /* An A2 poster at 300 dpi has 35 million. */
 };
 
 enum upload_result {
