@@ -551,7 +551,7 @@ content:
     - {id: studio, replay: "", themes: "", programme: ""}
   helps:
     - {id: [venue, equipment, counsel, things, safety, sponsoring, other-help], with: [matching/demo-matching, requests/resource-need]}
-    - {id: mending, with: [matching/demo-matching, requests/home-repair]}
+    - {id: mending, with: [matching/demo-matching, requests/small-help], request: small-help}
     - {id: nursing-care, with: [matching/demo-matching, requests/nursing-home], request: nursing-home, needs: [{request: nursing-home}, {request: bath-home}, {request: doctor-home}, {request: pressure-home}]}
     - {id: grooming, with: [matching/demo-matching, requests/haircut-home], request: haircut-home, needs: [{request: haircut-home}]}
     - {id: fellowship, with: [matching/demo-matching, requests/resource-need], request: resource-need, needs.0: {request: companion}}

@@ -28,7 +28,7 @@ emergency:
         - {zh: 走不动的请打电话，我们来接。, en: "If you can't walk, call us."}
       shelters:
         - {name: {zh: 第二小学体育馆, en: No. 2 School gym}, line: {zh: 学府路 6 号，有水和毛毯, en: "6 Xuefu Road; water, blankets"}}
-        - {name: {zh: 驿站二楼多功能厅, en: "The hall, upstairs"}, line: {zh: 梧桐路 18 号，有电梯, en: 18 Wutong Road; lift}}
+        - {name: {zh: 驿站二楼多功能厅, en: "The hall, upstairs"}, line: {zh: 就在本站，有电梯, en: In this building; lift}}
       phones:
         - {name: {zh: 街道防汛值班, en: Flood desk}, phone: 000-0119}
     - id: cold-snap
@@ -38,7 +38,7 @@ emergency:
         - {zh: 屋里不要烧炭，用炉子要留条窗缝。, en: Don't burn coal indoors. Leave a window ajar.}
         - {zh: 家里太冷就来驿站，夜里也开门。, en: "Too cold at home? Come here, day or night."}
       shelters:
-        - {name: {zh: 驿站大厅, en: The station}, line: {zh: 梧桐路 18 号，有热水, en: 18 Wutong Road; hot water}}
+        - {name: {zh: 驿站大厅, en: The station}, line: {zh: 就在本站，有热水, en: In this building; hot water}}
       phones:
         - {name: {zh: 供热抢修, en: Heating repairs}, phone: 000-0118}
   stock_days: 30

@@ -226,7 +226,7 @@ pages:
     found_by: {zh: 厕所, en: toilet}
     sections:
       - heading: {zh: 公厕, en: Toilets}
-        body: {zh: 本站 6:00–24:00；菜市场东门 6:00–22:00；商街西口 24 小时。, en: "Here, 6:00–24:00; market east gate, 6:00–22:00; arcade west end, 24 hours."}
+        body: {zh: 本站开门就能用；菜市场东门 6:00–22:00；商街西口 24 小时。, en: "Here, while we are open; market east gate, 6:00–22:00; arcade west end, 24 hours."}
       - heading: {zh: 换电柜, en: Battery lockers}
         body: {zh: 本站东侧 12 格；望河路桥头 10 格。, en: 12 on the east side of the station; 10 at Wanghe bridge.}
       - heading: {zh: 停车和进门, en: Parking and gates}

@@ -194,7 +194,7 @@ requests:
     subjects: [paperwork, identity-papers, school-places]
     found_by: {zh: 居住证 社保 上学 办证 开证明, en: permits school documents}
     whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, couriers"}
-    when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
+    when: {zh: 服务台开着的时候, en: When the desk is open}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
     bring: {zh: 证件复印件、委托书, en: Copies of your documents and a signed letter of authority}

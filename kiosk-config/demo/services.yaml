@@ -32,7 +32,7 @@ services:
     line: {zh: 津贴、医保、居住证，替您跑, en: "Allowances, health claims, permits"}
     found_by: {zh: 办证 盖章 开证明 红色代办, en: forms documents certificates}
     whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, couriers"}
-    when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
+    when: {zh: 服务台开着的时候, en: When the desk is open}
     where: {zh: 服务台交材料，也可上门取, en: "Hand in at the desk, or we collect"}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
@@ -241,7 +241,7 @@ services:
     line: {zh: 有没有床、怎么收费, en: Vacancies and what they cost}
     found_by: {zh: 敬老院, en: nursing home}
     whom: {zh: 老人和家里人, en: Older people and their families}
-    when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
+    when: {zh: 服务台开着的时候, en: When the desk is open}
     where: {zh: 服务台, en: "The desk"}
     cost: {zh: 免费, en: Free}
     who: {zh: 安和养老服务中心, en: Anhe care centre}
