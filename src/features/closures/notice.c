@@ -21,6 +21,11 @@ static json_t *make_clock(instant at)
                        : NULL;
 }
 
+static json_t *make_text(const char *typed)
+{
+    return typed[0] != '\0' ? json_make_text(typed, "") : NULL;
+}
+
 static json_t *make_closure(const struct closure *closure)
 {
     json_t *except = closure->except_len > 0 ? json_array() : NULL;
@@ -118,7 +123,6 @@ static void add_exceptions(struct page_edit *edit, const struct closure_draft *d
 struct ledger_deed *closures_publish(struct ledger_call *call, const struct closure_draft *draft)
 {
     const struct closure *closure = &draft->closure;
-    const char *sentence = draft->sentence;
     struct page_edit edit = page_edit_begin(call);
     char id[CONTENT_NAME_MAX + 1];
     edit_make_id(
@@ -130,11 +134,13 @@ struct ledger_deed *closures_publish(struct ledger_call *call, const struct clos
     }
     add_exceptions(&edit, draft, id);
     set_notice(&edit, id,
-               json_pack("{ss ss ss so so* so so so}", "id", id, "station", call->station, "kind",
-                         "closed", "title",
+               json_pack("{ss ss ss so so* ss* so* so so so}", "id", id, "station", call->station,
+                         "kind", "closed", "title",
                          json_make_text(closures_say(closure, LANG_ZH, call->arena),
                                         closures_say(closure, LANG_EN, call->arena)),
-                         "body", sentence[0] != '\0' ? json_make_text(sentence, "") : NULL, "from",
+                         "body", make_text(draft->sentence), "phone",
+                         draft->phone[0] != '\0' ? draft->phone : NULL, "open",
+                         make_text(draft->open), "from",
                          json_make_day(day_of_instant(closure->from) - CLOSURE_NOTICE_DAYS),
                          "until", json_make_day(day_of_instant(closure->until - 1)), "closure",
                          make_closure(closure)));

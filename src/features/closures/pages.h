@@ -25,8 +25,8 @@ const struct notice *closures_find(const struct ledger_call *call, const char *i
 
 struct closure_draft {
     struct closure closure;
-    const struct notice *replaced; /* or NULL */
-    const char *sentence;
+    const struct notice *replaced;       /* or NULL */
+    const char *phone, *open, *sentence; /* Each may be "". */
     const char *duties; /* the ids of those that stay at the station, joined by "," */
 };
 /* Whether the moved session takes place in spite of the replaced closure, and so of the new one. */

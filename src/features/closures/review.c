@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/presence_words.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
 #include "core/pages/form.h"
 #include "core/staff/station_choice.h"
@@ -11,7 +12,7 @@
 #include "features/escalation/reach.h"
 #include "features/lending/loan_list.h"
 
-enum { SENTENCE_MOST = 60, ROWS_MAX = 40, DATES_MAX = 6 };
+enum { SENTENCE_MOST = 60, OPEN_MOST = 24, ROWS_MAX = 40, DATES_MAX = 6 };
 
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until)
 {
@@ -310,6 +311,41 @@ static const struct notice *put_others(struct ledger_call *call, const struct st
     return replaced;
 }
 
+static const char *ask_optional(struct ledger_call *call, struct ledger_field field)
+{
+    field.is_optional = true;
+    field.width = field.width != 0 ? field.width : 2;
+    return ledger_field(call, field);
+}
+
+/* The night phone is not copied into the notice, which then always shows the current one. */
+static void ask_words(struct ledger_call *call, const struct station *station,
+                      struct closure_draft *draft)
+{
+    const struct notice was = draft->replaced != NULL ? *draft->replaced : (struct notice){0};
+    const char *night = station->night_phone;
+    char typed[PHONE_SIZE] = "", known[PHONE_SIZE];
+    draft->phone = ask_optional(
+        call,
+        (struct ledger_field){LEDGER_FIELD_PHONE, "ring", LT(call, MSG_KEY_NOTICE_PHONE),
+                              .hint = night[0] != '\0' ? LF(call, MSG_CLOSURE_PHONE_NIGHT, night)
+                                                       : LT(call, MSG_KEY_HINT_NOTICE_PHONE),
+                              .stored = was.phone, .most = PHONE_SIZE - 1});
+    if (draft->phone[0] != '\0' && !phone_dial(draft->phone, typed)) {
+        ledger_field_error(call, "ring", LT(call, MSG_CLOSURE_BAD_PHONE));
+    } else if (phone_dial(night, known) && str_equal(typed, known)) {
+        draft->phone = "";
+    }
+    draft->open = ask_optional(
+        call, (struct ledger_field){LEDGER_FIELD_TEXT, "open", LT(call, MSG_KEY_NOTICE_OPEN),
+                                    .hint = LT(call, MSG_KEY_HINT_NOTICE_OPEN),
+                                    .stored = was.open.zh, .most = OPEN_MOST});
+    draft->sentence = ask_optional(
+        call, (struct ledger_field){LEDGER_FIELD_TEXT, "sentence", LT(call, MSG_CLOSURE_SENTENCE),
+                                    .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
+                                    .stored = was.body.zh, .most = SENTENCE_MOST, .width = 4});
+}
+
 static const char *make_path(struct ledger_call *call, const char *word)
 {
     return LP(call, "closures/%s/%s/%s%s%s", word, call->args[1], call->args[2],
@@ -354,17 +390,7 @@ bool closures_show_review(struct ledger_call *call)
     ask_programmes(call, &closure, replaced != NULL ? replaced->closure : NULL);
     struct closure_draft draft = {.closure = closure, .replaced = replaced};
     closures_ask_exceptions(call, &draft);
-    draft.sentence = ledger_field(
-        call, (struct ledger_field){
-                  .name = "sentence",
-                  .label = LT(call, MSG_CLOSURE_SENTENCE),
-                  .hint = station->night_phone[0] != '\0'
-                              ? LF(call, MSG_CLOSURE_SENTENCE_PHONE, station->night_phone)
-                              : LT(call, MSG_CLOSURE_SENTENCE_HINT),
-                  .stored = replaced != NULL ? replaced->body.zh : NULL,
-                  .most = SENTENCE_MOST,
-                  .is_optional = true,
-                  .width = 4});
+    ask_words(call, station, &draft);
     ledger_submit(call, "closure.publish", closures_name_button(call, MSG_CLOSURE_PUBLISH),
                   ledger_form_is_good(call) ? closures_publish(call, &draft) : NULL);
     return true;

@@ -45,6 +45,7 @@ struct publication_terminal {
     const char *kiosk, *station;
     char given_name[KIOSK_NAME_SIZE]; /* of the kiosk */
     instant shown_at; /* since when it shows what the publication's state came with; 0: no word */
+    instant heard_at; /* when the hub last heard from the kiosk; 0: never, or not known here */
     int left_out;     /* at its station */
 };
 

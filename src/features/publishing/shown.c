@@ -86,14 +86,15 @@ static void add_station(struct store *store, const struct publication *origin, c
     }
     struct query *query =
         db_query(store->db,
-                 "SELECT k.id, s.at FROM kiosk k LEFT JOIN shown s ON s.kiosk = k.id"
-                 " AND s.op = ?1 AND s.revision >= ?3"
+                 "SELECT k.id, s.at, k.last_contact FROM kiosk k LEFT JOIN shown s"
+                 " ON s.kiosk = k.id AND s.op = ?1 AND s.revision >= ?3"
                  " WHERE k.station = ?2 AND k.state = 'active' ORDER BY k.number",
                  "ssi", origin->id, station, origin->revision);
     while (out->n < out->room && query_next(query)) {
         one.kiosk = arena_strdup(out->arena, query_text(query, 0));
         kiosk_name_read(store, one.kiosk, one.given_name);
         one.shown_at = query_int(query, 1);
+        one.heard_at = query_int(query, 2);
         out->all[out->n++] = one;
     }
     query_end(query);

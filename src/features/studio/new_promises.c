@@ -176,6 +176,12 @@ const char *new_promises_append(const struct wording *wording, const struct stat
         return line;
     }
     line = join(wording, line, say_times(wording, edit));
+    const json_t *skipped = json_object_get(json_object_get(edit->now, "repeat"), "except");
+    if (skipped != NULL) {
+        line = join(wording, line,
+                    text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SKIPS,
+                             say_dates(wording, skipped)));
+    }
     for (const char *keys = "where cost whom who bring not_done", *key = NULL;
          (key = key_list_next(&keys, wording->arena)) != NULL;) {
         line = join(wording, line, say_text(wording, edit->now, key));

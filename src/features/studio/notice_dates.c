@@ -41,6 +41,42 @@ static json_t *make_dated(const struct studio *studio, const struct thing *text,
     return differs && has_other_days ? json_make_text(words[LANG_ZH], words[LANG_EN]) : NULL;
 }
 
+/* Whether the notice says something new. It does not while 明天 in an old text needs the old day.
+ */
+static bool is_reworded(const json_t *was, const json_t *now, struct arena *arena)
+{
+    bool is = false;
+    for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
+        const char *text = json_text(json_object_get(now, text_keys[i]), LANG_ZH);
+        bool is_old = str_equal(text, json_text(json_object_get(was, text_keys[i]), LANG_ZH));
+        bool has_day_word = notices_write_dates(text, 0, LANG_ZH, arena) != NULL;
+        if (is_old && has_day_word) {
+            return false;
+        }
+        is = is || (!is_old && (has_day_word || str_equal(text_keys[i], "title")));
+    }
+    return is;
+}
+
+void notice_dates_post(const struct studio *studio, json_t *after, struct arena *arena)
+{
+    day_number day = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
+    json_t *notices = copy_list(after, "notice"), *from = json_make_day(day);
+    for (size_t i = 0; i < json_array_size(notices); i++) {
+        const json_t *now = json_array_get(notices, i);
+        const json_t *was = copy_object(studio->base, "notice", json_word(now, "id"));
+        if (json_day(json_object_get(now, "from")) < day &&
+            day <= json_day(json_object_get(now, "until")) && !notice_has_effect(now) &&
+            (json_day(json_object_get(was, "until")) < studio_today(studio) ||
+             is_reworded(was, now, arena))) {
+            (void)copy_set(after, &(struct thing){"notice", json_word(now, "id"), "", "from"},
+                           from);
+        }
+    }
+    json_decref(from);
+    json_decref(notices);
+}
+
 /* If a text becomes too long, the review says so and leads to it. */
 static void use_dates(struct doing *doing, const struct studio_deed *deed)
 {

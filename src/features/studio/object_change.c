@@ -6,6 +6,7 @@
 #include "core/content/diff/shared.h"
 #include "core/content/facts/follow.h"
 #include "features/publishing/guard.h"
+#include "features/studio/notice_dates.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
@@ -433,6 +434,7 @@ struct object_result objects_try(const struct studio *studio, const struct objec
             studio->copy, attempt.after,
             studio->member.role == MEMBER_HEAD ? FOLLOW_EVERYWHERE : FOLLOW_OUTSIDE_FORMS, arena);
         drop_old_english(&attempt);
+        notice_dates_post(studio, attempt.after, arena);
         check_privacy(&attempt);
         run_checker(&attempt);
         if (attempt.errors == 0) {

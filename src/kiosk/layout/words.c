@@ -160,7 +160,7 @@ struct banner notice_banner(const struct canvas *canvas, const struct notice *no
                                presence_say_closure(canvas->app->setup.catalogue, notice,
                                                     canvas->lang, canvas->arena)};
     }
-    bool is_news = notice->kind == NOTICE_NEWS;
+    bool is_news = !notices_is_caution(notice);
     return (struct banner){is_news ? TONE_BLUE : TONE_YELLOW, is_news ? "bell" : "alert",
                            notice_title(canvas, notice),
                            notices_say_body(notice, canvas->lang, canvas->arena)};

@@ -2,6 +2,7 @@
  */
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/content/facts/stale.h"
 #include "core/i18n/text.h"
 #include "features/objects/office.h"
 #include "support/check.h"
@@ -160,6 +161,49 @@ static void test_the_choice_of_a_team(struct office *office)
     CHECK_STR(list_choices(office, form), "[请驿站安排]");
 }
 
+/* An update makes such a change too. */
+static void test_an_english_word_is_no_mention(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *amenity =
+        office_create(office, head, CONTENT_AMENITY,
+                      "{'icon':'cup','name':{'zh':'茶水','en':'Water'},'line':'在门口'}");
+    (void)office_create(
+        office, head, CONTENT_PAGE,
+        "{'icon':'doc','name':'下雨天','sections':["
+        "{'heading':'路上','body':{'zh':'路上积水','en':'Water in a road or yard'}},"
+        "{'heading':'屋里','body':{'zh':'茶水自己接','en':'Water is by the door'}}]}");
+    office_change(office, head, CONTENT_AMENITY, amenity, "'name':{'zh':'热饮','en':'Hot drinks'}");
+    CHECK(review_says(head, "茶水自己接") && !editor_reads(head, "Water in a road"));
+    (void)office_publish(office, head);
+}
+
+/* Such a station has `desk` and no week. Its new address contains the old one. */
+static void test_details_of_a_station_from_files(struct office *office)
+{
+    static const char *const cases[][2] = {
+        {"请打 6688 1234", "请打 020-33334444"},
+        {"在梧桐路18号一层，或梧桐路 18 号门口", "在梧桐路 18 号一层东门，或梧桐路 18 号门口"},
+        {"8:30~17:30 有人", "9:00–17:00 有人"}};
+    json_t *before =
+        json_pack("{s{ss ss ss s{ss ss}}}", "station/s", "id", "s", "phone", "010-66881234",
+                  "address", "梧桐路 18 号一层", "desk", "opens", "08:30", "closes", "17:30");
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        json_t *after =
+            json_pack("{s{ss ss ss s{ss ss}} s{ss ss ss}}", "station/s", "id", "s", "phone",
+                      "020-33334444", "address", "梧桐路 18 号一层东门", "desk", "opens", "09:00",
+                      "closes", "17:00", "page/p", "id", "p", "station", "s", "line", cases[i][0]);
+        const struct stale_detail *found =
+            stale_find_details(before, after, "s", 0, &office->arena);
+        CHECK_STR(found != NULL && found->next == NULL ? found->mended : "", cases[i][1]);
+        stale_replace_details(before, after, "s", &(struct thing){"page", "p", "", ""},
+                              &office->arena);
+        CHECK(stale_find_details(before, after, "s", 0, &office->arena) == NULL);
+        json_decref(after);
+    }
+    json_decref(before);
+}
+
 int main(void)
 {
     struct office office;
@@ -169,6 +213,8 @@ int main(void)
     test_a_form_and_its_service(&office);
     test_the_choice_of_a_team(&office);
     test_a_team_and_its_form(&office);
+    test_an_english_word_is_no_mention(&office);
+    test_details_of_a_station_from_files(&office);
     office_close(&office);
     return check_done();
 }

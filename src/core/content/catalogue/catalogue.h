@@ -318,7 +318,11 @@ struct notice {
     size_t sessions_len;
     const struct closure *closure; /* that it announces (station_periods.h), or NULL */
     const char *photo, *series;    /* of a poster (look.h); otherwise "" or NULL */
-    bool is_warning;               /* for everybody who is outside: who checks in reads it */
+    const char *phone;             /* the number to ring during its closure; otherwise "" or NULL */
+    struct text open;              /* what stays open during its closure */
+    bool is_poster;                /* Only its picture is shown, on the idle screen. */
+    bool is_outage;
+    bool is_warning;  /* for everybody who is outside: who checks in reads it */
     bool is_sudden;   /* staff called off its one session; the title says no more than why */
     bool has_periods; /* They decide which sessions fall out (timetable.h). */
 };

@@ -402,6 +402,10 @@ void read_notice(struct reader *reader, const json_t *row, void *out)
     notice->until = read_day(reader, row, "until");
     notice->photo = read_string(reader, row, "photo");
     notice->series = read_string(reader, row, "series");
+    notice->phone = read_string(reader, row, "phone");
+    notice->open = read_text(reader, row, "open");
+    notice->is_poster = read_bool(reader, row, "poster") && json_object_get(row, "photo") != NULL;
+    notice->is_outage = json_object_get(row, "outage") != NULL;
     notice->is_warning = read_bool(reader, row, "warning");
     notice->sessions = read_strings(reader, row, "sessions", &notice->sessions_len);
     const json_t *closure = json_object_get(row, "closure");

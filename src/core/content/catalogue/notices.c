@@ -56,7 +56,7 @@ const struct notice *notices_find_shown(const struct catalogue *catalogue, const
     for (int rank = 0; rank < RANKS; rank++) {
         for (size_t i = 0; i < catalogue->notices_len; i++) {
             const struct notice *notice = &catalogue->notices[i];
-            if (notice->from <= today && today <= notice->until &&
+            if (notice->from <= today && today <= notice->until && !notice->is_poster &&
                 catalogue_is_for(notice->station, station) && rank_of(notice, today) == rank &&
                 !ended_is_advertised(catalogue, notice, instant_of_day(today, 0)) &&
                 position-- == 0) {
@@ -91,8 +91,9 @@ struct home_notices notices_choose_for_home(const struct catalogue *catalogue, c
 /* ---- words such as 明天 ---- */
 
 /* Returns the entry of notice_dates.words that the text begins with, or NULL. Bars divide the
- * entries. WORD=N means N days later, and the rest of the entry follows the date. A word without
- * a number is passed over, so that 以后天天 has no 后天. */
+ * entries. WORD=N means N days later, and the rest of the entry follows the date, with the next
+ * day's date for a final plus sign. WORD=wN means N weeks later, if a weekday follows the word. A
+ * word without a number is passed over, so that 以后天天 has no 后天. */
 static const char *find_day_word(const char *text, enum lang lang)
 {
     for (const char *entry = text_get(lang, MSG_NOTICE_DATES_WORDS); *entry != '\0';) {
@@ -105,22 +106,57 @@ static const char *find_day_word(const char *text, enum lang lang)
     return NULL;
 }
 
+/* Returns the weekday that the text begins with, as the 三 of 下周三, and its length. Else -1. */
+static int read_weekday(const char *text, size_t *len)
+{
+    const char *names = text_get(LANG_ZH, MSG_NOTICE_DATES_WEEKDAY_NAMES);
+    for (int n = 0; *names != '\0'; n++, names += *len + (names[*len] == '|')) {
+        *len = strcspn(names, "|");
+        if (strncmp(text, names, *len) == 0) {
+            return n < WEEK_DAYS ? n : SUNDAY;
+        }
+    }
+    return -1;
+}
+
+/* Returns the date for the words that the text begins with, or NULL. *len is their length. */
+static const char *say_date(const char *text, day_number today, enum lang lang, size_t *len,
+                            struct arena *arena)
+{
+    const char *entry = find_day_word(text, lang);
+    *len = entry != NULL ? strcspn(entry, "=|") : 1;
+    if (entry == NULL || entry[*len] != '=') {
+        return NULL;
+    }
+    const char *meaning = entry + *len + 1;
+    day_number day = today + meaning[0] - '0';
+    if (meaning[0] == 'w') {
+        size_t more = 0;
+        int weekday = read_weekday(text + *len, &more);
+        if (weekday < 0) {
+            return NULL;
+        }
+        *len += more;
+        day = today - (day_number)weekday_of_day(today) + (*++meaning - '0') * WEEK_DAYS + weekday;
+    }
+    int tail = (int)strcspn(meaning + 1, "+|");
+    return arena_printf(
+        arena, "%s%.*s%s", text_date(arena, lang, instant_of_day(day, 0)), tail, meaning + 1,
+        meaning[tail + 1] == '+' ? text_date(arena, lang, instant_of_day(day + 1, 0)) : "");
+}
+
 const char *notices_write_dates(const char *text, day_number today, enum lang lang,
                                 struct arena *arena)
 {
     const char *done = NULL, *rest = text;
-    for (const char *at = text; *at != '\0';) {
-        const char *entry = find_day_word(at, lang);
-        size_t len = entry != NULL ? strcspn(entry, "=|") : 1;
-        if (entry != NULL && entry[len] == '=') {
-            const char *date =
-                text_date(arena, lang, instant_of_day(today + entry[len + 1] - '0', 0));
-            const char *tail = entry + len + 2;
-            done = arena_printf(arena, "%s%.*s%s%.*s", done != NULL ? done : "", (int)(at - rest),
-                                rest, date, (int)strcspn(tail, "|"), tail);
+    size_t len = 0;
+    for (const char *at = text; *at != '\0'; at += len) {
+        const char *date = say_date(at, today, lang, &len, arena);
+        if (date != NULL) {
+            done = arena_printf(arena, "%s%.*s%s", done != NULL ? done : "", (int)(at - rest), rest,
+                                date);
             rest = at + len;
         }
-        at += len;
     }
     return done != NULL ? arena_printf(arena, "%s%s", done, rest) : NULL;
 }
@@ -221,7 +257,6 @@ static bool names_near_day(const char *text, day_number day, day_number today, s
     const char *weekday = text_weekday(LANG_ZH, instant_of_day(day, 0));
     size_t bytes = 0;
     (void)utf8_next(weekday, strlen(weekday), &bytes); /* 周 */
-    day_number next_monday = today - (day_number)weekday_of_day(today) + WEEK_DAYS;
     struct date now = date_of_day(today), then = date_of_day(day);
     int months = (then.year - now.year) * 12 + then.month - now.month;
     const struct {
@@ -230,8 +265,6 @@ static bool names_near_day(const char *text, day_number day, day_number today, s
         const char *value, *not_after, *not_before;
     } ways[] = {
         {day < today + WEEK_DAYS, MSG_NOTICE_DATES_WEEKDAY, weekday + bytes, not_after, ""},
-        {day >= next_monday && day < next_monday + WEEK_DAYS, MSG_NOTICE_DATES_NEXT_WEEK,
-         weekday + bytes, "", ""},
         {months == 0, MSG_NOTICE_DATES_THIS_MONTH, number, "", ""},
         {months == 1, MSG_NOTICE_DATES_NEXT_MONTH, number, "", ""},
         {day <= today + WITHOUT_MONTH_DAYS, MSG_NOTICE_DATES_DAY_ALONE, number, not_after, ""},
@@ -286,6 +319,12 @@ const char *notices_warn_of_later_day(const char *title, const char *body, day_n
 
 /* ---- what a reader is told ---- */
 
+bool notices_is_caution(const struct notice *notice)
+{
+    return notice->kind == NOTICE_CLOSED || notice->closure != NULL || notice->is_outage ||
+           notice->is_warning;
+}
+
 bool notices_is_untranslated(struct text text, enum lang lang)
 {
     const char *words = text_in(text, lang);
@@ -328,11 +367,9 @@ const char *notices_say_title(const struct catalogue *catalogue, const struct no
     }
     const char *title = notice->closure != NULL ? closure_say_title(notice, now, lang, arena)
                                                 : text_in(notice->title, lang);
-    bool is_outdated =
-        notice->from < today && (notices_write_dates(title, today, LANG_ZH, arena) != NULL ||
-                                 notices_write_dates(title, today, LANG_EN, arena) != NULL);
-    const char *posted = is_outdated ? notices_say_posted(notice, lang, arena) : NULL;
-    title = posted != NULL ? text_fmt(arena, lang, MSG_NOTICE_DATES_TITLE, posted, title) : title;
+    const char *posted = notice->from < today ? notices_say_posted(notice, lang, arena) : NULL;
+    title =
+        posted != NULL ? text_fmt(arena, lang, MSG_NOTICE_DATES_AFTER_TITLE, title, posted) : title;
     return notices_is_untranslated(notice->title, lang)
                ? text_fmt(arena, lang, MSG_NOTICES_IN_CHINESE, title)
                : title;

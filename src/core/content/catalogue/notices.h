@@ -6,7 +6,7 @@
 
 /* Returns the notice at this position, or NULL after the last. Closures and sudden cancellations
  * come first, then important notices, those that end by tomorrow, today's new ones, and the rest.
- */
+ * Mere posters are left out. */
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,
                                         day_number today, size_t position);
 
@@ -20,6 +20,8 @@ struct home_notices {
 struct home_notices notices_choose_for_home(const struct catalogue *catalogue, const char *station,
                                             day_number today);
 
+/* Whether the notice is drawn as a warning. Other notices are not, even if they are important. */
+bool notices_is_caution(const struct notice *notice);
 /* Whether a reader of English would get this text in Chinese. */
 bool notices_is_untranslated(struct text text, enum lang lang);
 /* Returns the body, after a line that says so if any of the notice is untranslated. */
@@ -32,11 +34,12 @@ const char *notices_warn_of_later_day(const char *title, const char *body, day_n
  */
 const char *notices_write_dates(const char *text, day_number today, enum lang lang,
                                 struct arena *arena);
-/* Names the notice's first day. Returns NULL for closures and cancellations, which have own dates.
+/* Names the day of posting, which is the notice's first day. Returns NULL for closures and
+ * cancellations, which have own dates.
  */
 const char *notices_say_posted(const struct notice *notice, enum lang lang, struct arena *arena);
 /* The title on every surface. A cancellation names its session, and a coming closure its days.
- * After the first day, a title with a word such as 明天 begins with the day of posting. */
+ * After the first day, any other title ends with the day of posting. */
 const char *notices_say_title(const struct catalogue *catalogue, const struct notice *notice,
                               instant now, enum lang lang, struct arena *arena);
 

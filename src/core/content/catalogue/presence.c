@@ -118,6 +118,8 @@ struct station_presence presence_find(const struct catalogue *catalogue,
         presence.is_there = presence.is_there || first->is_at_station;
         presence.phone = (struct desk_phone){
             .number = first->phone, .duty = first->duty, .is_on_call = !first->is_at_station};
+    } else if (presence.closure != NULL && presence.closure->phone[0] != '\0') {
+        presence.phone = (struct desk_phone){.number = presence.closure->phone, .is_night = true};
     } else if (!presence.is_there && station->night_phone[0] != '\0') {
         presence.phone = (struct desk_phone){.number = station->night_phone, .is_night = true};
     } else {

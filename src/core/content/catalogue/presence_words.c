@@ -1,5 +1,7 @@
 #include "core/content/catalogue/presence_words.h"
 
+#include <string.h>
+
 #include "core/content/catalogue/notices.h"
 #include "core/i18n/text.h"
 
@@ -46,18 +48,33 @@ const char *presence_say_return(const struct catalogue *catalogue, const struct 
                    : NULL;
 }
 
+static const char *say_own(struct text text, enum lang lang, struct arena *arena)
+{
+    return notices_is_untranslated(text, lang)
+               ? text_fmt(arena, lang, MSG_NOTICES_IN_CHINESE, text_in(text, lang))
+               : text_in(text, lang);
+}
+
 const char *presence_say_closure(const struct catalogue *catalogue, const struct notice *notice,
                                  enum lang lang, struct arena *arena)
 {
     const struct station *station = catalogue_find_station(catalogue, notice->station);
-    const char *own = text_in(notice->body, lang);
-    if (notices_is_untranslated(notice->body, lang)) {
-        own = text_fmt(arena, lang, MSG_NOTICES_IN_CHINESE, own);
+    const char *own = say_own(notice->body, lang, arena), *line = "";
+    const char *phone =
+        notice->phone[0] != '\0' || station == NULL ? notice->phone : station->night_phone;
+    const char *const sentences[] = {
+        station != NULL ? presence_say_return(catalogue, station, notice->closure, lang, arena)
+                        : NULL,
+        text_is_empty(notice->open)
+            ? NULL
+            : text_fmt(arena, lang, MSG_CLOSURE_STAYS_OPEN, say_own(notice->open, lang, arena)),
+        strstr(own, phone) == NULL ? text_fmt(arena, lang, MSG_CLOSURE_RING, phone) : NULL,
+        own[0] != '\0' ? own : NULL};
+    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
+        if (sentences[i] != NULL) {
+            line = line[0] != '\0' ? text_fmt(arena, lang, MSG_CLOSURE_AND_OWN, line, sentences[i])
+                                   : sentences[i];
+        }
     }
-    const char *back = station != NULL
-                           ? presence_say_return(catalogue, station, notice->closure, lang, arena)
-                           : NULL;
-    return back == NULL     ? own
-           : own[0] == '\0' ? back
-                            : text_fmt(arena, lang, MSG_CLOSURE_AND_OWN, back, own);
+    return line;
 }

@@ -163,7 +163,7 @@ static void add_notices(struct search_list *items)
 {
     for (size_t i = 0; i < items->catalogue->notices_len; i++) {
         const struct notice *notice = &items->catalogue->notices[i];
-        if (catalogue_is_for(notice->station, items->station)) {
+        if (catalogue_is_for(notice->station, items->station) && !notice->is_poster) {
             assert(items->n < items->room);
             items->list[items->n++] =
                 (struct search_item){.kind = CONTENT_NOTICE,

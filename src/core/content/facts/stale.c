@@ -123,15 +123,23 @@ static bool names_old_fact(const struct old_facts *old, const char *text)
     return does;
 }
 
+/* One English word, such as Water, may mean something else, so the Chinese must have the name too.
+ */
+static bool names_subject(const struct search *search, const json_t *text, enum lang lang)
+{
+    const char *name = json_text(json_object_get(search->was, "name"), lang);
+    return stated_find_words(json_text_only(text, lang), name) != NULL &&
+           (lang == LANG_ZH || strchr(name, ' ') != NULL || names_subject(search, text, LANG_ZH));
+}
+
 static void read_sentence(struct search *search, const char *key, const json_t *was,
                           const json_t *now, bool is_linked)
 {
     for (const struct old_facts *old = search->old;
          old < search->old + LANG_COUNT && search->n < STALE_MAX; old++) {
         const char *text = json_text_only(now, old->lang);
-        const char *name = json_text(json_object_get(search->was, "name"), old->lang);
         bool is_about =
-            is_linked || (!str_equal(key, "name") && stated_find_words(text, name) != NULL);
+            is_linked || (!str_equal(key, "name") && names_subject(search, now, old->lang));
         if (text[0] != '\0' && is_about && str_equal(text, json_text_only(was, old->lang)) &&
             (names_old_fact(old, text) || (is_linked && old->is_moved && str_equal(key, "when")))) {
             size_t len = strcspn(search->holder, "/");

@@ -19,4 +19,24 @@ struct stale_sentence {
 size_t stale_find_sentences(const json_t *before, const json_t *after, enum lang lang,
                             struct arena *arena, struct stale_sentence out[STALE_MAX]);
 
+/* ---- stale_details.c: the station's own numbers, address and hours ---- */
+
+/* A text that still has a detail which the station has given up. */
+struct stale_detail {
+    struct thing object; /* that has the text */
+    const char *text;
+    const char
+        *mended; /* with the new details; NULL if no new one clearly takes the old one's place */
+    const struct stale_detail *next;
+};
+
+/* Returns a list in the arena, in which an object's texts follow each other. Notices that have
+ * ended are left out, and so are duties, of which the review has a warning of its own. */
+const struct stale_detail *stale_find_details(const json_t *before, const json_t *after,
+                                              const char *station, day_number today,
+                                              struct arena *arena);
+/* Puts the new details into all texts of this object of `after`. */
+void stale_replace_details(const json_t *before, json_t *after, const char *station,
+                           const struct thing *object, struct arena *arena);
+
 #endif

@@ -21,7 +21,7 @@ static const struct key_form forms[] = {
      "#how_many capacity waiting_max opens_days",
      "icon=room capacity=1 repeat.every=day starts=09:00 ends=17:00 slot_minutes=60",
      .locked = "confidential=1", .has_tile = true},
-    {"repeat", .front = "every | weekdays dates day nth weekday | from? until? except?"},
+    {"repeat", .front = "every | weekdays dates day nth weekday | from? until except"},
     {"queue", "#about name line | icon #when during | repeat | starts ends",
      "icon=queue repeat.every=working-day starts=08:30 ends=17:00", .automatic = "letter",
      .has_tile = true},
@@ -141,7 +141,7 @@ static const struct key_condition conditions[] = {
     {"repeat", "day or_last", "every", .words = "month-day quarter-end"},
     {"repeat", "nth weekday", "every", .words = "month-weekday"},
     {"repeat", "dates", "every", .words = "date"},
-    {"repeat", "from until skip_holidays", "every", "date", .is_unless = true},
+    {"repeat", "from until except skip_holidays", "every", "date", .is_unless = true},
     {"series room",
      "party_max waiting_max opens_days closes_minutes no_show_minutes answer_hours check_in "
      "collected meals question turn_minutes by_phone",

@@ -487,7 +487,10 @@ static const struct rule notice_rules[] = {
     FLAG("warning"),
     REF("photo", OPTIONAL, KIND(PHOTO)),
     REF("series", OPTIONAL, KIND(SERIES)),
+    FLAG("poster"),
     OBJECT("closure", OPTIONAL, &closure_shape),
+    PHONE_NUMBER("phone", OPTIONAL),
+    TEXT("open", OPTIONAL, LINE),
     OBJECT("outage", OPTIONAL, &outage_shape),
 };
 DAILY_SHAPE(notice, "a notice", check_notice, "title body from until kind warning");

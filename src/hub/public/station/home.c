@@ -55,7 +55,7 @@ enum route_next station_show_notices(struct station_visit *page)
                    "<article class=\"card\" id=\"notice-%s\"><div class=\"body stack close\">"
                    "<h2%a>%s</h2>%s%s%s</div></article>\n",
                    notice->id,
-                   html_attribute(html, "class", notice->kind == NOTICE_NEWS ? NULL : "yellow"),
+                   html_attribute(html, "class", notices_is_caution(notice) ? "yellow" : NULL),
                    notice->is_sudden ? title_of(page, notice) : SAY_TEXT(page, notice->title),
                    html_some(html, "<p class=\"muted\">%s</p>",
                              notices_say_posted(notice, html->lang, html->arena)),
@@ -76,7 +76,7 @@ static void put_latest_notices(struct station_visit *page)
          notice = notice == home.lead ? home.second : NULL) {
         station_put_row(page,
                         (struct station_row){STATION_PATH(page, "notices#notice-%s", notice->id),
-                                             notice->kind == NOTICE_NEWS ? "bell" : "alert",
+                                             notices_is_caution(notice) ? "alert" : "bell",
                                              title_of(page, notice), NULL});
     }
     station_end_rows(page);

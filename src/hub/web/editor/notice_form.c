@@ -1,37 +1,13 @@
-/* A notice's form takes the words as they come: it dates 明天, and moves the end of a long title
- * into the body. */
+/* A notice's form takes the words as they come, and moves the end of a long title into the body. */
 #include <string.h>
 
-#include "base/str.h"
 #include "base/utf8.h"
-#include "core/content/catalogue/notices.h"
-#include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
-#include "core/parse/moment.h"
 #include "hub/web/editor/sheet.h"
 
 static const char *path_in(const struct sheet *sheet, const char *key, enum lang lang)
 {
     return lang == LANG_ZH ? key : values_path(sheet->arena, key, "en");
-}
-
-/* A text that is as it was published counts from its first day, and any other from today. */
-static void write_dates(struct sheet *sheet, const char *key, enum lang lang)
-{
-    const char *path = path_in(sheet, key, lang), *typed = values_get(sheet->values, path);
-    day_number day = sheet->today, first = 0;
-    (void)moment_read_day(values_get(sheet->values, "from"), moment_look_ahead(sheet->today),
-                          sheet->lang, sheet->arena, &first);
-    if (!sheet->is_new &&
-        str_equal(typed, json_text_only(json_object_get(sheet->seen, key), lang))) {
-        day = json_day(json_object_get(sheet->seen, "from"));
-    } else if (first > sheet->today) {
-        return; /* She may mean either day, so the review page asks. */
-    }
-    const char *dated = notices_write_dates(typed, day, lang, sheet->arena);
-    if (dated != NULL) {
-        values_set(sheet->values, path, dated);
-    }
 }
 
 size_t sheet_measure_word(const char *text, enum lang lang, enum msg words)
@@ -83,8 +59,6 @@ void sheet_settle_notice(struct sheet *sheet)
 {
     sheet_settle_outage(sheet, false);
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        write_dates(sheet, "title", lang);
-        write_dates(sheet, "body", lang);
         shorten_title(sheet, lang);
     }
 }

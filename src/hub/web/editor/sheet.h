@@ -150,7 +150,7 @@ bool sheet_put_event_control(struct sheet *sheet, struct html *html, struct leve
                              const struct rule *rule);
 
 /* ---- notice_form.c and outage.c: the fields of a notice that are not simply keys ---- */
-/* Writes an outage's keys, turns words such as 明天 into dates, and shortens a long title. */
+/* Writes an outage's keys, and shortens a long title. */
 void sheet_settle_notice(struct sheet *sheet);
 /* Bars divide the message's words. Returns the length of the one that the text begins with, or 0.
  */

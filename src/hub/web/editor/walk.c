@@ -132,8 +132,8 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
          (str_equal(rule->key, "card") && sheet->shape->form == NULL))) {
         return false; /* hub/web/errands confirms an errand, and begins a new one. */
     }
-    if (sheet->kind == CONTENT_NOTICE && str_equal(rule->key, SHEET_OUTAGE)) {
-        return false; /* outage.c has its fields. */
+    if (sheet->kind == CONTENT_NOTICE && key_list_has(SHEET_OUTAGE " phone open", rule->key)) {
+        return false; /* outage.c and the closure's page have their fields. */
     }
     /* A recording is kept as it was loaded. */
     return is_top ? objects_may_edit_key(sheet->studio, sheet->kind, rule->key)

@@ -157,6 +157,11 @@ const struct handout *handout_of_notice(const struct canvas *canvas, const char 
                                        text_day(canvas->arena, canvas->lang, plan.starts_at),
                                        text_clock(canvas->arena, plan.starts_at)));
     }
+    if (!notice->is_sudden && notice->closure == NULL) {
+        banner.title =
+            notices_say_title(canvas->app->setup.catalogue, notice, canvas->app->setup.now + DAY_S,
+                              canvas->lang, canvas->arena);
+    }
     *handout = (struct handout){.title = banner.title,
                                 .is_notice = true,
                                 .link = find_link(canvas, STATION_PAGE_NOTICES,

@@ -429,7 +429,8 @@ static void view_warnings(const struct canvas *canvas, struct box *box)
     }
 }
 
-/* The picture is never cropped. Its title is below it, for visitors who cannot make it out. */
+/* The picture is never cropped. A notice's title is below it, for visitors who cannot make it out.
+ */
 static void view_poster(const struct canvas *canvas, struct box box)
 {
     const struct app *app = canvas->app;
@@ -438,7 +439,9 @@ static void view_poster(const struct canvas *canvas, struct box box)
     const struct photo *photo = look_find_poster(app->setup.catalogue, poster);
     const struct series *activity =
         look_find_activity(app->setup.catalogue, poster, app->setup.now);
-    const char *title = notice_title(canvas, poster);
+    const char *title = !poster->is_poster ? notice_title(canvas, poster)
+                        : activity != NULL ? canvas_text(canvas, activity->name)
+                                           : "";
     struct text_block caption =
         head_text(ui, activity != NULL ? TF(canvas, MSG_ATTRACT_POSTER_LEADS, title) : title,
                   TYPE_BODY, FACE_BOLD);
@@ -455,7 +458,9 @@ static void view_poster(const struct canvas *canvas, struct box box)
     }
     draw_picture(ui->list, picture, photo->picture, PICTURE_COLOURS);
     draw_node(ui->list, picture, &node);
-    widget_text(ui, (struct box){box.x, picture.y + picture.h + gap, box.w, 0}, &caption);
+    if (title[0] != '\0') {
+        widget_text(ui, (struct box){box.x, picture.y + picture.h + gap, box.w, 0}, &caption);
+    }
 }
 
 static void view_with_poster(const struct canvas *canvas, struct box window)

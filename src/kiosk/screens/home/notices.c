@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/notices.h"
 #include "kiosk/layout/sentences.h"
 #include "kiosk/screens/browse/handout.h"
 #include "kiosk/screens/browse/policy.h"
@@ -75,11 +74,6 @@ static void put_notice(const struct canvas *canvas, struct column *column,
                        const struct notice *notice, int top_y)
 {
     struct banner banner = notice_banner(canvas, notice);
-    const char *posted = notices_say_posted(notice, canvas->lang, canvas->arena);
-    if (posted != NULL && strstr(banner.title, posted) == NULL) {
-        banner.line = arena_printf(canvas->arena, "%s%s%s", posted,
-                                   banner.line[0] != '\0' ? " · " : "", banner.line);
-    }
     struct button button = {.tap = {.id = arena_printf(canvas->arena, "share.%s", notice->id),
                                     .action = {ACT_GO, SCREEN_SHARE, notice->id},
                                     .about = banner.title},

@@ -187,7 +187,7 @@ static size_t notice_rows(const struct canvas *canvas, struct row *row)
     *row = (struct row){
         .tap = {.id = home.is_lead_pinned ? "home.other_notices" : "home.notices",
                 .action = {ACT_GO, SCREEN_NOTICES, ""}},
-        .icon = notice->kind == NOTICE_NEWS ? "bell" : "alert",
+        .icon = notices_is_caution(notice) ? "alert" : "bell",
         .title = notice_title(canvas, notice),
         .line = notice->closure != NULL ? notice_banner(canvas, notice).line : NULL,
         .end = row_end_of(canvas),
@@ -437,9 +437,11 @@ static int view_important(const struct canvas *canvas, const struct ui *ui, stru
     struct ui amber = *ui;
     amber.style = &style;
     bool is_on_amber = canvas->app->visit.visitor == VISITOR_RIDER;
-    style.accent.dark = is_on_amber ? style.yellow.ink : style.yellow.tint;
-    style.accent.on_head = is_on_amber ? style.yellow.tint : style.yellow.ink;
-    struct strip strip = {.icon = "alert", .title = notice_title(canvas, notice)};
+    struct status_colour tone = notices_is_caution(notice) ? style.yellow : style.blue;
+    style.accent.dark = is_on_amber ? tone.ink : tone.tint;
+    style.accent.on_head = is_on_amber ? tone.tint : tone.ink;
+    struct strip strip = {.icon = notices_is_caution(notice) ? "alert" : "bell",
+                          .title = notice_title(canvas, notice)};
     if (!is_read(canvas)) {
         strip.tap =
             (struct tap){.id = "home.notices", .action = {ACT_GO, SCREEN_NOTICES, notice->id}};

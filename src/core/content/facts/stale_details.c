@@ -1,0 +1,309 @@
+/* Finds and replaces the station's former phone numbers, address and hours in all texts. */
+#include <ctype.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/week_json.h"
+#include "core/content/facts/stale.h"
+#include "core/content/facts/stated.h"
+#include "core/content/load/check.h"
+#include "core/content/load/key_forms.h"
+
+#define DIGITS "0123456789"
+
+struct detail {
+    const char *was, *now; /* `now` is NULL if nothing clearly takes the old one's place. */
+    bool is_hours;
+    struct detail *next;
+};
+
+struct finder {
+    struct arena *arena;
+    const char *station;
+    struct detail *details;
+    struct thing object; /* that is being read */
+    bool reads_hours;
+    const struct stale_detail *first, **end;
+};
+
+/* ---- what has changed ---- */
+
+static void add_detail(struct finder *finder, const char *was, const char *now, bool is_hours)
+{
+    struct detail **at = &finder->details;
+    while (*at != NULL && !str_equal((*at)->was, was)) {
+        at = &(*at)->next;
+    }
+    if (*at == NULL && was[0] != '\0') {
+        *at = arena_alloc(finder->arena, sizeof **at);
+        **at = (struct detail){was, now[0] != '\0' ? now : NULL, is_hours, NULL};
+    } else if (*at != NULL && (*at)->now != NULL && !str_equal((*at)->now, now)) {
+        (*at)->now = NULL;
+    }
+}
+
+static void add_phones(struct finder *finder, const json_t *was, const json_t *now)
+{
+    enum { WITH_AREA_CODE_LEAST = 11 };
+    static const char *const keys[] = {"phone", "night_phone", "text_phone"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        const char *old = json_word(was, keys[i]);
+        bool is_kept = false;
+        for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
+            is_kept = is_kept || str_equal(old, json_word(now, keys[k]));
+        }
+        if (is_kept) {
+            continue;
+        }
+        add_detail(finder, old, json_word(now, keys[i]), false);
+        /* Neighbours leave out the area code, which has three digits if it begins with 01 or 02. */
+        if (old[0] == '0' && strlen(old) >= WITH_AREA_CODE_LEAST) {
+            old += old[1] <= '2' ? 3 : 4;
+            add_detail(finder, old + (*old == '-'), json_word(now, keys[i]), false);
+        }
+    }
+}
+
+/* Cuts off the floor, as texts often do: after the sign behind the house number, or at a comma. */
+static const char *cut_address(const char *address, enum lang lang, struct arena *arena)
+{
+    size_t len = strcspn(address, lang == LANG_ZH ? DIGITS : ","), sign = 0;
+    if (lang == LANG_ZH && address[len] != '\0') {
+        len += strspn(address + len, DIGITS " -");
+        if (address[len] != '\0') {
+            (void)utf8_next(address + len, strlen(address + len), &sign);
+        }
+    }
+    const char *street = arena_strndup(arena, address, len + sign);
+    bool names_street = lang != LANG_ZH || !isdigit((unsigned char)street[0]);
+    return names_street && strpbrk(street, DIGITS) != NULL ? street : address;
+}
+
+static void add_address(struct finder *finder, const json_t *was, const json_t *now)
+{
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *old = json_text_only(was, lang), *address = json_text(now, lang);
+        const char *old_street = cut_address(old, lang, finder->arena),
+                   *street = cut_address(address, lang, finder->arena);
+        if (!str_equal(old, address)) {
+            add_detail(finder, old, address, false);
+        }
+        if (!str_equal(old_street, street) && !str_equal(old_street, old)) {
+            add_detail(finder, old_street, street, false);
+        }
+    }
+}
+
+/* A station from older files has only the desk's hours on working days. */
+static struct opening_week read_week(const json_t *station)
+{
+    struct opening_week week = {0};
+    const json_t *desk = json_object_get(station, "desk");
+    struct opening_day day = {.n = 1};
+    if (!week_read_json(json_object_get(station, "week"), &week) &&
+        clock_parse(json_word(desk, "opens"), &day.spans[0].from_s) &&
+        clock_parse(json_word(desk, "closes"), &day.spans[0].until_s)) {
+        for (int row = MONDAY; row <= FRIDAY; row++) {
+            week.days[row][OPENING_STAFFED] = day;
+        }
+    }
+    return week;
+}
+
+static const char *say_spans(const struct opening_day *day, int first, int n, struct arena *arena)
+{
+    const char *words = "";
+    for (int i = first; i < first + n; i++) {
+        words = arena_printf(arena, "%s%s%s\u2013%s", words, i > first ? " " : "",
+                             rhythm_say_clock(arena, day->spans[i].from_s),
+                             rhythm_say_clock(arena, day->spans[i].until_s));
+    }
+    return words;
+}
+
+/* Unchanged hours are added too, so that hours which only some days lose get no replacement. */
+static void add_hours(struct finder *finder, const json_t *was, const json_t *now)
+{
+    const struct opening_week before = read_week(was), after = read_week(now);
+    for (int kind = 0; kind < OPENING_KINDS; kind++) {
+        for (int row = 0; row < OPENING_ROWS; row++) {
+            const struct opening_day *old = &before.days[row][kind], *day = &after.days[row][kind];
+            for (int i = 0; i < old->n; i++) {
+                add_detail(finder, say_spans(old, i, 1, finder->arena),
+                           old->n == day->n ? say_spans(day, i, 1, finder->arena)
+                           : old->n == 1    ? say_spans(day, 0, day->n, finder->arena)
+                                            : "",
+                           true);
+            }
+        }
+    }
+}
+
+/* Returns false if the station has all its details still. */
+static bool list_details(struct finder *finder, const json_t *before, const json_t *after)
+{
+    const json_t *was = copy_object(before, "station", finder->station),
+                 *now = copy_object(after, "station", finder->station);
+    finder->end = &finder->first;
+    if (was == NULL || now == NULL || was == now) {
+        return false;
+    }
+    add_phones(finder, was, now);
+    add_address(finder, json_object_get(was, "address"), json_object_get(now, "address"));
+    add_hours(finder, was, now);
+    for (struct detail **at = &finder->details; *at != NULL;) {
+        if ((*at)->now != NULL && str_equal((*at)->was, (*at)->now)) {
+            *at = (*at)->next;
+        } else {
+            at = &(*at)->next;
+        }
+    }
+    return finder->details != NULL;
+}
+
+/* ---- one text ---- */
+
+/* Passes over spaces, dashes and words such as 至, which everybody writes differently. */
+static const char *skip_joining(const char *text)
+{
+    for (enum lang lang = LANG_COUNT; lang-- > 0;) {
+        for (const char *word = text_get(lang, MSG_FACTS_JOINING); *word != '\0';) {
+            size_t len = strcspn(word, "|");
+            if (strncmp(text, word, len) == 0) {
+                return skip_joining(text + len);
+            }
+            word += len + (word[len] == '|');
+        }
+    }
+    return text;
+}
+
+/* Returns the length of these words at this place, or 0. They may not be part of a longer number,
+ * and an hour may have a leading zero. */
+static size_t measure_words(const char *text, const char *start, const char *words)
+{
+    const char *at = start;
+    if (words == NULL ||
+        (at > text && isdigit((unsigned char)at[-1]) && isdigit((unsigned char)*at))) {
+        return 0;
+    }
+    for (; *words != '\0'; at++, words++) {
+        if (at > start) {
+            at = skip_joining(at);
+            words = skip_joining(words);
+        }
+        at += *at == '0' && *words != '0' && *words != '\0' && words[1] == ':';
+        if (*at != *words || *at == '\0') {
+            return 0;
+        }
+    }
+    return isdigit((unsigned char)at[-1]) && isdigit((unsigned char)*at) ? 0 : (size_t)(at - start);
+}
+
+/* Returns the text with the new details, and notes it if it has an old one. The longest match
+ * counts, because a new address may contain the old one. */
+static const char *mend_text(struct finder *finder, const char *text)
+{
+    const char *done = "", *rest = text;
+    bool is_stale = false;
+    for (const char *at = text; *at != '\0';) {
+        const struct detail *found = NULL;
+        size_t len = 0;
+        for (const struct detail *one = finder->details; one != NULL; one = one->next) {
+            size_t old = measure_words(text, at, one->was),
+                   fresh = measure_words(text, at, one->now);
+            if ((!one->is_hours || finder->reads_hours) && (old > len || fresh > len)) {
+                found = old > fresh ? one : NULL;
+                len = old > fresh ? old : fresh;
+            }
+        }
+        is_stale = is_stale || found != NULL;
+        if (found != NULL && found->now != NULL) {
+            done =
+                arena_printf(finder->arena, "%s%.*s%s", done, (int)(at - rest), rest, found->now);
+            rest = at + len;
+        }
+        at += len > 0 ? len : 1;
+    }
+    const char *mended = rest != text ? arena_printf(finder->arena, "%s%s", done, rest) : NULL;
+    if (is_stale) {
+        struct stale_detail *one = arena_alloc(finder->arena, sizeof *one);
+        *one =
+            (struct stale_detail){finder->object, arena_strdup(finder->arena, text), mended, NULL};
+        *finder->end = one;
+        finder->end = &one->next;
+    }
+    return mended != NULL ? mended : text;
+}
+
+/* ---- all texts ---- */
+
+static void mend_value(struct finder *finder, json_t *value)
+{
+    const char *key;
+    json_t *member;
+    if (json_is_string(value)) {
+        const char *mended = mend_text(finder, json_string_value(value));
+        if (mended != json_string_value(value)) {
+            (void)json_string_set(value, mended);
+        }
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        mend_value(finder, json_array_get(value, i));
+    }
+    json_object_foreach(value, key, member)
+    {
+        if (!key_list_has("id picture checksum badge week", key) &&
+            !(str_equal(key, "hours") && json_object_get(value, "week") != NULL)) {
+            mend_value(finder, member);
+        }
+    }
+}
+
+/* The caller owns the result. Hours mean the station's only in an object that has none itself. */
+static json_t *mend_object(struct finder *finder, struct thing thing, const json_t *object)
+{
+    json_t *mended = json_deep_copy(object);
+    finder->object = thing;
+    finder->reads_hours =
+        (json_word(object, "station")[0] != '\0' || str_equal(thing.kind, "station")) &&
+        json_object_get(object, "starts") == NULL && json_object_get(object, "outage") == NULL;
+    mend_value(finder, mended);
+    return mended;
+}
+
+const struct stale_detail *stale_find_details(const json_t *before, const json_t *after,
+                                              const char *station, day_number today,
+                                              struct arena *arena)
+{
+    struct finder finder = {.arena = arena, .station = station};
+    const char *name;
+    json_t *object;
+    if (!list_details(&finder, before, after)) {
+        return NULL;
+    }
+    json_object_foreach((json_t *)after, name, object)
+    {
+        size_t len = strcspn(name, "/");
+        struct thing thing = {arena_strndup(arena, name, len), arena_strdup(arena, name + len + 1),
+                              "", ""};
+        if (!key_list_has("duty origin", thing.kind) &&
+            !(str_equal(thing.kind, "notice") &&
+              json_day(json_object_get(object, "until")) < today)) {
+            json_decref(mend_object(&finder, thing, object));
+        }
+    }
+    return finder.first;
+}
+
+void stale_replace_details(const json_t *before, json_t *after, const char *station,
+                           const struct thing *object, struct arena *arena)
+{
+    struct finder finder = {.arena = arena, .station = station};
+    if (list_details(&finder, before, after) && copy_holder(after, object) != NULL) {
+        json_t *mended = mend_object(&finder, *object, copy_holder(after, object));
+        (void)copy_set(after, object, mended);
+        json_decref(mended);
+    }
+}
