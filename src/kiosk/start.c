@@ -201,6 +201,9 @@ static struct vitals vitals_of(const struct shell *shell)
                                        : shell->recogniser != NULL && app_offers_help(&shell->app);
     enum recogniser_health health = recogniser_get_health(shell->recogniser);
     vitals.has_recogniser_failed = health == RECOGNISER_FAILING || health == RECOGNISER_DOWN;
+    vitals.is_mute = !shell->app.setup.can_speak;
+    vitals.is_deaf = !shell->app.setup.can_record;
+    vitals.recognises = shell->app.setup.can_recognise;
     vitals.crashed_at = shell->crashed_at;
     vitals.takes_commands = true;
     vitals.is_paused = shell->app.pause.is_on;

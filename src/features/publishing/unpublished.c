@@ -152,19 +152,23 @@ static void write_draft(struct store *store, const json_t *draft)
 {
     const char *station = json_word(draft, "station"), *member = json_word(draft, "member");
     const json_t *took = json_object_get(draft, "took"), *edits = json_object_get(draft, "edits");
+    const char *key = json_word(draft, "draft");
+    char own[KEY_SIZE_MOST];
+    (void)snprintf(own, sizeof own, "%s%s%s", member, key[0] != '\0' ? "/" : "", key);
     for (size_t i = 0; i <= json_array_size(took); i++) {
         const char *id =
-            i < json_array_size(took) ? json_string_value(json_array_get(took, i)) : member;
+            i < json_array_size(took) ? json_string_value(json_array_get(took, i)) : own;
         db_run(store->db, "DELETE FROM draft WHERE id = ?1 AND station = ?2", "ss", id, station);
     }
     if (json_array_size(edits) > 0) {
         char *text = json_dumps(edits, JSON_COMPACT), *plan = plan_of(draft);
         db_run(store->db,
                "INSERT INTO draft(id, station, member, at, edits, plan, n)"
-               " VALUES(?1, ?2, ?1, ?3, ?4, ?5,"
+               " VALUES(?1, ?2, ?6, ?3, ?4, ?5,"
                " (SELECT coalesce(max(n), 0) + 1 FROM draft))",
-               "ssiss", member, station,
-               store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0), text, plan);
+               "ssisss", own, station,
+               store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0), text, plan,
+               member);
         free(plan);
         free(text);
     }
@@ -223,8 +227,8 @@ static void end_published_drafts(struct application *a)
         }
         json_decref(draft);
     }
-    json_t *ending =
-        json_pack("{s:s, s:s, s:o}", "station", a->body.station, "member", a->body.by, "took", ids);
+    json_t *ending = json_pack("{s:s, s:s, s:s, s:o}", "station", a->body.station, "member",
+                               a->body.by, "draft", json_word(a->body.json, "draft"), "took", ids);
     write_draft(a->store, ending);
     json_decref(ending);
     free(plan);
@@ -264,6 +268,13 @@ void unpublished_return(struct store *store, int64_t op)
     json_decref(body);
 }
 
+static const char *find_key(const struct unpublished *draft)
+{
+    const char *rest =
+        str_starts(draft->id, draft->member) ? draft->id + strlen(draft->member) : "?";
+    return rest[0] == '/' ? rest + 1 : rest[0] == '\0' ? rest : NULL;
+}
+
 size_t unpublished_list(struct store *store, const char *station, struct arena *arena,
                         const struct unpublished **out)
 {
@@ -291,7 +302,8 @@ size_t unpublished_list(struct store *store, const char *station, struct arena *
                                     .plan = arena_strdup(arena, query_text(query, 5)),
                                     .at = query_int(query, 4)};
         kiosk_name_read(store, one->kiosk, one->given_name);
-        one->was_refused = one->kiosk[0] == '\0' && !str_equal(one->id, one->member);
+        one->key = find_key(one);
+        one->was_refused = one->kiosk[0] == '\0' && one->key == NULL;
     }
     query_end(query);
     for (size_t i = 0; i < n; i++) {

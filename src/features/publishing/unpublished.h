@@ -20,7 +20,8 @@ struct json_t;
 struct unpublished {
     const char *member, *name;
     const char *kiosk; /* "": it lies here, and the next four are known */
-    const char *id;    /* its member's; of a publication that the hub refused, that one's */
+    const char *id;    /* MEMBER or MEMBER/KEY; of a refused publication, that one's */
+    const char *key;   /* KEY or "" (features/studio/drafts.h); NULL if refused or elsewhere */
     const char *edits; /* JSON (core/content/diff/edit.h) */
     const char *plan;  /* JSON: stations, starts_at and ends_at, as in the op that it is to be */
     char given_name[KIOSK_NAME_SIZE]; /* of the kiosk */
@@ -38,8 +39,9 @@ const char *unpublished_find_lost(struct store *store, const char *station, cons
                                   struct arena *arena);
 
 /* Keeps a draft, as JSON: {"station", "member", "edits":[…], "took":[ids of drafts that have gone
- * into it]} and the members of its plan; without edits it is deleted. In a batch or outside.
- * ERR_PARSE: it is not in that form.
+ * into it]}, its key as "draft" unless that is "", and the members of its plan. The op that
+ * publishes a draft names the key in the same way. Without edits the draft is deleted. In a batch
+ * or outside. ERR_PARSE: it is not in that form.
  */
 enum status unpublished_keep(struct store *store, const char *draft) MUST_CHECK;
 /* A terminal tells the hub who has a draft there, where that is news. Outside a batch. */

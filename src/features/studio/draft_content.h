@@ -12,7 +12,5 @@ struct draft_content {
 
 /* The result is valid until the studio changes. */
 struct draft_content studio_draft_content(const struct studio *studio);
-/* Returns the published content with the home editor's changes. The caller owns it. */
-struct json_t *studio_make_home_content(const struct studio *studio);
 
 #endif

@@ -22,17 +22,6 @@ static bool is_at_once(const struct place *place)
     return str_equal(place->thing.key, GROUP_AT_ONCE);
 }
 
-/* Returns a studio whose draft is the content that the page changes. It borrows from `own`. */
-static struct studio make_view(const struct studio *own, const struct place *place)
-{
-    struct studio view = *own;
-    if (is_at_once(place)) {
-        view.copy = own->base;
-        view.catalogue = *tiles_find_catalogue_in_force(own);
-    }
-    return view;
-}
-
 static bool needs_room(const struct studio *view, const struct thing *tile)
 {
     return tile->item[0] == '\0' &&
@@ -48,9 +37,7 @@ static json_t *read_answers(const struct studio *studio, const struct place *pla
         return json_incref(studio->group);
     }
     const json_t *tile =
-        place->thing.item[0] != '\0'
-            ? copy_holder(is_at_once(place) ? studio->base : studio->copy, &place->thing)
-            : NULL;
+        place->thing.item[0] != '\0' ? copy_holder(studio->copy, &place->thing) : NULL;
     const json_t *holds = json_object_get(tile, KEY_HOLDS);
     return json_pack("{s:s, s:O*, s:o}", "path", path, "name", json_object_get(tile, "name"),
                      KEY_HOLDS, holds != NULL ? json_deep_copy(holds) : json_array());
@@ -121,15 +108,14 @@ static void finish(struct doing *doing, const struct studio_deed *deed)
     struct studio *studio = doing->studio;
     json_t *answers = keep_answers(studio, &doing->place, doing->arena);
     bool publishes = is_at_once(&doing->place) && json_object_get(answers, GROUP_LOOK) == NULL;
-    const struct studio view = publishes ? make_view(studio, &doing->place) : *studio;
     struct thing tile = thing_of_holder(&doing->place.thing);
     size_t n = json_array_size(json_object_get(answers, KEY_HOLDS));
     if (deed != NULL) {
         json_object_set_new(answers, STEP_INSTEAD, json_string(deed->word));
     }
     const struct thing old = {tile.kind, tile.id, json_word(answers, STEP_INSTEAD), ""};
-    bool lacks_room =
-        needs_room(&view, &tile) && (old.item[0] == '\0' || copy_holder(view.copy, &old) == NULL);
+    bool lacks_room = needs_room(studio, &tile) &&
+                      (old.item[0] == '\0' || copy_holder(studio->copy, &old) == NULL);
     if (n == 0 || n > GROUP_HOLDS_MAX) {
         studio_say(studio, OUTLINE_WRONG,
                    n == 0
@@ -137,12 +123,13 @@ static void finish(struct doing *doing, const struct studio_deed *deed)
                        : TF(doing, MSG_GROUP_TOO_MANY, TN(doing, GROUP_HOLDS_MAX), TN(doing, n)));
     } else if (lacks_room) {
         studio_say(studio, OUTLINE_WRONG, T(doing, MSG_GROUP_INSTEAD));
-    } else if (publishes) {
-        home_propose(doing, &tile, apply_answers(doing, &view, answers, &tile));
-    } else if (studio_step(studio, apply_answers(doing, &view, answers, &tile), STEP_STRICT,
+    } else if (studio_step(studio, apply_answers(doing, studio, answers, &tile), STEP_STRICT,
                            doing->lang)) {
         doing->next = home_path(studio, &tile, doing->arena);
-        if (json_array_size(studio->edits) > 0 && !str_starts(doing->next, "home/")) {
+        if (publishes) {
+            doing->next = path_make(doing->arena, "home", &tile, "");
+            home_publish_unless_warned(doing);
+        } else if (json_array_size(studio->edits) > 0 && !str_starts(doing->next, "home/")) {
             doing->next = STUDIO_REVIEW;
         }
     }
@@ -188,6 +175,16 @@ void studio_choose(struct studio *studio, const char *path, const char *const *i
             json_array_append(holds, entry);
         }
         json_decref(entry);
+    }
+    /* The form lists the things in its own order, which is no wish of the member's. */
+    const json_t *before = json_object_get(answers, KEY_HOLDS);
+    for (size_t i = json_array_size(before); i-- > 0;) {
+        for (size_t k = 0; k < json_array_size(holds); k++) {
+            if (json_equal(json_array_get(holds, k), json_array_get(before, i))) {
+                json_array_remove(holds, k);
+                json_array_insert(holds, 0, json_array_get(before, i));
+            }
+        }
     }
     json_object_set_new(answers, KEY_HOLDS, holds);
     arena_fini(&arena);
@@ -274,25 +271,24 @@ bool studio_make_group(struct maker *maker)
     if (str_starts(home_path(maker->studio, &tile, maker->arena), "home/")) {
         maker->page.up = path_make(maker->arena, "home", &tile, "");
     }
-    if (!thing_has_tiles(&tile) ||
-        (is_at_once(place) && tiles_find_catalogue_in_force(maker->studio) == NULL)) {
+    if (!thing_has_tiles(&tile) || (is_at_once(place) && maker->studio->is_at_kiosk)) {
         return false;
     }
-    const struct studio view = make_view(maker->studio, place);
-    if (json_object_get(copy_holder(view.copy, &tile), is_new ? KEY_ORDER : KEY_HOLDS) == NULL ||
-        !thing_find_key(view.features, &(struct thing){tile.kind, "", "new", "name"},
+    const struct studio *view = maker->studio;
+    if (json_object_get(copy_holder(view->copy, &tile), is_new ? KEY_ORDER : KEY_HOLDS) == NULL ||
+        !thing_find_key(view->features, &(struct thing){tile.kind, "", "new", "name"},
                         &maker->key)) {
         return false;
     }
     json_t *answers = read_answers(maker->studio, place, maker->arena);
     maker->page.title = T(maker, is_new ? MSG_STUDIO_ADD : MSG_GROUP_CHANGE);
     maker_put_news(maker);
-    if (!view.is_at_kiosk || place->more[0] == '\0' || json_object_get(answers, "name") == NULL) {
+    if (!view->is_at_kiosk || place->more[0] == '\0' || json_object_get(answers, "name") == NULL) {
         maker->page.path = path_make(maker->arena, "group", &place->thing, "");
-        ask_name(maker, &view, answers);
-    } else if (str_equal(place->more, STEP_INSTEAD) && needs_room(&view, &tile)) {
+        ask_name(maker, view, answers);
+    } else if (str_equal(place->more, STEP_INSTEAD) && needs_room(view, &tile)) {
         maker->page.up = path_make(maker->arena, "group", &tile, GROUP_TAB_LIKELY);
-        put_tiles(maker, &view);
+        put_tiles(maker, view);
     } else {
         ask_things(maker, answers);
     }

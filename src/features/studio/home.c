@@ -1,13 +1,8 @@
-/* Changes of tiles affect nobody's records, so they are published without the review page, and
- * apart from the rest of the draft. The editor's page is in home_page.c. */
+/* Changes of tiles affect nobody's records, so the editor's page (home_page.c) lists and publishes
+ * them itself, without the review page. */
 #include "features/studio/home.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "base/str.h"
-#include "features/studio/draft_content.h"
-#include "features/studio/home_draft.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -28,10 +23,9 @@ static const char *describe_change(const struct studio *studio, enum lang lang, 
     }
     struct wording wording = {studio->features, studio->base, lang, studio_today(studio), arena};
     const char *what = words_of_edit(&wording, &edit).what;
-    return studio->home.is_of_draft && edits_count(edits) > 1
-               ? text_fmt(arena, lang, MSG_STUDIO_AND_MORE, what,
-                          text_number(arena, (int64_t)edits_count(edits)))
-               : what;
+    return edits_count(edits) > 1 ? text_fmt(arena, lang, MSG_STUDIO_AND_MORE, what,
+                                             text_number(arena, (int64_t)edits_count(edits)))
+                                  : what;
 }
 
 static bool has_problem(struct content_problems problems, const struct content_problem *problem)
@@ -44,22 +38,14 @@ static bool has_problem(struct content_problems problems, const struct content_p
     return false;
 }
 
-bool home_put_warnings(struct maker *maker, json_t *edits)
+bool home_put_warnings(struct maker *maker)
 {
-    const struct studio *own = maker->studio;
-    struct studio trial = *own;
-    trial.edits = edits;
-    trial.copy = json_copy(own->base);
-    trial.first = trial.last = 0;
-    json_decref(edits_apply(trial.copy, trial.edits));
-    struct content_problems after = json_equal(edits, own->edits)
-                                        ? own->problems[maker->lang]
-                                        : edits_check(own->features, trial.copy, trial.edits,
-                                                      studio_today(own), maker->lang, maker->arena);
-    struct content_problems before = after.n > 0
-                                         ? edits_check(own->features, own->base, trial.edits,
-                                                       studio_today(own), maker->lang, maker->arena)
-                                         : after;
+    const struct studio *studio = maker->studio;
+    struct content_problems after = studio->problems[maker->lang];
+    struct content_problems before =
+        after.n > 0 ? edits_check(studio->features, studio->base, studio->edits,
+                                  studio_today(studio), maker->lang, maker->arena)
+                    : after;
     bool has_error = false;
     for (size_t i = 0; i < after.n; i++) {
         if (!has_problem(before, &after.all[i])) {
@@ -68,11 +54,7 @@ bool home_put_warnings(struct maker *maker, json_t *edits)
                            after.all[i].text, NULL);
         }
     }
-    trial.problems[maker->lang] = after;
-    maker->studio = &trial;
     plans_put_conflicts(maker);
-    maker->studio = own;
-    json_decref(trial.copy);
     return has_error;
 }
 
@@ -83,64 +65,53 @@ static void await_answer(const struct doing *doing)
     (void)str_copy(change->path, sizeof change->path, doing->next);
 }
 
-static void publish(struct doing *doing, const struct studio_deed *deed)
+static void publish(struct doing *doing)
 {
     struct studio *studio = doing->studio;
-    json_t *body = json_pack("{ss ss sO sb}", "station", studio->station, "by", studio->member.id,
-                             "edits", studio->home.edits, "keeps_draft", 1);
-    char *text = json_dumps(body, JSON_COMPACT);
-    (void)deed;
-    studio->sending = OP_EDIT;
-    buf_puts(&studio->body, text);
-    await_answer(doing);
-    free(text);
-    json_decref(body);
+    json_decref(studio->home.edits);
+    studio->home.edits = json_incref(studio->edits);
+    if (objects_publish(studio, doing->lang).body != NULL) {
+        await_answer(doing);
+    } else {
+        doing->next = STUDIO_REVIEW;
+    }
 }
 
-/* Takes over the changed copy. An error refuses the change, and a warning makes the page ask. */
-static void propose_copy(struct doing *doing, const struct thing *tile, json_t *after)
+static void publish_step(struct doing *doing)
 {
     struct studio *studio = doing->studio;
+    const struct studio_world world = studio->back->world;
     struct maker unseen = {.studio = studio,
                            .lang = doing->lang,
                            .arena = doing->arena,
-                           .wording = {studio->features, studio->base, doing->lang,
+                           .wording = {studio->features, studio->copy, doing->lang,
                                        studio_today(studio), doing->arena}};
-    json_decref(studio->home.edits);
-    studio->home.edits = edits_between(studio->features, studio->base, after);
-    json_decref(after);
-    studio->home.is_of_draft = false;
-    if (home_put_warnings(&unseen, studio->home.edits)) {
-        studio_say(studio, OUTLINE_WRONG, unseen.parts[0].label);
-        return;
-    }
-    doing->next = path_make(doing->arena, "home", tile, "");
-    if (unseen.page.n > 0) {
-        studio->home.offer = HOME_OFFERS_PUBLISH;
-    } else if (json_array_size(studio->home.edits) > 0) {
-        publish(doing, NULL);
+    (void)home_put_warnings(&unseen);
+    if (unseen.page.n == 0 && studio_has_one_step(studio) && json_array_size(studio->edits) > 0) {
+        studio_follow(studio, &world);
+        publish(doing);
     }
 }
 
-void home_propose(struct doing *doing, const struct thing *tile, json_t *after)
+static void note_first_edits(struct studio *studio)
 {
-    struct home_change *change = &doing->studio->home;
-    propose_copy(doing, tile, after);
-    json_decref(change->first_edits);
-    change->first_edits = json_incref(change->edits);
+    json_decref(studio->home.first_edits);
+    studio->home.first_edits = json_incref(studio->edits);
+}
+
+void home_publish_unless_warned(struct doing *doing)
+{
+    note_first_edits(doing->studio);
+    publish_step(doing);
 }
 
 void home_publish_draft(struct doing *doing, const struct studio_deed *deed)
 {
-    struct home_change *change = &doing->studio->home;
-    json_decref(change->edits);
-    json_decref(change->first_edits);
-    change->edits = home_list_edits(doing->studio);
-    change->first_edits = json_incref(change->edits);
-    change->is_of_draft = true;
     struct thing menu = thing_of_object(&doing->place.thing);
+    (void)deed;
+    note_first_edits(doing->studio);
     doing->next = path_make(doing->arena, "home", &menu, "");
-    publish(doing, deed);
+    publish(doing);
 }
 
 /* Returns a studio whose draft is the change just published. It borrows everything from `own`. */
@@ -156,7 +127,9 @@ static struct studio view_as_draft(const struct studio *own)
 static void repeat_in_season(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio view = view_as_draft(doing->studio);
-    propose_copy(doing, &doing->place.thing, copies_carry(&view, &deed->thing));
+    if (studio_step(doing->studio, copies_carry(&view, &deed->thing), STEP_STRICT, doing->lang)) {
+        publish_step(doing);
+    }
 }
 
 /* The question follows the publication, so that it costs no click to leave a season as it is. */
@@ -175,25 +148,8 @@ static void take_back(struct doing *doing, const struct studio_deed *deed)
     await_answer(doing);
 }
 
-/* The published edits leave the draft, and no undo brings them back into it. */
-static void forget_published(struct studio *studio)
-{
-    json_t *rest = studio_draft(studio);
-    for (size_t i = json_array_size(rest); i-- > 0;) {
-        struct edit edit = edit_at(rest, i);
-        if (home_has_menu(studio, &edit.thing)) {
-            json_array_remove(rest, i);
-        }
-    }
-    studio_begin_anew(studio);
-    studio_step_to(studio, rest);
-}
-
 bool home_report(struct studio *studio, enum lang lang)
 {
-    if (studio->home.is_of_draft && studio->sending == OP_EDIT) {
-        forget_published(studio);
-    }
     for (size_t i = 0; i < studio->records_n; i++) {
         const struct publication *one = &studio->records[i].publication;
         if (str_equal(one->id, studio->sent) && one->left_out > 0) {
@@ -205,7 +161,7 @@ bool home_report(struct studio *studio, enum lang lang)
     studio_say(studio, OUTLINE_GOOD,
                text_fmt(&arena, lang, is_edit ? MSG_LIVE_HOME_PUBLISHED : MSG_STUDIO_UNDONE,
                         describe_change(studio, lang, &arena)));
-    studio->home.offer = is_edit ? HOME_OFFERS_TAKE_BACK : HOME_OFFERS_NOTHING;
+    studio->home.offers_take_back = is_edit;
     arena_fini(&arena);
     return true;
 }
@@ -215,9 +171,8 @@ bool home_report(struct studio *studio, enum lang lang)
 void home_put_outcome(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
-    const struct thing menu = thing_of_object(&maker->place.thing);
     maker_put_news(maker);
-    if (studio->home.offer == HOME_OFFERS_TAKE_BACK) {
+    if (studio->home.offers_take_back) {
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_TOOL,
                              .id = "back",
@@ -225,20 +180,5 @@ void home_put_outcome(struct maker *maker)
                              .is_final = true,
                              .deed = DEED(maker, .run = take_back, .word = studio->sent)});
         put_season_offers(maker);
-    } else if (studio->home.offer == HOME_OFFERS_PUBLISH) {
-        maker_put_note(
-            maker, OUTLINE_INFO,
-            TF(maker, MSG_LIVE_HOME_ASKED, describe_change(studio, maker->lang, maker->arena)),
-            NULL);
-        (void)home_put_warnings(maker, studio->home.edits);
-        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
-                                               .id = "publish",
-                                               .label = T(maker, MSG_LIVE_HOME_ANYWAY),
-                                               .is_final = true,
-                                               .deed = DEED(maker, .run = publish)});
-        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
-                                               .id = "leave",
-                                               .label = T(maker, MSG_LIVE_HOME_LEAVE),
-                                               .go = path_make(maker->arena, "home", &menu, "")});
     }
 }

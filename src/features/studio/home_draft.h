@@ -1,4 +1,4 @@
-/* The part of the draft that belongs to the home editor. Private to studio/. */
+/* The menus and pages that belong to the home editor. Private to studio/. */
 #ifndef FEATURES_STUDIO_HOME_DRAFT_H
 #define FEATURES_STUDIO_HOME_DRAFT_H
 
@@ -9,7 +9,5 @@ bool home_has_menu(const struct studio *studio, const struct thing *thing);
 /* Returns the path of the page that shows this menu or tile: the home editor if the member has
  * come from there, or else the page `tiles`, which serves kiosks, seasons and released links. */
 const char *home_path(const struct studio *studio, const struct thing *tile, struct arena *arena);
-/* Returns the draft's edits of the menus that the home editor shows. The caller owns them. */
-json_t *home_list_edits(const struct studio *studio);
 
 #endif

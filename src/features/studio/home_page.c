@@ -124,39 +124,30 @@ static void put_tiles(struct maker *maker, const json_t *edits)
 
 static void discard(struct doing *doing, const struct studio_deed *deed)
 {
-    struct studio *studio = doing->studio;
-    json_t *after = json_copy(studio->copy), *edits = home_list_edits(studio);
-    json_t *inverse = edits_inverse(edits);
     (void)deed;
-    json_decref(edits_apply(after, inverse));
-    (void)studio_step(studio, after, STEP_LENIENT, doing->lang);
-    json_decref(inverse);
-    json_decref(edits);
+    studio_step_to(doing->studio, json_array());
 }
 
-/* The review page decides on a draft that has dates, other stations or clashes, and on tiles that
- * need the rest of the draft. */
-static void put_changes(struct maker *maker, json_t *edits)
+/* The review page decides on a draft that has errors, dates, other stations or clashes, or that
+ * changes more than menus. */
+static void put_changes(struct maker *maker, const json_t *edits)
 {
     const struct studio *studio = maker->studio;
     const char *list = "";
+    bool has_more = false;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         struct edit_words words = words_of_edit(&maker->wording, &edit);
         bool is_here = str_equal(edit.thing.id, maker->page.menu->id) || words.where == NULL;
+        has_more = has_more || !thing_has_tiles(&edit.thing);
         if (edits_tell_of(edits, &edit)) {
             list = FORMAT(maker, "%s%s%s%s%s", list, list[0] != '\0' ? "\n" : "",
                           is_here ? "" : words.where, is_here ? "" : " · ", words.what);
         }
     }
     maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_LIVE_HOME_WAITS), list);
-    size_t before = maker->page.n;
-    bool has_error = home_put_warnings(maker, edits);
-    if (has_error && !json_equal(edits, studio->edits)) {
-        maker->page.n = before; /* The rest of the draft may have what is missing. */
-    }
-    if (has_error || studio->first != 0 || studio->last != 0 || json_array_size(studio->to) > 0 ||
-        json_array_size(studio->clashes) > 0) {
+    if (home_put_warnings(maker) || has_more || studio->first != 0 || studio->last != 0 ||
+        json_array_size(studio->to) > 0 || json_array_size(studio->clashes) > 0) {
         maker_put_publish(maker);
     } else {
         maker_put(maker,
@@ -192,9 +183,7 @@ static void put_rows(struct maker *maker, struct thing menu, const json_t *edits
     put_row(maker, "records", MSG_STUDIO_RECORDS, "clock", STUDIO_RECORDS);
     put_row(maker, "daily", MSG_LIVE_HOME_DAILY, "sun", "daily");
     if (json_array_size(maker->studio->edits) + json_array_size(maker->studio->clashes) > 0) {
-        put_row(maker, "plan",
-                json_array_size(edits) > 0 ? MSG_LIVE_HOME_PLAN : MSG_STUDIO_OWN_DRAFT, "calendar",
-                STUDIO_REVIEW);
+        put_row(maker, "plan", MSG_LIVE_HOME_PLAN, "calendar", STUDIO_REVIEW);
     }
 }
 
@@ -245,19 +234,18 @@ bool studio_make_home(struct maker *maker)
     maker->page.path = make_path(maker->arena, menu, maker->place.thing.item);
     maker->place = place_of_path(maker->page.path, maker->arena);
     struct thing whole = thing_of_object(&maker->place.thing);
-    json_t *edits = home_list_edits(maker->studio);
+    const json_t *edits = maker->studio->edits;
     maker->page.look = STUDIO_ARRANGE;
     maker->page.title = words_of_holder(&maker->wording, &whole);
     maker->page.line = T(maker, MSG_LIVE_HOME_LINE);
     home_put_outcome(maker);
     tiles_put_in_force(maker);
-    if (json_array_size(edits) > 0) {
+    if (json_array_size(edits) + json_array_size(maker->studio->clashes) > 0) {
         put_changes(maker, edits);
     } else if (maker->studio->news == NULL) {
         maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_HINT), NULL);
     }
     put_rows(maker, whole, edits);
     put_tiles(maker, edits);
-    json_decref(edits);
     return true;
 }

@@ -75,6 +75,9 @@ void records_take_again(struct doing *doing, const struct studio_deed *deed)
 static void take_draft(struct doing *doing, const struct studio_deed *deed)
 {
     const struct unpublished *draft = &doing->studio->drafts[deed->number];
+    if (!doing->studio->is_at_kiosk && draft->key != NULL) {
+        studio_switch_draft(doing->studio, draft->key, NULL);
+    }
     studio_take(doing->studio, draft->edits, draft->id);
     if (!draft->is_orphan) {
         studio_say(doing->studio, OUTLINE_INFO,
@@ -97,10 +100,61 @@ static bool may_publish(const struct studio *studio, const struct unpublished *d
     return may;
 }
 
+/* Names the first of the edits that is worth a word, and says how many there are. */
+static const char *summarise(struct maker *maker, const json_t *edits)
+{
+    struct edit first = edit_at(edits, 0);
+    for (size_t i = 1; i < json_array_size(edits) &&
+                       (!edits_tell_of(edits, &first) || repointed_is_photo(edits, &first));
+         i++) {
+        first = edit_at(edits, i);
+    }
+    size_t n = edits_count(edits);
+    const char *what = n > 0 ? words_of_edit(&maker->wording, &first).what : NULL;
+    return n > 1 ? TF(maker, MSG_STUDIO_AND_MORE, what, TN(maker, n)) : what;
+}
+
+static void open_draft(struct doing *doing, const struct studio_deed *deed)
+{
+    studio_switch_draft(doing->studio, deed->word, NULL);
+    doing->next = STUDIO_REVIEW;
+}
+
+static void put_own_drafts(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    size_t first = maker->page.n;
+    for (const struct unpublished *one = studio->drafts; one < studio->drafts + studio->drafts_n;
+         one++) {
+        if (one->key == NULL || !str_equal(one->member, studio->member.id) ||
+            str_equal(one->key, studio->key)) {
+            continue;
+        }
+        if (maker->page.n == first) {
+            maker_put_heading(maker, T(maker, MSG_CONTENT_UPDATE_APART));
+        }
+        json_t *edits = json_loads(one->edits, 0, NULL);
+        const char *what =
+            edits_are_daily(studio->features, edits) ? summarise(maker, edits) : NULL;
+        maker_put(maker, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .label = what != NULL ? maker_keep(maker, what)
+                                                   : T(maker, MSG_STUDIO_OWN_DRAFT),
+                             .line = text_moment(maker->arena, maker->lang, one->at, studio->now)});
+        maker_put(maker,
+                  (struct outline_part){.kind = OUTLINE_BUTTON,
+                                        .id = FORMAT(maker, "open.%s", one->key),
+                                        .label = T(maker, MSG_EDITOR_TO_REVIEW),
+                                        .deed = DEED(maker, .run = open_draft, .word = one->key)});
+        json_decref(edits);
+    }
+}
+
 void records_put_drafts(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     bool has_heading = false;
+    put_own_drafts(maker);
     for (size_t i = 0; i < studio->drafts_n; i++) {
         const struct unpublished *draft = &studio->drafts[i];
         bool is_here = draft->kiosk[0] == '\0';
@@ -126,7 +180,9 @@ void records_put_drafts(struct maker *maker)
         if (is_here && may) {
             maker_put(maker, (struct outline_part){
                                  .kind = OUTLINE_BUTTON,
-                                 .id = FORMAT(maker, "take.%.40s", draft->id),
+                                 .id = FORMAT(maker, "take.%.40s%s",
+                                              draft->key != NULL ? draft->member : draft->id,
+                                              draft->key != NULL ? draft->key : ""),
                                  .label = T(maker, MSG_STUDIO_TAKE),
                                  .deed = DEED(maker, .run = take_draft, .number = (int)i)});
         }
@@ -496,17 +552,12 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
 {
     const struct publication *publication = &record->publication;
     json_t *edits = edits_of(maker->studio->features, publication);
-    struct edit first = edit_at(edits, 0);
-    for (size_t i = 1; i < json_array_size(edits) &&
-                       (!edits_tell_of(edits, &first) || repointed_is_photo(edits, &first));
-         i++) {
-        first = edit_at(edits, i);
-    }
     struct outline_part standing = standing_of(maker, record);
-    size_t n = edits_count(edits);
-    const char *what = n > 0 ? words_of_edit(&maker->wording, &first).what
-                             : T(maker, str_equal(publication->edits, "[]") ? MSG_LEFTOVER_ABSORBED
-                                                                            : MSG_STUDIO_RECORD);
+    const char *what = summarise(maker, edits);
+    if (what == NULL) {
+        what = T(maker,
+                 str_equal(publication->edits, "[]") ? MSG_LEFTOVER_ABSORBED : MSG_STUDIO_RECORD);
+    }
     const char *state = standing.tone == OUTLINE_CAUTION && count_silent(record) > 0 &&
                                 standing.line != NULL && publication->left_out == 0
                             ? FORMAT(maker, "%s · %s", standing.label, standing.line)
@@ -514,7 +565,7 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
     maker_put(maker, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .id = FORMAT(maker, "record.%s", publication->id),
-                         .label = n > 1 ? TF(maker, MSG_STUDIO_AND_MORE, what, TN(maker, n)) : what,
+                         .label = what,
                          .line = FORMAT(maker, "%s · %s", words_of_who(maker, publication), state),
                          .go = FORMAT(maker, "record/_/%s", publication->id)});
     if (is_latest) {

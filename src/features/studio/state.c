@@ -235,6 +235,9 @@ static void take_edits(struct studio *studio, json_t *edits)
 
 void studio_put_plan(const struct studio *studio, json_t *body)
 {
+    if (studio->key[0] != '\0') {
+        json_object_set_new(body, "draft", json_string(studio->key));
+    }
     if (json_array_size(studio->to) > 0) {
         json_object_set(body, "stations", studio->to);
     }
@@ -321,9 +324,16 @@ void studio_begin_anew(struct studio *studio)
     }
 }
 
+bool studio_has_one_step(const struct studio *studio)
+{
+    return studio->step > 0 &&
+           json_array_size(json_array_get(studio->history, studio->step - 1)) == 0 &&
+           studio->first == 0 && studio->last == 0 && json_array_size(studio->to) == 0;
+}
+
 bool studio_take_draft(struct studio *studio, struct buf *out)
 {
-    if (!studio->is_unkept || studio->was_refused) {
+    if (!studio->is_unkept || studio->was_refused || str_equal(studio->key, DRAFT_KEY_ALL)) {
         return false;
     }
     json_t *draft =
@@ -368,13 +378,11 @@ void studio_lost_draft(struct studio *studio, enum lang lang)
 /* False: the disk did not give it whole; a base that was there stays. */
 static bool read_base(struct studio *studio, struct store *store)
 {
-    struct arena arena = {0};
-    struct content_row *rows = NULL;
     int64_t failures = store_failures(store);
-    size_t n = store_content(store, studio->station, &arena, &rows);
+    json_t *base = publication_read_content(store, studio->station);
     bool is_whole = store_failures(store) == failures;
     if (is_whole || studio->base == NULL) {
-        replace(&studio->base, copy_of_rows(rows, n));
+        replace(&studio->base, json_incref(base));
         arena_reset(&studio->of_base);
         studio->in_force = (struct catalogue){0};
         replace(&studio->marks, guard_read_marks(store));
@@ -382,7 +390,7 @@ static bool read_base(struct studio *studio, struct store *store)
         publication_rows_fini(&studio->pending);
         studio->pending = publication_rows_pending(store);
     }
-    arena_fini(&arena);
+    json_decref(base);
     return is_whole;
 }
 
@@ -497,6 +505,105 @@ void studio_reset_seats(struct studio *studio, const struct catalogue *in_force)
     }
 }
 
+/* ---- opening a draft ---- */
+
+/* Returns false if the member has no stored draft with the studio's key. */
+static bool read_stored_draft(struct studio *studio)
+{
+    const struct unpublished *one = studio->drafts, *end = one + studio->drafts_n;
+    while (one < end && !(one->key != NULL && str_equal(one->key, studio->key) &&
+                          str_equal(one->member, studio->member.id))) {
+        one++;
+    }
+    if (one == end) {
+        return false;
+    }
+    json_t *draft = studio_draft(studio), *stored = json_loads(one->edits, 0, NULL);
+    bool was_unkept = studio->is_unkept;
+    add_edits(studio->features, draft, one->edits);
+    take_plan(studio, one->plan);
+    studio->was_published |= clashes_has_published(draft, studio->base);
+    studio_step_to(studio, draft);
+    /* Storing it again takes a redirect, and two browsers that take the draft from each other would
+     * never get a page. */
+    studio->is_unkept =
+        was_unkept || !json_equal(stored, json_array_get(studio->history, studio->step));
+    json_decref(stored);
+    return true;
+}
+
+json_t *studio_parked_edits(const json_t *parked)
+{
+    return json_object_get(parked, "edits");
+}
+
+static void park(struct studio *studio)
+{
+    json_t *draft = studio_draft(studio);
+    if (!str_equal(studio->key, DRAFT_KEY_ALL) &&
+        (json_array_size(draft) > 0 || json_array_size(studio->history) > 1)) {
+        json_object_set_new(studio->parked, studio->key,
+                            json_pack("{sO sO si si si sO sO sb}", "edits", draft, "history",
+                                      studio->history, "step", (int)studio->step, "first",
+                                      studio->first, "last", studio->last, "to", studio->to, "took",
+                                      studio->took, "unkept", studio->is_unkept));
+    }
+    json_decref(draft);
+}
+
+static void unpark(struct studio *studio, json_t *parked)
+{
+    json_t *edits = studio_parked_edits(parked);
+    replace(&studio->history, json_incref(json_object_get(parked, "history")));
+    replace(&studio->to, json_incref(json_object_get(parked, "to")));
+    replace(&studio->took, json_incref(json_object_get(parked, "took")));
+    studio->step = (size_t)json_integer_value(json_object_get(parked, "step"));
+    studio->first = (day_number)json_integer_value(json_object_get(parked, "first"));
+    studio->last = (day_number)json_integer_value(json_object_get(parked, "last"));
+    studio->was_published = clashes_has_published(edits, studio->base);
+    load(studio, edits);
+    json_t *draft = studio_draft(studio);
+    studio->is_unkept =
+        json_is_true(json_object_get(parked, "unkept")) || !json_equal(draft, edits);
+    json_decref(draft);
+}
+
+void studio_switch_draft(struct studio *studio, const char *key, const json_t *edits)
+{
+    if (studio->body.len > 0 || (edits == NULL && str_equal(key, studio->key))) {
+        return;
+    }
+    /* Loading checks all the content, so it is left out where the content stays the same. */
+    json_t *before = studio_draft(studio), *copy = json_incref(studio->copy);
+    bool is_loaded = studio->first == 0 && studio->last == 0 &&
+                     (edits != NULL ? json_equal(before, edits) : json_array_size(before) == 0);
+    park(studio);
+    (void)str_copy(studio->key, sizeof studio->key, key);
+    if (!is_loaded) {
+        replace(&studio->edits, json_array());
+        replace(&studio->clashes, json_array());
+    }
+    replace(&studio->history, json_pack("[[]]"));
+    replace(&studio->to, json_array());
+    replace(&studio->took, json_array());
+    studio->step = 0;
+    studio->first = studio->last = 0;
+    studio->is_unkept = studio->was_published = studio->was_found = false;
+    json_t *parked = json_object_get(studio->parked, studio->key);
+    if (parked != NULL) {
+        unpark(studio, parked);
+        json_object_del(studio->parked, studio->key);
+    } else if (!read_stored_draft(studio) && !is_loaded) {
+        load(studio, edits);
+    }
+    if (studio->copy != copy) {
+        studio_read_references(studio, studio->back->world.store);
+        studio->impact = impact_read(studio, studio->back->world.store, &studio->read);
+    }
+    json_decref(copy);
+    json_decref(before);
+}
+
 void studio_open(const struct studio_world *world, const struct member *member, const char *station,
                  struct studio **out)
 {
@@ -507,26 +614,12 @@ void studio_open(const struct studio_world *world, const struct member *member, 
                               .clashes = json_array(),
                               .history = json_pack("[[]]"),
                               .took = json_array(),
+                              .parked = json_object(),
                               .seats = json_object(),
                               .to = json_array()};
     (void)str_copy(studio->station, sizeof studio->station, station);
     studio_follow(studio, world);
-    for (size_t i = 0; i < studio->drafts_n; i++) {
-        if (str_equal(studio->drafts[i].id, member->id)) {
-            json_t *draft = studio_draft(studio);
-            json_t *stored = json_loads(studio->drafts[i].edits, 0, NULL);
-            bool was_unkept = studio->is_unkept;
-            add_edits(studio->features, draft, studio->drafts[i].edits);
-            take_plan(studio, studio->drafts[i].plan);
-            studio->was_published |= clashes_has_published(draft, studio->base);
-            studio_step_to(studio, draft);
-            /* Storing it again takes a redirect, and two browsers that take the draft from each
-             * other would never get a page. */
-            studio->is_unkept =
-                was_unkept || !json_equal(stored, json_array_get(studio->history, studio->step));
-            json_decref(stored);
-        }
-    }
+    (void)read_stored_draft(studio);
     studio_read_references(studio, world->store);
     studio->was_found = studio->step > 0;
     *out = studio;
@@ -548,6 +641,7 @@ void studio_close(struct studio *studio)
     arena_fini(&studio->derived);
     arena_fini(&studio->of_base);
     arena_fini(&studio->read);
+    json_decref(studio->parked);
     json_decref(studio->group);
     json_decref(studio->home.edits);
     json_decref(studio->home.first_edits);

@@ -26,11 +26,9 @@ struct back_trial {
 
 /* The latest change that was published from the home editor (home.h). */
 struct home_change {
-    json_t *edits;       /* owned, or NULL */
-    json_t *first_edits; /* likewise; they stay while the change is repeated in seasons */
-    /* What the page offers for it until the next touch. */
-    enum { HOME_OFFERS_NOTHING, HOME_OFFERS_PUBLISH, HOME_OFFERS_TAKE_BACK } offer;
-    bool is_of_draft;            /* The edits were collected in the draft. */
+    json_t *edits;               /* owned, or NULL */
+    json_t *first_edits;         /* likewise; they stay while the change is repeated in seasons */
+    bool offers_take_back;       /* until the next touch */
     bool is_sent;                /* The op on its way is about this change. */
     char path[STUDIO_PATH_SIZE]; /* the page that shows the answer */
 };
@@ -42,6 +40,10 @@ struct stale_sentences {
     struct stale_sentence all[STALE_MAX];
     size_t n;
 };
+
+enum { DRAFT_KEY_SIZE = 16 };
+/* The key under which all of a member's drafts are shown together. That draft is never stored. */
+#define DRAFT_KEY_ALL "*"
 
 struct studio {
     const struct mechanism *const *features;
@@ -64,6 +66,12 @@ struct studio {
     size_t step;     /* which of them it is now */
     json_t *took;    /* ids of other drafts that went into it, while they are stored */
     bool is_unkept;
+    char key[DRAFT_KEY_SIZE]; /* of the open draft (drafts.h); always "" at a kiosk */
+    json_t *parked;           /* {KEY: steps and plan} of drafts that were open, the latest last */
+    struct {
+        uint64_t address; /* a hash, or 0 */
+        char key[DRAFT_KEY_SIZE];
+    } onward;           /* from studio_extend_draft */
     bool was_published; /* Some of its edits have been published from another draft. */
 
     struct arena of_base;
@@ -101,7 +109,6 @@ struct studio {
     enum op_kind sending;           /* with body */
     struct buf body;                /* empty: nothing is on its way */
     char sent[PUBLICATION_ID_SIZE]; /* what is being taken back */
-    bool is_sent_apart;             /* The op on its way is no part of the draft. */
     struct home_change home;
     json_t *group; /* the answers on the page of a group (group.h) until it is left, or NULL */
 
@@ -127,13 +134,20 @@ json_t *studio_draft(const struct studio *studio);
 /* Edits as JSON go into the draft; id: of the stored draft that they are, or NULL. That
  * draft stays until it is published, unless its member has left. */
 void studio_take(struct studio *studio, const char *edits, const char *id);
-/* Where and when it is to be published, as members of an op's body. */
+/* The draft's key, and where and when it is to be published, as members of an op's body. */
 void studio_put_plan(const struct studio *studio, json_t *body);
 /* by: -1 undoes a step, 1 does it again. */
 bool studio_can_travel(const struct studio *studio, int by);
 void studio_travel(struct studio *studio, int by);
 /* It is published: there is no draft, and no way back to one. */
 void studio_begin_anew(struct studio *studio);
+/* Whether the draft was empty before its last step, and has no days or stations of its own. */
+bool studio_has_one_step(const struct studio *studio);
+/* Parks the open draft, and opens the one with this key. `edits` are given only for DRAFT_KEY_ALL.
+ */
+void studio_switch_draft(struct studio *studio, const char *key, const json_t *edits);
+/* Returns the edits of a member of `parked`. */
+json_t *studio_parked_edits(const json_t *parked);
 
 /* Returns the edits as a planned publication with the draft's days. */
 struct publication_row studio_make_row(const struct studio *studio, json_t *edits);

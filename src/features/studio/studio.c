@@ -80,7 +80,7 @@ const char *studio_preview_of(const struct studio *studio, const char *path, enu
 static struct doing begin(struct studio *studio, const struct maker *maker)
 {
     studio_say(studio, OUTLINE_INFO, NULL);
-    studio->home.offer = HOME_OFFERS_NOTHING;
+    studio->home.offers_take_back = false;
     studio->was_found = studio->was_refused = false;
     return (struct doing){studio,      &maker->page, maker->place,
                           maker->lang, maker->arena, maker->page.path};
@@ -288,9 +288,7 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
     buf_clear(&studio->body);
     if (is_edit && is_taken) {
         hex_encode(op->bytes, sizeof op->bytes, studio->sent);
-        if (!studio->home.is_sent && !studio->is_sent_apart) {
-            studio_begin_anew(studio);
-        }
+        studio_begin_anew(studio);
     } else if (!is_taken) {
         const char *why =
             status == OK ? text_word(lang, "studio_refused", reason_word(verdict->reason)) : NULL;
@@ -305,7 +303,7 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
     } else if (is_edit && !is_taken) {
         (void)str_copy(next.path, sizeof next.path, STUDIO_REVIEW);
     }
-    studio->home.is_sent = studio->is_sent_apart = false;
+    studio->home.is_sent = false;
     return next;
 }
 

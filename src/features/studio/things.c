@@ -6,7 +6,6 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/i18n/opening_words.h"
-#include "features/studio/apart.h"
 #include "features/studio/group_choices.h"
 #include "features/studio/home_draft.h"
 #include "features/studio/page_photo.h"
@@ -33,38 +32,16 @@ static void toggle(struct doing *doing, const struct studio_deed *deed)
                                       : NULL);
 }
 
-/* Publishes the removal of a notice by itself. Returns false if the removal needs the review page:
- * the notice is shared, the draft has changed it, or there is a warning to read. */
-static bool take_down_notice(struct doing *doing, const struct thing *notice)
-{
-    struct studio *studio = doing->studio;
-    const json_t *published = copy_holder(studio->base, notice);
-    if (!str_equal(json_word(published, "station"), studio->station) ||
-        !json_equal(published, copy_holder(studio->copy, notice))) {
-        return false;
-    }
-    json_t *after = json_copy(studio->base);
-    (void)copy_set(after, notice, NULL);
-    const char *body =
-        apart_send_unless_warned(studio, studio->back->world.store, after,
-                                 (struct object_sentences){0}, doing->lang, doing->arena);
-    json_decref(after);
-    return body != NULL;
-}
-
 static void delete_it(struct doing *doing, const struct studio_deed *deed)
 {
     struct wording wording = {doing->studio->features, doing->studio->copy, doing->lang,
                               studio_today(doing->studio), doing->arena};
     const char *name = words_of_holder(&wording, &deed->thing);
     bool is_published = copy_holder(doing->studio->base, &deed->thing) != NULL;
-    bool is_direct =
-        is_published && thing_kind(&deed->thing) == CONTENT_NOTICE && !doing->studio->is_at_kiosk;
-    if (is_direct && take_down_notice(doing, &deed->thing)) {
-        return;
-    }
     if (doing_set(doing, &deed->thing, NULL)) {
-        doing->next = is_direct ? STUDIO_REVIEW : doing->page->up;
+        doing->next = is_published && !doing->studio->is_at_kiosk && !thing_has_tiles(&deed->thing)
+                          ? STUDIO_REVIEW
+                          : doing->page->up;
         studio_say(
             doing->studio, OUTLINE_INFO,
             TF(doing, is_published ? MSG_STUDIO_DELETED_IN_DRAFT : MSG_STUDIO_DELETED, name));

@@ -270,16 +270,13 @@ void preview_card_put(struct html *html, const struct preview_card *card)
 {
     const char *follow =
         card->follow != NULL ? arena_printf(html->arena, COUNTER_ROOT "%s", card->follow) : NULL;
-    /* The preview program has the content, but no bookings. */
-    bool has_places = card->request.kind == CONTENT_SERIES || card->request.kind == CONTENT_ROOM;
     html_write(
         html,
         "<section id=\"preview\" class=\"preview-card\" aria-labelledby=\"preview-title\"%a%a%a"
         " data-stale=\"%s\"><div class=\"preview-head\"><h2 id=\"preview-title\">%s</h2>",
         html_attribute(html, "data-form", card->form), html_attribute(html, "data-follow", follow),
         html_attribute(html, "data-pending", card->is_pending && !card->is_incomplete ? "1" : NULL),
-        html_say(html, MSG_PREVIEW_CARD_STALE),
-        html_say(html, has_places ? MSG_PREVIEW_CARD_TITLE_UNBOOKED : MSG_PREVIEW_CARD_TITLE));
+        html_say(html, MSG_PREVIEW_CARD_STALE), html_say(html, MSG_PREVIEW_CARD_TITLE));
     if (card->is_incomplete) {
         put_no_picture(html, MSG_PREVIEW_CARD_INCOMPLETE);
     } else if (card->is_pending) {

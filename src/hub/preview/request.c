@@ -1,13 +1,18 @@
 #include "hub/preview/request.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
+#include "core/content/diff/edit.h"
 #include "core/fleet/vitals.h"
 #include "core/store/ops/fleet.h"
 #include "core/store/ops/parts.h"
+#include "features/publishing/forecast.h"
+#include "lib/db/db.h"
 
 enum { USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20 };
 
@@ -30,13 +35,20 @@ static void consider_kiosk(void *ctx, const struct fleet_status *status)
         vitals_read(search->store, status->kiosk.id, &vitals) && vitals.width_px > 0 &&
         vitals.height_px > 0) {
         search->heard_at = status->last_contact;
-        search->screen = (struct preview_screen){vitals.width_px, vitals.height_px, true};
+        search->screen = (struct preview_screen){vitals.width_px,
+                                                 vitals.height_px,
+                                                 true,
+                                                 vitals.is_mute,
+                                                 vitals.is_deaf,
+                                                 vitals.recognises,
+                                                 str_equal(vitals.printer, "none")};
     }
 }
 
 struct preview_screen preview_find_screen(struct store *store, const char *station)
 {
-    struct screen_search search = {store, station, 0, {USUAL_WIDTH_PX, USUAL_HEIGHT_PX, false}};
+    struct screen_search search = {
+        store, station, 0, {.width_px = USUAL_WIDTH_PX, .height_px = USUAL_HEIGHT_PX}};
     fleet_each(store, consider_kiosk, &search);
     return search.screen;
 }
@@ -103,6 +115,77 @@ static void put_pictures(struct buf *out, const struct preview_request *request,
     put_picture(out, str_equal(other, logo) ? "" : other, store, arena);
 }
 
+/* ---- rows of the feed ---- */
+
+/* Screens name the members, but the preview has no use for their badges and keys. */
+static void blank_secrets(json_t *member, size_t number, struct arena *arena)
+{
+    static const char *const keys[] = {"badge", "sign_key", "box_key", "salt", "secret"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        int len = (int)strlen(json_word(member, keys[i]));
+        json_object_set_new(member, keys[i],
+                            json_string(arena_printf(arena, "%0*zx", len, number)));
+    }
+}
+
+/* A published timeline would hide the draft's change of the same timetable. */
+static bool is_redrafted(const struct preview_request *request, const char *key,
+                         struct store *store)
+{
+    const char *name = key + strcspn(key, "/") + 1;
+    struct query *query = db_query(
+        store_db(store), "SELECT body FROM feed WHERE tbl = 'content' AND key = ?1", "s", name);
+    json_t *before = json_pack(
+        "{s:o*}", name, query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL);
+    query_end(query);
+    json_t *after = json_pack("{s:O*}", name, json_object_get(request->copy, name));
+    json_t *edits = edits_between(store_mechanisms(store), before, after);
+    bool is = forecast_is_concerned(edits);
+    json_decref(edits);
+    json_decref(after);
+    json_decref(before);
+    return is;
+}
+
+/* Writes the rows that a kiosk's public pages read. None of them is about a resident. */
+static void put_feed(struct buf *out, const struct preview_request *request, struct store *store,
+                     struct arena *arena)
+{
+    json_t *read = json_array(), *rows = json_array();
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT tbl, key, body FROM feed WHERE tbl IN ('board', 'former_post', 'member', 'posting',"
+        " 'queue', 'reach', 'reach_ways', 'recap', 'roster', 'session', 'session_off', 'setting',"
+        " 'stock', 'timeline') AND deleted = 0 AND (scope = '*' OR scope = 'station:' || ?1)"
+        " ORDER BY tbl, key",
+        "s", request->station);
+    while (query_next(query)) {
+        json_array_append_new(read, json_pack("{s:s, s:s, s:o*}", "t", query_text(query, 0), "k",
+                                              query_text(query, 1), "b",
+                                              json_loads(query_text(query, 2), 0, NULL)));
+    }
+    for (size_t i = 0; i < json_array_size(read); i++) {
+        json_t *row = json_array_get(read, i);
+        if (str_equal(json_word(row, "t"), "member")) {
+            blank_secrets(json_object_get(row, "b"), i, arena);
+        }
+        if (!str_equal(json_word(row, "t"), "timeline") ||
+            !is_redrafted(request, json_word(row, "k"), store)) {
+            json_array_append(rows, row);
+        }
+    }
+    char *text = json_dumps(rows, JSON_COMPACT);
+    buf_puts(out, text);
+    free(text);
+    json_decref(rows);
+    json_decref(read);
+}
+
+static const char *spell(bool flag)
+{
+    return flag ? "true" : "false";
+}
+
 const char *preview_request_write(const struct preview_request *request,
                                   struct preview_screen screen, struct store *store,
                                   struct arena *arena)
@@ -117,7 +200,7 @@ const char *preview_request_write(const struct preview_request *request,
     buf_printf(&out,
                ",\"kind\":\"%s\",\"at\":%" PRId64
                ",\"may_wait\":%s,\"width\":%d,\"height\":%d,\"content\":[",
-               content_kind_word(request->kind), request->at, request->may_wait ? "true" : "false",
+               content_kind_word(request->kind), request->at, spell(request->may_wait),
                screen.width_px, screen.height_px);
     for (size_t i = 0; i < n; i++) {
         int kind = content_kind_parse(rows[i].kind);
@@ -126,7 +209,11 @@ const char *preview_request_write(const struct preview_request *request,
         }
     }
     put_pictures(&out, request, store, arena);
-    buf_puts(&out, "]}");
+    buf_printf(&out, "],\"mute\":%s,\"deaf\":%s,\"recognises\":%s,\"no_printer\":%s,\"feed\":",
+               spell(screen.is_mute), spell(screen.is_deaf), spell(screen.recognises),
+               spell(screen.lacks_printer));
+    put_feed(&out, request, store, arena);
+    buf_putc(&out, '}');
     const char *input = arena_strdup(arena, out.data);
     buf_fini(&out);
     return input;

@@ -19,11 +19,14 @@ struct preview_request {
 struct preview_screen {
     int width_px, height_px;
     bool is_known; /* A kiosk has reported this size. Otherwise it is the usual one. */
+    bool is_mute, is_deaf, recognises; /* as in struct vitals */
+    bool lacks_printer;
 };
 
 /* Returns the screen of the station's kiosk that the hub has heard from last. */
 struct preview_screen preview_find_screen(struct store *store, const char *station);
-/* Returns the input as JSON in the arena. The store supplies the object's picture. */
+/* Returns the input as JSON in the arena. The store supplies the object's picture, and what else
+ * the station's kiosks know, such as the free places. */
 const char *preview_request_write(const struct preview_request *request,
                                   struct preview_screen screen, struct store *store,
                                   struct arena *arena);

@@ -4,11 +4,10 @@
  *   at                the moment to show, as Unix time
  *   may_wait          if true, show the later moment at which visitors are first offered the object
  *   width height      the screen, in pixels
- *   content           the station's content, as a list of [kind, id, object] */
+ *   content           the station's content, as a list of [kind, id, object]
+ *   feed              optional: further rows of the station's feed, such as the free places
+ *   mute deaf recognises no_printer   optional: what the kiosk reports of its devices */
 #include "kiosk/preview/input.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
@@ -17,34 +16,19 @@
 #define YEAR_2020 INT64_C(1577836800)
 #define YEAR_2100 INT64_C(4102444800)
 
-static int compare_rows(const void *left, const void *right)
+static const char *check_rows(json_t *content, struct arena *arena)
 {
-    const struct content_row *a = left, *b = right;
-    int order = strcmp(a->kind, b->kind);
-    return order != 0 ? order : strcmp(a->id, b->id);
-}
-
-static const char *read_rows(json_t *content, struct arena *arena, struct scene_input *out)
-{
-    size_t n = json_array_size(content);
-    struct content_row *rows = arena_array(arena, n + 1, sizeof *rows);
-    if (n == 0) {
+    if (json_array_size(content) == 0) {
         return "\"content\" must be a list of rows";
     }
-    for (size_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < json_array_size(content); i++) {
+        const char *kind = NULL, *id = NULL;
         json_t *object = NULL;
-        if (json_unpack(json_array_get(content, i), "[sso!]", &rows[i].kind, &rows[i].id,
-                        &object) != 0 ||
+        if (json_unpack(json_array_get(content, i), "[sso!]", &kind, &id, &object) != 0 ||
             !json_is_object(object)) {
             return arena_printf(arena, "row %zu of \"content\" is not [kind, id, object]", i + 1);
         }
-        char *text = json_dumps(object, JSON_COMPACT | JSON_SORT_KEYS);
-        rows[i].json = arena_strdup(arena, text != NULL ? text : "");
-        free(text);
     }
-    qsort(rows, n, sizeof *rows, compare_rows);
-    out->rows = rows;
-    out->rows_len = n;
     return NULL;
 }
 
@@ -80,5 +64,11 @@ const char *scene_input_read(const json_t *json, struct arena *arena, struct sce
     out->may_wait = may_wait != 0;
     out->width_px = (int)width;
     out->height_px = (int)height;
-    return read_rows(content, arena, out);
+    out->is_mute = json_is_true(json_object_get(json, "mute"));
+    out->is_deaf = json_is_true(json_object_get(json, "deaf"));
+    out->recognises = json_is_true(json_object_get(json, "recognises"));
+    out->lacks_printer = json_is_true(json_object_get(json, "no_printer"));
+    out->content = content;
+    out->feed = json_object_get(json, "feed");
+    return check_rows(content, arena);
 }

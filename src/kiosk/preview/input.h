@@ -14,8 +14,9 @@ struct scene_input {
     instant at;
     bool may_wait; /* The preview may show the later moment at which the object is offered. */
     int width_px, height_px;
-    const struct content_row *rows; /* sorted by kind and id */
-    size_t rows_len;
+    bool is_mute, is_deaf, recognises, lacks_printer;
+    const json_t *content; /* [[kind, id, object]…] */
+    const json_t *feed;    /* may be NULL */
 };
 
 /* Returns NULL, or a sentence that says what is wrong. The texts are the JSON's or the arena's. */

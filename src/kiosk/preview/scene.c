@@ -2,11 +2,13 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/copy.h"
 #include "core/crypto/env_real.h"
 #include "core/store/ops/parts.h"
-#include "core/store/revision.h"
+#include "core/store/ops/replica.h"
 #include "kiosk/app/detour.h"
 #include "kiosk/preview/input.h"
 #include "kiosk/screens/forms/form.h"
@@ -55,11 +57,17 @@ static enum screen_id screen_of(enum content_kind kind)
     return SCREEN_COUNT;
 }
 
+/* Returns the kind of a row of the content for place 0, and its id for place 1. */
+static const char *read_word(const struct scene_input *input, size_t row, size_t place)
+{
+    return json_string_value(json_array_get(json_array_get(input->content, row), place));
+}
+
 static bool has_row(const struct scene_input *input, enum content_kind kind, const char *id)
 {
-    for (size_t i = 0; i < input->rows_len; i++) {
-        if (str_equal(input->rows[i].kind, content_kind_word(kind)) &&
-            str_equal(input->rows[i].id, id)) {
+    for (size_t i = 0; i < json_array_size(input->content); i++) {
+        if (str_equal(read_word(input, i, 0), content_kind_word(kind)) &&
+            str_equal(read_word(input, i, 1), id)) {
             return true;
         }
     }
@@ -70,7 +78,6 @@ static const char *check_input(struct scene *scene, const json_t *json)
 {
     const struct scene_input *input = &scene->input;
     const char *wrong = scene_input_read(json, &scene->arena, &scene->input);
-    char why[256] = "";
     if (wrong != NULL) {
         return wrong;
     }
@@ -83,10 +90,6 @@ static const char *check_input(struct scene *scene, const json_t *json)
     }
     if (!has_row(input, input->kind, input->id)) {
         return arena_printf(&scene->arena, "the content has no %s \"%.40s\"", kind, input->id);
-    }
-    if (catalogue_load(mechanisms, input->rows, input->rows_len, 1, &scene->arena,
-                       &scene->catalogue, why, sizeof why) != OK) {
-        return arena_printf(&scene->arena, "the content cannot be read: %s", why);
     }
     return NULL;
 }
@@ -104,11 +107,40 @@ static bool read_picture(void *ctx, const char *hash, struct buf *out)
     return picture_get(scene->store, hash, 0, PICTURE_BYTES_MAX, out, &size);
 }
 
+static enum status take_picture(struct scene *scene, const char *hash, const char *hex)
+{
+    size_t len = strlen(hex) / 2;
+    unsigned char *bytes = arena_alloc(&scene->arena, len + 1);
+    return hex_decode(hex, bytes, len) ? picture_take(scene->store, hash, bytes, len) : ERR_PARSE;
+}
+
+/* The store gets its rows in the same way as a kiosk's does from the hub. */
+static enum status fill_store(struct scene *scene)
+{
+    const struct scene_input *input = &scene->input;
+    json_t *rows = json_array();
+    enum status status = OK;
+    json_array_extend(rows, (json_t *)input->feed);
+    for (size_t i = 0; status == OK && i < json_array_size(input->content); i++) {
+        const char *kind = read_word(input, i, 0), *id = read_word(input, i, 1);
+        json_t *object = json_array_get(json_array_get(input->content, i), 2);
+        if (str_equal(kind, content_kind_word(CONTENT_PICTURE))) {
+            status = take_picture(scene, id, json_word(object, "bytes"));
+        } else {
+            json_array_append_new(rows, json_pack("{s:s, s:s++, s:O}", "t", "content", "k", kind,
+                                                  "/", id, "b", object));
+        }
+    }
+    status = status == OK ? replica_stage(scene->store, rows, false) : status;
+    json_decref(rows);
+    return status == OK ? replica_merge(scene->store, NULL, true, false, &(struct feed_cursor){0})
+                        : status;
+}
+
 static enum status open_store(struct scene *scene, char *why, size_t why_size)
 {
     struct store_options options = {
-        .path = ":memory:", .role = STORE_HUB, .env = &scene->env, .mechanisms = mechanisms};
-    int64_t revision = 0;
+        .path = ":memory:", .role = STORE_KIOSK, .env = &scene->env, .mechanisms = mechanisms};
     enum status status = env_real_init(&scene->env);
     if (status != OK) {
         (void)snprintf(why, why_size, "libsodium cannot be started");
@@ -120,12 +152,14 @@ static enum status open_store(struct scene *scene, char *why, size_t why_size)
     if (status != OK) {
         return status;
     }
-    status =
-        revision_publish(scene->store, scene->input.rows, scene->input.rows_len, NULL, &revision);
-    if (status != OK) {
-        (void)snprintf(why, why_size, "the content cannot be published: %s", status_text(status));
+    status = fill_store(scene);
+    const struct catalogue *catalogue = status == OK ? store_catalogue(scene->store) : NULL;
+    if (catalogue == NULL || catalogue_find_station(catalogue, scene->input.station) == NULL) {
+        (void)snprintf(why, why_size, "the content cannot be read");
+        return status == OK ? ERR_PARSE : status;
     }
-    return status;
+    scene->catalogue = *catalogue;
+    return OK;
 }
 
 static const struct menu *find_menu(const struct scene *scene)
@@ -243,7 +277,7 @@ bool scene_is_menu(const struct scene *scene)
 
 /* ---- showing ---- */
 
-/* The kiosk is online, and its printer, voice and microphone work. */
+/* The kiosk is online, and those devices work that it has. */
 static void start_kiosk(struct scene *scene, struct scene_look look)
 {
     const struct station *station = catalogue_find_station(&scene->catalogue, scene->input.station);
@@ -256,11 +290,13 @@ static void start_kiosk(struct scene *scene, struct scene_look look)
                                       .measure = render_measure(scene->render),
                                       .width_px = scene->input.width_px,
                                       .height_px = scene->input.height_px,
-                                      .can_speak = true,
-                                      .can_record = station != NULL && station->has_microphone,
+                                      .can_speak = !scene->input.is_mute,
+                                      .can_record = station != NULL && station->has_microphone &&
+                                                    !scene->input.is_deaf,
+                                      .can_recognise = scene->input.recognises,
                                       .now = scene->input.at});
     app->link.state = LINK_ONLINE;
-    app->printer = PRINTER_OK;
+    app->printer = scene->input.lacks_printer ? PRINTER_NONE : PRINTER_OK;
     app->visit.type_scale = look.type_scale;
     app->visit.visitor = scene->menu != NULL ? scene->menu->visitor : app->visit.visitor;
     app_restyle(app);
@@ -374,7 +410,7 @@ static void show_object(struct scene *scene)
 
 static void show_home_with_short_lines(struct scene *scene, bool has_short_names)
 {
-    /* The catalogue is the scene's own. */
+    /* No other reader has the catalogue of the scene's store. */
     struct menu_item *items = (struct menu_item *)scene->menu->items;
     size_t n = scene->menu->items_len;
     struct menu_item *real = arena_array(&scene->arena, n, sizeof *real);

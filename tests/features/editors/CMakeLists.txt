@@ -19,3 +19,12 @@ yizhan_long_tests(editors_group_clicks)
 yizhan_test(test_editors_warnings SOURCES test_warnings.c
   LINKS screens_world PkgConfig::JANSSON)
 yizhan_long_tests(test_editors_warnings)
+
+foreach(part Forms Previews)
+  string(TOLOWER editors_${part} name)
+  add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B test_every_form.py ${part}
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+  yizhan_long_tests(${name})
+  yizhan_test_seconds(25 ${name})
+endforeach()

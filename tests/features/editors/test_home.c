@@ -18,7 +18,7 @@ static const char *list_tiles(struct office *office)
 static void test_changes_wait_for_one_button(struct office *office)
 {
     struct editor *head = &office->head;
-    editor_do(head, "@new/season =冬至 day.2026-12-21 day.2026-12-22 @home hide.about discard");
+    editor_do(head, "&new/season =冬至 day.2026-12-21 day.2026-12-22 &home hide.about discard");
     CHECK(!editor_can(head, "release") && editor_can(head, "hide.about"));
     editor_do(head, "hide.rooms tile.report front name =有事找社区 details key.icon icon.gift up");
     editor_do(head, "tile.policy delete greeting =您好 add offer.* hide.book undo");
@@ -29,11 +29,11 @@ static void test_changes_wait_for_one_button(struct office *office)
     CHECK(str_starts(list_tiles(office), "report book services request community about"));
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "report"), "有事找社区");
 
-    /* The rest of the draft still waits, and a take-back brings nothing into it. */
+    /* The season's draft still waits, and a take-back brings nothing into a draft. */
     editor_do(head, "back");
     CHECK_STR(list_tiles(office), USUAL);
     CHECK(!editor_can(head, "release"));
-    editor_do(head, "plan");
+    editor_do(head, "&review");
     CHECK(editor_reads(head, "冬至") && !editor_reads(head, "有事找社区"));
     editor_do(head, "drop-all @tiles/menu/resident");
 }

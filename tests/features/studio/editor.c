@@ -13,6 +13,7 @@
 #include "core/store/revision.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/unpublished.h"
+#include "features/studio/drafts.h"
 #include "service/registry/features.h"
 #include "service/staff_api/desk.h"
 #include "support/check.h"
@@ -305,6 +306,10 @@ static bool take_step(struct editor *editor, char *step)
     }
     if (step[0] == '=') {
         editor_write(editor, step + 1, second);
+    } else if (step[0] == '&') {
+        follow(editor);
+        studio_open_draft_of_path(editor->studio, step + 1, true);
+        str_copy(editor->path, sizeof editor->path, step + 1);
     } else if (step[0] == '@') {
         str_copy(editor->path, sizeof editor->path, step + 1);
     } else {

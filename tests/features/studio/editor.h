@@ -54,6 +54,7 @@ void editor_close(struct editor *editor);
  *   =ZH  =ZH|EN    types; _ stands for a blank
  *   ID>ID          drags
  *   @PATH          opens this page
+ *   &PATH          opens it with its own draft, as a browser does
  */
 void editor_do(struct editor *editor, const char *script);
 void editor_write(struct editor *editor, const char *zh, const char *en);

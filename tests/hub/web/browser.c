@@ -220,8 +220,9 @@ void post(struct browser *browser, const char *path, const char *fields)
 static void put_attribute(const char *at, struct buf *out)
 {
     for (; *at != '"'; at++) {
-        buf_printf(out, "%%%02X", (unsigned char)*at);
-        at += str_starts(at, "&amp;") ? strlen("amp;") : 0;
+        bool is_quote = str_starts(at, "&quot;");
+        buf_printf(out, "%%%02X", is_quote ? '"' : (unsigned char)*at);
+        at += is_quote || str_starts(at, "&amp;") ? strcspn(at, ";") : 0;
     }
 }
 

@@ -506,9 +506,10 @@ static void test_an_ended_tile_gives_way(void)
     publish();
     for (int i = 0; i < MENU_NORMAL_MAX && strstr(head.html, "首页已经满了") == NULL; i++) {
         add_event(FORMAT("Party%d", i), "2026-11-24");
+        if (strstr(head.address, "/review") != NULL) {
+            publish();
+        }
     }
-    look(&head, FORMAT("/studio/%s/review", station));
-    publish();
     open_programme(&head, "rooms.meeting", answer("rooms.meeting"));
     CHECK(says(&head, "放不下"));
 

@@ -1,9 +1,12 @@
 /* Finds the editor's page for an address, and checks that the member may open it. */
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
+#include "features/studio/drafts.h"
+#include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
 
@@ -61,23 +64,45 @@ static void aim_at_look(struct editor_place *place)
     place->id = has_one ? all[0].id : "";
 }
 
+static void open_draft(const struct editor_place *place)
+{
+    const struct turn *turn = place->turn;
+    struct studio *studio = place->sitting->studio;
+    const char *form = turn->request->form, *kind = content_kind_word(place->kind);
+    const char *address = arena_printf(turn->arena, COUNTER_CONTENT "/%s", turn->rest);
+    bool is_new = place->page == EDITOR_NEW ||
+                  (place->page == EDITOR_COPY &&
+                   copy_object(objects_published_content(studio), kind, place->id) != NULL);
+    if (place->kind == CONTENT_LOOK) {
+        studio_open_draft(studio, kind, &(struct thing){"", "", "", ""});
+    } else if (place->page == EDITOR_LIST) {
+        studio_show_drafts(studio);
+    } else if (is_new && form != NULL && hash_text(HASH_BEGIN, form) == place->sitting->form) {
+        studio_open_last_draft(studio); /* A double click has sent the form twice. */
+    } else {
+        studio_open_draft(studio, address,
+                          is_new ? NULL : &(struct thing){kind, place->id, "", ""});
+    }
+}
+
 /* Returns false if it has made a refusal the answer. */
 static bool find(struct turn *turn, struct editor_place *place)
 {
     /* A form's draft is discarded only once its object is saved. */
     turn->job->uses_kept = false;
-    if (!place_enter(turn, place)) {
+    if (!place_enter_station(turn, place)) {
         return false;
     }
     if (!parse(place)) {
         counter_refuse(turn, NOT_FOUND, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
-    if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
-        aim_at_look(place);
-    }
     if (place->kind == CONTENT_NOTICE && place->page == EDITOR_LIST) {
         place->page = EDITOR_NEW; /* The current notices are listed above the form. */
+    }
+    open_draft(place);
+    if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
+        aim_at_look(place);
     }
     const struct studio *studio = place->sitting->studio;
     place->is_found = place->id[0] != '\0' && objects_find(studio, place->kind, place->id,

@@ -1,13 +1,11 @@
-/* The list of notices above the form for a new one, and their publishing without the draft. */
-#include "base/hash.h"
+/* The list of notices above the form for a new one. */
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/diff/edit.h"
-#include "features/studio/apart.h"
+#include "features/studio/drafts.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
-#include "hub/web/page_studio.h"
 #include "hub/web/pictures/pictures.h"
 
 static struct markup make_state(struct html *html, const struct object_entry *entry,
@@ -32,7 +30,6 @@ static void put_take_down(const struct editor_place *place, struct html *html, c
     html_hidden(html, "station", place->sitting->station);
     html_button(html, (struct web_button){
                           html_say(html, MSG_STATION_LOOK_TAKE_DOWN), .classes = "little",
-                          .name = "do", .value = EDITOR_POST,
                           .after = html_some(html, "<span class=\"unseen\"> %s</span>", title)});
     html_write(html, "</form>");
 }
@@ -74,6 +71,7 @@ void editor_put_notices(const struct editor_place *place, struct html *html)
     enum { IN_VIEW_MOST = 4 };
     enum { IN_VIEW, OLDER, OVER, GROUPS };
     const struct object_entry *all = NULL;
+    studio_show_drafts(place->sitting->studio);
     size_t n = objects_list(place->sitting->studio, CONTENT_NOTICE, html->lang, html->arena, &all);
     if (n == 0) {
         return;
@@ -107,36 +105,4 @@ void editor_put_notices(const struct editor_place *place, struct html *html)
         }
     }
     html_card_end(html);
-}
-
-bool editor_post_notice(const struct editor_place *place, const json_t *content,
-                        struct object_sentences known)
-{
-    struct turn *turn = place->turn;
-    struct studio *studio = place->sitting->studio;
-    if (place->is_found && place->entry.state != OBJECT_PUBLISHED) {
-        return false; /* The draft has changed it already. */
-    }
-    json_t *edits = edits_between(store_mechanisms(turn->store), objects_content(studio), content);
-    json_t *after = json_copy((json_t *)objects_published_content(studio));
-    json_t *unfit = edits_apply(after, edits);
-    const char *body =
-        json_array_size(edits) > 0 && json_array_size(unfit) == 0
-            ? apart_send_unless_warned(studio, turn->store, after, known, turn->lang, turn->arena)
-            : NULL;
-    json_decref(unfit);
-    json_decref(after);
-    json_decref(edits);
-    if (body != NULL) {
-        place->sitting->steps++;
-        place->sitting->form = hash_text(HASH_BEGIN, turn->request->form);
-        signed_whole(turn, OP_EDIT, body);
-    }
-    return body != NULL;
-}
-
-enum counter_next editor_go_to_outcome(const struct editor_place *place)
-{
-    return editing_go_to(place->turn, place->sitting,
-                         studio_link(place->turn->arena, place->sitting->station, STUDIO_AFTER));
 }

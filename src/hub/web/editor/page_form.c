@@ -11,6 +11,7 @@
 #include "core/content/diff/shared.h"
 #include "core/i18n/opening_words.h"
 #include "core/staff/station_choice.h"
+#include "features/studio/drafts.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"
 #include "hub/form/form.h"
@@ -372,6 +373,10 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
                        place->kind == CONTENT_PLAN ? html_say(html, MSG_EDITOR_POINT_AT) : NULL));
     html_hidden(html, "token", html->token);
     html_hidden(html, "station", sheet->station);
+    /* An op's id follows from this field, so a change that was taken back can be posted again. */
+    html_hidden(html, "turn",
+                arena_printf(html->arena, "%" PRIu64 ".%" PRIu64, place->sitting->serial,
+                             place->sitting->steps));
     if (place->page != EDITOR_EDIT) {
         html_hidden(html, "tab", place->turn->tab);
     } else if (!place->is_found) {
@@ -608,7 +613,7 @@ enum counter_next editor_follow_form(const struct editor_place *place)
 
 /* ---- the form arrives ---- */
 
-enum saving { SAVING_REFUSED, SAVING_WARNED, SAVING_UNCHANGED, SAVING_DONE, SAVING_POSTED };
+enum saving { SAVING_REFUSED, SAVING_WARNED, SAVING_UNCHANGED, SAVING_DONE };
 
 /* A warning stops the saving once, unless the page that was sent has shown it. */
 static bool has_new_warning(const struct editor_place *place, const struct sheet *sheet)
@@ -629,11 +634,12 @@ static bool is_to_post(const struct editor_place *place)
            str_equal(form_take_pasted(turn->request->form, "do", false, turn->arena), EDITOR_POST);
 }
 
-static bool post(const struct editor_place *place, struct sheet *sheet, json_t *content)
+/* Returns the warnings that the form has shown. */
+static struct object_sentences list_known(const struct editor_place *place,
+                                          const struct sheet *sheet)
 {
-    const char *known[SHEET_WARNINGS_MAX + 1];
+    const char **known = arena_array(sheet->arena, sheet->warnings_len + 1, sizeof *known);
     size_t n = 0;
-    sheet_keep_outage_english(sheet, content, place->id);
     for (size_t i = 0; i < sheet->warnings_len; i++) {
         known[n++] = sheet->warnings[i].text;
     }
@@ -641,27 +647,28 @@ static bool post(const struct editor_place *place, struct sheet *sheet, json_t *
     if (station_choice_is_offered(store_catalogue(sheet->store), &place->turn->member)) {
         known[n++] = text_get(sheet->lang, MSG_SHARED_OTHERS_CHANGE_LINE);
     }
-    return editor_post_notice(place, content, (struct object_sentences){known, n});
+    return (struct object_sentences){known, n};
 }
 
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet)
 {
-    json_t *object = NULL;
-    (void)try_sheet(place, sheet, &object);
-    bool is_stopped = sheet->problems_len > 0 || has_new_warning(place, sheet);
-    bool is_posted = !is_stopped && is_to_post(place) && post(place, sheet, object);
-    json_decref(object);
-    if (is_stopped || is_posted) {
-        return is_posted ? SAVING_POSTED : sheet->problems_len > 0 ? SAVING_REFUSED : SAVING_WARNED;
+    struct studio *studio = place->sitting->studio;
+    json_t *content = NULL;
+    (void)try_sheet(place, sheet, &content);
+    if (content != NULL && sheet->kind == CONTENT_NOTICE) {
+        sheet_keep_outage_english(sheet, content, place->id);
     }
-    struct object_change change = read_change(place, sheet, &object);
-    struct object_result result =
-        objects_put(place->sitting->studio, &change, sheet->lang, sheet->arena);
-    json_decref(object);
-    return result.errors > 0 ? SAVING_REFUSED : result.is_step ? SAVING_DONE : SAVING_UNCHANGED;
+    enum saving saving = sheet->problems_len > 0 || content == NULL          ? SAVING_REFUSED
+                         : has_new_warning(place, sheet)                     ? SAVING_WARNED
+                         : json_equal(content, objects_content(studio))      ? SAVING_UNCHANGED
+                         : objects_put_checked(studio, content, sheet->lang) ? SAVING_DONE
+                                                                             : SAVING_REFUSED;
+    json_decref(content);
+    return saving;
 }
 
-static enum saving save(const struct editor_place *place, struct sheet *sheet)
+static enum saving save(const struct editor_place *place, struct sheet *sheet,
+                        struct object_sentences *known)
 {
     const char *form = place->turn->request->form;
     size_t len = 0;
@@ -677,6 +684,7 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet)
     json_incref(merged.seen);
     catch_up(place, &merged);
     enum saving saving = put_object(place, &merged);
+    *known = list_known(place, &merged);
     close_sheet(&merged);
     return saving;
 }
@@ -691,7 +699,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
     const char *command = form_take_pasted(form, "do", false, turn->arena);
     struct web_draft draft = find_draft(place);
     struct sheet *sheet = open_sheet(place, form);
-    /* A notice that cannot be posted at once goes into the draft. */
+    struct object_sentences known = {0};
     bool is_to_review = str_equal(command, "publish") || is_to_post(place);
     enum saving saving = SAVING_REFUSED;
     size_t file_len = 0;
@@ -699,7 +707,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
     const char *query = file_len > 0 ? CHECKED "=" PICTURES_FILE_FIELD : CHECKED "=1";
     if (is_to_review || str_equal(command, "save") || place_find_onward(place) != NULL) {
         sheet_prune(sheet);
-        saving = save(place, sheet);
+        saving = save(place, sheet, &known);
         query = saving == SAVING_WARNED ? CHECKED "=" WARNED : query;
     } else if (strchr(command, ':') != NULL) {
         query = arena_printf(turn->arena, "focus=%s", sheet_rearrange(sheet, command));
@@ -718,7 +726,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
         return place_go_on(place, is_to_review);
     }
     counter_keep_draft(turn, &draft);
-    if (saving != SAVING_DONE && saving != SAVING_POSTED) {
+    if (saving != SAVING_DONE) {
         return turn_go(turn, counter_add_query(turn->arena, draft.link, query));
     }
     /* The form's draft is erased in the transaction that stores the step. If that fails, the step
@@ -726,5 +734,5 @@ enum counter_next editor_take_form(const struct editor_place *place)
     turn->job->uses_kept = true;
     (void)str_copy(turn->job->onward, sizeof turn->job->onward,
                    counter_add_query(turn->arena, draft.link, UNSTORED "=1"));
-    return saving == SAVING_POSTED ? editor_go_to_outcome(place) : place_go_on(place, is_to_review);
+    return is_to_post(place) ? place_publish(place, known) : place_go_on(place, is_to_review);
 }

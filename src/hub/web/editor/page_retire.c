@@ -1,6 +1,4 @@
 /* The page that asks whether to retire an object, and says what goes with it. */
-#include "base/str.h"
-#include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/place.h"
@@ -85,16 +83,6 @@ enum counter_next editor_take_retire(const struct editor_place *place)
     struct turn *turn = place->turn;
     bool is_everywhere =
         form_take_pasted(turn->request->form, EVERYWHERE, false, turn->arena)[0] != '\0';
-    if (place->is_found && place->kind == CONTENT_NOTICE &&
-        str_equal(form_take_pasted(turn->request->form, "do", false, turn->arena), EDITOR_POST)) {
-        json_t *without = json_copy((json_t *)objects_content(place->sitting->studio));
-        (void)copy_set(without, &(struct thing){"notice", place->id, "", ""}, NULL);
-        bool is_posted = editor_post_notice(place, without, (struct object_sentences){0});
-        json_decref(without);
-        if (is_posted) {
-            return editor_go_to_outcome(place);
-        }
-    }
     if (place->is_found && (is_everywhere ? objects_retire_everywhere
                                           : objects_retire)(place->sitting->studio, place->kind,
                                                             place->id, turn->lang, turn->arena)
@@ -103,7 +91,5 @@ enum counter_next editor_take_retire(const struct editor_place *place)
         return turn_go(turn, is_everywhere ? counter_add_query(turn->arena, link, EVERYWHERE "=1")
                                            : link);
     }
-    /* A second click on a notice's button finds it gone. */
-    return place->kind == CONTENT_NOTICE && !place->is_found ? editor_go_to_outcome(place)
-                                                             : place_go_on(place, true);
+    return place_go_on(place, true);
 }

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "features/studio/drafts.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/station.h"
@@ -26,10 +27,24 @@ const char *place_find_station(const struct turn *turn)
     return turn->station[0] != '\0' ? turn->station : turn_station(turn);
 }
 
-bool place_enter(struct turn *turn, struct editor_place *out)
+bool place_enter_station(struct turn *turn, struct editor_place *out)
 {
     *out = (struct editor_place){turn, editing_enter(turn, place_find_station(turn)), .id = ""};
     return out->sitting != NULL;
+}
+
+bool place_enter(struct turn *turn, struct editor_place *out)
+{
+    const char *path = turn->request->path;
+    if (!place_enter_station(turn, out)) {
+        return false;
+    }
+    if (str_equal(path, COUNTER_CONTENT) || str_equal(path, EDITOR_SETTINGS)) {
+        studio_show_drafts(out->sitting->studio);
+    } else {
+        studio_open_draft(out->sitting->studio, path, &(struct thing){"", "", "", ""});
+    }
+    return true;
 }
 
 /* ---- links and headings ---- */
@@ -110,19 +125,39 @@ const char *place_find_onward(const struct editor_place *place)
                : NULL;
 }
 
-enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)
+static enum counter_next leave(const struct editor_place *place, const char *link)
 {
     struct turn *turn = place->turn;
     struct sitting *sitting = place->sitting;
-    const char *onward = place_find_onward(place);
-    const char *link =
-        onward != NULL ? onward
-        : is_to_review
-            ? place_review_link(place)
-            : counter_add_query(turn->arena, place_link(place, EDITOR_LIST, ""), "saved=1");
     /* A review page that is open in another tab must not publish this step unseen. */
     sitting->steps++;
     sitting->form = hash_text(HASH_BEGIN, turn->request->form);
     (void)str_copy(sitting->shown, sizeof sitting->shown, STUDIO_REVIEW);
     return editing_go_to(turn, sitting, arena_printf(turn->arena, COUNTER_ROOT "%s", link));
+}
+
+enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)
+{
+    struct arena *arena = place->turn->arena;
+    const char *onward = place_find_onward(place);
+    if (onward != NULL) {
+        studio_extend_draft(place->sitting->studio,
+                            arena_strndup(arena, onward, strcspn(onward, "?")));
+    }
+    return leave(place, onward != NULL ? onward
+                        : is_to_review ? place_review_link(place)
+                                       : counter_add_query(
+                                             arena, place_link(place, EDITOR_LIST, ""), "saved=1"));
+}
+
+enum counter_next place_publish(const struct editor_place *place, struct object_sentences known)
+{
+    struct turn *turn = place->turn;
+    const char *body = studio_publish_unless_warned(place->sitting->studio, known, turn->lang);
+    if (body == NULL) {
+        return place_go_on(place, true);
+    }
+    signed_whole(turn, OP_EDIT, body);
+    return leave(place, arena_printf(turn->arena, COUNTER_STUDIO "/%s/" STUDIO_AFTER,
+                                     place->sitting->station));
 }

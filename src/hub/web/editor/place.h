@@ -25,6 +25,9 @@ struct editor_place {
 const char *place_find_station(const struct turn *turn);
 /* Returns false if the member may not edit the station's content. The answer then says so. */
 bool place_enter(struct turn *turn, struct editor_place *out);
+/* place_enter opens the draft of the request's address (features/studio/drafts.h). This opens none.
+ */
+bool place_enter_station(struct turn *turn, struct editor_place *out);
 /* Both return an address that follows COUNTER_ROOT. */
 const char *place_start(const struct editor_place *place);
 const char *place_page_word(enum editor_page page);
@@ -44,6 +47,9 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
 /* Notes that the form of this request has changed the draft, and goes on to the review page or to
  * the list. */
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review);
+/* The same for a page that has shown the change. It is published at once, unless the review has a
+ * warning other than the `known` ones. */
+enum counter_next place_publish(const struct editor_place *place, struct object_sentences known);
 
 /* ---- page_lists.c, page_form.c and page_retire.c ---- */
 /* Writes the reminder of a draft that is not published yet. */
@@ -63,15 +69,9 @@ enum counter_next editor_show_retire(const struct editor_place *place);
 enum counter_next editor_take_retire(const struct editor_place *place);
 
 /* ---- notices.c ---- */
-/* The value of the field "do" that publishes a notice, or its removal, at once. */
+/* The value of the field "do" that publishes a notice at once. */
 #define EDITOR_POST "post"
 void editor_put_notices(const struct editor_place *place, struct html *html);
-/* Makes the request publish what `content` changes of the draft's content, apart from the draft.
- * Returns false if the change needs the review page, whose `known` warnings do not count. */
-bool editor_post_notice(const struct editor_place *place, const json_t *content,
-                        struct object_sentences known);
-/* Goes on to the page that shows how the publication has fared, and takes it back. */
-enum counter_next editor_go_to_outcome(const struct editor_place *place);
 
 /* Returns the page that the sent form asks to be saved for, without COUNTER_ROOT, or NULL. */
 const char *place_find_onward(const struct editor_place *place);

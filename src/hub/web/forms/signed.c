@@ -108,9 +108,7 @@ static void make_id(const struct turn *turn, const char *form_turn, struct count
 static void end_op(struct turn *turn)
 {
     struct counter_job *job = turn->job;
-    char form_turn[24];
-    form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
-    make_id(turn, form_turn, job);
+    make_id(turn, form_take_pasted(turn->request->form, "turn", false, turn->arena), job);
     outbox_name_op(turn, &job->op);
     buf_putc(&job->said, '}');
     if (typed_move(turn->store, job->kind, &job->said, &job->personal)) {

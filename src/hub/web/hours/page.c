@@ -1,8 +1,5 @@
 #include "hub/web/hours/page.h"
 
-#include <inttypes.h>
-
-#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/copy.h"
@@ -12,9 +9,9 @@
 #include "features/studio/object_batch.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/place.h"
+#include "hub/web/editor/values.h"
+#include "hub/web/forms/changed.h"
 #include "hub/web/frame.h"
-
-#define SEEN "f.seen" /* a hash of the hours that the station had when the form was opened */
 
 enum { FORBIDDEN = 403 };
 
@@ -24,7 +21,6 @@ struct visit {
     const json_t *station; /* with the member's unpublished changes */
     struct opening_week week;
     bool has_week;
-    const char *stamp;
 };
 
 /* Without a week, the desk is staffed on working days. Only a text says when the door is open. */
@@ -60,10 +56,6 @@ static bool enter(struct turn *turn, struct visit *visit)
     if (!visit->has_week) {
         visit->week = read_desk(visit->station);
     }
-    uint64_t hash = hash_text(HASH_BEGIN, opening_say_week(turn->arena, LANG_ZH, &visit->week));
-    visit->stamp = arena_printf(turn->arena, "%016" PRIx64 "%d",
-                                hash_text(hash, json_word(visit->station, "night_phone")),
-                                visit->week.has_shifted_as_monday);
     return true;
 }
 
@@ -80,10 +72,36 @@ static bool read_form(const struct visit *visit, const char *fields, struct hour
     return form->is_week_read && form->phone.problem == NULL;
 }
 
-static bool is_outdated(const struct visit *visit, const char *fields)
+/* Returns the fields of a form that is opened now. The caller owns them. */
+static json_t *list_current(const struct visit *visit)
 {
-    return !str_equal(form_take_pasted(fields, SEEN, false, visit->place.turn->arena),
-                      visit->stamp);
+    struct arena *arena = visit->place.turn->arena;
+    struct hours_form form;
+    json_t *values = json_object();
+    hours_form_fill(&form, &visit->week, json_word(visit->station, "night_phone"), arena);
+    for (int row = 0; row < OPENING_ROWS; row++) {
+        for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
+            values_set(values, values_path(arena, opening_row_word(row), opening_kind_word(kind)),
+                       form.days[row][kind].typed);
+        }
+    }
+    values_set(values, "shifted", form.week.has_shifted_as_monday ? "1" : "");
+    values_set(values, "night", form.has_night_phone ? "yes" : "no");
+    values_set(values, "night_phone", form.night_phone);
+    return values;
+}
+
+/* Brings the untouched fields up to date. Returns false at a conflict. */
+static bool catch_up(const struct visit *visit, const char **fields)
+{
+    struct arena *arena = visit->place.turn->arena;
+    json_t *sent = values_parse(*fields, arena), *current = list_current(visit);
+    json_object_del(sent, VALUES_SEEN);
+    bool is_merged = changed_merge(*fields, sent, current, arena);
+    *fields = values_encode(sent, arena);
+    json_decref(current);
+    json_decref(sent);
+    return is_merged;
 }
 
 /* The caller owns the result. */
@@ -156,6 +174,7 @@ enum counter_next hours_show(struct turn *turn)
                                            "primary", .more = ATTRIBUTES(" form=\"hours\"")});
     html_write(&html, "</div>");
     draft_put_notice(&html, &visit.draft);
+    bool has_conflict = fields[0] != '\0' && !catch_up(&visit, &fields);
     if (fields[0] == '\0') {
         hours_form_fill(&form, &visit.week, json_word(visit.station, "night_phone"), turn->arena);
         form.is_week_read = visit.has_week;
@@ -165,7 +184,7 @@ enum counter_next hours_show(struct turn *turn)
     const char *current = visit.has_week
                               ? opening_say_week(turn->arena, turn->lang, &visit.week)
                               : json_text(json_object_get(visit.station, "hours"), turn->lang);
-    if (fields[0] != '\0' && is_outdated(&visit, fields)) {
+    if (has_conflict) {
         html_outcome(&html, "warn", html_say(&html, MSG_HOURS_MEANWHILE, current));
     } else if (!visit.has_week) {
         html_notice(&html, "", html_say(&html, MSG_HOURS_SO_FAR, current));
@@ -176,7 +195,9 @@ enum counter_next hours_show(struct turn *turn)
     html_write(&html, "<form method=\"post\" id=\"hours\" action=\"" COUNTER_ROOT HOURS_PAGE "\">");
     html_hidden(&html, "token", html.token);
     html_hidden(&html, "station", visit.place.sitting->station);
-    html_hidden(&html, SEEN, visit.stamp);
+    json_t *seen = list_current(&visit);
+    html_hidden(&html, CHANGED_SEEN, changed_write_seen(seen, turn->arena));
+    json_decref(seen);
     visit.draft.fields = ""; /* The page has every value, so drafts.js need not restore any. */
     draft_put_permit(&html, &visit.draft);
     hours_form_put(&html, &form,
@@ -193,14 +214,15 @@ enum counter_next hours_take(struct turn *turn)
     if (!enter(turn, &visit)) {
         return COUNTER_ANSWERS;
     }
-    if (!read_form(&visit, turn->request->form, &form)) {
+    const char *fields = turn->request->form;
+    bool is_merged = catch_up(&visit, &fields);
+    if (!read_form(&visit, fields, &form)) {
         return turn_go(turn, visit.draft.link);
     }
     struct studio *studio = visit.place.sitting->studio;
     json_t *content = make_content(&visit, &form);
     bool is_saved = json_equal(content, objects_content(studio)) ||
-                    (!is_outdated(&visit, turn->request->form) &&
-                     objects_put_batch(studio, content, turn->lang, turn->arena));
+                    (is_merged && objects_put_batch(studio, content, turn->lang, turn->arena));
     json_decref(content);
     if (!is_saved) {
         return turn_go(turn, visit.draft.link);

@@ -3,10 +3,18 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/url.h"
+#include "core/content/diff/copy.h"
 #include "core/pages/labels.h"
+#include "features/studio/studio.h"
+#include "hub/form/form.h"
+#include "hub/web/editor/values.h"
+#include "hub/web/forms/changed.h"
 
 /* A draft keeps the fields with this prefix. The value of each is a part's id. */
 #define PREFIX "f."
+/* The member of the merged values that has the text. No part has this id. */
+#define TEXT "_text"
 enum { CHOSEN_MAX = 1000 };
 
 const struct outline_part *input_choices_find_button(const struct outline *page)
@@ -20,12 +28,59 @@ const char *const *input_choices_read(const char *form, struct arena *arena, siz
     *n = 0;
     for (const char *at = form; *at != '\0' && *n < CHOSEN_MAX; at += *at == '&') {
         size_t len = strcspn(at, "&"), name = strcspn(at, "=&");
-        if (str_starts(at, PREFIX) && name < len) {
+        if (str_starts(at, PREFIX) && !str_starts(at, CHANGED_SEEN) && name < len) {
             ids[(*n)++] = arena_strndup(arena, at + name + 1, len - name - 1);
         }
         at += len;
     }
     return ids;
+}
+
+/* The caller owns the result. */
+static json_t *list_current(const struct studio_page *page)
+{
+    const char *const *text = page->input.text;
+    json_t *values = json_pack("{s:o}", TEXT,
+                               json_make_text(text[LANG_ZH] != NULL ? text[LANG_ZH] : "",
+                                              text[LANG_EN] != NULL ? text[LANG_EN] : ""));
+    for (const struct outline_part *part = page->parts; part < page->parts + page->n; part++) {
+        if (part->tick != NULL && part->state == OUTLINE_CHOSEN) {
+            values_set(values, part->id, part->id);
+        }
+    }
+    return values;
+}
+
+const char *input_choices_write_seen(const struct studio_page *page, struct arena *arena)
+{
+    json_t *current = list_current(page);
+    const char *seen = changed_write_seen(current, arena);
+    json_decref(current);
+    return seen;
+}
+
+bool input_choices_catch_up(const struct studio_page *page, const char **form, struct arena *arena)
+{
+    bool has_lines = page->input.kind == STUDIO_LINES;
+    json_t *sent = values_parse(*form, arena), *current = list_current(page);
+    json_object_del(sent, VALUES_SEEN);
+    json_object_set_new(sent, TEXT,
+                        json_make_text(form_take_pasted(*form, "zh", has_lines, arena),
+                                       form_take_pasted(*form, "en", has_lines, arena)));
+    bool is_merged = changed_merge(*form, sent, current, arena);
+    const json_t *text = json_object_get(sent, TEXT);
+    const char *words[] = {json_text(text, LANG_ZH), json_word(text, "en")};
+    struct buf fields = {0};
+    for (size_t i = 0; i < 2; i++) {
+        buf_puts(&fields, i == 0 ? "zh=" : "&en=");
+        url_put_encoded(&fields, words[i], strlen(words[i]), "");
+    }
+    json_object_del(sent, TEXT);
+    *form = arena_printf(arena, "%s%s", values_encode(sent, arena), fields.data);
+    buf_fini(&fields);
+    json_decref(current);
+    json_decref(sent);
+    return is_merged;
 }
 
 static void put_choice(struct html *html, const struct outline_part *part, bool is_chosen)

@@ -11,4 +11,11 @@ void input_choices_put(struct html *html, const struct outline *page, const char
 /* Returns the ids of the parts that a form has chosen, in the arena. */
 const char *const *input_choices_read(const char *form, struct arena *arena, size_t *n);
 
+struct studio_page;
+/* Returns what the form of this page says about the values that it began with (CHANGED_SEEN). */
+const char *input_choices_write_seen(const struct studio_page *page, struct arena *arena);
+/* Replaces the form's text and choices by their merge with the page's current ones. Returns false
+ * at a conflict. */
+bool input_choices_catch_up(const struct studio_page *page, const char **form, struct arena *arena);
+
 #endif

@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/staff/member.h"
 #include "features/publishing/publication.h"
+#include "hub/web/forms/changed.h"
 #include "hub/web/outline/after_publishing.h"
 #include "hub/web/outline/input_choices.h"
 
@@ -89,6 +90,7 @@ static void put_input(struct html *html, const struct studio_view *view)
     const struct studio_input *input = &view->page->input;
     part_begin_form(html, view, has_languages(input) ? "write" : "write short");
     html_hidden(html, "stamp", arena_printf(html->arena, "%" PRIx64, studio_stamp(input)));
+    html_hidden(html, CHANGED_SEEN, input_choices_write_seen(view->page, html->arena));
     html_hidden(html, "lines", input->kind == STUDIO_LINES ? "1" : "");
     html_write(html, "<div class=\"fields\">\n");
     put_field(html, view, LANG_ZH);

@@ -117,10 +117,10 @@ static void put_home_editor(struct html *html, const struct studio_view *view)
 {
     const struct outline_part *parts = view->page->parts, *end = parts + view->page->n;
     struct preview_screen screen = preview_find_screen(html->store, view->station);
-    bool is_wide = screen.width_px > screen.height_px, needs_draft = false;
+    bool is_wide = screen.width_px > screen.height_px;
     const struct outline_part *tiles = parts;
-    for (; tiles < end && tiles->kind != OUTLINE_TILE; tiles++) {
-        needs_draft = needs_draft || (tiles->kind == OUTLINE_MAIN && tiles->go != NULL);
+    while (tiles < end && tiles->kind != OUTLINE_TILE) {
+        tiles++;
     }
     struct studio_view before_tiles = *view;
     before_tiles.outline.n = (size_t)(tiles - parts);
@@ -133,9 +133,7 @@ static void put_home_editor(struct html *html, const struct studio_view *view)
     }
     put_tiles(html, view, is_wide);
     html_write(html, "</div>");
-    json_t *content = studio_make_home_content(view->studio);
-    put_picture(html, view, needs_draft ? studio_draft_content(view->studio).copy : content);
-    json_decref(content);
+    put_picture(html, view, studio_draft_content(view->studio).copy);
     html_write(html, "<div class=\"further\">");
     parts_put(html, &before_tiles, 1U << OUTLINE_ROW);
     html_write(html, "</div></div>\n");

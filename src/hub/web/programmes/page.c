@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/diff/words.h"
 #include "features/publishing/overlap.h"
+#include "features/studio/drafts.h"
 #include "hub/form/form.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/setup/question_fields.h"
@@ -16,8 +17,16 @@ enum { UNAVAILABLE = 503 };
 bool programme_enter(struct turn *turn, struct programme_page *page)
 {
     *page = (struct programme_page){.turn = turn};
-    if (!place_enter(turn, &page->place)) {
+    bool is_of_one = str_starts(turn->request->path, PROGRAMMES_ROOT "/");
+    if (!(is_of_one ? place_enter_station : place_enter)(turn, &page->place)) {
         return false;
+    }
+    if (is_of_one) { /* The key of a station's own programme ends with its object's id. */
+        const char *key = arena_strndup(turn->arena, turn->rest, strcspn(turn->rest, "/"));
+        const char *id = str_starts(key, "own.") ? strrchr(key, '.') + 1 : "";
+        studio_open_draft(page->place.sitting->studio,
+                          arena_printf(turn->arena, PROGRAMMES_ROOT "/%s", key),
+                          &(struct thing){"", id, "", ""});
     }
     if (shipped_read_examples(turn->counter->shipped, turn->store, turn->lang, turn->arena,
                               &page->examples) != OK) {

@@ -1,25 +1,39 @@
 /* The page of a running programme: its facts, and the way to the form of each of its objects. */
-#include "base/hash.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/words.h"
+#include "hub/web/editor/values.h"
+#include "hub/web/forms/changed.h"
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/question_fields.h"
 
-/* It differs once a colleague has changed one of the facts. */
-static const char *make_stamp(const struct questions *questions, struct arena *arena)
+/* The caller owns the result. */
+static json_t *list_answers(const struct questions *questions)
 {
-    uint64_t hash = HASH_BEGIN;
-    for (size_t i = 0; i < questions->n; i++) {
-        hash = hash_part(hash, questions->all[i].typed != NULL ? questions->all[i].typed : "");
+    json_t *answers = json_object();
+    for (const struct question *one = questions->all; one < questions->all + questions->n; one++) {
+        values_set(answers, one->name, one->typed != NULL ? one->typed : "");
     }
-    return arena_printf(arena, "%08x", (unsigned)(hash >> 32));
+    return answers;
+}
+
+/* Gives the untouched questions their current answers. Returns false at a conflict. */
+static bool catch_up(struct turn *turn, struct questions *questions, const json_t *current)
+{
+    json_t *sent = list_answers(questions);
+    bool is_merged = changed_merge(turn->request->form, sent, current, turn->arena);
+    for (struct question *one = questions->all; one < questions->all + questions->n; one++) {
+        one->typed = arena_strdup(turn->arena, values_get(sent, one->name));
+    }
+    json_decref(sent);
+    return is_merged;
 }
 
 static void put_facts(const struct programme_page *page, struct html *html,
                       const struct questions *questions, const struct programme_tiles *tiles,
-                      const char *stamp)
+                      const char *seen)
 {
-    programme_begin_form(page, html, "change", stamp);
+    programme_begin_form(page, html, "change", "");
+    html_hidden(html, CHANGED_SEEN, seen);
     html_hidden(html, "change", "1");
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_PROGRAMMES_FACTS)});
     html_write(html, "<div class=\"body stack\">");
@@ -83,23 +97,25 @@ enum counter_next programme_handle_change(const struct programme_page *page)
         questions_read(&questions, page->adoption.content);
         summary = questions_summarise(&questions, page->adoption.content);
     }
-    const char *stamp = make_stamp(&questions, turn->arena);
+    json_t *current = list_answers(&questions);
+    const char *seen = changed_write_seen(current, turn->arena);
     json_t *after = json_copy((json_t *)page->adoption.content);
     bool is_sent = questions.n > 0 && programme_take_field(page, "change") != NULL &&
                    question_fields_take(turn, &questions);
+    bool has_conflict = is_sent && !catch_up(turn, &questions, current);
+    json_decref(current);
     bool is_filled = is_sent && questions_fill(&questions, after);
     objects_update_tiles(page->place.sitting->studio, after, turn->arena);
     const struct programme_tiles tiles =
         questions.n > 0 ? programme_add_tiles(page, after) : (struct programme_tiles){0};
-    if (is_filled &&
-        (json_equal(after, page->adoption.content) ||
-         (programme_is_confirmed(page, stamp) &&
-          objects_put_batch(page->place.sitting->studio, after, turn->lang, turn->arena)))) {
+    if (is_filled && (json_equal(after, page->adoption.content) ||
+                      (!has_conflict && objects_put_batch(page->place.sitting->studio, after,
+                                                          turn->lang, turn->arena)))) {
         json_decref(after);
         return place_go_on(&page->place, true);
     }
     programme_begin_page(page, &html, programme_name(page, page->row), "column");
-    if (is_sent && !programme_is_confirmed(page, stamp)) {
+    if (has_conflict) {
         html_outcome(&html, "warn", html_say(&html, MSG_PROGRAMMES_OVERTAKEN, summary));
     } else if (!is_sent && turn->request->form != NULL) {
         html_outcome(&html, "good", html_say(&html, MSG_PROGRAMMES_IS_THERE));
@@ -109,7 +125,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     }
     json_decref(after);
     if (questions.n > 0) {
-        put_facts(page, &html, &questions, &tiles, stamp);
+        put_facts(page, &html, &questions, &tiles, seen);
     }
     put_objects(page, &html);
     return frame_end(turn, &html);

@@ -13,6 +13,7 @@
 #include "core/content/diff/editable.h"
 #include "core/content/load/key_forms.h"
 #include "features/publishing/publication.h"
+#include "features/studio/drafts.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/outline/input_choices.h"
@@ -42,11 +43,13 @@ static const char *link_of(struct address address, struct arena *arena)
     return arena_printf(arena, COUNTER_STUDIO "/%s/%s", address.station, address.path);
 }
 
-/* The form of a review also carries its stamp, after a dash. */
+/* A form names its draft and step as KEY.SERIAL.STEPS. That of a review adds a dash and a stamp. */
 static const char *turn_of(const struct sitting *sitting, const struct studio_page *page,
                            struct arena *arena)
 {
-    const char *turn = arena_printf(arena, "%" PRIu64 ".%" PRIu64, sitting->serial, sitting->steps);
+    const char *turn =
+        arena_printf(arena, "%s.%" PRIu64 ".%" PRIu64, studio_draft_key(sitting->studio),
+                     sitting->serial, sitting->steps);
     uint64_t stamp = studio_stamp_review(sitting->studio, page);
     return stamp != 0 ? arena_printf(arena, "%s-%" PRIx64, turn, stamp) : turn;
 }
@@ -56,11 +59,12 @@ static const char *turn_of(const struct sitting *sitting, const struct studio_pa
 static bool is_same_turn(const char *sent, const char *now)
 {
     const char *stamp = strchr(now, '-');
-    return stamp != NULL ? str_equal(sent + strcspn(sent, "-"), stamp) : str_equal(sent, now);
+    return stamp != NULL ? str_equal(sent + strcspn(sent, "-"), stamp)
+                         : str_equal(sent + strcspn(sent, "."), strchr(now, '.'));
 }
 
-/* A member has one draft for a station. Open in two browsers, each would keep its own over the
- * other's; so it goes with them, and the browser they return to reads it anew. */
+/* Two browsers would each store their own copy of a draft over the other's. So the member's drafts
+ * are open in only one, and the browser that the member returns to reads them anew. */
 static void close_elsewhere(struct turn *turn, const char *station)
 {
     for (size_t i = 0; i < turn->counter->sessions.len; i++) {
@@ -150,6 +154,9 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
     struct web_draft draft =
         draft_for_page(&turn->author, link + 1, link, draft_title_of(MSG_STUDIO_TITLE));
     struct studio_page page = studio_page(sitting->studio, address.path, turn->lang, turn->arena);
+    if (page.input.kind != STUDIO_NO_INPUT && draft.fields[0] != '\0') {
+        (void)input_choices_catch_up(&page, &draft.fields, turn->arena);
+    }
     struct studio_view view = {
         .studio = sitting->studio,
         .previews = turn->counter->previews,
@@ -218,6 +225,7 @@ enum counter_next editing_show(struct turn *turn)
     if (str_equal(address.path, STUDIO_AFTER)) {
         return go_on(turn, sitting, sitting->after);
     }
+    studio_open_draft_of_path(sitting->studio, address.path, false);
     if (address.path[0] == '\0') { /* what visitors see today, not what was looked at last */
         address.path = studio_path_of(sitting->studio, VISITOR_RESIDENT, turn->arena);
     }
@@ -234,7 +242,7 @@ enum counter_next editing_show(struct turn *turn)
 
 struct sent {
     struct address address;
-    char part[STUDIO_PATH_SIZE], onto[STUDIO_PATH_SIZE], turn[64], stamp[20];
+    char part[STUDIO_PATH_SIZE], onto[STUDIO_PATH_SIZE], turn[80], stamp[20];
     bool is_written; /* no part was touched */
     const char *text[LANG_COUNT];
 };
@@ -272,6 +280,17 @@ static bool is_outdated(const struct turn *turn, const struct sitting *sitting,
            (is_final && !is_same_turn(sent->turn, turn_of(sitting, &page, turn->arena)));
 }
 
+static void open_draft(const struct turn *turn, struct sitting *sitting, const struct sent *sent)
+{
+    const char *path = sent->address.path;
+    if (studio_is_about_draft(path) && strchr(sent->turn, '.') != NULL) {
+        studio_open_draft_by_key(sitting->studio,
+                                 arena_strndup(turn->arena, sent->turn, strcspn(sent->turn, ".")));
+    } else {
+        studio_open_draft_of_path(sitting->studio, path, true);
+    }
+}
+
 static struct studio_next act(struct turn *turn, struct sitting *sitting, const struct sent *sent)
 {
     const char *path = sent->address.path;
@@ -281,15 +300,20 @@ static struct studio_next act(struct turn *turn, struct sitting *sitting, const 
                    : studio_touch(sitting->studio, path, sent->part, turn->lang);
     }
     struct studio_next next = {0};
-    if (sent->stamp[0] != '\0' &&
+    const char *form = turn->request->form;
+    struct studio_page page = studio_page(sitting->studio, path, turn->lang, turn->arena);
+    if (!input_choices_catch_up(&page, &form, turn->arena) && sent->stamp[0] != '\0' &&
         studio_is_stale(sitting->studio, path, strtoull(sent->stamp, NULL, 16), turn->lang)) {
         str_copy(next.path, sizeof next.path, path);
         return next;
     }
     size_t n = 0;
-    const char *const *chosen = input_choices_read(turn->request->form, turn->arena, &n);
+    const char *const *chosen = input_choices_read(form, turn->arena, &n);
     studio_choose(sitting->studio, path, chosen, n);
-    next = studio_write(sitting->studio, path, sent->text, turn->lang);
+    const char *const text[LANG_COUNT] = {
+        [LANG_ZH] = form_take_pasted(form, "zh", page.input.kind == STUDIO_LINES, turn->arena),
+        [LANG_EN] = form_take_pasted(form, "en", page.input.kind == STUDIO_LINES, turn->arena)};
+    next = studio_write(sitting->studio, path, text, turn->lang);
     if (!str_equal(next.path, path)) {
         counter_discard_draft(turn, link_of(sent->address, turn->arena) + 1);
     }
@@ -311,6 +335,7 @@ enum counter_next editing_take(struct turn *turn)
         }
         return go_on(turn, sitting, STUDIO_AFTER);
     }
+    open_draft(turn, sitting, &sent);
     if (is_outdated(turn, sitting, &sent)) {
         sitting->is_outdated = true;
         return go_on(turn, sitting, sent.address.path);
@@ -337,6 +362,7 @@ enum counter_next editing_try(struct turn *turn)
         sitting = enter(turn, sent.address);
     }
     if (sitting != NULL) {
+        open_draft(turn, sitting, &sent);
         const char *wrong =
             studio_try(sitting->studio, sent.address.path, sent.text, turn->lang, turn->arena);
         buf_printf(&json, "{\"zh\":%zu,\"en\":%zu,\"wrong\":", utf8_count(sent.text[LANG_ZH]),

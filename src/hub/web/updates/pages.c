@@ -3,7 +3,6 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "features/publishing/publication.h"
-#include "features/studio/apart.h"
 #include "features/studio/object_batch.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/place.h"
@@ -25,56 +24,11 @@ struct updating {
     int64_t stations;
     const struct update *only; /* NULL on the list, and on the page of all */
     const char *stamp;         /* of what the page proposes */
-    bool is_apart; /* The page publishes the holidays itself, and leaves her draft alone. */
-    struct apart_review review;
-    const char *reviewed; /* a stamp of that review; NULL before it */
 };
 
 typedef enum counter_next updating_handler(struct turn *turn, struct updating *updating);
 
-static bool is_about_holidays(const struct turn *turn, const struct updating *updating)
-{
-    for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
-        if (one->is_urgent && turn->rest != NULL &&
-            (str_equal(turn->rest, one->key) ||
-             (str_equal(turn->rest, UPDATES_ALL) && !one->is_declined))) {
-            return updating->may_edit_shared;
-        }
-    }
-    return false;
-}
-
-/* The caller owns *content, also after a failure. */
-static enum status list_updates(const struct turn *turn, struct updating *updating,
-                                json_t **content)
-{
-    const struct sitting *sitting = updating->place.sitting;
-    updates_fini(&updating->updates);
-    updating->updates = (struct updates){0};
-    json_decref(*content);
-    *content = json_copy((json_t *)(updating->is_apart ? objects_published_content(sitting->studio)
-                                                       : objects_content(sitting->studio)));
-    return updates_list(&updating->editions, sitting->station, *content, turn->lang,
-                        &updating->updates);
-}
-
-/* Holidays that go past a draft are compared with the published content. If only the draft lacks
- * them, they go into the draft after all. */
-static enum status find_updates(const struct turn *turn, struct updating *updating,
-                                json_t **content)
-{
-    enum status status = list_updates(turn, updating, content);
-    if (status != OK || !objects_has_draft(updating->place.sitting->studio) ||
-        !is_about_holidays(turn, updating)) {
-        return status;
-    }
-    updating->is_apart = true;
-    status = list_updates(turn, updating, content);
-    updating->is_apart = is_about_holidays(turn, updating);
-    return status != OK || updating->is_apart ? status : list_updates(turn, updating, content);
-}
-
-/* The updates are those that the member's draft still lacks. */
+/* The updates are those that the page's draft still lacks. */
 static enum counter_next run(struct turn *turn, updating_handler *handle)
 {
     struct updating updating = {0};
@@ -86,12 +40,14 @@ static enum counter_next run(struct turn *turn, updating_handler *handle)
     if (!place_enter(turn, &updating.place)) {
         return next;
     }
-    json_t *content = NULL;
+    const struct sitting *sitting = updating.place.sitting;
+    json_t *content = json_copy((json_t *)objects_content(sitting->studio));
     updating.may_edit_shared = publication_may(turn->store, &turn->member, "");
     updating.stations = (int64_t)store_catalogue(turn->store)->stations_len;
     if (shipped_begin_editions(turn->counter->shipped, turn->store, turn->lang, turn->arena,
                                &updating.editions) != OK ||
-        find_updates(turn, &updating, &content) != OK) {
+        updates_list(&updating.editions, sitting->station, content, turn->lang,
+                     &updating.updates) != OK) {
         counter_refuse(turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
     } else {
         next = handle(turn, &updating);
@@ -105,28 +61,6 @@ static enum counter_next run(struct turn *turn, updating_handler *handle)
 static const char *make_link(const struct updating *updating, const char *key)
 {
     return updates_make_link(updating->place.turn->arena, updating->place.sitting->station, key);
-}
-
-static void put_draft(struct html *html, const struct updating *updating)
-{
-    if (updating->is_apart) {
-        html_notice(html, "",
-                    html_say(html, updating->reviewed != NULL ? MSG_CONTENT_UPDATE_APART_CONFIRM
-                                                              : MSG_CONTENT_UPDATE_APART));
-        for (size_t i = 0; i < updating->review.warnings.n; i++) {
-            const struct outline_part *note = &updating->review.warnings.parts[i];
-            struct markup content =
-                html_format(html, "<span>%s%s</span>", note->label,
-                            html_some(html, "<br><small>%s</small>", note->line));
-            html_notice_box(html, (struct web_notice){note->tone == OUTLINE_WRONG ? "bad" : "warn",
-                                                      .content = content});
-        }
-    } else if (objects_has_draft(updating->place.sitting->studio)) {
-        struct markup link = html_format(html, "<a href=\"" COUNTER_ROOT "%s\">%s</a>",
-                                         ENCODED(place_review_link(&updating->place)),
-                                         html_say(html, MSG_CONTENT_UPDATE_IN_DRAFT));
-        html_notice_box(html, (struct web_notice){"warn", .content = link});
-    }
 }
 
 /* ---- the list ---- */
@@ -183,7 +117,7 @@ static enum counter_next show_list(struct turn *turn, struct updating *updating)
                                                     make_link(updating, UPDATES_ALL))});
     }
     html_write(&html, "</div>");
-    put_draft(&html, updating);
+    editor_put_unpublished(&updating->place, &html);
     if (markup_is_empty(waiting)) {
         html_notice(&html, "good", html_say(&html, MSG_CONTENT_UPDATE_NONE_WAITING));
     } else {
@@ -291,9 +225,7 @@ static void put_footer(struct html *html, const struct updating *updating, struc
             "<label class=\"check\"><input type=\"checkbox\" name=\"anyway\" value=\"1\">%s</label>",
             html_say(html, MSG_CONTENT_UPDATE_ANYWAY));
     }
-    html_button(html, (struct web_button){html_say(html, updating->reviewed != NULL
-                                                             ? MSG_STUDIO_PUBLISH
-                                                             : MSG_CONTENT_UPDATE_PUBLISH),
+    html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_PUBLISH),
                                           .classes = "primary"});
     if (updating->only != NULL && !updating->only->is_declined) {
         html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_DECLINE),
@@ -343,7 +275,6 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
     for (size_t i = 0; i < problems.n; i++) {
         html_outcome(&html, "bad", problems.all[i]);
     }
-    put_draft(&html, updating);
     bool is_first = extent.is_urgent && only == NULL;
     bool has_holds = !is_first && put_holds(&html, updating);
     if (!extent.has_any) {
@@ -352,15 +283,12 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
         return frame_end(turn, &html);
     }
     html_notice(&html, "",
-                is_first && updating->reviewed == NULL && updating->updates.all->next != NULL
+                is_first && updating->updates.all->next != NULL
                     ? html_say(&html, MSG_CONTENT_UPDATE_HOLIDAYS_FIRST)
                     : NULL);
     html_form(&html, arena_printf(turn->arena, UPDATES_ROOT "/%s", turn->rest), "card proposal");
     html_hidden(&html, "station", updating->place.sitting->station);
     html_hidden(&html, "seen", updating->stamp);
-    if (updating->reviewed != NULL) {
-        html_hidden(&html, "reviewed", updating->reviewed);
-    }
     html_write(&html, "<p class=\"body\">%s</p>", html_say(&html, MSG_CONTENT_UPDATE_ABOUT));
     update_table_put(&html, &updating->updates, only == NULL && !is_first);
     put_footer(&html, updating, extent);
@@ -370,6 +298,9 @@ static enum counter_next show_proposal(struct turn *turn, const struct updating 
 
 static enum counter_next show_one(struct turn *turn, struct updating *updating)
 {
+    if (objects_has_draft(updating->place.sitting->studio)) {
+        return turn_go(turn, place_review_link(&updating->place));
+    }
     return propose(turn, updating) ? show_proposal(turn, updating, (struct object_sentences){0})
                                    : turn_go(turn, make_link(updating, ""));
 }
@@ -391,7 +322,7 @@ static enum counter_next refuse(struct turn *turn, const struct updating *updati
 static enum counter_next publish_record(struct turn *turn, const struct updating *updating)
 {
     struct sitting *sitting = updating->place.sitting;
-    struct studio_next next = studio_touch(sitting->studio, STUDIO_REVIEW, "publish", turn->lang);
+    struct studio_next next = objects_publish(sitting->studio, turn->lang);
     if (next.body == NULL) {
         return place_go_on(&updating->place, true);
     }
@@ -401,47 +332,13 @@ static enum counter_next publish_record(struct turn *turn, const struct updating
                          arena_printf(turn->arena, COUNTER_ROOT "%s", make_link(updating, "")));
 }
 
-/* The page first comes back with the review's warnings, and again if those have changed. */
-static enum counter_next publish_apart(struct turn *turn, struct updating *updating,
-                                       const json_t *after, bool declines)
-{
-    struct sitting *sitting = updating->place.sitting;
-    struct apart_review review =
-        apart_review_change(sitting->studio, turn->store, after, turn->lang, turn->arena);
-    updating->review = review;
-    if (review.body == NULL) {
-        return show_proposal(turn, updating, (struct object_sentences){0});
-    }
-    uint64_t hash = HASH_BEGIN;
-    for (size_t i = 0; i < review.warnings.n; i++) {
-        hash = hash_part(hash, review.warnings.parts[i].label);
-    }
-    updating->reviewed = text_number(turn->arena, (int64_t)(hash >> 32));
-    if (!declines &&
-        !str_equal(form_take_pasted(turn->request->form, "reviewed", false, turn->arena),
-                   updating->reviewed)) {
-        return show_proposal(turn, updating, (struct object_sentences){0});
-    }
-    if (!apart_begin_sending(sitting->studio, review.body)) {
-        return refuse(turn, updating, MSG_OBJECTS_SENDING);
-    }
-    sitting->steps++;
-    sitting->form = hash_text(HASH_BEGIN, turn->request->form);
-    signed_whole(turn, OP_EDIT, review.body);
-    return editing_go_to(turn, sitting, studio_link(turn->arena, sitting->station, STUDIO_AFTER));
-}
-
 static enum counter_next take_one(struct turn *turn, struct updating *updating)
 {
     struct studio *studio = updating->place.sitting->studio;
     const char *form = turn->request->form;
-    bool declines = is_sent(turn, "decline"), had_draft = objects_has_draft(studio);
-    if (had_draft && updating->place.sitting->form == hash_text(HASH_BEGIN, form)) {
-        /* It was a double click. */
-        return turn_go(turn, is_sent(turn, "reviewed")
-                                 ? arena_printf(turn->arena, COUNTER_STUDIO "/%s/" STUDIO_AFTER,
-                                                updating->place.sitting->station)
-                                 : place_review_link(&updating->place));
+    bool declines = is_sent(turn, "decline");
+    if (objects_has_draft(studio)) { /* A double click, or another tab, has sent it already. */
+        return turn_go(turn, place_review_link(&updating->place));
     }
     if (!propose(turn, updating) ||
         (declines && (updating->only == NULL || updating->only->is_declined))) {
@@ -464,15 +361,11 @@ static enum counter_next take_one(struct turn *turn, struct updating *updating)
     if (!declines && !new_questions_fill(&updating->updates, after)) {
         return refuse(turn, updating, MSG_CONTENT_UPDATE_UNANSWERED);
     }
-    if (updating->is_apart) {
-        return publish_apart(turn, updating, after, declines);
-    }
     if (!objects_put_batch(studio, after, turn->lang, turn->arena)) {
         return show_proposal(turn, updating,
                              objects_try_batch(studio, after, turn->lang, turn->arena));
     }
-    return declines && !had_draft ? publish_record(turn, updating)
-                                  : place_go_on(&updating->place, true);
+    return declines ? publish_record(turn, updating) : place_go_on(&updating->place, true);
 }
 
 enum counter_next updates_take_one(struct turn *turn)

@@ -146,9 +146,9 @@ static void test_defaults_and_a_few_words_make_each_kind(void)
         }
         CHECK_STR(is_at(&other, "saved=1") ? "" : kinds[i][0], "");
         CHECK(says(&other, text_get(LANG_ZH, MSG_EDITOR_IS_NEW)));
+        go(&other, "/studio/demo/review");
+        publish(&other);
     }
-    go(&other, "/studio/demo/review");
-    publish(&other);
     check_key("duty", "小周", "dates", "[\"2026-12-05\", \"2026-12-06\"]");
 }
 
@@ -416,10 +416,10 @@ static void test_a_warning_stops_the_saving_once(void)
         CHECK(says(&head, "class=\"caution\"") && strstr(head.html, "“or_last") == NULL);
         send_form(&head, "do=save");
         CHECK_STR(is_at(&head, "saved=1") ? "" : cases[i][1], "");
+        go(&head, "/studio/demo/review");
+        CHECK(i > 0 || says(&head, "有 10 位"));
+        publish(&head);
     }
-    go(&head, "/studio/demo/review");
-    CHECK(says(&head, "有 10 位"));
-    publish(&head);
     go(&head, link_to("page", "edit", "须知"));
     CHECK_STR(field(&head, "f.sections.0.body"), "• 身份证");
 

@@ -64,9 +64,9 @@ static void test_a_few_words_make_each_list_entry(void)
         open_page(&head, arena_printf(&arena, "%s/new", kinds[i][0]));
         send_form(&head, arena_printf(&arena, "do=save|%s", kinds[i][1]));
         CHECK_STR(is_at(&head, "saved=1") ? "" : kinds[i][0], "");
+        go(&head, "/studio/demo/review");
+        publish(&head);
     }
-    go(&head, "/studio/demo/review");
-    publish(&head);
     check_key("report", "月报", "columns", "[{\"each_grid\": true}]");
     check_key("photo", "新长椅", "width", "800");
     check_key("figure", "理发人次", "of", "[\"haircut-day\"]");
@@ -81,6 +81,7 @@ static void retire(const char *kind, const char *id)
     CHECK_STR(says(&head, "class=\"retire\"") ? "" : id, "");
     submit(&head, "class=\"retire\"", "");
     arrive(&head);
+    publish(&head);
 }
 
 /* A station has one of each, so the example's one goes first. */
@@ -108,9 +109,9 @@ static void test_a_few_words_make_each_single_one(void)
         open_page(&head, arena_printf(&arena, "%s/new", kinds[i][0]));
         send_form(&head, arena_printf(&arena, "do=save|%s", kinds[i][1]));
         CHECK_STR(is_at(&head, "saved=1") ? "" : kinds[i][0], "");
+        go(&head, "/studio/demo/review");
+        publish(&head);
     }
-    go(&head, "/studio/demo/review");
-    publish(&head);
     check_key("emergency", "应急安排", "neighbours", "[\"riverside\"]");
     retire("text", "search");
     open_page(&head, "text/new");
@@ -128,7 +129,6 @@ static void test_two_editors_make_only_one(void)
     const char *id = NULL;
     json_decref(published("escalation", "通知安排", &id));
     retire("escalation", id);
-    publish(&head);
     begin(&second, "demo", "wu", MEMBER_HEAD, badge);
     open_page(&second, "escalation/new");
     send_form(&second, "do=publish|f.head_minutes=3");
@@ -230,8 +230,8 @@ static void test_hours_and_holidays_have_one_place(void)
 static void forget_meeting(const char *request)
 {
     open_page(&head, arena_printf(&arena, "request/edit/%s", request));
-    send_form(&head, "do=save|f.urgencies.0.before=|f.urgencies.1.before=");
-    CHECK(is_at(&head, "saved=1"));
+    send_form(&head, "do=publish|f.urgencies.0.before=|f.urgencies.1.before=");
+    publish(&head);
 }
 
 /* Retires the object, after whatever its page names as being in the way. */
@@ -259,18 +259,12 @@ static void retire_with_users(const char *kind, const char *id, int depth)
 
 static void test_every_activity_can_be_retired(void)
 {
-    enum { AT_ONCE = 4 };
     static const char ours[] =
         "FROM content WHERE kind = 'series' AND body LIKE '%\"station\":\"demo\"%'";
     for (int n = 0; n < EXAMPLE_ACTIVITIES; n++) {
         retire_with_users(
-            "series",
-            select_text(arena_printf(&arena, "SELECT id %s ORDER BY id LIMIT 1 OFFSET %d", ours,
-                                     n % AT_ONCE)),
+            "series", select_text(arena_printf(&arena, "SELECT id %s ORDER BY id LIMIT 1", ours)),
             0);
-        if (n % AT_ONCE == AT_ONCE - 1) {
-            publish(&head);
-        }
     }
     CHECK_STR(select_text(arena_printf(&arena, "SELECT id %s", ours)), "");
     check_key("team", "腰鼓队", "meet", "none");

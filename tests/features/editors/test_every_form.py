@@ -1,0 +1,317 @@
+"""Every form of the editor publishes what was changed on it, and nothing else.
+
+The test crawls a centre's editor for its forms. Two editors, who each have an unrelated draft, open
+a form at the same time and change one field each. They publish in one order, take both back, and
+publish in the other. A second test compares the editor's previews with a real kiosk.
+"""
+
+import datetime
+import html
+import re
+
+import ending
+import stations
+from clocks import BEIJING
+from plain_client import Client, Page
+from sampling import IS_SAMPLE
+from stage import StageTest
+from system.upgrade.updating import read_content
+from system.upgrade.users import expect, read_form, submit, text
+
+EDITOR = re.compile(r"/counter/(content|settings|programmes|hours|errands|studio|screen)\b")
+# These pages make or remove a thing, or have no fields of their own.
+PASSED_OVER = re.compile(r"/(new|copy|retire|stop|import|review|records?|back|when|where|preview|hide|"
+                         r"carry|add|activity|move|close|twin|key)\b")
+PUBLISH = ('data-part="publish"', 'data-part="release"')
+UNRELATED = "别处的草稿"
+
+
+def list_leaves(value, path=()):
+    """Returns {path: value}. A text's Chinese has the same path with or without its English."""
+    if isinstance(value, list):
+        value = {one.get("id", at) if isinstance(one, dict) else at: one
+                 for at, one in enumerate(value)}
+    if not isinstance(value, dict):
+        return {path: value}
+    return {inner: leaf for key, one in value.items()
+            for inner, leaf in list_leaves(one, path if key == "zh" else (*path, key)).items()}
+
+
+def compare(before, after):
+    return {path: after.get(path) for path in before.keys() | after.keys()
+            if before.get(path) != after.get(path)}
+
+
+def find_form(page):
+    """Returns a mark of the page's form that has the most fields to fill in, or None."""
+    main = Page(200, None, page.body.partition(b"<main")[2].partition(b"</main")[0], True)
+    forms = [form for form in main.forms if form.method == "POST" and form.typed]
+    if not forms:
+        return None
+    form = max(forms, key=lambda one: len(one.fields))
+    return 'name="%s"' % min(form.typed)
+
+
+def list_changes(page, mark):
+    """Returns (field, new value) for what an editor might do, texts first. None clears a tick."""
+    values = read_form(page, mark)[1]
+    form = next(form for form in page.forms if mark[6:-1] in form.fields)
+    texts, others = [], []
+    for name in (name for name in form.fields if not name.endswith("en")):
+        value = values.get(name, "")
+        if name in form.typed and re.search("[\u4e00-\u9fff]$", value) and not re.search(r"\d", value):
+            texts.append((name, value + "呀"))
+        elif name in form.typed and re.search(r"\d:[03]0$", value):
+            others.append((name, value[:-1] + "5"))
+        elif name in form.typed and re.fullmatch(r"\d+(-\d+)?", value):
+            others.append((name, value[:-1] + str((int(value[-1]) + 1) % 10)))
+        elif re.search(r'type="checkbox"[^>]* name="%s"' % re.escape(name), text(page)):
+            others.append((name, None if name in values else form.fields[name][0]))
+    return texts + others
+
+
+def name_pattern(link):
+    """Pages with the same pattern are made by the same code."""
+    path = link.split("?")[0]
+    if "/programmes/" in path:
+        return re.sub(r"\.[\w.-]+$", "", path) if IS_SAMPLE else path
+    if "/studio/" in path:
+        steps = path.split("/")[4:]
+        return steps[:1], steps[4:], "/group-" in path, len(steps)
+    return re.sub(r"/edit/.*", "/edit", path) if IS_SAMPLE or "/page/" in path else path
+
+
+class Centre(StageTest):
+    def begin(self):
+        self.own = stations.start(self.stage, stations.CENTRE)
+        self.hub, self.first, self.second = self.own.hub, self.own.client, Client(self.own.hub.port)
+        self.second.sign_in(self.hub.ctl("staff", "add", "--id", "zhao", "--name", "赵姐", "--role",
+                                         "head", "--all-stations"))
+
+    def open(self, client, path):
+        return client.get(f"/counter/{path}?station={self.own.id}")
+
+    def read(self):
+        return list_leaves(read_content(self.hub))
+
+    def crawl(self):
+        """Returns {link: mark} of the editor's forms."""
+        todo = [f"/counter/{path}?station={self.own.id}" for path in ("content", "settings", "hours")]
+        todo.append(f"/counter/studio/{self.own.id}/home")
+        seen, forms = {str(name_pattern(link)) for link in todo}, {}
+        for link in todo:
+            page = self.first.get(link, follows=False)
+            links = [page.location] if page.location else page.links
+            if mark := page.status == 200 and find_form(page):
+                forms[link] = mark
+            for one in links:
+                if (EDITOR.match(one) and not PASSED_OVER.search(one)
+                        and str(name_pattern(one)) not in seen):
+                    seen.add(str(name_pattern(one)))
+                    todo.append(one)
+        return forms
+
+    def publish(self, client, page):
+        button = next((mark for mark in PUBLISH if mark in text(page)), None)
+        page = submit(client, page, button) if button else page
+        self.assertIn("已发布", re.sub("<[^>]*>", "", text(page).partition("<main")[2]))
+
+    def draft_notice(self, client, title):
+        submit(client, self.open(client, "content/notice"), 'id="editor"',
+               {"f.title": title, "f.until": "2027-03-01", "do": "save"})
+
+
+class Forms(Centre):
+    def send(self, client, page, mark, change, **more):
+        """Sends the form, and again if the page has only warned."""
+        name, value = change
+        attributes, values = read_form(page, mark)
+        form, = (one for one in page.forms if one.action == attributes["action"].split("#")[0]
+                 and mark[6:-1] in one.fields)
+        values = {key: one for key, one in {**values, name: value, **more}.items() if one is not None}
+        answer = client.submit(form, values)
+        self.assertNotRegex(text(answer), "改过了|被改成了|刚才有人改过|别人刚把", "no real conflict")
+        return submit(client, answer, mark, more) if re.search(
+            r'name="warned" value="\w', text(answer)) and 'id="problems"' not in text(answer) else answer
+
+    def draft(self, client, page, mark, changes):
+        """Tries the changes in turn. Returns the first that the form takes, or None."""
+        while changes:
+            change = changes.pop(0)
+            answer = self.send(client, page, mark, change, do="publish", **{"f.look": "look"})
+            if re.search(r'data-part="(publish|release)"(?![^>]*disabled)', text(answer)):
+                return change
+        return None
+
+    def review(self, client):
+        return client.get(f"/counter/studio/{self.own.id}/review")
+
+    def take_back(self, client, publication):
+        page = client.get(f"/counter/studio/{self.own.id}/back/_/{publication}")
+        submit(client, page, 'data-part="back"')
+
+    def publish_and_compare(self, client, page, base):
+        before = {row["op"] for row in self.hub.rows("SELECT op FROM publication")}
+        self.publish(client, page)
+        made, = {row["op"] for row in self.hub.rows("SELECT op FROM publication")} - before
+        return made, compare(base, self.read())
+
+    def check_alone(self, change, live):
+        """A changed text goes wherever it is repeated, and loses its English. Nothing else moves."""
+        self.assertTrue(live, change)
+        self.assertNotIn(UNRELATED, str(live))
+        if str(change[1]).endswith("呀"):
+            self.assertEqual({path: value for path, value in live.items()
+                              if "呀" not in str(value) and path[-1] != "en"}, {}, change)
+
+    def play(self, link, mark):
+        """Returns whether the form had two fields to change."""
+        base, editors = self.read(), (self.first, self.second)
+        pages = [client.get(link) for client in editors]
+        candidates = list_changes(pages[0], mark)
+        changes = [self.draft(client, page, mark, candidates) for client, page in zip(editors, pages)]
+        if None in changes:
+            for client, change in zip(editors, changes):
+                if change:
+                    submit(client, self.review(client), 'data-part="drop-all"')
+            return False
+        one, first_alone = self.publish_and_compare(self.first, self.review(self.first), base)
+        two, both = self.publish_and_compare(self.second, self.review(self.second), base)
+        self.check_alone(changes[0], first_alone)
+        self.take_back(self.second, two)
+        self.take_back(self.first, one)
+        self.assertEqual(compare(base, self.read()), {}, "taken back")
+
+        # This time the first editor's form is still open when the second has published.
+        pages = [client.get(link) for client in editors]
+        answer = self.send(self.second, pages[1], mark, changes[1], do="publish")
+        self.publish(self.second, answer)
+        second_alone = compare(base, self.read())
+        self.check_alone(changes[1], second_alone)
+        self.publish(self.first, self.send(self.first, pages[0], mark, changes[0], do="publish"))
+        self.assertEqual(compare(base, self.read()), both, changes)
+        if not first_alone.keys() & second_alone.keys():
+            self.assertEqual(both, first_alone | second_alone, changes)
+        return True
+
+    def test_two_editors_on_every_form(self):
+        self.begin()
+        page = self.first.get(f"/counter/studio/{self.own.id}/group/menu/{self.own.id}-resident")
+        ticks = re.findall(r'type="checkbox" name="(f\.([^"]+))"', text(page))[:3]
+        self.publish(self.first, submit(self.first, page, 'name="zh"', {
+            "zh": "常用", **dict(ticks), "f.one": "instead.about"}))
+        self.publish(self.first, submit(self.first, self.open(self.first, "content/notice"), 'id="editor"', {
+            "f.title": "楼道清理", "f.body": "请收好杂物", "f.until": "2027-03-01", "do": "publish"}))
+        forms, played = self.crawl(), []
+        for client in (self.first, self.second):
+            self.draft_notice(client, UNRELATED)
+        for link, mark in forms.items():
+            with self.subTest(link):
+                played += [link] if self.play(link, mark) else []
+        print(len(played), "forms; with fewer than two fields to change:", *sorted({*forms} - {*played}))
+        for part in ("/hours", "/programmes/", "/group/", "/series/edit/", "/request/edit/", "/notice/edit/"):
+            self.assertIn(part, str(played))
+        self.assertEqual([UNRELATED in row["edits"] for row in self.hub.rows("SELECT edits FROM draft")],
+                         [True, True])
+
+    def test_drafts_stay_with_their_things(self):
+        self.begin()
+        client, studio = self.first, f"/counter/studio/{self.own.id}/"
+        page = self.open(client, f"content/page/edit/{self.own.id}-facilities")
+        submit(client, page, 'id="editor"', {"f.name": UNRELATED, "do": "save"})
+        home = client.get(studio + "home")
+        self.assertNotIn(UNRELATED, text(home))
+        self.publish(client, submit(client, home, 'data-part="hide.'))
+
+        submit(client, self.open(client, "content/notice"), 'id="editor"',
+               {"f.title": "楼道清理", "f.until": "2027-03-01", "do": "publish"})
+        review = submit(client, client.get(studio + "when/first"), 'data-part="tomorrow"')
+        self.open(client, "content")  # Another tab does not change what this one publishes.
+        self.publish(client, review)
+        self.assertIn("楼道清理", self.read().values())
+        review = submit(client, self.open(client, "content/notice"), "/notice/retire/")
+        self.assertIn("楼道清理", self.read().values(), "a removal is shown first")
+        self.publish(client, review)
+        self.assertNotRegex(str(self.read()), "楼道清理|" + UNRELATED)
+
+        client.sign_in(self.own.manager)
+        self.publish(client, expect(client.get(studio + "review"), UNRELATED))
+        self.assertGreater(list(self.read().values()).count(UNRELATED), 1, "the page and its tile")
+        self.assertEqual(self.hub.rows("SELECT id FROM draft"), [])
+
+
+def drop_clock(texts):
+    return re.sub(r"^(.*?)\d\d:\d\d", r"\1", texts, count=1)
+
+
+class Previews(Centre):
+    begins = datetime.datetime(2027, 1, 11, 10, tzinfo=BEIJING)  # the day before the legal advice
+
+    def read_card(self, page):
+        """Returns the texts of each of the card's pages, in Chinese and the usual size."""
+        if follow := re.search(r'class="preview-card"[^>]* data-follow="([^"]*)"', text(page)):
+            page = submit(self.first, page, 'id="editor"', action=html.unescape(follow[1]))
+        texts = re.search(r'(?s)id="preview-texts-0">(.*?)</details>', text(page))
+        return [drop_clock(html.unescape(one)) for one in re.findall("(?s)<li>(.*?)</li>", texts[1])]
+
+    def read_screen(self, tree):
+        texts = []
+        for node in tree.nodes:
+            if node.role not in ("key", "qr", "list") and not node.id.startswith("nav."):
+                for words in (node.name, node.value):
+                    texts += [words] if words and [words] != texts[-1:] else []
+        return drop_clock(" / ".join(texts))
+
+    def walk(self, kiosk, wanted, depth):
+        """Taps each thing that has a wanted name, and looks for more behind tiles and lists."""
+        for _ in range(3):
+            tree = kiosk.settled()
+            for node in tree.nodes:
+                name = next((name for name in wanted if node.name.startswith(name)), None)
+                is_way = node.id.startswith(("menu.", "category.", "group."))
+                if node.role not in ("button", "item") or not node.id or not (name or is_way) or "取消" in node.value:
+                    continue
+                shown = kiosk.tap(node.id)
+                if name:
+                    self.reached.append(name)
+                    with self.subTest(name):
+                        self.assertIn(self.read_screen(shown), self.read_cards(wanted.pop(name)))
+                elif depth > 0:
+                    self.walk(kiosk, wanted, depth - 1)
+                while kiosk.settled().screen != tree.screen or not kiosk.tree().has(node.id):
+                    kiosk.tap("nav.back")
+            if not (tree.has("nav.next") and tree.node("nav.next").enabled):
+                return
+            kiosk.tap("nav.next")
+
+    def read_cards(self, paths):
+        return [texts for path in paths for texts in self.read_card(self.open(self.first, path))]
+
+    def test_the_preview_equals_the_kiosk(self):
+        self.begin()
+        station, client = self.own.id, self.first
+        page = self.open(client, f"new/book/{station}-law-thursday")
+        session = re.search(r'value="([\w-]+\.\d{4}-[\d-]+)"', text(page))[1]
+        expect(submit(client, page, 'name="phone"',
+                      {"phone": "13900000031", "f.name": "周", "f.session": session}), "约好了")
+        page = client.get(f"/counter/sessions/{station}-micro-class.2027-01-15")
+        submit(client, page, 'action="/counter/session"', {"why": "1", "note": ""})
+        kiosk = self.own.start_kiosk(size=(768, 1366))
+        wanted = {}
+        for name, one in read_content(self.hub).items():
+            kind = name.split("/")[0]
+            if kind in "series service room page lendable supply queue request".split() and "card" not in one:
+                title = one["name"] if isinstance(one["name"], str) else one["name"]["zh"]
+                wanted.setdefault(title, []).append(f"content/{kind}/edit/{one['id']}")
+        kiosk.wait_handed_over()
+        self.assertIn("微课堂", kiosk.settled().text(), "the home screen says what is called off")
+        self.assertEqual(self.read_screen(kiosk.settled()),
+                         self.read_card(client.get(f"/counter/studio/{station}/home"))[0])
+        self.reached = []
+        self.walk(kiosk, wanted, 2)
+        print("compared:", *self.reached, "\nnot reached:", *wanted)
+        self.assertLessEqual({"找网格员", "法律咨询日", "雨伞", "路坏了"}, set(self.reached))
+
+
+if __name__ == "__main__":
+    ending.main()
