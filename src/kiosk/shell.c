@@ -159,6 +159,9 @@ static int timeout_ms(const struct shell *shell, int64_t latest_ms)
     if (shell->remote.look_ms != 0 && shell->remote.look_ms < until) {
         until = shell->remote.look_ms;
     }
+    if (shell->rest.trim_ms != 0 && shell->rest.trim_ms < until) {
+        until = shell->rest.trim_ms;
+    }
     if (shell->has_new_wait) {
         return 0;
     }
@@ -248,6 +251,7 @@ static void turn(struct shell *shell, int64_t latest_ms)
     desk_turn(shell);
     shell_tell_vitals(shell);
     foresee(shell);
+    shell_rest(shell);
 }
 
 /* A visitor gets a moment to read the screen and take the slip, but cannot delay the repair. */

@@ -60,6 +60,12 @@ struct inspect_wait {
     int64_t until_ms;
 };
 
+struct rest {
+    bool is_visited; /* a visit was on at the last turn */
+    int64_t left_ms; /* when the last visitor returned to the home screen */
+    int64_t trim_ms; /* when memory is given back; 0: nothing is due */
+};
+
 struct shell {
     const struct kiosk_options *options; /* outlive it */
     char station[META_VALUE_MAX];        /* the one it was enrolled for, else as the options say */
@@ -88,6 +94,7 @@ struct shell {
     struct inspect_thread *inspect; /* NULL: not asked for */
     struct post post;
     struct ending ending;
+    struct rest rest;
     struct speak_thread *speak;    /* NULL: nothing can be read aloud */
     struct jack *jack;             /* NULL: the machine has none */
     struct microphone *microphone; /* NULL until something is recorded */
@@ -133,6 +140,11 @@ void shell_look_at_pause(struct shell *shell);
  * whether a note can be recorded. */
 void shell_prepare_speech(struct shell *shell);
 void shell_prepare_entry(struct shell *shell);
+
+/* ---- rest.c ---- */
+
+/* Called at every turn, and again at shell->rest.trim_ms. */
+void shell_rest(struct shell *shell);
 
 /* ---- news.c ---- */
 

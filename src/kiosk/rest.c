@@ -1,0 +1,35 @@
+/* Gives memory back to the system between visits, when no visitor waits for the kiosk. */
+#include <malloc.h>
+
+#include "kiosk/app/visit.h"
+#include "kiosk/state.h"
+
+/* The entry thread has closed its models by then, and a visitor who goes on has touched again. */
+enum { TRIM_AFTER_MS = 1000 };
+
+void shell_rest(struct shell *shell)
+{
+    struct rest *rest = &shell->rest;
+    struct typing *typing = &shell->app.visit.typing;
+    int64_t now_ms = shell_now_ms(shell);
+    if (visit_is_on(&shell->app)) {
+        *rest = (struct rest){.is_visited = true};
+        return;
+    }
+    if (rest->is_visited) {
+        *rest = (struct rest){.left_ms = now_ms, .trim_ms = now_ms + TRIM_AFTER_MS};
+    }
+    /* A visitor who walks away from the home screen ends no visit, which would close the models. */
+    if (shell->entry != NULL && typing->was_asked &&
+        now_ms - rest->left_ms >= IDLE_AFTER_S * 1000) {
+        typing->was_asked = false;
+        entry_thread_ask(shell->entry, shell->station,
+                         &(struct entry_query){.ask = ENTRY_ASK_CLOSE});
+        rest->trim_ms = now_ms + TRIM_AFTER_MS;
+    }
+    if (rest->trim_ms != 0 && now_ms >= rest->trim_ms) {
+        rest->trim_ms = 0;
+        render_trim(shell->render);
+        (void)malloc_trim(0);
+    }
+}
