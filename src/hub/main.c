@@ -13,6 +13,7 @@
 #include "base/service.h"
 #include "base/signals.h"
 #include "base/str.h"
+#include "core/content/catalogue/parsed_rows.h"
 #include "core/crypto/env_real.h"
 #include "core/crypto/json_wipe.h"
 #include "core/crypto/member.h"
@@ -68,6 +69,7 @@ struct running {
     struct hub *hub;
     struct shell *shell;
     struct readers *readers;
+    struct parsed_rows *parsed_rows; /* of the writer and the readers */
     struct census_job census;
     struct routes *routes;
     struct http *http, *https; /* NULL without --tls */
@@ -274,12 +276,15 @@ static enum status running_start(struct hub_data *data, const struct settings *s
 {
     enum status status =
         hub_open(data->store, &data->keys, env, settings->public_url, &out->hub, why, why_size);
+    out->parsed_rows = parsed_rows_create();
+    store_share_rows(data->store, out->parsed_rows);
     struct store_options reading = {.mechanisms = store_mechanisms(data->store),
                                     .path = settings->db,
                                     .role = STORE_HUB,
                                     .env = env,
                                     .is_locked = true,
-                                    .lease = data->lease};
+                                    .lease = data->lease,
+                                    .parsed_rows = out->parsed_rows};
     if (status == OK && public_switch_set(data->store, settings->takes_phones) != OK) {
         snprintf(why, why_size, "the database cannot be written");
         status = ERR_IO;
@@ -382,6 +387,10 @@ static void running_end(struct running *running)
     sender_destroy(running->sender);
     shell_destroy(running->shell);
     hub_close(running->hub);
+    if (running->store != NULL) {
+        store_share_rows(running->store, NULL);
+    }
+    parsed_rows_destroy(running->parsed_rows);
     reserve_close(running->reserve);
     examiner_end(running->examiner);
 }

@@ -30,7 +30,7 @@ struct dirty_row {
 
 /* What the judge of a publication has worked out, so that its effect need not repeat it. */
 struct judged_content {
-    struct json_t *rows;           /* the parsed content rows, by their text */
+    struct parsed_rows *rows;      /* of a store that shares none */
     struct json_t *before, *after; /* a copy, and the sound one that the edits make of it */
 };
 
@@ -70,6 +70,7 @@ struct store {
      * what ends that. */
     void *traits;
     void (*traits_fini)(void *traits);
+    struct parsed_rows *shared_rows; /* may be NULL */
 };
 
 /* One op on its way through the store. */
@@ -193,6 +194,8 @@ void heads_forget(struct store *store);
 void heads_flush(struct store *store);
 const struct catalogue *store_catalogue_locked(struct store *store);
 void catalogue_forget(struct store *store);
+/* Returns the shared rows, or those of the op that is being judged, or NULL. */
+struct parsed_rows *store_parsed_rows(const struct store *store);
 /* Empties store->judged. */
 void store_forget_judged(struct store *store);
 /* Other content is in force than before, of the same revision. */

@@ -42,6 +42,8 @@ enum store_older {
     STORE_OLDER_STAYS,    /* as it is: for store_backup, store_verify and fleet_next_free alone */
 };
 
+struct parsed_rows;
+
 struct store_options {
     const char *path; /* a hub's may name PostgreSQL (core/store/disk/location.h) */
     enum store_role role;
@@ -60,6 +62,8 @@ struct store_options {
     /* Only for PostgreSQL (lib/postgres/postgres.h). */
     bool must_exist;
     struct lease *lease; /* of the leading hub; outlives the store */
+    /* As for store_share_rows; may be NULL. */
+    struct parsed_rows *parsed_rows;
 };
 
 /* Creates or upgrades unless read-only. On failure `why` has one English sentence for the operator,
@@ -68,6 +72,9 @@ struct store_options {
 enum status store_open(const struct store_options *options, struct store **out, char *why,
                        size_t why_size) MUST_CHECK;
 void store_close(struct store *store);
+/* Lets the store keep its content parsed (core/content/catalogue/parsed_rows.h), together with
+ * other stores of the same database. NULL ends that. */
+void store_share_rows(struct store *store, struct parsed_rows *rows);
 const char *store_path(const struct store *store);
 /* Moves a log that stores which leave it have made long into the file. */
 void store_cut_log(struct store *store);

@@ -1,6 +1,7 @@
 #include "features/publishing/edit_op.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
 #include "core/staff/member.h"
@@ -211,7 +212,7 @@ void edit_op_judge(struct application *a)
         verdict_set_by_hub(a, REASON_NO_RIGHT);
     } else {
         store_forget_judged(a->store);
-        a->store->judged.rows = json_object();
+        a->store->judged.rows = parsed_rows_create();
         json_t *copy = edit_op_read_content(a->store, a->body.station, edit_op_member(a, "edits"));
         if (copy_object(copy, "station", a->body.station) != NULL) {
             judge_edits(a, &member, copy);

@@ -306,7 +306,11 @@ static json_t *accept_edits(struct application *a, struct publication_row row,
 
 static void begin_at_hub(struct application *a, struct publication_row row)
 {
-    struct acceptance own = {.content = publication_read_content(a->store, row.station)};
+    /* The judge has read the same, unless a shared edit made it read all stations. */
+    json_t *judged = a->store->judged.before;
+    struct acceptance own = {.content = judged != NULL && !edits_touch_shared(judged, row.edits)
+                                            ? json_incref(judged)
+                                            : publication_read_content(a->store, row.station)};
     row.edits = accept_edits(a, row, &own);
     plan_others(a, row, own.content);
     if (row.ends_at != 0 && row.ends_at <= edit_op_now(a)) {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/edit.h"
 #include "core/domain/member_name.h"
 
@@ -255,14 +256,9 @@ size_t publication_list_unfinished(struct store *store, const char *station, str
 /* A copy has a menu in another form than its row, so menus are parsed each time. */
 json_t *publication_parse_row(struct store *store, const struct content_row *row)
 {
-    json_t *parsed =
-        thing_has_tiles(&(struct thing){.kind = row->kind}) ? NULL : store->judged.rows;
-    json_t *object = json_incref(json_object_get(parsed, row->json));
-    if (object == NULL) {
-        object = content_object_of_row(row);
-        json_object_set_nocheck(parsed, row->json, object);
-    }
-    return object;
+    return thing_has_tiles(&(struct thing){.kind = row->kind})
+               ? content_object_of_row(row)
+               : parsed_rows_get(store_parsed_rows(store), row);
 }
 
 static json_t *read_content(struct store *store, const char *station, const json_t *known)

@@ -57,7 +57,7 @@ void publication_amended(struct store *store);
 
 extern const struct replica_row publication_replica_rows[];
 
-/* Like content_object_of_row, but within a publication's op a row is parsed only once. */
+/* Like content_object_of_row, but the object may be shared, so nobody may change it. */
 struct json_t *publication_parse_row(struct store *store, const struct content_row *row);
 
 #endif

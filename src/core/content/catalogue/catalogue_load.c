@@ -8,6 +8,7 @@
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/not_at.h"
 #include "core/content/catalogue/parsed.h"
+#include "core/content/catalogue/parsed_rows.h"
 #include "core/content/catalogue/part.h"
 #include "core/content/catalogue/station_periods.h"
 
@@ -67,9 +68,15 @@ static int compare_parsed(const void *a, const void *b)
     return strcmp(left->id, right->id);
 }
 
+/* Where the rows' objects come from: an array of [kind, id, object], or else the rows' texts. */
+struct row_source {
+    const json_t *objects;
+    struct parsed_rows *known;
+};
+
 /* Fills parsed with the rows of known kinds, sorted; returns how many, each to be decref'd. */
 static size_t parse_rows(struct reader *reader, const struct content_row *rows, size_t n,
-                         const json_t *objects, struct parsed *parsed)
+                         struct row_source source, struct parsed *parsed)
 {
     size_t len = 0;
     for (size_t i = 0; i < n; i++) {
@@ -80,12 +87,9 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
         }
         reader->kind = rows[i].kind;
         reader->id = rows[i].id;
-        json_t *object =
-            json_incref(json_is_array(objects) ? json_array_get(json_array_get(objects, i), 2)
-                                               : json_object_get(objects, rows[i].json));
-        if (object == NULL && !json_is_array(objects)) {
-            object = json_loads(rows[i].json, JSON_REJECT_DUPLICATES, NULL);
-        }
+        json_t *object = source.objects != NULL
+                             ? json_incref(json_array_get(json_array_get(source.objects, i), 2))
+                             : parsed_rows_get(source.known, &rows[i]);
         const char *id = json_string_value(json_object_get(object, "id"));
         if (id == NULL || strcmp(id, rows[i].id) != 0) {
             read_fail(reader, "the object", "a JSON object with the row's id");
@@ -338,16 +342,15 @@ static void sort_pages(struct catalogue *catalogue, struct arena *arena)
     catalogue->pages_by_id = sorted;
 }
 
-/* objects is NULL, or has parsed rows in one of the two ways of parsed.h. */
 static enum status load_rows(const struct mechanism *const *features,
-                             const struct content_row *rows, size_t n, const json_t *objects,
+                             const struct content_row *rows, size_t n, struct row_source source,
                              int64_t revision, struct arena *arena, struct catalogue *out,
                              char *why, size_t why_size)
 {
     struct reader reader = {.arena = arena, .why = why, .why_size = why_size};
     struct catalogue catalogue = {.revision = revision, .features = features};
     struct parsed *parsed = xalloc(n * sizeof *parsed);
-    size_t len = parse_rows(&reader, rows, n, objects, parsed);
+    size_t len = parse_rows(&reader, rows, n, source, parsed);
     check_ids(&reader, parsed, len);
     read_lists(&reader, parsed, len, &catalogue);
     sort_pages(&catalogue, arena);
@@ -385,15 +388,18 @@ enum status catalogue_load(const struct mechanism *const *features, const struct
                            size_t n, int64_t revision, struct arena *arena, struct catalogue *out,
                            char *why, size_t why_size)
 {
-    return load_rows(features, rows, n, NULL, revision, arena, out, why, why_size);
+    return load_rows(features, rows, n, (struct row_source){0}, revision, arena, out, why,
+                     why_size);
 }
 
 enum status catalogue_load_known(const struct mechanism *const *features,
-                                 const struct content_row *rows, size_t n, const json_t *known,
-                                 int64_t revision, struct arena *arena, struct catalogue *out)
+                                 const struct content_row *rows, size_t n,
+                                 struct parsed_rows *known, int64_t revision, struct arena *arena,
+                                 struct catalogue *out)
 {
     char why[256];
-    return load_rows(features, rows, n, known, revision, arena, out, why, sizeof why);
+    return load_rows(features, rows, n, (struct row_source){.known = known}, revision, arena, out,
+                     why, sizeof why);
 }
 
 enum status catalogue_load_objects(const struct mechanism *const *features, const json_t *objects,
@@ -413,5 +419,6 @@ enum status catalogue_load_objects(const struct mechanism *const *features, cons
             free(text);
         }
     }
-    return load_rows(features, rows, n, objects, revision, arena, out, why, sizeof why);
+    return load_rows(features, rows, n, (struct row_source){.objects = objects}, revision, arena,
+                     out, why, sizeof why);
 }

@@ -6,15 +6,17 @@
 #include "core/content/catalogue/catalogue.h"
 
 struct json_t;
+struct parsed_rows;
 
 /* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes. */
 enum status catalogue_load_objects(const struct mechanism *const *features,
                                    const struct json_t *objects, int64_t revision,
                                    struct arena *arena, struct catalogue *out) MUST_CHECK;
-/* Like catalogue_load. known is NULL, or has some of the rows' objects by their text. */
+/* Like catalogue_load. It takes the rows' objects from `known` (parsed_rows.h), which may be
+ * NULL. */
 enum status catalogue_load_known(const struct mechanism *const *features,
                                  const struct content_row *rows, size_t n,
-                                 const struct json_t *known, int64_t revision, struct arena *arena,
+                                 struct parsed_rows *known, int64_t revision, struct arena *arena,
                                  struct catalogue *out) MUST_CHECK;
 
 #endif

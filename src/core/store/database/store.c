@@ -9,6 +9,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/parsed.h"
+#include "core/content/catalogue/parsed_rows.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/database/schema.h"
@@ -128,6 +129,7 @@ enum status store_open(const struct store_options *options, struct store **out, 
     store->mechanisms = options->mechanisms;
     store->path = xstrdup(options->path);
     store->vfs = options->vfs;
+    store->shared_rows = options->parsed_rows;
     store->vault = xalloc(sizeof *store->vault);
     enum status status = open_db(store, options, why, why_size);
     if (status != OK) {
@@ -148,9 +150,19 @@ out:
     return status;
 }
 
+void store_share_rows(struct store *store, struct parsed_rows *rows)
+{
+    store->shared_rows = rows;
+}
+
+struct parsed_rows *store_parsed_rows(const struct store *store)
+{
+    return store->shared_rows != NULL ? store->shared_rows : store->judged.rows;
+}
+
 void store_forget_judged(struct store *store)
 {
-    json_decref(store->judged.rows);
+    parsed_rows_destroy(store->judged.rows);
     json_decref(store->judged.before);
     json_decref(store->judged.after);
     store->judged = (struct judged_content){0};
@@ -540,7 +552,8 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     struct arena rows_arena = {0};
     size_t n = store_content(store, "", &rows_arena, &rows);
     struct catalogue *catalogue = arena_alloc(&store->catalogue_arena, sizeof *catalogue);
-    enum status status = catalogue_load_known(store->mechanisms, rows, n, store->judged.rows,
+    parsed_rows_trim(store->shared_rows, n);
+    enum status status = catalogue_load_known(store->mechanisms, rows, n, store_parsed_rows(store),
                                               revision, &store->catalogue_arena, catalogue);
     if (status != OK) {
         char why[256] = "";
