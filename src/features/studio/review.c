@@ -8,6 +8,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/content/diff/other_station.h"
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
 #include "core/content/facts/team_choices.h"
@@ -199,6 +200,13 @@ static bool is_to_all(const struct studio *studio)
     return json_place(studio->to, ALL_STATIONS) >= 0;
 }
 
+/* A member who has chosen stations before a further edit can still take that choice back. */
+static bool may_choose_stations(const struct studio *studio)
+{
+    return studio->member.station[0] == '\0' &&
+           (json_array_size(studio->to) > 0 || edits_can_spread(studio->edits, studio->base));
+}
+
 static const char *words_of_where(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -274,7 +282,7 @@ bool studio_make_where(struct maker *maker)
                                            .label = T(maker, MSG_PAD_DONE),
                                            .icon = "check",
                                            .go = STUDIO_REVIEW});
-    return studio->member.station[0] == '\0';
+    return may_choose_stations(studio);
 }
 
 /* Returns the first or last day that the review shows, or 0 for now or for good. */
@@ -386,7 +394,7 @@ static void put_plan(struct maker *maker)
     day_number first = find_day(studio, false), last = find_day(studio, true);
     maker_put_heading(maker, T(maker, MSG_STUDIO_HOW));
     maker_put(maker, make_whom(maker));
-    const char *go = studio->member.station[0] == '\0' ? "where" : NULL;
+    const char *go = may_choose_stations(studio) ? "where" : NULL;
     /* A kiosk that has not heard from its hub does not know how many stations there are. */
     if (!studio->is_alone && json_object_size(studio->stations) != 1) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,

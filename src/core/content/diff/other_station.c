@@ -1,4 +1,6 @@
 /* The same edits for another station (edits_for_station in edit.h). */
+#include "core/content/diff/other_station.h"
+
 #include "core/content/diff/edit.h"
 
 static void add_twin(json_t *edits, struct edit edit, const char *station)
@@ -17,6 +19,38 @@ static void add_twin(json_t *edits, struct edit edit, const char *station)
     json_decref(whole);
 }
 
+static bool is_of_station(const json_t *from, const struct edit *edit)
+{
+    const char *whose = edit_station(from, edit);
+    return whose != NULL && whose[0] != '\0';
+}
+
+static bool has_twin(enum content_kind kind)
+{
+    return kind == CONTENT_MENU || (edit_comes_and_goes(kind) && kind != CONTENT_CHANGE);
+}
+
+bool edits_can_spread(const json_t *edits, const json_t *from)
+{
+    bool can = false;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const json_t *object = edit_is_whole(&edit) && edit.now != NULL
+                                   ? edit.now
+                                   : copy_object(from, edit.thing.kind, edit.thing.id);
+        if (!is_of_station(from, &edit)) {
+            continue;
+        }
+        /* A notice's sessions, event and poster are one station's. */
+        if (!has_twin(thing_kind(&edit.thing)) || json_object_get(object, "sessions") != NULL ||
+            json_object_get(object, "series") != NULL || json_object_get(object, "photo") != NULL) {
+            return false;
+        }
+        can = true;
+    }
+    return can;
+}
+
 json_t *edits_for_station(const json_t *edits, const json_t *from, const json_t *to,
                           const char *station)
 {
@@ -24,15 +58,14 @@ json_t *edits_for_station(const json_t *edits, const json_t *from, const json_t 
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         enum content_kind kind = thing_kind(&edit.thing);
-        const char *whose = edit_station(from, &edit);
-        if (whose == NULL || whose[0] == '\0') {
+        if (!is_of_station(from, &edit) || !has_twin(kind)) {
             continue;
         }
         if (kind == CONTENT_MENU) {
             const json_t *ours = copy_object(from, edit.thing.kind, edit.thing.id);
             edit.thing.id = json_word(copy_menu(to, json_word(ours, "audience")), "id");
             edit_append(theirs, &edit);
-        } else if (edit_comes_and_goes(kind) && kind != CONTENT_CHANGE) {
+        } else {
             add_twin(theirs, edit, station);
         }
     }
