@@ -1,6 +1,6 @@
 # How the shipped content reaches stations that have an earlier edition of it (editions.json.gz).
 
-# These sections describe one station's house, people and dates. They are never updated.
+# These sections describe one station's house, people and dates. They are never updated, nor copied to a second station.
 own: [station, grids, estates, roads, plans, maps, photos, staff, duties, partners, notices, changes, seasons, sounds, origins]
 
 # An update never sets these keys, because bookings, stock and figures depend on them or only the station knows them.
@@ -19,6 +19,25 @@ facts:
   series: [category]
   supplies: [count, group, months]
   teams: [members, works]
+
+# A station that starts as a copy of another gets none of these keys.
+uncopied:
+  amenities: [broken_until]
+  broadcasts: [programme]
+  emergency: [neighbours, stock, stock_days]
+  queues: [repeat.also, repeat.except]
+  rooms: [repeat.also, repeat.except]
+  series: [repeat.also, repeat.except]
+
+# Its manager reviews the `facts`, each text that names a place, person or phone number of the other
+# station, and the texts under these keys unless they are an example's.
+local:
+  any: [when, where, who, cost, phone]
+  amenities: [line]
+  emergency: [shelters, phones]
+  lendables: [line]
+  pages: [sections]
+  supplies: [line]
 
 # Each of these texts states some facts. It is updated only where the station has the example's facts.
 states:
