@@ -88,7 +88,7 @@ class LostHubTest(LostHubStory, unittest.TestCase):
                 token = self.hub.ctl("enroll", "--station", self.station).strip()
                 kiosk.boot()
                 kiosk.apt("install", "/srv/yizhan-kiosk.deb")
-                kiosk.configure(f"--hub {self.hub.url} --enroll {token}")
+                kiosk.configure(f"--station {self.station} --hub {self.hub.url} --enroll {token}")
                 kiosk.run("systemctl", "restart", kiosk.unit)
                 kiosk.wait_log("online")
             self.live_three_days()
