@@ -31,7 +31,8 @@ static void run_task(struct reader_job *job, struct store *reader)
 static bool submit(struct readers *readers, struct task *task, const char *member,
                    atomic_int *clock)
 {
-    task->job = (struct reader_job){.lane = readers_lane("member", member), .run = run_task};
+    task->job.lane = readers_lane("member", member);
+    task->job.run = run_task;
     task->clock = clock;
     return readers_submit(readers, &task->job);
 }
@@ -46,7 +47,8 @@ static bool comes(const atomic_int *moment)
 
 static void test_lanes(const struct store_options *options)
 {
-    static struct task slow, waiting[READERS_LANE_MAX], too_many, colleague;
+    static struct task slow, waiting[READERS_LANE_MAX], crowd[READERS_CROWD_MAX + 1], too_many,
+        colleague;
     struct readers *readers = NULL;
     atomic_int clock = 0;
     char why[256];
@@ -59,6 +61,10 @@ static void test_lanes(const struct store_options *options)
         CHECK(submit(readers, &waiting[i], "wang", &clock));
     }
     CHECK(!submit(readers, &too_many, "wang", &clock));
+    for (size_t i = 0; i <= READERS_CROWD_MAX; i++) {
+        crowd[i].job.is_of_crowd = true;
+        CHECK(submit(readers, &crowd[i], "wang", &clock) == (i < READERS_CROWD_MAX));
+    }
     CHECK(submit(readers, &colleague, "li", &clock) && comes(&colleague.ended));
     CHECK_INT(waiting[0].began, 0);
     readers_continue(readers, &too_many.job);

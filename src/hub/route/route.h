@@ -73,8 +73,9 @@ struct route_service {
     void (*close)(void *ctx);
     /* Sets the answer for a request that found too many others waiting. NULL gives a plain 503. */
     void (*answer_busy)(struct route_call *call);
-    /* Each change waits so long in its lane before it goes to the writer. This bounds the changes
-     * in a second, each of which the writer must also send to every kiosk. */
+    /* Changes go to the writer at least so far apart, because the writer must also send each to
+     * every kiosk. Such a service expects crowds, so more of its requests may wait, and they also
+     * wait for a place in the writer's queue. */
     int change_gap_ms;
     /* These two keep a flood from occupying the listener's thread, which kiosks may share. Each
      * request waits in its lane before it is read, and one that `arrive` or a full lane refuses

@@ -11,11 +11,14 @@
 #include "hub/serve/metrics.h"
 
 enum { SERVICES_MAX = 8, RETRY_S = 5 };
+/* A crowd's forms must not use up the memory for bodies, which kiosks share. */
+enum { CROWD_BODY_MAX = 16 * 1024, CROWD_PATIENCE_MS = 10000 };
 
 struct open_service {
     const struct route_service *service;
     void *ctx;
     atomic_int writing;
+    _Atomic int64_t next_change_ms; /* The next change may go to the writer at this time. */
 };
 
 struct dispatch {
@@ -35,6 +38,7 @@ struct passage {
     struct open_service *service;
     const struct route *route;
     struct http_request *request;
+    int64_t arrived_ms;
     max_align_t work[];
 };
 
@@ -47,6 +51,17 @@ static void begin_step(struct passage *passage)
     crash_set_place(
         (struct crash_place){passage->route->path, passage->route->is_prefix ? "*" : "", 0});
     call->now = call->host->env->wall(call->host->env->ctx);
+}
+
+static int64_t read_clock_ms(const struct passage *passage)
+{
+    const struct env *env = passage->dispatch->setup.host.env;
+    return env->mono_ms(env->ctx);
+}
+
+static bool expects_crowds(const struct passage *passage)
+{
+    return passage->route->service->change_gap_ms > 0;
 }
 
 static void wait_in_lane(long gap_ms)
@@ -113,6 +128,9 @@ static void finish(struct passage *passage, enum route_outcome outcome)
 {
     passage->call.outcome = outcome;
     passage->step.run = run_finish;
+    if (expects_crowds(passage)) { /* The answer must not wait behind the forms that came later. */
+        passage->step.lane = readers_lane("route", passage->route->service->name);
+    }
     readers_continue(passage->dispatch->setup.readers, &passage->step);
 }
 
@@ -145,9 +163,25 @@ static void run_change(void *ctx, struct store *store)
     crash_set_place((struct crash_place){0});
 }
 
+/* The time that the lane has spent on reading the request counts towards the gap. */
+static void wait_for_turn(struct passage *passage)
+{
+    struct open_service *service = passage->service;
+    int gap_ms = service->service->change_gap_ms;
+    while (atomic_load(&service->writing) >= DISPATCH_WRITES_MAX &&
+           read_clock_ms(passage) - passage->arrived_ms < CROWD_PATIENCE_MS) {
+        wait_in_lane(gap_ms);
+    }
+    int64_t now_ms = read_clock_ms(passage), turn_ms = atomic_load(&service->next_change_ms);
+    atomic_store(&service->next_change_ms, (turn_ms > now_ms ? turn_ms : now_ms) + gap_ms);
+    wait_in_lane((long)(turn_ms - now_ms));
+}
+
 static void begin_change(struct passage *passage)
 {
-    wait_in_lane(passage->route->service->change_gap_ms);
+    if (expects_crowds(passage)) {
+        wait_for_turn(passage);
+    }
     passage->job =
         (struct shell_job){.request = {.change = run_change,
                                        .change_ctx = passage,
@@ -202,6 +236,7 @@ void dispatch_handle(struct dispatch *dispatch, const struct route *route,
     passage->service = find_service(dispatch, route->service);
     passage->route = route;
     passage->request = request;
+    passage->arrived_ms = read_clock_ms(passage);
     *call =
         (struct route_call){.host = &dispatch->setup.host,
                             .ctx = passage->service->ctx,
@@ -221,6 +256,7 @@ void dispatch_handle(struct dispatch *dispatch, const struct route *route,
     bool is_post = str_equal(call->method, "POST");
     passage->step = (struct reader_job){
         .lane = readers_lane(is_post ? "route post" : "route", route->service->name),
+        .is_of_crowd = expects_crowds(passage) && request->body_len <= CROWD_BODY_MAX,
         .run = run_read};
     http_defer(request);
     if (!readers_submit(dispatch->setup.readers, &passage->step)) {

@@ -185,20 +185,20 @@ enum status readers_start(const struct store_options *options, struct readers **
     return OK;
 }
 
-static size_t count_waiting(const struct readers *readers, uint64_t lane)
+static bool has_lane_room(const struct readers *readers, const struct reader_job *next)
 {
     size_t n = 0;
     for (const struct reader_job *job = TAILQ_FIRST(&readers->queue); job != NULL;
          job = TAILQ_NEXT(job, queue)) {
-        n += job->lane == lane;
+        n += job->lane == next->lane && job->is_of_crowd == next->is_of_crowd;
     }
-    return n;
+    return n < (next->is_of_crowd ? READERS_CROWD_MAX : READERS_LANE_MAX);
 }
 
 bool readers_submit(struct readers *readers, struct reader_job *job)
 {
     pthread_mutex_lock(&readers->mutex);
-    bool is_taken = !readers->is_stopping && count_waiting(readers, job->lane) < READERS_LANE_MAX;
+    bool is_taken = !readers->is_stopping && has_lane_room(readers, job);
     if (is_taken) {
         TAILQ_INSERT_TAIL(&readers->queue, job, queue);
         dispatch(readers);

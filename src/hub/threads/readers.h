@@ -15,7 +15,7 @@
 #include "base/status.h"
 #include "core/store/store.h"
 
-enum { READERS_MAX = 8, READERS_LANE_MAX = 32 };
+enum { READERS_MAX = 8, READERS_LANE_MAX = 32, READERS_CROWD_MAX = 256 };
 
 struct readers;
 
@@ -26,6 +26,9 @@ struct reader_job {
     /* No person waits for it. It lets all other jobs go first, also those of its own lane, and such
      * jobs together use at most half of the processors, so that the writer always finds one. */
     bool is_background;
+    /* It is one of many small jobs that come at once. READERS_CROWD_MAX of these may wait in a
+     * lane, beside READERS_LANE_MAX others. */
+    bool is_of_crowd;
     /* Called once, on a reader thread. The job may be freed or submitted again during the call. */
     void (*run)(struct reader_job *job, struct store *reader);
     TAILQ_ENTRY(reader_job) queue; /* private */
