@@ -25,6 +25,15 @@
 
 /* Paper has empty lines for people who come without a booking. */
 enum { SPARE_LINES = 3, OPEN_LINES = 20, PHONE_END = 4 };
+/* A longer list has links in place of the folded forms, which are most of a row's bytes. */
+enum { FOLDED_ROWS_MAX = 50 };
+
+/* What the page's address and the list's length mean for its rows. */
+struct row_marks {
+    const char *ticked; /* the ticket just ticked, "" for none, or NULL while nobody can tick */
+    const char *resized, *cancelled; /* the tickets whose folds are open, or NULL */
+    bool is_long;
+};
 
 static const char *count_words(const struct html *html, const struct listed_session *session)
 {
@@ -142,9 +151,32 @@ static bool offers(const struct html *html, const struct listed_session *session
     return booking_is_open(one->status) && ticket_offers(&reading, move);
 }
 
+static bool is_row(const struct participant *one, const char *ticket)
+{
+    return ticket != NULL && str_equal(one->ticket, ticket);
+}
+
+/* The link leads to the same list, with this row's fold open. */
+static struct markup markup_fold_link(struct html *html, const char *label, const char *fold,
+                                      const struct listed_session *session, const char *ticket)
+{
+    const char *href = html_address(html->arena, COUNTER_ROOT "/participants/%s?%s=%s#here",
+                                    session->id, fold, ticket);
+    return markup_button(
+        html, (struct web_button){label, .classes = "little plain on-screen", .href = href});
+}
+
+static void begin_fold(struct html *html, const char *label, bool is_open)
+{
+    html_write(
+        html,
+        "<details class=\"drop on-screen\"%a><summary class=\"btn little plain\">%s</summary>",
+        html_flag(is_open, "open"), label);
+}
+
 /* A further child needs a name, for which the slip's page asks. */
 static struct markup markup_resize(struct html *html, const struct listed_session *session,
-                                   const struct participant *one)
+                                   const struct participant *one, const struct row_marks *marks)
 {
     const struct series *series = session->plan.series;
     const char *label = html_say(html, MSG_REBOOK_PARTY);
@@ -156,10 +188,11 @@ static struct markup markup_resize(struct html *html, const struct listed_sessio
         return markup_button(
             html, (struct web_button){label, .classes = "little plain on-screen", .href = slip});
     }
+    if (marks->is_long && !is_row(one, marks->resized)) {
+        return markup_fold_link(html, label, "resize", session, one->ticket);
+    }
     size_t mark = html_mark(html);
-    html_write(html,
-               "<details class=\"drop on-screen\"><summary class=\"btn little plain\">%s</summary>",
-               label);
+    begin_fold(html, label, is_row(one, marks->resized));
     begin_form(html, "/rebook", session->id, text_number(html->arena, html->now));
     html_hidden(html, "ticket", one->ticket);
     for (int32_t n = 1; n <= series->bookable.party_max || n < one->people; n++) {
@@ -176,15 +209,17 @@ static struct markup markup_resize(struct html *html, const struct listed_sessio
 
 /* It asks once more, because the place may go to the next person at once. */
 static struct markup markup_cancel(struct html *html, const struct listed_session *session,
-                                   const struct participant *one)
+                                   const struct participant *one, const struct row_marks *marks)
 {
+    const char *label = html_say(html, MSG_PARTICIPANTS_CANCEL);
     if (!offers(html, session, one, HOLDER_CANCEL)) {
         return MARKUP("");
     }
+    if (marks->is_long && !is_row(one, marks->cancelled)) {
+        return markup_fold_link(html, label, "cancel", session, one->ticket);
+    }
     size_t mark = html_mark(html);
-    html_write(html,
-               "<details class=\"drop on-screen\"><summary class=\"btn little plain\">%s</summary>",
-               html_say(html, MSG_PARTICIPANTS_CANCEL));
+    begin_fold(html, label, is_row(one, marks->cancelled));
     begin_form(html, "/cancel", session->id, text_number(html->arena, html->now));
     html_hidden(html, "ticket", one->ticket);
     html_submit(html, html_say(html, MSG_COUNTER_DO_CANCEL), "little danger");
@@ -301,7 +336,8 @@ static struct markup markup_who(struct html *html, const struct listed_session *
 }
 
 static void put_participant(struct html *html, const struct listed_session *session,
-                            const struct participant *one, size_t nth, const char *ticked)
+                            const struct participant *one, size_t nth,
+                            const struct row_marks *marks)
 {
     char number[NUMBER_SHOWN_SIZE];
     const struct series *series = session->plan.series;
@@ -318,22 +354,23 @@ static void put_participant(struct html *html, const struct listed_session *sess
         : party_is_unconfirmed(&one->party) ? "yellow"
                                             : booking_tag_tone(one->status);
     number_show(one->slip, number);
-    bool is_ticked = ticked != NULL && str_equal(one->ticket, ticked);
-    struct markup tick = ticked != NULL ? markup_tick(html, session, one) : MARKUP("");
+    bool is_here =
+        is_row(one, marks->ticked) || is_row(one, marks->resized) || is_row(one, marks->cancelled);
+    struct markup tick = marks->ticked != NULL ? markup_tick(html, session, one) : MARKUP("");
     struct markup tag = one->status == BOOKING_STATUS_OVER && !markup_is_empty(tick)
                             ? MARKUP("")
                             : html_format(html, "<span class=\"tag %s\">%s</span>", tone,
                                           booking_say_to_staff(html->lang, one->status));
     bool is_in = one->status == BOOKING_STATUS_CHECKED_IN;
-    struct markup moves =
-        html_format(html, "%s%s%s%s", is_in ? tag : tick, is_in ? tick : tag,
-                    markup_resize(html, session, one), markup_cancel(html, session, one));
+    struct markup moves = html_format(html, "%s%s%s%s", is_in ? tag : tick, is_in ? tick : tag,
+                                      markup_resize(html, session, one, marks),
+                                      markup_cancel(html, session, one, marks));
     html_write(
         html,
         "<tr%a><td class=\"nth\">%d</td><th scope=\"row\">%s</th><td class=\"whole\">%s%s</td>"
         "<td>%s</td><td><a class=\"whole\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a></td>"
         "<td><div class=\"came\">%s</div>%s</td></tr>\n",
-        html_attribute(html, "id", is_ticked ? "here" : NULL), nth, markup_who(html, session, one),
+        html_attribute(html, "id", is_here ? "here" : NULL), nth, markup_who(html, session, one),
         html_say(html, MSG_SESSION_PARTY_COUNT, one->people), html_some(html, " · %s", when),
         markup_phone(html, one), one->ticket, number, moves,
         html_some(html, "<small>%s</small>",
@@ -341,8 +378,8 @@ static void put_participant(struct html *html, const struct listed_session *sess
                                                             html->arena))));
 }
 
-/* `ticked` is the ticket that she has just ticked, "" for none, or NULL while she cannot tick. */
-static void put_table(struct html *html, const struct participants *list, const char *ticked)
+static void put_table(struct html *html, const struct participants *list,
+                      const struct row_marks *marks)
 {
     static const enum msg columns[] = {MSG_PARTICIPANTS_NTH,    MSG_PEOPLE_NAME,
                                        MSG_SESSION_PARTY_SHORT, MSG_PEOPLE_PHONE,
@@ -359,7 +396,7 @@ static void put_table(struct html *html, const struct participants *list, const 
                                               .n = sizeof columns / sizeof columns[0]});
     for (size_t i = 0; i < lines; i++) {
         if (i < list->n) {
-            put_participant(html, &list->session, &list->all[i], i + 1, ticked);
+            put_participant(html, &list->session, &list->all[i], i + 1, marks);
         } else {
             html_write(html,
                        "<tr class=\"on-paper\"><td>%d</td>"
@@ -368,7 +405,7 @@ static void put_table(struct html *html, const struct participants *list, const 
         }
     }
     html_table_end(html);
-    if (ticked != NULL) {
+    if (marks->ticked != NULL) {
         put_attendance(html, list);
     }
     const char *now =
@@ -437,6 +474,14 @@ static void warn_of_crowding(struct html *html, const struct listed_session *ses
     }
 }
 
+static bool takes_bookings(const struct session_plan *plan, instant now)
+{
+    const struct bookable *bookable = &plan->series->bookable;
+    return bookable->capacity > 0 && !plan->is_withdrawn &&
+           now >= session_opens_at(bookable, plan->starts_at) &&
+           (now < plan->starts_at || now < session_closes_at(bookable, plan->starts_at));
+}
+
 enum counter_next residents_show_participants(struct turn *turn)
 {
     struct html html;
@@ -466,10 +511,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     if (plan->ends_at > html.now) {
         html_write(&html, "%s", poster_markup_button(&html, series->station, series->id, NULL));
     }
-    if (series->bookable.capacity > 0 && !plan->is_withdrawn &&
-        html.now >= session_opens_at(&series->bookable, plan->starts_at) &&
-        (html.now < plan->starts_at ||
-         html.now < session_closes_at(&series->bookable, plan->starts_at))) {
+    if (takes_bookings(plan, html.now)) {
         residents_put_button(
             &html, "",
             counter_add_query(turn->arena,
@@ -492,6 +534,11 @@ enum counter_next residents_show_participants(struct turn *turn)
     warn_of_crowding(&html, &list.session);
     put_export(&html, &list);
     bool is_asking = ask_about_typed(turn, &html, &list.session, query);
-    put_table(&html, &list, is_asking ? NULL : ticked != NULL ? ticked : "");
+    put_table(&html, &list,
+              &(struct row_marks){is_asking        ? NULL
+                                  : ticked != NULL ? ticked
+                                                   : "",
+                                  turn_query(turn, "resize"), turn_query(turn, "cancel"),
+                                  list.n > FOLDED_ROWS_MAX});
     return frame_end(turn, &html);
 }

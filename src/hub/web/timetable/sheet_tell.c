@@ -274,18 +274,28 @@ static void put_call(struct timetable *page, const struct participants *list,
     html_write(html, "</li>\n");
 }
 
+static bool needs_call(const struct concerned_row *row, const char *session)
+{
+    return !row->is_told && str_equal(row->session, session);
+}
+
+/* A long list is cut. People who were tried in vain then give way to those whom nobody has rung. */
 static void put_untold(struct timetable *page, const char *session)
 {
+    enum { CALLS_MAX = 50 };
     struct html *html = &page->html;
     struct participants list;
-    const char **tickets = arena_array(html->arena, page->changed_n + 1, sizeof *tickets);
-    const struct concerned_row **rows =
-        arena_array(html->arena, page->changed_n + 1, sizeof(const struct concerned_row *));
-    size_t n = 0;
-    for (size_t i = 0; i < page->changed_n; i++) {
-        if (!page->changed[i].is_told && str_equal(page->changed[i].session, session)) {
-            rows[n] = &page->changed[i];
-            tickets[n++] = page->changed[i].ticket;
+    const char *tickets[CALLS_MAX + 1];
+    const struct concerned_row *rows[CALLS_MAX], *end = page->changed + page->changed_n;
+    size_t n = 0, all = 0, taken = 0;
+    for (const struct concerned_row *row = page->changed; row < end; row++) {
+        all += needs_call(row, session);
+        taken += needs_call(row, session) && row->result[0] == '\0';
+    }
+    for (const struct concerned_row *row = page->changed; row < end && n < CALLS_MAX; row++) {
+        if (needs_call(row, session) && (row->result[0] == '\0' || taken++ < CALLS_MAX)) {
+            rows[n] = row;
+            tickets[n++] = row->ticket;
         }
     }
     tickets[n] = NULL;
@@ -297,7 +307,9 @@ static void put_untold(struct timetable *page, const char *session)
     for (size_t i = 0; i < n; i++) {
         put_call(page, &list, rows[i]);
     }
-    html_write(html, "</ul>");
+    html_write(html, "</ul>%s",
+               html_some(html, "<p class=\"body small\">%s</p>",
+                         all > n ? html_say(html, MSG_STAFF_TELL_MORE, all - n) : NULL));
 }
 
 void timetable_put_calls(struct timetable *page, const struct listed_session *session)
