@@ -12,6 +12,9 @@
 #include "core/spreadsheet/shown.h"
 
 enum { DEPTH_MAX = 64, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
+/* Formatting whole columns can save a million empty rows. They take time but no memory, so their
+ * bytes count only at this fraction against SPREADSHEET_UNPACKED_MAX. */
+enum { EMPTY_ROWS_DISCOUNT = 4 };
 
 struct xlsx {
     struct gather *gather;
@@ -34,6 +37,7 @@ struct xlsx {
     void (*end)(struct xlsx *x, const char *name);
     int depth;
     bool is_text, is_phonetic;
+    bool has_row, has_content; /* in the chunk being parsed */
     struct buf text;
     enum run run;
     unsigned runs; /* the kinds of run in `text` */
@@ -82,6 +86,9 @@ static void on_begin(void *ctx, const char *name, const char **attributes)
     if (++x->depth > DEPTH_MAX) {
         gather_fail(x->gather, SPREADSHEET_DAMAGED);
     }
+    bool is_row = str_equal(name, "row");
+    x->has_row = x->has_row || is_row;
+    x->has_content = x->has_content || !(is_row || str_equal(name, "c"));
     x->is_phonetic = x->is_phonetic || str_equal(name, "rPh");
     x->is_text = !x->is_phonetic && (str_equal(name, "t") || str_equal(name, "v"));
     if (str_equal(name, "rPr")) {
@@ -146,11 +153,14 @@ static void read_part(struct xlsx *x, const char *name)
     }
     for (zip_int64_t len = 1; len > 0 && gather->result == SPREADSHEET_READ;) {
         len = zip_fread(file, chunk, sizeof chunk);
-        x->unpacked += len > 0 ? (size_t)len : 0;
+        x->has_row = x->has_content = false;
+        if (len < 0 || XML_Parse(parser, chunk, (int)len, len == 0) != XML_STATUS_OK) {
+            gather_fail(gather, SPREADSHEET_DAMAGED);
+            break;
+        }
+        x->unpacked += (size_t)len / (x->has_row && !x->has_content ? EMPTY_ROWS_DISCOUNT : 1);
         if (x->unpacked > SPREADSHEET_UNPACKED_MAX) {
             gather_fail(gather, SPREADSHEET_TOO_LARGE);
-        } else if (len < 0 || XML_Parse(parser, chunk, (int)len, len == 0) != XML_STATUS_OK) {
-            gather_fail(gather, SPREADSHEET_DAMAGED);
         }
     }
     XML_ParserFree(parser);

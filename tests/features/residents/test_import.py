@@ -34,7 +34,7 @@ def sheet(rows):
         for cell in row.lstrip("~").split(",")) + "</x:row>" for row in rows.splitlines()) + "</x:w>"
 
 
-def xlsx(*sheets, before=""):
+def xlsx(*sheets, before="", below=""):
     """As small writers make one: inline strings, prefixes, no places."""
     packed = io.BytesIO()
     numbers = range(len(sheets))
@@ -44,7 +44,7 @@ def xlsx(*sheets, before=""):
         file.writestr("xl/_rels/workbook.xml.rels", "<R>" + "".join(
             f'<Relationship Id="a{n}" Target="/xl/s{n}.xml"/>' for n in numbers) + "</R>")
         for n, rows in enumerate(sheets):
-            file.writestr(f"xl/s{n}.xml", before + sheet(rows))
+            file.writestr(f"xl/s{n}.xml", before + sheet(rows).replace("</x:w>", below + "</x:w>"))
     return packed.getvalue()
 
 
@@ -114,6 +114,13 @@ class ImportTest(StageTest):
                 (HEADER + "甲,纺机新村1栋\n" * 60001, "太大")):
             self.assertIn(expected, self.take(table, status=1))
         self.assertEqual(self.count(), 0)
+
+    def test_a_resident_above_a_million_formatted_rows(self):
+        self.begin()
+        row = ('<x:row s="1" customFormat="1" ht="20.1" customHeight="1" spans="1:3">'
+               + '<x:c s="1"/>' * 3 + "</x:row>")
+        table = xlsx(HEADER + "甲,纺机新村1栋", below=row * 1_048_000)
+        self.assertIn("新增 1", self.take(table, "--dry-run"))
 
     def test_one_name_however_it_was_typed(self):
         def list_at_door(*names, phone=""):
